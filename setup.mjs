@@ -34,7 +34,8 @@ function main(argv) {
     install(root, tools);
     if (pages) buildPages();
   } else {
-    if (!existsSync(pinnedNode)) stop(`npm left out ${nodePackage}, on which Quoin runs. Install Quoin again with --include=optional.`);
+    if (!existsSync(pinnedNode))
+      stop(`npm left out ${nodePackage}, on which Quoin runs. Install Quoin again with --include=optional.`);
     if (!existsSync(product)) buildPackage();
   }
   execute([join(product, isCheckout ? script : script.replace(/\.ts$/, ".js")), ...args]);
@@ -51,26 +52,50 @@ function findNode() {
 function asked(argv) {
   if (basename(process.argv[1]) === "quoin") {
     if (argv[0] !== "demo") return { tools: false, pages: false, script: "daemon/main.ts", args: argv };
-    return { tools: false, pages: true, script: "daemon/demo.ts", args: argv.slice(argv[1] === "--" ? 2 : 1) };
+    return {
+      tools: false,
+      pages: true,
+      script: "daemon/demo.ts",
+      args: argv.slice(argv[1] === "--" ? 2 : 1),
+    };
   }
   const split = argv.indexOf("--");
   const options = argv.slice(0, Math.max(split, 0));
   const script = argv[split + 1];
-  if (split < 0 || script === undefined || options.some((option) => option !== "--tools" && option !== "--pages")) {
-    stop("Usage: node setup.mjs [--tools] [--pages] -- SCRIPT [ARGS…]   (npm run demo, npm test and the other npm scripts call it)", 2);
+  if (
+    split < 0 ||
+    script === undefined ||
+    options.some((option) => option !== "--tools" && option !== "--pages")
+  ) {
+    stop(
+      "Usage: node setup.mjs [--tools] [--pages] -- SCRIPT [ARGS…]   (npm run demo, npm test and the other npm scripts call it)",
+      2,
+    );
   }
-  return { tools: options.includes("--tools"), pages: options.includes("--pages"), script, args: argv.slice(split + 2) };
+  return {
+    tools: options.includes("--tools"),
+    pages: options.includes("--pages"),
+    script,
+    args: argv.slice(split + 2),
+  };
 }
 
 /** Installs the packages of a folder's package.json. */
 function install(folder, tools) {
   const wanted = packages(folder, "package-lock.json");
-  if (wanted === undefined) stop(`${join(folder, "package-lock.json")} is missing or not readable: take it from the repository again.`);
+  if (wanted === undefined)
+    stop(
+      `${join(folder, "package-lock.json")} is missing or not readable: take it from the repository again.`,
+    );
   const present = packages(folder, "node_modules/.package-lock.json") ?? {};
   const pinned =
-    wanted[`node_modules/${nodePackage}`]?.version === present[`node_modules/${nodePackage}`]?.version && existsSync(pinnedNode);
+    wanted[`node_modules/${nodePackage}`]?.version === present[`node_modules/${nodePackage}`]?.version &&
+    existsSync(pinnedNode);
   const isThere = ([path, entry]) =>
-    path === "" || entry.optional === true || (entry.dev === true && !tools) || present[path]?.version === entry.version;
+    path === "" ||
+    entry.optional === true ||
+    (entry.dev === true && !tools) ||
+    present[path]?.version === entry.version;
   if (pinned && Object.entries(wanted).every(isThere) && !lacksNewOptional(folder, wanted, present)) return;
   // A tree that has the tools keeps them when only the product's packages changed.
   const keepTools = tools || Object.values(present).some((entry) => entry.dev === true);
@@ -88,10 +113,18 @@ function install(folder, tools) {
   const npm = process.env.npm_execpath; // set when an npm script called us
   const [program, before] = npm?.endsWith("npm-cli.js") ? [process.execPath, [npm]] : ["npm", []];
   // Not `npm ci`: it refuses a lock file whose platform packages a registry lacks. Standard output stays free for the script.
-  const npmRun = spawnSync(program, [...before, ...flags], { cwd: folder, stdio: ["ignore", 2, 2], env: cleanEnvironment() });
+  const npmRun = spawnSync(program, [...before, ...flags], {
+    cwd: folder,
+    stdio: ["ignore", 2, 2],
+    env: cleanEnvironment(),
+  });
   if (npmRun.status !== 0 || !existsSync(pinnedNode)) {
-    const why = npmRun.error?.message ?? (npmRun.status === 0 ? `${nodePackage} did not arrive` : `npm ended with code ${npmRun.status}`);
-    stop(`Quoin's packages could not be installed (${why}). This needs the network once; run the same command again when it is there.`);
+    const why =
+      npmRun.error?.message ??
+      (npmRun.status === 0 ? `${nodePackage} did not arrive` : `npm ended with code ${npmRun.status}`);
+    stop(
+      `Quoin's packages could not be installed (${why}). This needs the network once; run the same command again when it is there.`,
+    );
   }
 }
 
@@ -108,7 +141,10 @@ function lacksNewOptional(folder, wanted, present) {
 /** Does nothing where they are built as their sources stand. */
 function buildPages() {
   install(join(root, "webui"), false);
-  const built = spawnSync(pinnedNode, [join(root, "webui/build.ts")], { stdio: ["ignore", 2, 2], env: environment() });
+  const built = spawnSync(pinnedNode, [join(root, "webui/build.ts")], {
+    stdio: ["ignore", 2, 2],
+    env: environment(),
+  });
   if (built.status !== 0) stop(`The pages could not be built (the builder ended with code ${built.status}).`);
 }
 
@@ -122,7 +158,11 @@ function buildPackage() {
   const options = { cwd: folder, stdio: ["ignore", 2, 2], env: cleanEnvironment() };
   spawnSync("npm", ["pack", "--ignore-scripts=false", source], options);
   const [archive = ""] = readdirSync(folder);
-  const unpacked = spawnSync("tar", ["-xzf", archive, "-C", root, "--strip-components=1", "package/built"], options);
+  const unpacked = spawnSync(
+    "tar",
+    ["-xzf", archive, "-C", root, "--strip-components=1", "package/built"],
+    options,
+  );
   rmSync(folder, { recursive: true, force: true });
   if (unpacked.status !== 0) stop(`Quoin could not be built. ${again}`);
 }
@@ -140,7 +180,8 @@ function packages(folder, file) {
 function cleanEnvironment() {
   return Object.fromEntries(
     Object.entries(process.env).filter(
-      ([name]) => !/^npm_config_(omit|include|only|production|json|dry_run|workspace|global|location)/i.test(name),
+      ([name]) =>
+        !/^npm_config_(omit|include|only|production|json|dry_run|workspace|global|location)/i.test(name),
     ),
   );
 }
@@ -148,7 +189,12 @@ function cleanEnvironment() {
 function environment() {
   const bin = join(root, "node_modules", ".bin");
   // One heap for what is not JavaScript: each thread's own would keep its largest size, 20 MB of an idle box.
-  return { NODE_COMPILE_CACHE: compileCache, MALLOC_ARENA_MAX: "1", ...process.env, PATH: `${bin}${delimiter}${process.env.PATH ?? ""}` };
+  return {
+    NODE_COMPILE_CACHE: compileCache,
+    MALLOC_ARENA_MAX: "1",
+    ...process.env,
+    PATH: `${bin}${delimiter}${process.env.PATH ?? ""}`,
+  };
 }
 
 function execute(argv) {
@@ -158,7 +204,9 @@ function execute(argv) {
   const child = spawn(pinnedNode, argv, { stdio: "inherit", env });
   const passed = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"];
   for (const signal of passed) process.on(signal, () => signal !== "SIGINT" && child.kill(signal)); // a terminal's Ctrl-C reaches the child by itself
-  child.on("error", (error) => stop(`${pinnedNode} does not start (${error.message}): it needs a Linux with glibc ≥ 2.28.`));
+  child.on("error", (error) =>
+    stop(`${pinnedNode} does not start (${error.message}): it needs a Linux with glibc ≥ 2.28.`),
+  );
   child.on("exit", (code, signal) => process.exit(code ?? 128 + (constants.signals[signal] ?? 0)));
 }
 

@@ -14,12 +14,19 @@ const page = 500;
  * Writes the store as lines without their newline: a head, one per key in byte order, an end with the count.
  * Reads it as of now, or `at` a revision; throws RevisionCompacted when that is compacted during the dump.
  */
-export async function* dump(store: Pick<StateStore, "range" | "status">, at?: Revision): AsyncGenerator<string> {
+export async function* dump(
+  store: Pick<StateStore, "range" | "status">,
+  at?: Revision,
+): AsyncGenerator<string> {
   const revision = at ?? (await store.status()).revision;
   yield line({ quoin: "state", format, revision });
   let count = 0;
   for (let after: string | undefined; ; ) {
-    const { items } = await store.range("", { at: revision, limit: page, ...(after === undefined ? {} : { after }) });
+    const { items } = await store.range("", {
+      at: revision,
+      limit: page,
+      ...(after === undefined ? {} : { after }),
+    });
     for (const { key, value } of items) yield line({ key, value });
     count += items.length;
     after = items.at(-1)?.key;
@@ -28,7 +35,14 @@ export async function* dump(store: Pick<StateStore, "range" | "status">, at?: Re
   yield line({ end: count });
 }
 
-type Line = { quoin?: string; format?: number; revision?: Revision; key?: string; value?: string; end?: number };
+type Line = {
+  quoin?: string;
+  format?: number;
+  revision?: Revision;
+  key?: string;
+  value?: string;
+  end?: number;
+};
 
 /**
  * Loads a dump into an empty store. The lines are checked as they come, so load into a store that is not in use yet, and throw it away when
@@ -62,10 +76,12 @@ export async function* readDump(
     if (ended) throw new StoreDamaged("the backup goes on after its end");
     if (head === undefined) {
       head = parsed;
-      if (head.quoin !== "state" || head.format !== format) throw new StoreDamaged("this is not a backup that this version reads");
+      if (head.quoin !== "state" || head.format !== format)
+        throw new StoreDamaged("this is not a backup that this version reads");
       madeAt(head.revision ?? 0);
     } else if (parsed.end !== undefined) {
-      if (parsed.end !== count) throw new StoreDamaged(`the backup ends after ${count} keys; it was made of ${parsed.end}`);
+      if (parsed.end !== count)
+        throw new StoreDamaged(`the backup ends after ${count} keys; it was made of ${parsed.end}`);
       ended = true;
     } else if (parsed.key !== undefined && parsed.value !== undefined) {
       count++;

@@ -42,7 +42,11 @@ export class Batch {
 
   transaction(): Transaction {
     const compares = Array.from(this.#compares, ([key, revision]) => ({ key, revision }));
-    return { compares, writes: Array.from(this.writes, ([key, value]) => ({ key, value })), otherwise: this.compared() };
+    return {
+      compares,
+      writes: Array.from(this.writes, ([key, value]) => ({ key, value })),
+      otherwise: this.compared(),
+    };
   }
 
   compared(): readonly string[] {
@@ -55,8 +59,10 @@ export class Batch {
     // The sizes of the union are bounded by their sum; only when that is too much are the keys looked at.
     const fits =
       valueBytes <= mostValueBytes &&
-      (this.#compares.size + reads.size <= storeLimits.operations || union(this.#compares, reads) <= storeLimits.operations) &&
-      (this.writes.size + writes.size <= storeLimits.operations || union(this.writes, writes) <= storeLimits.operations);
+      (this.#compares.size + reads.size <= storeLimits.operations ||
+        union(this.#compares, reads) <= storeLimits.operations) &&
+      (this.writes.size + writes.size <= storeLimits.operations ||
+        union(this.writes, writes) <= storeLimits.operations);
     if (fits) this.#valueBytes = valueBytes;
     return fits;
   }

@@ -20,18 +20,25 @@ const remedy = "Restore a backup with: quoin restore FILE";
  * `quarantine-<n>`, and again at every start until `restoring` makes a new one: an empty store in place of a lost one would lie.
  * Throws {@link StoreUnavailable}, and moves nothing, where the check came to no end: that says nothing about the file.
  */
-export async function inspectFile(directory: string, restoring: boolean): Promise<{ revision: number; keys: number } | undefined> {
+export async function inspectFile(
+  directory: string,
+  restoring: boolean,
+): Promise<{ revision: number; keys: number } | undefined> {
   const file = dataFile(directory);
   if (!existsSync(file) || (statSync(file).size === 0 && readWitness(witnessFile(directory)) === undefined)) {
     const aside = quarantines(directory).at(-1);
     if (restoring) return undefined;
-    if (aside !== undefined) throw new StoreDamaged(`The data file was damaged and is kept in ${join(directory, aside)}. ${remedy}`);
-    if (existsSync(witnessFile(directory))) throw new StoreDamaged(`The data file ${file} is gone, but it once held data. ${remedy}`);
+    if (aside !== undefined)
+      throw new StoreDamaged(`The data file was damaged and is kept in ${join(directory, aside)}. ${remedy}`);
+    if (existsSync(witnessFile(directory)))
+      throw new StoreDamaged(`The data file ${file} is gone, but it once held data. ${remedy}`);
     return undefined;
   }
   const result = await runScan("store", file, witnessFile(directory));
   if ("unread" in result)
-    throw new StoreUnavailable(`The data file ${file} could not be checked: ${result.unread}. Nothing was changed; start again`);
+    throw new StoreUnavailable(
+      `The data file ${file} could not be checked: ${result.unread}. Nothing was changed; start again`,
+    );
   if (!("damaged" in result)) return result;
   const aside = moveAside(directory, result.damaged);
   throw new StoreDamaged(`The data file is damaged: ${result.damaged}. It was moved to ${aside}. ${remedy}`);

@@ -31,7 +31,9 @@ export class DataFile {
     const record = this.#file.read(summaryName);
     this.summary = record ? decodeSummary(record.bytes, record.size) : emptySummary;
     if (this.summary.revision !== (found?.revision ?? 0))
-      throw new StoreDamaged(`LMDB reads revision ${this.summary.revision}, the check of the file ${found?.revision ?? 0}`);
+      throw new StoreDamaged(
+        `LMDB reads revision ${this.summary.revision}, the check of the file ${found?.revision ?? 0}`,
+      );
     this.#witness = openWitness(witnessFile(directory));
     if (this.summary.revision > 0) this.#witness.saw(this.summary.revision);
   }

@@ -52,6 +52,8 @@ function opened(file: string): DatabaseSync {
   try {
     return new DatabaseSync(file);
   } catch (cause) {
-    throw new StoreUnavailable(`Nothing can be written in ${dirname(file)}: name another directory`, { cause });
+    throw new StoreUnavailable(`Nothing can be written in ${dirname(file)}: name another directory`, {
+      cause,
+    });
   }
 }

@@ -105,7 +105,8 @@ export function checkWrite(key: string, value: string | undefined): void {
   if (value === undefined) return;
   if (value.length > storeLimits.valueLength)
     throw new TypeError(`value of ${key} has ${value.length} characters; at most ${storeLimits.valueLength}`);
-  if (!value.isWellFormed()) throw new TypeError(`value of ${key} is not well-formed Unicode and would not come back as it is`);
+  if (!value.isWellFormed())
+    throw new TypeError(`value of ${key} is not well-formed Unicode and would not come back as it is`);
 }
 
 /** UTF-16 units that are surely few enough bytes: most keys are counted no further. */

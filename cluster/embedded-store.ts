@@ -88,7 +88,8 @@ class LmdbStore implements EmbeddedStore {
     this.#release = release;
     this.#keepRevisions = options.keepRevisions ?? keepRevisionsByDefault;
     this.#failed = options.failed;
-    const items = (prefix: string, after: string | undefined, limit: number): KeyValue[] => this.#items(prefix, after, limit);
+    const items = (prefix: string, after: string | undefined, limit: number): KeyValue[] =>
+      this.#items(prefix, after, limit);
     this.projection = {
       get: (key) => file.entry(key),
       *scan(prefix, { after, limit = Infinity } = {}) {
@@ -129,7 +130,11 @@ class LmdbStore implements EmbeddedStore {
     const before = new Map<string, KeyChange["before"]>();
     for (let next = at + 1; next <= revision; next++) {
       for (const change of this.#file.version(next) ?? []) {
-        if (change.key.startsWith(prefix) && (after === undefined || byteOrder(change.key, after) > 0) && !before.has(change.key))
+        if (
+          change.key.startsWith(prefix) &&
+          (after === undefined || byteOrder(change.key, after) > 0) &&
+          !before.has(change.key)
+        )
           before.set(change.key, change.before);
       }
     }
@@ -158,7 +163,8 @@ class LmdbStore implements EmbeddedStore {
   }
 
   async compact(revision: Revision): Promise<void> {
-    if (revision > this.#file.summary.revision) throw new RangeError(`revision ${revision} is not yet written`);
+    if (revision > this.#file.summary.revision)
+      throw new RangeError(`revision ${revision} is not yet written`);
     await this.#enqueue((draft) => {
       this.#forget(draft, revision, Infinity);
       return { committed: true, revision: draft.summary.revision };
@@ -193,7 +199,8 @@ class LmdbStore implements EmbeddedStore {
 
   #enqueue(act: PendingCommit["act"]): Promise<CommitResult> {
     if (this.#refusing !== undefined) throw new StoreUnavailable(this.#refusing);
-    if (this.#waiting.length >= mostWaiting) throw new StoreUnavailable(`${mostWaiting} transactions are already waiting`);
+    if (this.#waiting.length >= mostWaiting)
+      throw new StoreUnavailable(`${mostWaiting} transactions are already waiting`);
     return new Promise((resolve, reject) => {
       this.#waiting.push({ act, resolve, reject });
       this.#pumping ??= Promise.resolve().then(() => this.#pump());
@@ -237,7 +244,8 @@ class LmdbStore implements EmbeddedStore {
   #trim(draft: Draft): void {
     const { versions, versionsBytes, revision } = draft.summary;
     const oldest = revision - versions + 1;
-    if (versions > this.#keepRevisions) this.#forget(draft, revision - this.#keepRevisions + 1, draft.versions.length + forgetAtOnce);
+    if (versions > this.#keepRevisions)
+      this.#forget(draft, revision - this.#keepRevisions + 1, draft.versions.length + forgetAtOnce);
     else if (versionsBytes > keepVersionBytes)
       this.#forget(draft, oldest + draft.versions.length + 1, draft.versions.length + forgetAtOnce);
   }
@@ -245,7 +253,11 @@ class LmdbStore implements EmbeddedStore {
   /** Never what the draft itself adds: those are not in the file yet. */
   #forget(draft: Draft, upTo: Revision, most: number): void {
     const end = Math.min(upTo, draft.versions[0]?.revision ?? Infinity);
-    for (let revision = Math.max(draft.summary.compacted, 1); revision < end && most > 0; revision++, most--) {
+    for (
+      let revision = Math.max(draft.summary.compacted, 1);
+      revision < end && most > 0;
+      revision++, most--
+    ) {
       const stored = this.#file.versionRecord(revision);
       if (stored) draft.forget(revision, stored.size, stored.sum);
     }

@@ -20,7 +20,8 @@ const fetchTimeoutMs = 10 * 60_000;
 const unpacked = join("usr", "bin", "etcd");
 
 /** Says whether this version of etcd is among the {@link supportedVersions}. */
-export const isSupported = (version: string): boolean => isSince(version, oldestVersion) && !isSince(version, firstUntried);
+export const isSupported = (version: string): boolean =>
+  isSince(version, oldestVersion) && !isSince(version, firstUntried);
 
 /** Says whether `version` is `first` or a later one. */
 export function isSince(version: string, first: string): boolean {
@@ -39,7 +40,8 @@ export function versionOf(binary: string): string | undefined {
 export function supportedVersionOf(binary: string): string {
   const version = versionOf(binary);
   if (version === undefined) throw new StoreUnavailable(`${binary} is not etcd, or does not run here`);
-  if (!isSupported(version)) throw new StoreUnavailable(`${binary} is etcd ${version}; Quoin needs ${supportedVersions}`);
+  if (!isSupported(version))
+    throw new StoreUnavailable(`${binary} is etcd ${version}; Quoin needs ${supportedVersions}`);
   return version;
 }
 
@@ -52,7 +54,10 @@ export function findEtcd(folder: string, named: string | undefined, path: string
     supportedVersionOf(named);
     return named;
   }
-  const places = [join(folder, unpacked), ...path.split(delimiter).map((directory) => join(directory, "etcd"))];
+  const places = [
+    join(folder, unpacked),
+    ...path.split(delimiter).map((directory) => join(directory, "etcd")),
+  ];
   return places.find((place) => existsSync(place) && isSupported(versionOf(place) ?? "0"));
 }
 
@@ -68,21 +73,34 @@ export function mirrorOf(targets: string, codename: string): string | undefined 
 export function fetchEtcd(folder: string): string {
   unpackEtcd(folder);
   const binary = findEtcd(folder, undefined, "");
-  if (binary === undefined) throw new StoreUnavailable(`the etcd of Debian ${suite} does not run here, or is not ${supportedVersions}`);
+  if (binary === undefined)
+    throw new StoreUnavailable(
+      `the etcd of Debian ${suite} does not run here, or is not ${supportedVersions}`,
+    );
   return binary;
 }
 
 /** Unpacks the etcd of a Debian architecture, by default this machine's, in `folder`, and returns its path. Throws like {@link fetchEtcd}. */
 export function unpackEtcd(folder: string, architecture?: string): string {
   const codename = /^VERSION_CODENAME=(\w+)$/m.exec(readFileSync("/etc/os-release", "utf8"))?.[1] ?? "";
-  const targets = run("apt-get", ["indextargets", "--format", "$(REPO_URI) $(CODENAME) $(COMPONENT)", "Created-By: Packages"]);
+  const targets = run("apt-get", [
+    "indextargets",
+    "--format",
+    "$(REPO_URI) $(CODENAME) $(COMPONENT)",
+    "Created-By: Packages",
+  ]);
   const mirror = mirrorOf(targets, codename);
-  if (mirror === undefined) throw new StoreUnavailable("apt names no mirror of Debian here: name an etcd binary with QUOIN_ETCD");
+  if (mirror === undefined)
+    throw new StoreUnavailable("apt names no mirror of Debian here: name an etcd binary with QUOIN_ETCD");
   const work = join(folder, "fetching");
   rmSync(work, { recursive: true, force: true });
-  for (const place of ["lists/partial", "archives/partial", "new"]) mkdirSync(join(work, place), { recursive: true });
+  for (const place of ["lists/partial", "archives/partial", "new"])
+    mkdirSync(join(work, place), { recursive: true });
   const signed = existsSync(keyring) ? `Signed-By: ${keyring}\n` : "";
-  writeFileSync(join(work, "source.sources"), `Types: deb\nURIs: ${mirror}\nSuites: ${suite}\nComponents: main\n${signed}`);
+  writeFileSync(
+    join(work, "source.sources"),
+    `Types: deb\nURIs: ${mirror}\nSuites: ${suite}\nComponents: main\n${signed}`,
+  );
   // apt with folders of its own: what this machine installs, and from where, stays as it is.
   const own = {
     "Dir::State": work,
@@ -114,5 +132,7 @@ function run(program: string, args: readonly string[], cwd?: string): string {
   });
   if (ran.status === 0) return ran.stdout;
   const why = ran.error?.message ?? ran.stderr.trim().split("\n").at(-1);
-  throw new StoreUnavailable(`etcd could not be fetched: ${program} ${args.at(-1)}: ${why}. Name a binary with QUOIN_ETCD`);
+  throw new StoreUnavailable(
+    `etcd could not be fetched: ${program} ${args.at(-1)}: ${why}. Name a binary with QUOIN_ETCD`,
+  );
 }

@@ -122,10 +122,13 @@ export class EtcdClient {
   #closed = false;
 
   constructor({ address, tls, clock, timeoutMs = defaultTimeoutMs, reign }: EtcdClientOptions) {
-    const secured: ChannelCredentials = tls ? credentials.createSsl(tls.ca, tls.key, tls.certificate) : credentials.createInsecure();
+    const secured: ChannelCredentials = tls
+      ? credentials.createSsl(tls.ca, tls.key, tls.certificate)
+      : credentials.createInsecure();
     const options = tls ? { ...channel, "grpc.ssl_target_name_override": tls.serverName } : channel;
     const made = wire();
-    const connect = (name: string): Service => new (made[name] as ServiceClientConstructor)(address, secured, options) as never;
+    const connect = (name: string): Service =>
+      new (made[name] as ServiceClientConstructor)(address, secured, options) as never;
     this.#services = Object.fromEntries(services.map((name) => [name, connect(name)])) as never;
     this.#clock = clock;
     this.#timeoutMs = timeoutMs;
@@ -169,7 +172,11 @@ export class EtcdClient {
 
   /** Hash of all keys and their history up to a revision, as this server has them: equal on all of them when asked at the same. */
   async hashOf(revision: number): Promise<{ readonly hash: number; readonly compacted: number }> {
-    const { hash, compact_revision } = await this.#call("HashKV", { revision }, { leaderless: true, timeoutMs: defragmentMs });
+    const { hash, compact_revision } = await this.#call(
+      "HashKV",
+      { revision },
+      { leaderless: true, timeoutMs: defragmentMs },
+    );
     return { hash, compacted: Number(compact_revision) };
   }
 
@@ -191,7 +198,10 @@ export class EtcdClient {
   /** Changes in `range` from `start` on; ends when the signal aborts. Throws {@link StoreUnavailable} when the server is lost. */
   async *watch(range: WireRange, start: number, signal: AbortSignal): AsyncGenerator<WatchAnswer> {
     yield* this.#stream(signal, () => {
-      const stream = (this.#services.Watch["Watch"] as OpenWatch).call(this.#services.Watch, this.#withLeader);
+      const stream = (this.#services.Watch["Watch"] as OpenWatch).call(
+        this.#services.Watch,
+        this.#withLeader,
+      );
       stream.write({ create_request: { ...range, start_revision: start, fragment: true } });
       return stream;
     }) as AsyncIterable<WatchAnswer>;
@@ -201,7 +211,9 @@ export class EtcdClient {
   /** The server's whole file, as it is now, and a SHA-256 of it in its last 32 bytes. */
   async *snapshot(signal: AbortSignal): AsyncGenerator<Buffer> {
     const service = this.#services.Maintenance;
-    const parts = this.#stream(signal, () => (service["Snapshot"] as Reading).call(service, {}, this.#leaderless));
+    const parts = this.#stream(signal, () =>
+      (service["Snapshot"] as Reading).call(service, {}, this.#leaderless),
+    );
     for await (const { blob } of parts as AsyncIterable<{ readonly blob: Buffer }>) yield blob;
     signal.throwIfAborted();
   }
@@ -240,11 +252,17 @@ export class EtcdClient {
     const reign = leaderless ? undefined : this.#reign();
     return new Promise((resolve, reject) => {
       const giveUp = (): void => call.cancel();
-      const call = (service[name] as Unary).call(service, request, metadata, { deadline }, (error, answer) => {
-        reign?.removeEventListener("abort", giveUp);
-        if (error) reject(failure(error, writes));
-        else resolve(answer);
-      });
+      const call = (service[name] as Unary).call(
+        service,
+        request,
+        metadata,
+        { deadline },
+        (error, answer) => {
+          reign?.removeEventListener("abort", giveUp);
+          if (error) reject(failure(error, writes));
+          else resolve(answer);
+        },
+      );
       reign?.addEventListener("abort", giveUp, { once: true });
     });
   }
@@ -254,6 +272,8 @@ let definition: Record<string, unknown> | undefined;
 
 function wire(): Record<string, unknown> {
   const file = fileURLToPath(new URL("./etcd.proto", import.meta.url));
-  definition ??= loadPackageDefinition(loadSync(file, { keepCase: true, longs: String, defaults: true }))["etcdserverpb"] as never;
+  definition ??= loadPackageDefinition(loadSync(file, { keepCase: true, longs: String, defaults: true }))[
+    "etcdserverpb"
+  ] as never;
   return definition as Record<string, unknown>;
 }

@@ -125,7 +125,10 @@ export const dataOf = (directory: string): string => join(directory, "data");
 export function endOrphans(directory: string, kill: (pid: number) => void): readonly number[] {
   const orphans = readdirSync("/proc")
     .map(Number)
-    .filter((pid) => Number.isSafeInteger(pid) && pid > 1 && commandOf(pid).includes(`--data-dir=${dataOf(directory)}`));
+    .filter(
+      (pid) =>
+        Number.isSafeInteger(pid) && pid > 1 && commandOf(pid).includes(`--data-dir=${dataOf(directory)}`),
+    );
   for (const pid of orphans) kill(pid);
   return orphans;
 }

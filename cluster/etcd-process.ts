@@ -36,10 +36,12 @@ const usualMemory = 192 * 1024 * 1024;
 /** Percent by which its heap grows before it is collected. Go's own 100 held 85 MB after 1 500 batches where this holds 70, and was no faster. */
 const heapGrowth = 50;
 /** The same of a large store, whose index fills the heap: with 100 000 people it is 20 MB smaller, and has as much room as a small one. */
-const [largeBytes, heapGrowthOfLarge] = [32 * 1024 * 1024, 15];
+const largeBytes = 32 * 1024 * 1024;
+const heapGrowthOfLarge = 15;
 
 /** Until it is started again: doubled with each end that comes soon. */
-const [firstPauseMs, lastPauseMs] = [500, 30_000];
+const firstPauseMs = 500;
+const lastPauseMs = 30_000;
 /** Running time after which the next restart begins from the first pause again. */
 const livedMs = 60_000;
 const stopWithinMs = 5_000;
@@ -75,7 +77,11 @@ class SupervisedEtcd implements EtcdProcess {
   }
 
   state(): { running: boolean; starts: number; ended?: EtcdEnd } {
-    return { running: this.#child !== undefined, starts: this.#starts, ...(this.#ended ? { ended: this.#ended } : {}) };
+    return {
+      running: this.#child !== undefined,
+      starts: this.#starts,
+      ...(this.#ended ? { ended: this.#ended } : {}),
+    };
   }
 
   async stop(): Promise<void> {

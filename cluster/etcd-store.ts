@@ -48,16 +48,20 @@ export async function openEtcdStore(options: EtcdClientOptions): Promise<StateSt
 
 async function refuseUnsupported(client: EtcdClient): Promise<void> {
   const { version } = await client.status();
-  if (!isSupported(version)) throw new StoreUnavailable(`this etcd is version ${version}; Quoin needs ${supportedVersions}`);
+  if (!isSupported(version))
+    throw new StoreUnavailable(`this etcd is version ${version}; Quoin needs ${supportedVersions}`);
 }
 
 /** Tests a compare that holds and one that does not, on a key that is never written: an encoder that lost a field would answer alike. */
 async function refuseMisunderstanding(client: EtcdClient): Promise<void> {
   const holds = async (mod_revision: number): Promise<boolean> => {
-    const compare = [{ key: Buffer.from(neverWritten), target: wire.modRevision, result: wire.equal, mod_revision }];
+    const compare = [
+      { key: Buffer.from(neverWritten), target: wire.modRevision, result: wire.equal, mod_revision },
+    ];
     return (await client.transact({ compare, success: [], failure: [] })).succeeded;
   };
-  if (!(await holds(0)) || (await holds(1))) throw new StoreUnavailable("this etcd does not compare revisions as Quoin asks it to");
+  if (!(await holds(0)) || (await holds(1)))
+    throw new StoreUnavailable("this etcd does not compare revisions as Quoin asks it to");
 }
 
 class EtcdStore implements StateStore {
@@ -110,7 +114,11 @@ class EtcdStore implements StateStore {
     });
     const revision = fromWire(header.revision);
     if (succeeded) return { committed: true, revision };
-    return { committed: false, revision, found: responses.map(({ response_range }) => response_range?.kvs.map(keyValue)[0]) };
+    return {
+      committed: false,
+      revision,
+      found: responses.map(({ response_range }) => response_range?.kvs.map(keyValue)[0]),
+    };
   }
 
   async get(key: string): Promise<KeyValue | undefined> {
@@ -129,9 +137,15 @@ class EtcdStore implements StateStore {
     for (;;) {
       const most = Math.min(limit - items.length, keysAtOnce);
       // Nothing is left under the prefix; the revision is asked for all the same.
-      const request = isBefore(key, under) ? { ...under, key, limit: most } : { key: under.key, count_only: true };
+      const request = isBefore(key, under)
+        ? { ...under, key, limit: most }
+        : { key: under.key, count_only: true };
       const { header, kvs } = await this.#past(
-        () => this.#client.range({ ...request, ...(revision === undefined ? {} : { revision: toWire(revision) }) }),
+        () =>
+          this.#client.range({
+            ...request,
+            ...(revision === undefined ? {} : { revision: toWire(revision) }),
+          }),
         at,
       );
       revision ??= fromWire(header.revision);
@@ -148,7 +162,10 @@ class EtcdStore implements StateStore {
   watch(prefix: string, from: Revision, signal: AbortSignal): AsyncIterable<RevisionChanges> {
     const stop = AbortSignal.any([signal, this.#closed.signal]);
     // One revision more than asked for: etcd before 3.5.18 leaves out what was deleted at the compacted revision where a watch begins just there.
-    return wholeRevisions(this.#client.watch(startingWith(prefix), Math.max(1, toWire(from) - 1), stop), from);
+    return wholeRevisions(
+      this.#client.watch(startingWith(prefix), Math.max(1, toWire(from) - 1), stop),
+      from,
+    );
   }
 
   async compact(revision: Revision): Promise<void> {
@@ -179,7 +196,9 @@ class EtcdStore implements StateStore {
     try {
       return await read();
     } catch (error) {
-      throw error instanceof RevisionGone ? new RevisionCompacted(await this.#compactedAbove(at ?? 0)) : error;
+      throw error instanceof RevisionGone
+        ? new RevisionCompacted(await this.#compactedAbove(at ?? 0))
+        : error;
     }
   }
 
@@ -197,7 +216,11 @@ class EtcdStore implements StateStore {
   async #compactedAbove(gone: Revision): Promise<Revision> {
     const stop = new AbortController();
     try {
-      for await (const { compact_revision } of this.#client.watch({ key: Buffer.from("\0") }, toWire(gone), stop.signal))
+      for await (const { compact_revision } of this.#client.watch(
+        { key: Buffer.from("\0") },
+        toWire(gone),
+        stop.signal,
+      ))
         if (compact_revision !== "0") return fromWire(compact_revision);
       return gone;
     } finally {
@@ -207,7 +230,10 @@ class EtcdStore implements StateStore {
 }
 
 /** Answers are cut where they grow large, also within a revision: one is whole once a later one begins or the answer ends. */
-async function* wholeRevisions(answers: AsyncIterable<WatchAnswer>, from: Revision): AsyncGenerator<RevisionChanges> {
+async function* wholeRevisions(
+  answers: AsyncIterable<WatchAnswer>,
+  from: Revision,
+): AsyncGenerator<RevisionChanges> {
   let revision = 0;
   let changes: Change[] = [];
   for await (const { events, fragment, canceled, compact_revision, cancel_reason } of answers) {
@@ -221,7 +247,10 @@ async function* wholeRevisions(answers: AsyncIterable<WatchAnswer>, from: Revisi
         changes = [];
       }
       revision = of;
-      changes.push({ key: kv.key.toString(), value: type === wire.deleted ? undefined : kv.value.toString() });
+      changes.push({
+        key: kv.key.toString(),
+        value: type === wire.deleted ? undefined : kv.value.toString(),
+      });
     }
     if (fragment || changes.length === 0) continue;
     yield { revision, changes };
@@ -249,4 +278,5 @@ function startingWith(prefix: string): Required<WireRange> {
 /** The first key after this one. */
 const behind = (key: Buffer): Buffer => Buffer.concat([key, zero]);
 const later = (a: Buffer, b: Buffer): Buffer => (Buffer.compare(a, b) < 0 ? b : a);
-const isBefore = (key: Buffer, { range_end }: Required<WireRange>): boolean => range_end.equals(zero) || Buffer.compare(key, range_end) < 0;
+const isBefore = (key: Buffer, { range_end }: Required<WireRange>): boolean =>
+  range_end.equals(zero) || Buffer.compare(key, range_end) < 0;

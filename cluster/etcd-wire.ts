@@ -31,7 +31,12 @@ export interface RangeAnswer {
 }
 
 export interface WireTransaction {
-  readonly compare: readonly { readonly key: Buffer; readonly target: number; readonly result: number; readonly mod_revision: number }[];
+  readonly compare: readonly {
+    readonly key: Buffer;
+    readonly target: number;
+    readonly result: number;
+    readonly mod_revision: number;
+  }[];
   readonly success: readonly (
     | { readonly request_put: { readonly key: Buffer; readonly value: Buffer } }
     | { readonly request_delete_range: { readonly key: Buffer } }
@@ -93,7 +98,10 @@ export interface WireAlarm {
 
 /** Request and answer of each call. */
 export interface Calls {
-  readonly Range: [WireRange & { readonly limit?: number; readonly revision?: number; readonly count_only?: boolean }, RangeAnswer];
+  readonly Range: [
+    WireRange & { readonly limit?: number; readonly revision?: number; readonly count_only?: boolean },
+    RangeAnswer,
+  ];
   readonly Txn: [WireTransaction, TransactionAnswer];
   readonly Compact: [{ readonly revision: number; readonly physical: boolean }, { readonly header: Header }];
   readonly MemberList: [{ readonly linearizable: boolean }, Members];
@@ -103,7 +111,10 @@ export interface Calls {
   readonly MemberUpdate: [{ readonly ID: Int64; readonly peerURLs: readonly string[] }, Members];
   readonly Status: [object, StatusAnswer];
   readonly MoveLeader: [{ readonly targetID: Int64 }, object];
-  readonly HashKV: [{ readonly revision: number }, { readonly hash: number; readonly compact_revision: Int64 }];
+  readonly HashKV: [
+    { readonly revision: number },
+    { readonly hash: number; readonly compact_revision: Int64 },
+  ];
   readonly Alarm: [
     { readonly action: number; readonly alarm: number; readonly memberID?: Int64 },
     { readonly alarms: readonly WireAlarm[] },
@@ -159,10 +170,13 @@ export class NoSpace extends AmbiguousOutcome {}
 /** Translates a failure of the connection: surely not written, or unknown. */
 export function failure(error: ServiceError, writes: boolean): Error {
   const { code, details } = error;
-  if (code === status.OUT_OF_RANGE) return /compacted/.test(details) ? new RevisionGone(details) : new RangeError(details);
+  if (code === status.OUT_OF_RANGE)
+    return /compacted/.test(details) ? new RevisionGone(details) : new RangeError(details);
   if (code === status.INVALID_ARGUMENT) return new TypeError(details);
   const told = `etcd: ${details || error.message}`;
-  const why = (Object.keys(reasons) as DeclineReason[]).find((name) => details.startsWith("etcdserver: ") && reasons[name].test(details));
+  const why = (Object.keys(reasons) as DeclineReason[]).find(
+    (name) => details.startsWith("etcdserver: ") && reasons[name].test(details),
+  );
   if (why !== undefined) return new RequestDeclined(why, told, error);
   if (writes && noSpace.test(details)) return new NoSpace(told, { cause: error });
   const refused = code === status.PERMISSION_DENIED || code === status.UNAUTHENTICATED;

@@ -20,7 +20,8 @@ const ofRemoved = /^server error: the member has been permanently removed/;
 const ofDamage =
   /crc mismatch|invalid database|checksum error|walpb: |wal: (?:crc|slice bounds)|snap: (?:crc|wrong|empty)|cannot be repaired|data inconsistency with peers/;
 /** Words of etcd, Go or the kernel about a disk. */
-const ofDisk = /fsync|fdatasync|no space left|input\/output error|failed to (?:sync|save|write)|disk quota|read-only file system/i;
+const ofDisk =
+  /fsync|fdatasync|no space left|input\/output error|failed to (?:sync|save|write)|disk quota|read-only file system/i;
 /** A slow disk is no failed one. */
 const ofSlowness = /^slow |took too long/;
 /** Messages that it prints at every start, or about others that stop. */
@@ -41,7 +42,8 @@ export function read(line: string): EtcdLogLine | undefined {
 
 /** Finds in etcd's last log lines why it ended: removed, disk, damaged or other. `said` is in order, the latest last. */
 export function endOf(said: readonly EtcdLogLine[], otherwise: string): EtcdEnd {
-  const about = (words: RegExp): EtcdLogLine | undefined => said.find((one) => words.test(one.words) && !ofSlowness.test(one.words));
+  const about = (words: RegExp): EtcdLogLine | undefined =>
+    said.find((one) => words.test(one.words) && !ofSlowness.test(one.words));
   for (const [why, words] of [
     ["removed", ofRemoved],
     ["disk", ofDisk],

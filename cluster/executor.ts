@@ -66,11 +66,15 @@ interface Proposal<Command, Outcome> {
   readonly reject: (error: unknown) => void;
 }
 
-type QueuedProposal<Command, Outcome> = { readonly proposal: Proposal<Command, Outcome>; readonly outcome: Outcome };
+type QueuedProposal<Command, Outcome> = {
+  readonly proposal: Proposal<Command, Outcome>;
+  readonly outcome: Outcome;
+};
 
 /** Creates an executor, which decides commands in order and commits them in batches. */
-export const createExecutor = <Command, Outcome, Stamp>(options: ExecutorOptions<Command, Outcome, Stamp>): Executor<Command, Outcome> =>
-  new BatchExecutor(options);
+export const createExecutor = <Command, Outcome, Stamp>(
+  options: ExecutorOptions<Command, Outcome, Stamp>,
+): Executor<Command, Outcome> => new BatchExecutor(options);
 
 class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcome> {
   readonly #options: ExecutorOptions<Command, Outcome, Stamp>;
@@ -147,7 +151,9 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
     }
     if (++this.#tries >= mostTries) {
       this.#tries = 0;
-      throw new StoreUnavailable(`what these commands read changed ${mostTries} times before they could be committed`);
+      throw new StoreUnavailable(
+        `what these commands read changed ${mostTries} times before they could be committed`,
+      );
     }
     for (const [i, key] of batch.compared().entries())
       this.#learn(key, answer.found[i]?.value, answer.found[i]?.revision ?? answer.revision);
@@ -194,7 +200,9 @@ async function commit({ store, pause }: CommitOptions, transaction: Transaction)
   for (let asked = 1, paused = 0; ; ) {
     try {
       // A transaction in doubt asks for the keys that it writes: they show whether it was applied.
-      const answer = await store.commit(doubt ? { ...transaction, otherwise: transaction.writes.map(({ key }) => key) } : transaction);
+      const answer = await store.commit(
+        doubt ? { ...transaction, otherwise: transaction.writes.map(({ key }) => key) } : transaction,
+      );
       if (answer.committed || doubt === undefined) return answer;
       const revision = appliedAt(transaction, answer.found);
       if (revision !== undefined) return { committed: true, revision };

@@ -10,13 +10,17 @@ export type Line =
   | { readonly b: Revision; readonly e?: string };
 
 /** The `executor` field of a heartbeat, left out where none is known. */
-export const executorOf = (executor: string | undefined): { executor?: string } => (executor === undefined ? {} : { executor });
+export const executorOf = (executor: string | undefined): { executor?: string } =>
+  executor === undefined ? {} : { executor };
 
 /** Encodes the changes of a revision, or a heartbeat, as one line of JSON. */
 export function lineOf(next: RevisionChanges | Heartbeat): string {
   const line: Line =
     "beat" in next
       ? { b: next.beat, ...(next.executor === undefined ? {} : { e: next.executor }) }
-      : { r: next.revision, c: next.changes.map(({ key, value }) => (value === undefined ? [key] : [key, value])) };
+      : {
+          r: next.revision,
+          c: next.changes.map(({ key, value }) => (value === undefined ? [key] : [key, value])),
+        };
   return `${JSON.stringify(line)}\n`;
 }

@@ -5,7 +5,14 @@ import { executorOf, lineOf, paths } from "./feed-lines.ts";
 import { packed } from "./feed-packing.ts";
 import type { PeerAnswer, PeerCall, Peers } from "./peers.ts";
 import type { Position } from "./projection-file.ts";
-import { AmbiguousOutcome, RevisionCompacted, type Revision, type RevisionChanges, type StateStore, StoreUnavailable } from "./store.ts";
+import {
+  AmbiguousOutcome,
+  RevisionCompacted,
+  type Revision,
+  type RevisionChanges,
+  type StateStore,
+  StoreUnavailable,
+} from "./store.ts";
 
 export interface RelayOptions {
   readonly store: Pick<StateStore, "range" | "watch">;
@@ -49,14 +56,18 @@ export class Relay {
 
   serve(peers: Pick<Peers, "serve">): void {
     const { store, shows, isVoter } = this.#options;
-    const [shared, all] = [storeFeed(store, shows), storeFeed(store)];
+    const shared = storeFeed(store, shows);
+    const all = storeFeed(store);
     // Only voters get everything. A box that is not known to vote yet is told so: a part must not be taken for the whole.
     const fed =
       (answer: (call: PeerCall, feed: Feed) => Promise<PeerAnswer>) =>
       async (call: PeerCall): Promise<PeerAnswer> => {
         if (call.query.get("scope") !== "all") return answer(call, shared);
         if (isVoter(call.node)) return answer(call, all);
-        return { status: 403, body: { code: "no-voter", problem: "this box does not vote, as far as is known here" } };
+        return {
+          status: 403,
+          body: { code: "no-voter", problem: "this box does not vote, as far as is known here" },
+        };
       };
     peers.serve(paths.head, async () => ({ body: await shared.head() }));
     peers.serve(
@@ -76,13 +87,20 @@ export class Relay {
   }
 
   async #answer({ query, signal }: PeerCall, feed: Feed): Promise<PeerAnswer> {
-    const after: Position = { incarnation: query.get("incarnation") ?? "", revision: Number(query.get("after") ?? 0) };
+    const after: Position = {
+      incarnation: query.get("incarnation") ?? "",
+      revision: Number(query.get("after") ?? 0),
+    };
     if (this.#incarnation === undefined)
-      return { status: 503, body: { code: "not-yet", problem: "this box does not follow the ledger itself now" } };
+      return {
+        status: 503,
+        body: { code: "not-yet", problem: "this box does not follow the ledger itself now" },
+      };
     if (after.incarnation !== this.#incarnation || after.revision > this.#newest)
       return { status: 409, body: { code: "other-life", problem: "the ledger is another one now" } };
     const ended = AbortSignal.any([signal, this.#stop.signal]);
-    const body = feed.scope === "all" ? this.#withBeats(feed.changes(after, ended), ended) : this.#lines(after, ended);
+    const body =
+      feed.scope === "all" ? this.#withBeats(feed.changes(after, ended), ended) : this.#lines(after, ended);
     const headers = { "content-type": "application/x-ndjson" };
     // Older boxes do not ask for compression.
     if (query.get("packed") !== "1") return { headers, body };
@@ -90,7 +108,10 @@ export class Relay {
   }
 
   /** Straight from the store: only another voter whose own is away asks for this. */
-  async *#withBeats(changes: AsyncIterable<RevisionChanges | Heartbeat>, signal: AbortSignal): AsyncGenerator<string> {
+  async *#withBeats(
+    changes: AsyncIterable<RevisionChanges | Heartbeat>,
+    signal: AbortSignal,
+  ): AsyncGenerator<string> {
     const source = changes[Symbol.asyncIterator]();
     let at = 0;
     for (let next = source.next(); !signal.aborted; ) {
@@ -169,8 +190,11 @@ export class Relay {
   }
 
   #begin({ incarnation, revision }: Position): void {
-    [this.#kept, this.#length] = [[], 0];
-    [this.#incarnation, this.#newest, this.#keptAfter] = [incarnation, revision, revision];
+    this.#kept = [];
+    this.#length = 0;
+    this.#incarnation = incarnation;
+    this.#newest = revision;
+    this.#keptAfter = revision;
     this.#wake();
   }
 

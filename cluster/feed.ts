@@ -1,7 +1,13 @@
 // Sources of a copy of the keys: the store itself on a voter, a voter's daemon on any other box.
 import { metaKey } from "./store-move.ts";
 import type { Position, Scope } from "./projection-file.ts";
-import { type KeyValue, type Revision, type RevisionChanges, type StateStore, StoreUnavailable } from "./store.ts";
+import {
+  type KeyValue,
+  type Revision,
+  type RevisionChanges,
+  type StateStore,
+  StoreUnavailable,
+} from "./store.ts";
 
 /** Message that nothing changed up to this revision, with the current executor, as far as is known. */
 export interface Heartbeat {
@@ -33,7 +39,10 @@ export class StoreReplaced extends Error {
 const keysAtOnce = 500;
 
 /** The feed of a store itself. `shows`: which keys are shared with boxes that do not vote; all are shown without it. */
-export function storeFeed(store: Pick<StateStore, "range" | "watch">, shared?: (key: string) => boolean): Feed {
+export function storeFeed(
+  store: Pick<StateStore, "range" | "watch">,
+  shared?: (key: string) => boolean,
+): Feed {
   const shows = shared ?? (() => true);
   const head = async (): Promise<Position> => {
     const { revision, items } = await store.range(metaKey, { limit: 1 });
@@ -66,7 +75,11 @@ async function* itemsAt(
   shows: (key: string) => boolean,
 ): AsyncGenerator<readonly KeyValue[]> {
   for (let after: string | undefined; ; ) {
-    const { items } = await store.range("", { at, limit: keysAtOnce, ...(after === undefined ? {} : { after }) });
+    const { items } = await store.range("", {
+      at,
+      limit: keysAtOnce,
+      ...(after === undefined ? {} : { after }),
+    });
     const shown = items.filter(({ key }) => shows(key));
     if (shown.length > 0) yield shown;
     after = items.at(-1)?.key;

@@ -52,7 +52,11 @@ export const forwarding =
     for (let answered = false, why: unknown; ; ) {
       for (const node of inTurn(options)) {
         try {
-          const asked = { command, ...(shown === undefined ? {} : { shown }), ...(doubt === undefined ? {} : { again: true }) };
+          const asked = {
+            command,
+            ...(shown === undefined ? {} : { shown }),
+            ...(doubt === undefined ? {} : { again: true }),
+          };
           return await askOne(options, node, asked, isOnce ? onceMs : cutOffMs);
         } catch (error) {
           if (!(error instanceof StoreUnavailable) && !(error instanceof AmbiguousOutcome)) throw error;
@@ -95,7 +99,9 @@ async function askOne<C, O>(
   throw new Error(answer.why);
 }
 
-type Answer<Outcome> = DecidedOutcome<Outcome> | { readonly failed: "unavailable" | "ambiguous" | "bug"; readonly why: string };
+type Answer<Outcome> =
+  | DecidedOutcome<Outcome>
+  | { readonly failed: "unavailable" | "ambiguous" | "bug"; readonly why: string };
 
 /** Answers the commands of other boxes. */
 export function serveCommands<Command, Outcome>(
@@ -105,12 +111,20 @@ export function serveCommands<Command, Outcome>(
 ): void {
   peers.serve(path, async ({ node, body }: PeerCall): Promise<PeerAnswer> => {
     const { command, shown, again } = await readJson<Omit<ForwardedCommand<Command>, "node">>(body);
-    const sent = { command, node, ...(typeof shown === "string" ? { shown } : {}), ...(again === true ? { again } : {}) };
+    const sent = {
+      command,
+      node,
+      ...(typeof shown === "string" ? { shown } : {}),
+      ...(again === true ? { again } : {}),
+    };
     return { body: await answered(here(sent), (error) => failed(error, node)) };
   });
 }
 
-async function answered<O>(deciding: Promise<DecidedOutcome<O>>, failed: (error: unknown) => void): Promise<Answer<O>> {
+async function answered<O>(
+  deciding: Promise<DecidedOutcome<O>>,
+  failed: (error: unknown) => void,
+): Promise<Answer<O>> {
   try {
     return await deciding;
   } catch (error) {

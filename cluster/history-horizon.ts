@@ -27,7 +27,8 @@ export class HistoryHorizon {
   /** 0: nothing yet. Never the newest revision, which an answer in several parts may be of. */
   next({ now, head, copies, reads, tight }: HistoryNeeds): Revision {
     const before = this.#marks.at(-1)?.head ?? 0;
-    const overtaken = this.#marks.findLast(({ at }) => now - at >= (tight ? patienceWhenTightMs : patienceMs))?.head ?? 0;
+    const overtaken =
+      this.#marks.findLast(({ at }) => now - at >= (tight ? patienceWhenTightMs : patienceMs))?.head ?? 0;
     this.#marks.push({ at: now, head });
     while (this.#marks[1] !== undefined && now - this.#marks[1].at >= patienceMs) this.#marks.shift();
     return Math.min(before, Math.max(Math.min(...copies, head), overtaken), ...reads);

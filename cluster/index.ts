@@ -1,7 +1,14 @@
 // The interface of `cluster/`: keys, revisions, boxes. It knows nothing of printing.
 export { dump, load, restoring } from "./backup.ts";
 export { type EmbeddedStore, openEmbeddedStore } from "./embedded-store.ts";
-export { createExecutor, type DecidedOutcome, type Decision, type Executor, mostWaitingCommands, type ReadKey } from "./executor.ts";
+export {
+  createExecutor,
+  type DecidedOutcome,
+  type Decision,
+  type Executor,
+  mostWaitingCommands,
+  type ReadKey,
+} from "./executor.ts";
 export { type FollowedProjection, followed } from "./followed-keys.ts";
 export {
   AmbiguousOutcome,
@@ -49,5 +56,6 @@ export { type OtherMember, StoreUpkeep } from "./store-upkeep.ts";
 export type { RunningVoter, VoterOptions } from "./voter.ts";
 
 /** Starts a voter. gRPC is loaded only with the first: 30 MB that no other box needs. */
-export const startVoter = async (options: import("./voter.ts").VoterOptions): Promise<import("./voter.ts").RunningVoter> =>
-  (await import("./voter.ts")).startVoter(options);
+export const startVoter = async (
+  options: import("./voter.ts").VoterOptions,
+): Promise<import("./voter.ts").RunningVoter> => (await import("./voter.ts")).startVoter(options);

@@ -39,7 +39,11 @@ const path = "join";
 const withinMs = 10_000;
 
 /** Asks a cluster to admit this box with a token. Throws {@link StoreUnavailable} where no address of the token answers as that cluster. */
-export async function join<Welcome>(token: Token, applicant: Applicant, { clock }: JoinOptions): Promise<Admission<Welcome> | JoinRefusal> {
+export async function join<Welcome>(
+  token: Token,
+  applicant: Applicant,
+  { clock }: JoinOptions,
+): Promise<Admission<Welcome> | JoinRefusal> {
   const { key, csr } = await makeRequest();
   let why: unknown;
   for (const address of token.addresses) {
@@ -57,21 +61,32 @@ export async function join<Welcome>(token: Token, applicant: Applicant, { clock 
     if (!isWhole(identity)) throw new StoreUnavailable("the certificate that came back is not for this box");
     return { identity, welcome: answer.welcome };
   }
-  throw new StoreUnavailable(`no box of the token answers: ${why instanceof Error ? why.message : String(why)}`, { cause: why });
+  throw new StoreUnavailable(
+    `no box of the token answers: ${why instanceof Error ? why.message : String(why)}`,
+    { cause: why },
+  );
 }
 
 /** Authority of the box that answers there, once it is the one that the token pins. Nothing is sent before. */
 function pinnedCa(address: string, pin: string, clock: JoinOptions["clock"]): Promise<string> {
   return new Promise((resolve, reject) => {
-    const socket = connect({ host: hostOf(address), port: portOf(address), rejectUnauthorized: false, minVersion: "TLSv1.3" });
-    const cancel = clock.after(withinMs, () => socket.destroy(new StoreUnavailable(`${address} does not answer`)));
+    const socket = connect({
+      host: hostOf(address),
+      port: portOf(address),
+      rejectUnauthorized: false,
+      minVersion: "TLSv1.3",
+    });
+    const cancel = clock.after(withinMs, () =>
+      socket.destroy(new StoreUnavailable(`${address} does not answer`)),
+    );
     socket.once("close", cancel);
     socket.once("error", reject);
     socket.once("secureConnect", () => {
       const leaf = socket.getPeerCertificate(true);
       const ca = caIn(leaf, pin);
       socket.destroy();
-      if (ca === undefined) reject(new StoreUnavailable(`what answers at ${address} is not the cluster of this token`));
+      if (ca === undefined)
+        reject(new StoreUnavailable(`what answers at ${address} is not the cluster of this token`));
       else resolve(ca);
     });
   });
@@ -87,7 +102,12 @@ function caIn(leaf: DetailedPeerCertificate, pin: string): string | undefined {
 
 type Answer<Welcome> = { readonly certificate: string; readonly welcome: Welcome } | JoinRefusal;
 
-function ask<Welcome>(address: string, ca: string, body: object, clock: JoinOptions["clock"]): Promise<Answer<Welcome>> {
+function ask<Welcome>(
+  address: string,
+  ca: string,
+  body: object,
+  clock: JoinOptions["clock"],
+): Promise<Answer<Welcome>> {
   return new Promise((resolve, reject) => {
     const sending = request({
       host: hostOf(address),
@@ -103,11 +123,18 @@ function ask<Welcome>(address: string, ca: string, body: object, clock: JoinOpti
     });
     const cancel = clock.after(withinMs, () => sending.destroy(new Error(`${address} does not answer`)));
     sending.once("close", cancel);
-    sending.once("error", (error) => reject(new StoreUnavailable(`the cluster did not answer: ${error.message}`, { cause: error })));
+    sending.once("error", (error) =>
+      reject(new StoreUnavailable(`the cluster did not answer: ${error.message}`, { cause: error })),
+    );
     sending.once("response", (answer) => {
       readJson<Answer<Welcome> & { problem?: string }>(answer).then((read) => {
         if (answer.statusCode === 200) resolve(read);
-        else reject(new StoreUnavailable(`the cluster could not let this box in: ${read.problem ?? answer.statusCode}`));
+        else
+          reject(
+            new StoreUnavailable(
+              `the cluster could not let this box in: ${read.problem ?? answer.statusCode}`,
+            ),
+          );
       }, reject);
     });
     sending.end(JSON.stringify(body));
@@ -126,17 +153,33 @@ export interface Request extends Applicant {
  * Serves requests to join, which need no certificate.
  * `admit` consumes the token, then answers the certificate and what the new box is to know; or a refusal.
  */
-export function serveJoin<Welcome>(peers: Pick<Peers, "serve">, admit: (request: Request) => Promise<Answer<Welcome>>): void {
+export function serveJoin<Welcome>(
+  peers: Pick<Peers, "serve">,
+  admit: (request: Request) => Promise<Answer<Welcome>>,
+): void {
   peers.serve(
     path,
     async ({ body }: PeerCall) => {
-      const asked = await readJson<Partial<Applicant & { secret: string; csr: string }>>(body).catch(() => ({}) as Record<string, never>);
+      const asked = await readJson<Partial<Applicant & { secret: string; csr: string }>>(body).catch(
+        () => ({}) as Record<string, never>,
+      );
       const { node, name, version, level = 1, addresses, secret, csr, returns } = asked;
-      const texts = [node, name, version, secret, csr].every((one): one is string => typeof one === "string" && one.length < 8_192);
-      const places = Array.isArray(addresses) && addresses.every((one) => typeof one === "string" && one.length < 300);
+      const texts = [node, name, version, secret, csr].every(
+        (one): one is string => typeof one === "string" && one.length < 8_192,
+      );
+      const places =
+        Array.isArray(addresses) && addresses.every((one) => typeof one === "string" && one.length < 300);
       if (!texts || !places || !Number.isSafeInteger(level) || !/^[0-9a-z-]{8,64}$/i.test(node as string))
         return { status: 400, body: { code: "bad-input", problem: "this is no request to join" } };
-      const request = { node, name, version, level, addresses, csr, returns: returns === true } as Applicant & { csr: string };
+      const request = {
+        node,
+        name,
+        version,
+        level,
+        addresses,
+        csr,
+        returns: returns === true,
+      } as Applicant & { csr: string };
       return { body: await admit({ ...request, secretHash: hashOf(secret as string) }) };
     },
     "open",

@@ -99,7 +99,8 @@ export class LmdbFile {
   async write(puts: readonly RecordWrite[], forgotten: readonly string[] = []): Promise<void> {
     const database = this.#database;
     // A commit that runs out of room in the middle breaks the library's own memory, and with it the process: it is not begun.
-    if (this.#room() < roomFor(puts)) throw new StoreUnavailable("nothing was written: there is no room left on the disk");
+    if (this.#room() < roomFor(puts))
+      throw new StoreUnavailable("nothing was written: there is no room left on the disk");
     try {
       await database.batch(() => {
         for (const [name, record] of puts) {
@@ -139,7 +140,13 @@ export class LmdbFile {
     return { bytes, size };
   }
 
-  #entries(prefix: string, after: string | undefined, limit: number, damaged: (key: string) => void, transaction: Transaction): KeyValue[] {
+  #entries(
+    prefix: string,
+    after: string | undefined,
+    limit: number,
+    damaged: (key: string) => void,
+    transaction: Transaction,
+  ): KeyValue[] {
     const items: KeyValue[] = [];
     const beyond = after !== undefined && Buffer.compare(Buffer.from(after), Buffer.from(prefix)) >= 0;
     const start = entryName(beyond ? after : prefix);
@@ -165,7 +172,8 @@ export class LmdbFile {
    */
   async #explain(error: unknown): Promise<Error> {
     const cause = await causeOf(error);
-    if (!this.#isSound()) return new DiskFailed(cause.message, { cause: new AmbiguousOutcome(cause.message, { cause }) });
+    if (!this.#isSound())
+      return new DiskFailed(cause.message, { cause: new AmbiguousOutcome(cause.message, { cause }) });
     const unwritten = new StoreUnavailable(`nothing was written: ${cause.message}`, { cause });
     return this.#isFull(cause.code) ? unwritten : new DiskFailed(cause.message, { cause: unwritten });
   }
@@ -213,14 +221,20 @@ const copiedAtOnce = 1_000;
  * what was deleted until they are used again. The caller does not write to the old one during the copy, reads from the new one at once, and
  * closes the old one.
  */
-export async function rewritten(from: RootDatabase<Buffer, string>, path: string): Promise<RootDatabase<Buffer, string>> {
+export async function rewritten(
+  from: RootDatabase<Buffer, string>,
+  path: string,
+): Promise<RootDatabase<Buffer, string>> {
   const beside = besideOf(path);
   removeLmdb(beside);
   const to = openLmdb(beside);
   try {
     for (let last: string | undefined; ; ) {
       const after = { start: last ?? beforeAll, exclusiveStart: last !== undefined, limit: copiedAtOnce };
-      const records = Array.from(from.getRange(after), ({ key, value }) => ({ key, value: Buffer.from(value) }));
+      const records = Array.from(from.getRange(after), ({ key, value }) => ({
+        key,
+        value: Buffer.from(value),
+      }));
       await to.batch(() => {
         for (const { key, value } of records) to.put(key, value);
       });
@@ -264,7 +278,8 @@ export function openLmdb(path: string): RootDatabase<Buffer, string> {
     noSubdir: true,
     encoding: "binary",
     keyEncoder: {
-      writeKey: (key: string, target: Buffer, position: number) => position + target.write(key, position, "utf8"),
+      writeKey: (key: string, target: Buffer, position: number) =>
+        position + target.write(key, position, "utf8"),
       readKey: (target: Buffer, start: number, end: number) => target.toString("utf8", start, end),
     },
     cache: false,

@@ -71,19 +71,29 @@ class Walk {
     const second = this.#readMeta(1, first.pageSize);
     check(Math.abs(first.txn - second.txn) <= 1, "the two head pages do not follow each other");
     this.meta = first.txn > second.txn ? first : second;
-    check(this.meta.last < size / this.meta.pageSize + 0x100_0000, "the head page names more pages than the file could have");
+    check(
+      this.meta.last < size / this.meta.pageSize + 0x100_0000,
+      "the head page names more pages than the file could have",
+    );
     this.#seen = new Uint8Array((this.meta.last >> 3) + 1);
     this.#see(0);
     this.#see(1);
   }
 
-  tree(tree: Tree, visit: (key: Buffer, value: Buffer) => void, compare: (a: Buffer, b: Buffer) => number): void {
+  tree(
+    tree: Tree,
+    visit: (key: Buffer, value: Buffer) => void,
+    compare: (a: Buffer, b: Buffer) => number,
+  ): void {
     this.#counts = { branches: 0, leaves: 0, overflows: 0, entries: 0 };
     this.#previous = undefined;
     if (tree.root !== undefined) this.#page(tree.root, tree.depth, undefined, undefined, visit, compare);
     const { branches, leaves, overflows, entries } = this.#counts;
     check(
-      branches === tree.branches && leaves === tree.leaves && overflows === tree.overflows && entries === tree.entries,
+      branches === tree.branches &&
+        leaves === tree.leaves &&
+        overflows === tree.overflows &&
+        entries === tree.entries,
       `the ${tree.name} tree holds ${entries} records on ${branches + leaves + overflows} pages, its head says ${tree.entries} on ${tree.branches + tree.leaves + tree.overflows}`,
     );
   }
@@ -119,7 +129,10 @@ class Walk {
     if (depth === 1) {
       this.#counts.leaves++;
       for (const { at, key } of nodes) {
-        check(this.#previous === undefined || compare(this.#previous, key) < 0, `page ${number} is out of order`);
+        check(
+          this.#previous === undefined || compare(this.#previous, key) < 0,
+          `page ${number} is out of order`,
+        );
         check(
           (low === undefined || compare(low, key) <= 0) && (high === undefined || compare(key, high) < 0),
           `page ${number} cannot be found by its keys`,
@@ -132,10 +145,16 @@ class Walk {
     }
     this.#counts.branches++;
     for (const [i, node] of nodes.entries()) {
-      const child = page.readUInt16LE(node.at) + page.readUInt16LE(node.at + 2) * 0x1_0000 + page.readUInt16LE(node.at + 4) * 0x1_0000_0000;
+      const child =
+        page.readUInt16LE(node.at) +
+        page.readUInt16LE(node.at + 2) * 0x1_0000 +
+        page.readUInt16LE(node.at + 4) * 0x1_0000_0000;
       const from = i === 0 ? low : node.key;
       const to = nodes[i + 1]?.key ?? high;
-      check(from === undefined || to === undefined || compare(from, to) < 0, `page ${number} is out of order`);
+      check(
+        from === undefined || to === undefined || compare(from, to) < 0,
+        `page ${number} is out of order`,
+      );
       this.#page(child, depth - 1, from, to, visit, compare);
     }
   }
@@ -145,12 +164,18 @@ class Walk {
     const lower = page.readUInt16LE(20);
     const upper = page.readUInt16LE(22);
     const leaf = (page.readUInt16LE(18) & flag.leaf) !== 0;
-    check(lower % 2 === 0 && lower <= upper && upper <= page.length - pageHeader, `page ${number} has impossible bounds`);
+    check(
+      lower % 2 === 0 && lower <= upper && upper <= page.length - pageHeader,
+      `page ${number} has impossible bounds`,
+    );
     const nodes: { readonly at: number; readonly key: Buffer }[] = [];
     let used = 0;
     for (let i = 0; i < lower; i += 2) {
       const at = page.readUInt16LE(pageHeader + i) + pageHeader;
-      check(at >= upper + pageHeader && at % 2 === 0 && at + nodeHeader <= page.length, `page ${number} points outside itself`);
+      check(
+        at >= upper + pageHeader && at % 2 === 0 && at + nodeHeader <= page.length,
+        `page ${number} points outside itself`,
+      );
       const keySize = page.readUInt16LE(at + 6);
       const flags = leaf ? page.readUInt16LE(at + 4) : 0;
       const big = flags === bigData;
@@ -173,7 +198,10 @@ class Walk {
     const first = this.#number(page, start);
     const pages = this.#number(page, start + 16);
     check(this.#number(page, start + 8) <= this.meta.txn, `page ${number} refers to a page from the future`);
-    check(pages === Math.floor((pageHeader - 1 + size) / this.meta.pageSize) + 1, `page ${number} refers to a record of another length`);
+    check(
+      pages === Math.floor((pageHeader - 1 + size) / this.meta.pageSize) + 1,
+      `page ${number} refers to a record of another length`,
+    );
     const overflow = this.#readPage(first, pages, flag.overflow);
     check(overflow.readUInt32LE(20) === pages, `page ${first} has another length than its record`);
     this.#counts.overflows += pages;
@@ -183,29 +211,56 @@ class Walk {
   #readPage(number: number, pages: number, kind: number): Buffer {
     for (let i = 0; i < pages; i++) this.#see(number + i);
     const page = this.#read(number * this.meta.pageSize, pages * this.meta.pageSize);
-    check(this.#number(page, 0) === number && page.readUInt16LE(18) === kind, `page ${number} is not the page it should be`);
+    check(
+      this.#number(page, 0) === number && page.readUInt16LE(18) === kind,
+      `page ${number} is not the page it should be`,
+    );
     check(this.#number(page, 8) <= this.meta.txn, `page ${number} is from the future`);
     return page;
   }
 
   #readMeta(index: number, pageSize: number): Meta {
     const page = this.#read(index * pageSize, 168);
-    check(this.#number(page, 0) === index && (page.readUInt16LE(18) & flag.meta) !== 0, "the head page is not one");
-    check(page.readUInt32LE(24) === magic && page.readUInt32LE(28) === dataVersion, "this is not a data file of this version");
+    check(
+      this.#number(page, 0) === index && (page.readUInt16LE(18) & flag.meta) !== 0,
+      "the head page is not one",
+    );
+    check(
+      page.readUInt32LE(24) === magic && page.readUInt32LE(28) === dataVersion,
+      "this is not a data file of this version",
+    );
     const size = page.readUInt32LE(48);
-    check(size >= 4096 && size <= 65536 && (size & (size - 1)) === 0, "the head page has an impossible page size");
-    check(page.readBigUInt64LE(32) === 0n && this.#number(page, 40) < 2 ** 44, "the head page has an impossible map");
+    check(
+      size >= 4096 && size <= 65536 && (size & (size - 1)) === 0,
+      "the head page has an impossible page size",
+    );
+    check(
+      page.readBigUInt64LE(32) === 0n && this.#number(page, 40) < 2 ** 44,
+      "the head page has an impossible map",
+    );
     // MDB_NOSUBDIR, and MDB_INTEGERKEY on the free list; none on our tree: another one would compare keys otherwise.
-    check(page.readUInt16LE(52) === 0x4008 && page.readUInt16LE(100) === 0, "the head page has unknown flags");
+    check(
+      page.readUInt16LE(52) === 0x4008 && page.readUInt16LE(100) === 0,
+      "the head page has unknown flags",
+    );
     const txn = this.#number(page, 152);
     check(txn === 0 || txn % 2 === index, "a head page stands in the other's place");
-    return { txn, last: this.#number(page, 144), pageSize: size, free: this.#tree(page, 48, "free"), main: this.#tree(page, 96, "main") };
+    return {
+      txn,
+      last: this.#number(page, 144),
+      pageSize: size,
+      free: this.#tree(page, 48, "free"),
+      main: this.#tree(page, 96, "main"),
+    };
   }
 
   #tree(page: Buffer, at: number, name: string): Tree {
     const depth = page.readUInt16LE(at + 6);
     const root = page.readBigUInt64LE(at + 40);
-    check(depth <= deepest && (depth === 0) === (root === noPage), `the ${name} tree has an impossible depth`);
+    check(
+      depth <= deepest && (depth === 0) === (root === noPage),
+      `the ${name} tree has an impossible depth`,
+    );
     return {
       name,
       depth,
@@ -232,7 +287,10 @@ class Walk {
   }
 
   #read(position: number, length: number): Buffer {
-    check(position + length <= this.#size, `the file ends at ${this.#size}, before page ${Math.floor(position / 4096)}`);
+    check(
+      position + length <= this.#size,
+      `the file ends at ${this.#size}, before page ${Math.floor(position / 4096)}`,
+    );
     const bytes = Buffer.allocUnsafe(length);
     check(readSync(this.#fd, bytes, 0, length, position) === length, "the file could not be read to its end");
     return bytes;

@@ -52,7 +52,10 @@ const caughtUpMs = 180_000;
 const pauseMs = 250;
 
 /** Connects to an etcd to list, add and remove its members. */
-export function openMembership({ patience = { healthy: healthyMs, caughtUp: caughtUpMs }, ...options }: MembershipOptions): Membership {
+export function openMembership({
+  patience = { healthy: healthyMs, caughtUp: caughtUpMs },
+  ...options
+}: MembershipOptions): Membership {
   return new EtcdMembership(new EtcdClient(options), options.clock, patience);
 }
 
@@ -61,7 +64,11 @@ class EtcdMembership implements Membership {
   readonly #clock: MembershipOptions["clock"];
   readonly #patience: NonNullable<MembershipOptions["patience"]>;
 
-  constructor(client: EtcdClient, clock: MembershipOptions["clock"], patience: NonNullable<MembershipOptions["patience"]>) {
+  constructor(
+    client: EtcdClient,
+    clock: MembershipOptions["clock"],
+    patience: NonNullable<MembershipOptions["patience"]>,
+  ) {
     this.#client = client;
     this.#clock = clock;
     this.#patience = patience;
@@ -90,7 +97,8 @@ class EtcdMembership implements Membership {
       if (before) await this.#client.changeMembers("MemberRemove", { ID: before.ID });
       members = members.filter((member) => member !== before);
       const there = members.find(({ peerURLs }) => peerURLs.includes(peer));
-      if (there && there.name !== "") throw new RangeError(`${peer} is the address of ${there.name}, which decides already`);
+      if (there && there.name !== "")
+        throw new RangeError(`${peer} is the address of ${there.name}, which decides already`);
       if (!there) await this.#client.changeMembers("MemberAdd", { peerURLs: [peer], isLearner: true });
       return initial(await this.#client.members(true), name);
     });
@@ -107,8 +115,11 @@ class EtcdMembership implements Membership {
   remove(name: string, peer?: string): Promise<void> {
     return this.#insist(this.#patience.healthy, async () => {
       const members = await this.#client.members(true);
-      const waiting = members.find((member) => member.name === "" && peer !== undefined && member.peerURLs.includes(peer));
-      for (const member of [named(members, name), waiting]) if (member) await this.#client.changeMembers("MemberRemove", { ID: member.ID });
+      const waiting = members.find(
+        (member) => member.name === "" && peer !== undefined && member.peerURLs.includes(peer),
+      );
+      for (const member of [named(members, name), waiting])
+        if (member) await this.#client.changeMembers("MemberRemove", { ID: member.ID });
     });
   }
 
@@ -125,7 +136,8 @@ class EtcdMembership implements Membership {
     return this.#insist(this.#patience.healthy, async () => {
       const members = await this.#client.members(true);
       if (!named(members, name)) throw new RangeError(`${name} does not vote`);
-      for (const { ID, name: other } of members) if (other !== name) await this.#client.changeMembers("MemberRemove", { ID });
+      for (const { ID, name: other } of members)
+        if (other !== name) await this.#client.changeMembers("MemberRemove", { ID });
     });
   }
 
@@ -163,7 +175,8 @@ class EtcdMembership implements Membership {
   }
 }
 
-const named = (members: readonly WireMember[], name: string): WireMember | undefined => members.find((member) => member.name === name);
+const named = (members: readonly WireMember[], name: string): WireMember | undefined =>
+  members.find((member) => member.name === name);
 
 /** Peer addresses by member. `name` is for the one that has none yet: etcd lets only one at a time learn. */
 const initial = (members: readonly WireMember[], name: string): Members =>
@@ -179,7 +192,9 @@ const final: ReadonlySet<RequestDeclined["why"]> = new Set<RequestDeclined["why"
 ]);
 
 const isPassing = (error: unknown): boolean =>
-  error instanceof RequestDeclined ? !final.has(error.why) : error instanceof StoreUnavailable || error instanceof AmbiguousOutcome;
+  error instanceof RequestDeclined
+    ? !final.has(error.why)
+    : error instanceof StoreUnavailable || error instanceof AmbiguousOutcome;
 
 /** Remedies for the operator. */
 const remedies: Partial<Record<RequestDeclined["why"], string>> = {

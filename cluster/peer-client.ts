@@ -18,7 +18,9 @@ export interface PeerRequest {
 
 interface AskingOptions {
   readonly identity: NodeIdentity;
-  readonly known: (node: string) => { readonly addresses: readonly string[]; readonly fingerprints: readonly string[] } | undefined;
+  readonly known: (
+    node: string,
+  ) => { readonly addresses: readonly string[]; readonly fingerprints: readonly string[] } | undefined;
   readonly clock: { after(ms: number, act: () => void): () => void };
 }
 
@@ -39,7 +41,8 @@ export class PeerClient {
 
   async call(node: string, path: string, asked: PeerRequest): Promise<PeerReply> {
     const known = this.#options.known(node);
-    if (!known || known.addresses.length === 0) throw new StoreUnavailable(`the box ${node} is not known, or was removed`);
+    if (!known || known.addresses.length === 0)
+      throw new StoreUnavailable(`the box ${node} is not known, or was removed`);
     let why: unknown;
     for (const address of known.addresses) {
       try {
@@ -70,7 +73,8 @@ export class PeerClient {
 
   async #ask(node: string, address: string, path: string, asked: PeerRequest): Promise<PeerReply> {
     const { body, query = {}, headers = {}, timeoutMs = usualMs, signal } = asked;
-    const json = body === undefined || Symbol.asyncIterator in body ? undefined : Buffer.from(JSON.stringify(body));
+    const json =
+      body === undefined || Symbol.asyncIterator in body ? undefined : Buffer.from(JSON.stringify(body));
     const search = new URLSearchParams(query).toString();
     const sending = request({
       agent: this.#agentFor(node),
@@ -78,7 +82,10 @@ export class PeerClient {
       port: Number(/:(\d+)$/.exec(address)?.[1] ?? 443),
       method: body === undefined ? "GET" : "POST",
       path: `/${path}${search === "" ? "" : `?${search}`}`,
-      headers: { ...headers, ...(json ? { "content-type": "application/json", "content-length": json.length } : {}) },
+      headers: {
+        ...headers,
+        ...(json ? { "content-type": "application/json", "content-length": json.length } : {}),
+      },
       ...(signal ? { signal } : {}),
     });
     const reply = replyOf(sending, { clock: this.#options.clock, timeoutMs, node });
@@ -105,7 +112,8 @@ export class PeerClient {
       // Not any certificate of the cluster's: that node's own.
       checkServerIdentity: (_host, shown) => {
         const fingerprint = fingerprintOf(pemOf(shown.raw));
-        if (shown.subject.CN === node && this.#options.known(node)?.fingerprints.includes(fingerprint)) return undefined;
+        if (shown.subject.CN === node && this.#options.known(node)?.fingerprints.includes(fingerprint))
+          return undefined;
         return new Error(`what answers there is not the box ${node}`);
       },
     });
@@ -114,4 +122,5 @@ export class PeerClient {
   }
 }
 
-const pemOf = (der: Buffer): string => `-----BEGIN CERTIFICATE-----\n${der.toString("base64")}\n-----END CERTIFICATE-----\n`;
+const pemOf = (der: Buffer): string =>
+  `-----BEGIN CERTIFICATE-----\n${der.toString("base64")}\n-----END CERTIFICATE-----\n`;

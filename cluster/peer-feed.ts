@@ -9,7 +9,11 @@ import { metaKey } from "./store-move.ts";
 import { type Change, RevisionCompacted, type KeyValue, type Revision, StoreUnavailable } from "./store.ts";
 
 /** A voter's relay, as an observer reads it. `next` names another voter with each try, which begins with asking for the head. */
-export function peerFeed(peers: Pick<Peers, "call">, next: () => string | undefined, scope: Scope = "shared"): Feed {
+export function peerFeed(
+  peers: Pick<Peers, "call">,
+  next: () => string | undefined,
+  scope: Scope = "shared",
+): Feed {
   let node: string | undefined;
   const ask = (path: string, query: Record<string, string> = {}, signal?: AbortSignal) => {
     if (node === undefined) throw new StoreUnavailable("no box that votes is known");
@@ -22,7 +26,9 @@ export function peerFeed(peers: Pick<Peers, "call">, next: () => string | undefi
       return (await ask(paths.head)).json<Position>();
     },
     snapshot: async (revision) => {
-      const lines = linesOf((await ask(paths.snapshot, revision === undefined ? {} : { at: String(revision) })).body);
+      const lines = linesOf(
+        (await ask(paths.snapshot, revision === undefined ? {} : { at: String(revision) })).body,
+      );
       const { value } = await lines.next();
       return { at: JSON.parse(value ?? "{}") as Position, items: itemsOf(lines) };
     },
@@ -39,7 +45,8 @@ export function peerFeed(peers: Pick<Peers, "call">, next: () => string | undefi
         if ("b" in line) yield { beat: line.b, ...executorOf(line.e) };
         else {
           const changes = line.c.map(([key, value]): Change => ({ key, value }));
-          if (changes.some(({ key, value }) => key === metaKey && isOther(value, after.incarnation))) throw new StoreReplaced();
+          if (changes.some(({ key, value }) => key === metaKey && isOther(value, after.incarnation)))
+            throw new StoreReplaced();
           yield { revision: line.r, changes };
         }
       }
@@ -54,9 +61,12 @@ const isOther = (meta: string | undefined, incarnation: string): boolean =>
 async function* itemsOf(lines: AsyncGenerator<string>): AsyncGenerator<readonly KeyValue[]> {
   let count = 0;
   for await (const text of lines) {
-    const line = JSON.parse(text) as readonly (readonly [string, string, number])[] | { readonly end: number };
+    const line = JSON.parse(text) as
+      | readonly (readonly [string, string, number])[]
+      | { readonly end: number };
     if ("end" in line) {
-      if (line.end !== count) throw new StoreUnavailable(`the snapshot has ${count} keys, and said ${line.end}`);
+      if (line.end !== count)
+        throw new StoreUnavailable(`the snapshot has ${count} keys, and said ${line.end}`);
       return;
     }
     count += line.length;

@@ -31,11 +31,18 @@ const silenceMs = 15_000;
 const longestJson = 16 * 1024 * 1024;
 
 /** Waits for the reply to a request. A request surely did not leave where there was no connection, or one that was not secured. */
-export async function replyOf(sending: ClientRequest, { clock, timeoutMs, node }: ReplyOptions): Promise<PeerReply> {
+export async function replyOf(
+  sending: ClientRequest,
+  { clock, timeoutMs, node }: ReplyOptions,
+): Promise<PeerReply> {
   let sent = false;
   sending.once("socket", (socket) => {
     // A kept connection is secured already; of a new one nothing leaves before it is.
-    if (socket.connecting || !("encrypted" in socket) || (socket as { secureConnecting?: boolean }).secureConnecting)
+    if (
+      socket.connecting ||
+      !("encrypted" in socket) ||
+      (socket as { secureConnecting?: boolean }).secureConnecting
+    )
       socket.once("secureConnect", () => (sent = true));
     else sent = true;
   });
@@ -48,7 +55,10 @@ export async function replyOf(sending: ClientRequest, { clock, timeoutMs, node }
     answer.setTimeout(silenceMs, () => answer.destroy(new Error(`nothing was heard for ${silenceMs} ms`)));
     const { statusCode = 500 } = answer;
     if (statusCode < 400) return reply(answer);
-    const { code = "fault", problem = `answer ${statusCode}` } = await readJson<{ code?: string; problem?: string }>(answer);
+    const { code = "fault", problem = `answer ${statusCode}` } = await readJson<{
+      code?: string;
+      problem?: string;
+    }>(answer);
     // A box that fails amid a request may have carried it out.
     throw statusCode < 500 ? new RequestRejected(code, problem) : new AmbiguousOutcome(problem);
   } catch (error) {
@@ -78,6 +88,9 @@ async function readJson<T>(answer: IncomingMessage): Promise<T> {
     return JSON.parse(Buffer.concat(parts).toString()) as T;
   } catch (error) {
     answer.destroy();
-    throw new AmbiguousOutcome(`the answer was not whole: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+    throw new AmbiguousOutcome(
+      `the answer was not whole: ${error instanceof Error ? error.message : String(error)}`,
+      { cause: error },
+    );
   }
 }

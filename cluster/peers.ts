@@ -117,7 +117,9 @@ class HttpsPeers implements Peers {
     );
     this.#server.maxConnections = mostConnections;
     this.#server.on("secureConnection", (socket: TLSSocket) => this.#connected(socket));
-    this.#server.on("tlsClientError", (error, socket) => this.#tell(addressOf(socket), "a connection was not made", error.message));
+    this.#server.on("tlsClientError", (error, socket) =>
+      this.#tell(addressOf(socket), "a connection was not made", error.message),
+    );
     // A request that is none: the connection ends, nothing is answered.
     this.#server.on("clientError", (_error, socket) => socket.destroy());
   }
@@ -216,9 +218,13 @@ class HttpsPeers implements Peers {
     const node = this.#nodeOf(socket);
     if (node === undefined && route?.open !== true) {
       this.#tell(from, "a stranger was turned away", strangeness(socket));
-      return turnAway(asked, answer, 403, { code: "no-member", problem: `this box is no member of the cluster (${strangeness(socket)})` });
+      return turnAway(asked, answer, 403, {
+        code: "no-member",
+        problem: `this box is no member of the cluster (${strangeness(socket)})`,
+      });
     }
-    if (!route) return turnAway(asked, answer, 404, { code: "no-route", problem: `this box does not answer /${path}` });
+    if (!route)
+      return turnAway(asked, answer, 404, { code: "no-route", problem: `this box does not answer /${path}` });
     const gone = new AbortController();
     answer.once("close", () => gone.abort());
     try {
@@ -247,7 +253,8 @@ class HttpsPeers implements Peers {
   }
 }
 
-const addressOf = (socket: { remoteAddress?: string | undefined }): string => (socket.remoteAddress ?? "").replace(/^::ffff:/, "");
+const addressOf = (socket: { remoteAddress?: string | undefined }): string =>
+  (socket.remoteAddress ?? "").replace(/^::ffff:/, "");
 
 const strangeness = (socket: TLSSocket): string =>
   socket.authorized
@@ -277,13 +284,21 @@ export async function readJson<T>(body: AsyncIterable<Uint8Array>): Promise<T> {
   return JSON.parse(Buffer.concat(parts).toString()) as T;
 }
 
-function turnAway(asked: IncomingMessage, answer: ServerResponse, status: number, why: { code: string; problem: string }): void {
+function turnAway(
+  asked: IncomingMessage,
+  answer: ServerResponse,
+  status: number,
+  why: { code: string; problem: string },
+): void {
   asked.resume();
   answer.writeHead(status, { "content-type": "application/json", connection: "close" });
   answer.end(JSON.stringify(why));
 }
 
-async function send(answer: ServerResponse, { status = 200, headers = {}, body = {} }: PeerAnswer): Promise<void> {
+async function send(
+  answer: ServerResponse,
+  { status = 200, headers = {}, body = {} }: PeerAnswer,
+): Promise<void> {
   if (Symbol.asyncIterator in body) {
     answer.writeHead(status, headers);
     answer.flushHeaders();

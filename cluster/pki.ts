@@ -77,7 +77,11 @@ export async function makeCa(name: string, tools: SigningTools): Promise<KeyAndC
 export async function makeRequest(): Promise<{ readonly key: string; readonly csr: string }> {
   const x509 = await library();
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
-  const csr = await x509.Pkcs10CertificateRequestGenerator.create({ name: "CN=quoin", keys, signingAlgorithm: algorithm });
+  const csr = await x509.Pkcs10CertificateRequestGenerator.create({
+    name: "CN=quoin",
+    keys,
+    signingAlgorithm: algorithm,
+  });
   return { key: await pemOf(keys.privateKey), csr: csr.toString("pem") };
 }
 
@@ -117,11 +121,18 @@ export async function sign(
       new x509.SubjectAlternativeNameExtension([
         { type: "dns", value: nameOf(node) },
         ...(voter ? [{ type: "dns" as const, value: votersName }] : []),
-        ...hosts.map((host) => (isIP(host) ? { type: "ip" as const, value: host } : { type: "dns" as const, value: host.toLowerCase() })),
+        ...hosts.map((host) =>
+          isIP(host)
+            ? { type: "ip" as const, value: host }
+            : { type: "dns" as const, value: host.toLowerCase() },
+        ),
       ]),
       new x509.BasicConstraintsExtension(false, undefined, true),
       new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
-      new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth, x509.ExtendedKeyUsage.clientAuth]),
+      new x509.ExtendedKeyUsageExtension([
+        x509.ExtendedKeyUsage.serverAuth,
+        x509.ExtendedKeyUsage.clientAuth,
+      ]),
       await x509.SubjectKeyIdentifierExtension.create(request.publicKey),
       await x509.AuthorityKeyIdentifierExtension.create(above.publicKey),
     ],
@@ -131,7 +142,10 @@ export async function sign(
 
 /** Accepts the addresses that a box gives itself, but no name of a box or of the voters, and no wildcard, which would cover all of them. */
 const isHost = (host: string): boolean =>
-  isIP(host) !== 0 || (/^(?!-)[a-z0-9-]+(\.[a-z0-9-]+)*$/i.test(host) && host.length < 254 && !/(^|\.)quoin\.internal$/i.test(host));
+  isIP(host) !== 0 ||
+  (/^(?!-)[a-z0-9-]+(\.[a-z0-9-]+)*$/i.test(host) &&
+    host.length < 254 &&
+    !/(^|\.)quoin\.internal$/i.test(host));
 
 const longestRequest = 8_192;
 
@@ -143,16 +157,24 @@ async function readRequest(csr: string) {
   try {
     request = new x509.Pkcs10CertificateRequest(csr);
     const key = createPublicKey({ key: Buffer.from(request.publicKey.rawData), format: "der", type: "spki" });
-    isGood = key.asymmetricKeyType === "ec" && key.asymmetricKeyDetails?.namedCurve === "prime256v1" && (await request.verify());
+    isGood =
+      key.asymmetricKeyType === "ec" &&
+      key.asymmetricKeyDetails?.namedCurve === "prime256v1" &&
+      (await request.verify());
   } catch {
     // told below
   }
-  if (request === undefined || !isGood) throw new TypeError("this is no certificate request for a key on P-256 that its sender holds");
+  if (request === undefined || !isGood)
+    throw new TypeError("this is no certificate request for a key on P-256 that its sender holds");
   return request;
 }
 
 /** Revocation list for etcd, with valid certificates whose boxes were removed. */
-export async function crl(ca: KeyAndCertificate, serials: readonly string[], tools: SigningTools): Promise<string> {
+export async function crl(
+  ca: KeyAndCertificate,
+  serials: readonly string[],
+  tools: SigningTools,
+): Promise<string> {
   const x509 = await library();
   const above = new x509.X509Certificate(ca.certificate);
   const list = await x509.X509CrlGenerator.create({
@@ -171,9 +193,14 @@ export async function crl(ca: KeyAndCertificate, serials: readonly string[], too
 /** Says whether the certificate is that authority's, for this node and this key. */
 export function isWhole({ node, key, certificate, ca }: NodeIdentity): boolean {
   try {
-    const [leaf, above] = [new X509Certificate(certificate), new X509Certificate(ca)];
+    const leaf = new X509Certificate(certificate);
+    const above = new X509Certificate(ca);
     const isSigned = leaf.checkIssued(above) && leaf.verify(above.publicKey);
-    return isSigned && leaf.checkPrivateKey(createPrivateKey(key)) && leaf.subject.split("\n").includes(`CN=${node}`);
+    return (
+      isSigned &&
+      leaf.checkPrivateKey(createPrivateKey(key)) &&
+      leaf.subject.split("\n").includes(`CN=${node}`)
+    );
   } catch {
     return false;
   }
@@ -195,7 +222,13 @@ export function hostOf(address: string): string {
 }
 
 const signingKeyOf = ({ key }: KeyAndCertificate): Promise<webcrypto.CryptoKey> =>
-  webcrypto.subtle.importKey("pkcs8", createPrivateKey(key).export({ format: "der", type: "pkcs8" }), algorithm, false, ["sign"]);
+  webcrypto.subtle.importKey(
+    "pkcs8",
+    createPrivateKey(key).export({ format: "der", type: "pkcs8" }),
+    algorithm,
+    false,
+    ["sign"],
+  );
 
 async function pemOf(key: webcrypto.CryptoKey): Promise<string> {
   const pkcs8 = Buffer.from(await webcrypto.subtle.exportKey("pkcs8", key)).toString("base64");
@@ -203,4 +236,5 @@ async function pemOf(key: webcrypto.CryptoKey): Promise<string> {
 }
 
 /** Serial number as a revocation list names it, in hex. */
-export const serialOf = (certificate: string): string => new X509Certificate(certificate).serialNumber.toLowerCase();
+export const serialOf = (certificate: string): string =>
+  new X509Certificate(certificate).serialNumber.toLowerCase();

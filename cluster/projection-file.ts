@@ -54,7 +54,8 @@ export class ProjectionFile {
   constructor(directory: string, clock: ProjectionClock, discarded: (why: string) => void) {
     this.#clock = clock;
     mkdirSync(directory, { recursive: true, mode: 0o700 });
-    const [file, opening] = [join(directory, "projection.mdb"), join(directory, "opening")];
+    const file = join(directory, "projection.mdb");
+    const opening = join(directory, "opening");
     this.#path = file;
     // A file that ends the process that looks at it would end every one after it.
     if (existsSync(opening)) {
@@ -69,7 +70,9 @@ export class ProjectionFile {
       void database.close();
       removeLmdb(file);
       discarded(error instanceof Error ? error.message : String(error));
-      [this.#position, this.#scope, this.#keys] = [nowhere, undefined, 0];
+      this.#position = nowhere;
+      this.#scope = undefined;
+      this.#keys = 0;
       database = openLmdb(file);
     }
     this.#database = database;
@@ -94,12 +97,16 @@ export class ProjectionFile {
     const bytes = this.#database.getBinaryFast(name);
     if (bytes === undefined) return undefined;
     const size = bytes.length;
-    if (!isIntact(name, bytes, size)) throw new StoreDamaged(`the copy of ${JSON.stringify(key.slice(0, 80))} does not match its checksum`);
+    if (!isIntact(name, bytes, size))
+      throw new StoreDamaged(`the copy of ${JSON.stringify(key.slice(0, 80))} does not match its checksum`);
     return decodeEntry(bytes, size);
   }
 
   /** Records in byte order, read a page at a time: a caller that stops half-way holds nothing. */
-  *scan(prefix: string, { after, limit = Number.POSITIVE_INFINITY }: { after?: string; limit?: number } = {}): Generator<KeyValue> {
+  *scan(
+    prefix: string,
+    { after, limit = Number.POSITIVE_INFINITY }: { after?: string; limit?: number } = {},
+  ): Generator<KeyValue> {
     for (let last = after, left = limit; left > 0; ) {
       const items = entriesOf(this.#database, prefix, last, Math.min(left, atOnce));
       this.#hasRead(items.length);
@@ -190,7 +197,8 @@ export class ProjectionFile {
       if (keys > 0) throw new StoreDamaged("it has keys and no head");
       return;
     }
-    if (!isIntact(entryName(headKey), head, head.length)) throw new StoreDamaged("its head does not match its checksum");
+    if (!isIntact(entryName(headKey), head, head.length))
+      throw new StoreDamaged("its head does not match its checksum");
     const { value, revision } = decodeEntry(head, head.length);
     const said = JSON.parse(value) as { incarnation: string; scope?: Scope; keys: number };
     if (said.keys !== keys) throw new StoreDamaged(`it says that it has ${said.keys} keys, and has ${keys}`);
@@ -205,10 +213,18 @@ const atOnce = 500;
 const muchRead = 10_000;
 const letGoAfterMs = 5_000;
 
-function entriesOf(database: RootDatabase<Buffer, string>, prefix: string, after: string | undefined, limit: number): KeyValue[] {
+function entriesOf(
+  database: RootDatabase<Buffer, string>,
+  prefix: string,
+  after: string | undefined,
+  limit: number,
+): KeyValue[] {
   const items: KeyValue[] = [];
   const beyond = after !== undefined && Buffer.compare(Buffer.from(after), Buffer.from(prefix)) >= 0;
-  for (const { key: name, value } of database.getRange({ start: entryName(beyond ? after : prefix), exclusiveStart: beyond })) {
+  for (const { key: name, value } of database.getRange({
+    start: entryName(beyond ? after : prefix),
+    exclusiveStart: beyond,
+  })) {
     if (items.length >= limit || !name.startsWith(entryName(prefix))) break;
     if (!isIntact(name, value, value.length))
       throw new StoreDamaged(`the copy of ${JSON.stringify(name.slice(1, 81))} does not match its checksum`);

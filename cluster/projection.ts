@@ -3,8 +3,20 @@
 import type { Heartbeat, Feed } from "./feed.ts";
 import { StoreReplaced } from "./feed.ts";
 import type { FollowedProjection } from "./followed-keys.ts";
-import { type Position, type ProjectionClock, ProjectionFile, type KeyWrite, type Scope } from "./projection-file.ts";
-import { type Change, RevisionCompacted, type KeyValue, type Revision, type RevisionChanges } from "./store.ts";
+import {
+  type Position,
+  type ProjectionClock,
+  ProjectionFile,
+  type KeyWrite,
+  type Scope,
+} from "./projection-file.ts";
+import {
+  type Change,
+  RevisionCompacted,
+  type KeyValue,
+  type Revision,
+  type RevisionChanges,
+} from "./store.ts";
 
 export interface Replica extends FollowedProjection {
   readonly position: Position;
@@ -40,7 +52,8 @@ export interface ProjectionOptions {
 }
 
 /** Between two rounds of trying all feeds. */
-const [firstPauseMs, lastPauseMs] = [100, 3_000];
+const firstPauseMs = 100;
+const lastPauseMs = 3_000;
 /** Interval for trying a lost feed again while another one is followed. */
 const lookEveryMs = 2_000;
 /** Revisions read ahead of the disk. */
@@ -123,7 +136,9 @@ class LocalReplica implements Replica {
     await this.#writing;
     this.#writing = this.#waiting.length > 0 ? this.#write() : undefined;
     if (found.length > 0)
-      this.#options.log.error("the copy of the ledger differed and was mended", { keys: found.map(({ key }) => key).slice(0, 20) });
+      this.#options.log.error("the copy of the ledger differed and was mended", {
+        keys: found.map(({ key }) => key).slice(0, 20),
+      });
     return found.map(({ key }) => key);
   }
 
@@ -170,7 +185,10 @@ class LocalReplica implements Replica {
       } catch (error) {
         done();
         if (!(error instanceof RevisionCompacted) && !(error instanceof StoreReplaced)) throw error;
-        await this.#readAnew(feed, error instanceof RevisionCompacted ? "what came since is gone" : "another life of the ledger");
+        await this.#readAnew(
+          feed,
+          error instanceof RevisionCompacted ? "what came since is gone" : "another life of the ledger",
+        );
       }
     }
   }
@@ -195,7 +213,8 @@ class LocalReplica implements Replica {
 
   #heard({ beat, executor }: Heartbeat): void {
     if (this.#waiting.length === 0 && !this.#writing) this.#beat = Math.max(this.#beat, beat);
-    if (executor !== this.#state.executor && executor !== undefined) this.#state = { ...this.#state, executor };
+    if (executor !== this.#state.executor && executor !== undefined)
+      this.#state = { ...this.#state, executor };
   }
 
   /** Put aside until the disk has taken what came before; then all that waits goes at once. */
@@ -211,7 +230,9 @@ class LocalReplica implements Replica {
       while (this.#waiting.length > 0) {
         const taken = this.#waiting;
         this.#waiting = [];
-        const puts = taken.flatMap(({ revision, changes }) => changes.map((change): KeyWrite => ({ ...change, revision })));
+        const puts = taken.flatMap(({ revision, changes }) =>
+          changes.map((change): KeyWrite => ({ ...change, revision })),
+        );
         const revision = taken.at(-1)?.revision ?? this.revision;
         await this.#file.write(puts, { ...this.#file.position, revision });
         for (const changes of taken) for (const tell of this.#followers) tell(changes);
@@ -241,7 +262,12 @@ class LocalReplica implements Replica {
     this.#options.log.info("the ledger was read", { keys: this.keys, changed: changes.length, ...at });
   }
 
-  async #tell(changes: RevisionChanges, puts: readonly KeyWrite[], position: Position, scope = this.#file.scope): Promise<void> {
+  async #tell(
+    changes: RevisionChanges,
+    puts: readonly KeyWrite[],
+    position: Position,
+    scope = this.#file.scope,
+  ): Promise<void> {
     await this.#file.write(puts, position, scope);
     for (const tell of this.#followers) tell(changes);
   }
@@ -270,7 +296,8 @@ class LocalReplica implements Replica {
         if (same) before = old.next();
       }
     }
-    for (; !before.done; before = old.next()) puts.push({ key: before.value.key, value: undefined, revision: before.value.revision });
+    for (; !before.done; before = old.next())
+      puts.push({ key: before.value.key, value: undefined, revision: before.value.revision });
     return puts;
   }
 
@@ -304,4 +331,5 @@ class LocalReplica implements Replica {
 }
 
 /** LMDB's and etcd's: of the bytes. */
-const order = (a: string, b: string): number => (a === b ? 0 : Buffer.compare(Buffer.from(a), Buffer.from(b)));
+const order = (a: string, b: string): number =>
+  a === b ? 0 : Buffer.compare(Buffer.from(a), Buffer.from(b));

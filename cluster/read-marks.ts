@@ -19,7 +19,8 @@ export class ReadMarks {
 
   /** Oldest revision that is being read; undefined: none. */
   oldest(): Revision | undefined {
-    for (const [revision, at] of this.#at) if (this.#clock.monotonic() - at > pauseMs) this.#at.delete(revision);
+    for (const [revision, at] of this.#at)
+      if (this.#clock.monotonic() - at > pauseMs) this.#at.delete(revision);
     return this.#at.size === 0 ? undefined : Math.min(...this.#at.keys());
   }
 }

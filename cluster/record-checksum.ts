@@ -25,4 +25,5 @@ export const isIntact = (name: string, record: Uint8Array, size: number): boolea
 export const sumOf = (record: Uint8Array): number =>
   ((record[0] ?? 0) | ((record[1] ?? 0) << 8) | ((record[2] ?? 0) << 16) | ((record[3] ?? 0) << 24)) >>> 0;
 
-const checksum = (name: string, record: Uint8Array, size: number): number => crc32(record.subarray(headerBytes, size), crc32(name));
+const checksum = (name: string, record: Uint8Array, size: number): number =>
+  crc32(record.subarray(headerBytes, size), crc32(name));

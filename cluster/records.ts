@@ -50,7 +50,11 @@ const revisionBytes = 6;
 const valueStart = headerBytes + revisionBytes;
 
 /** Encodes a key's revision and value as a record, and answers its checksum too. */
-export function encodeEntry(key: string, value: string, revision: Revision): { readonly record: Buffer; readonly sum: number } {
+export function encodeEntry(
+  key: string,
+  value: string,
+  revision: Revision,
+): { readonly record: Buffer; readonly sum: number } {
   const record = Buffer.allocUnsafe(valueStart + Buffer.byteLength(value));
   record.writeUIntLE(revision, headerBytes, revisionBytes);
   record.write(value, valueStart, "utf8");
@@ -73,14 +77,16 @@ const sizeOf = (text: string | undefined): number => (text === undefined ? 0 : B
 /** Encodes a history record. Per change: lengths of key, value and former value, the former revision, then the three texts. */
 export function encodeVersion(revision: Revision, changes: readonly KeyChange[]): Buffer {
   let size = headerBytes;
-  for (const { key, value, before } of changes) size += changeHeader + Buffer.byteLength(key) + sizeOf(value) + sizeOf(before?.value);
+  for (const { key, value, before } of changes)
+    size += changeHeader + Buffer.byteLength(key) + sizeOf(value) + sizeOf(before?.value);
   const record = Buffer.allocUnsafe(size);
   let at = headerBytes;
   for (const { key, value, before } of changes) {
     const text = at + changeHeader;
     const keySize = record.write(key, text, "utf8");
     const valueSize = value === undefined ? 0 : record.write(value, text + keySize, "utf8");
-    const beforeSize = before === undefined ? 0 : record.write(before.value, text + keySize + valueSize, "utf8");
+    const beforeSize =
+      before === undefined ? 0 : record.write(before.value, text + keySize + valueSize, "utf8");
     record.writeUInt32LE(keySize, at);
     record.writeUInt32LE(value === undefined ? absent : valueSize, at + 4);
     record.writeUIntLE(before?.revision ?? 0, at + 8, revisionBytes);
@@ -107,7 +113,10 @@ export function decodeVersion(record: Buffer, size: number): KeyChange[] {
     changes.push({
       key: record.toString("utf8", text, afterKey),
       value: valueSize === absent ? undefined : record.toString("utf8", afterKey, afterValue),
-      before: beforeSize === absent ? undefined : { value: record.toString("utf8", afterValue, at), revision: beforeRevision },
+      before:
+        beforeSize === absent
+          ? undefined
+          : { value: record.toString("utf8", afterValue, at), revision: beforeRevision },
     });
   }
   return changes;
@@ -116,7 +125,8 @@ export function decodeVersion(record: Buffer, size: number): KeyChange[] {
 /** Encodes the store's summary as a record with a checksum. */
 export const encodeSummary = (summary: Summary): Buffer => encodeDocument(summaryName, summary);
 /** Decodes the store's summary from its record. */
-export const decodeSummary = (record: Buffer, size: number): Summary => decodeDocument(record, size) as Summary;
+export const decodeSummary = (record: Buffer, size: number): Summary =>
+  decodeDocument(record, size) as Summary;
 
 /** Head of a copy of a store: its revision and contents, written in the same transaction. */
 export interface CopyHead {
@@ -129,7 +139,8 @@ export interface CopyHead {
 
 export const copyHeadName = "p";
 /** Decodes the head record of a projection's file. */
-export const decodeHead = (record: Buffer, size: number): CopyHead => decodeDocument(record, size) as CopyHead;
+export const decodeHead = (record: Buffer, size: number): CopyHead =>
+  decodeDocument(record, size) as CopyHead;
 
 function encodeDocument(name: string, content: object): Buffer {
   const text = JSON.stringify(content);
@@ -139,4 +150,5 @@ function encodeDocument(name: string, content: object): Buffer {
   return record;
 }
 
-const decodeDocument = (record: Buffer, size: number): unknown => JSON.parse(record.toString("utf8", headerBytes, size));
+const decodeDocument = (record: Buffer, size: number): unknown =>
+  JSON.parse(record.toString("utf8", headerBytes, size));

@@ -2,7 +2,15 @@
 // found. Its memory is given back when it ends, and a file bad enough to crash a reader does not take the box with it.
 import { isIntact, sumOf } from "./record-checksum.ts";
 import { BadPage, walkPages } from "./lmdb-pages.ts";
-import { type CopyHead, copyHeadName, decodeHead, decodeSummary, emptySummary, type Summary, summaryName } from "./records.ts";
+import {
+  type CopyHead,
+  copyHeadName,
+  decodeHead,
+  decodeSummary,
+  emptySummary,
+  type Summary,
+  summaryName,
+} from "./records.ts";
 import { readWitness } from "./witness.ts";
 
 /** Contents of a sound file of each kind: a store; a copy of one, which has no head where it was not finished. */
@@ -25,13 +33,15 @@ function eachRecord(file: string, visit: (name: string, record: Buffer) => void)
     // Ends with its parent: in a process group of its own, nothing else ends this process when the box is killed.
     if (++records % lookEvery === 0 && process.ppid !== parent) process.exit(1);
     const name = nameBytes.toString("utf8");
-    if (!isIntact(name, record, record.length)) throw new BadPage(`the record ${shown(name)} does not match its checksum`);
+    if (!isIntact(name, record, record.length))
+      throw new BadPage(`the record ${shown(name)} does not match its checksum`);
     visit(name, record);
   });
 }
 
 const shown = (name: string): string => JSON.stringify(name.slice(0, 80));
-const unknown = (name: string): BadPage => new BadPage(`there is a record of an unknown kind, ${shown(name)}`);
+const unknown = (name: string): BadPage =>
+  new BadPage(`there is a record of an unknown kind, ${shown(name)}`);
 
 const digits = /^h\d{16}$/;
 
@@ -78,9 +88,13 @@ function scanCopy(file: string): Kinds["copy"] {
   return { head };
 }
 
-function checkCounts<Found extends Readonly<Record<string, number>>>(found: Found, said: { readonly [K in keyof Found]: number }): void {
+function checkCounts<Found extends Readonly<Record<string, number>>>(
+  found: Found,
+  said: { readonly [K in keyof Found]: number },
+): void {
   for (const what of Object.keys(found))
-    if (said[what] !== found[what]) throw new BadPage(`records are missing or too many (${what} ${found[what]}, expected ${said[what]})`);
+    if (said[what] !== found[what])
+      throw new BadPage(`records are missing or too many (${what} ${found[what]}, expected ${said[what]})`);
 }
 
 function answer(): Kinds[keyof Kinds] | ScanProblem {
@@ -96,6 +110,7 @@ function answer(): Kinds[keyof Kinds] | ScanProblem {
 
 /** Damaged lengths lead the walk over the end of a page. */
 const isBeyond = (error: unknown): boolean =>
-  ["ERR_OUT_OF_RANGE", "ERR_BUFFER_OUT_OF_BOUNDS"].includes((error as NodeJS.ErrnoException).code ?? "") || error instanceof SyntaxError;
+  ["ERR_OUT_OF_RANGE", "ERR_BUFFER_OUT_OF_BOUNDS"].includes((error as NodeJS.ErrnoException).code ?? "") ||
+  error instanceof SyntaxError;
 
 process.send?.(answer());

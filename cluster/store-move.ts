@@ -37,7 +37,8 @@ export async function moveToEtcd({
 }): Promise<CopyResult> {
   const { revision } = from.projection;
   const copied = await copyStore(from.projection.scan(""), to, incarnation);
-  if (from.projection.revision !== revision) throw new TypeError("somebody wrote to the store while it was moved");
+  if (from.projection.revision !== revision)
+    throw new TypeError("somebody wrote to the store while it was moved");
   return copied;
 }
 
@@ -63,7 +64,8 @@ export async function copyStore(
     to,
     withoutHead(items, digest, (value) => (head = value)),
   );
-  if (head === undefined) throw new StoreDamaged("what is to be copied has no head: it is not the whole of a store");
+  if (head === undefined)
+    throw new StoreDamaged("what is to be copied has no head: it is not the whole of a store");
   const there = await digestOf(to);
   const given = digest.done();
   if (there.keys !== given.keys || there.digest !== given.digest)
@@ -90,7 +92,8 @@ export async function fill(
   const flush = async (): Promise<void> => {
     if (writes.length > 0) await store.commit({ compares: [], writes });
     filled += writes.length;
-    [writes, bytes] = [[], 0];
+    writes = [];
+    bytes = 0;
   };
   for await (const { key, value } of items) {
     const size = Buffer.byteLength(key) + Buffer.byteLength(value);

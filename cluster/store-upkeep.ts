@@ -66,14 +66,21 @@ export class StoreUpkeep {
     await this.#compact(size.full || isTight(size), size.full ? 1 : leastRevisions);
     const sizes = await this.#giveBack(size.full);
     if (!size.full) return;
-    if (!sizes.every(hasRoom)) return log.error("the ledger's store stays full: what it holds now needs all its room", { sizes });
+    if (!sizes.every(hasRoom))
+      return log.error("the ledger's store stays full: what it holds now needs all its room", { sizes });
     await file.reopen();
     log.info("the ledger's store accepts writes again", { sizes });
   }
 
   async #compact(tight: boolean, least: number): Promise<void> {
     const { store, head, copies, reads, clock } = this.#parts;
-    const upTo = this.#horizon.next({ now: clock.monotonic(), head: head(), copies: copies(), reads: reads(), tight });
+    const upTo = this.#horizon.next({
+      now: clock.monotonic(),
+      head: head(),
+      copies: copies(),
+      reads: reads(),
+      tight,
+    });
     if (upTo - this.#compacted < least) return;
     await store.compact(upTo);
     this.#compacted = upTo;
@@ -90,7 +97,9 @@ export class StoreUpkeep {
     const sizes: StoreSize[] = [];
     for (const member of others()) {
       if (member.size === undefined) continue;
-      sizes.push(member.isInStep && isDue(member.size) ? await this.#defragment(member, member.size) : member.size);
+      sizes.push(
+        member.isInStep && isDue(member.size) ? await this.#defragment(member, member.size) : member.size,
+      );
     }
     const own = await file.look();
     if (!isDue(own)) return [...sizes, own];

@@ -31,7 +31,11 @@ export interface Transaction {
 
 export type CommitResult =
   | { readonly committed: true; readonly revision: Revision }
-  | { readonly committed: false; readonly revision: Revision; readonly found: readonly (KeyValue | undefined)[] };
+  | {
+      readonly committed: false;
+      readonly revision: Revision;
+      readonly found: readonly (KeyValue | undefined)[];
+    };
 
 export interface Change {
   readonly key: string;

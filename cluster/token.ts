@@ -27,8 +27,14 @@ export function readToken(text: string): Token | undefined {
   const [start, body = "", sum, ...more] = text.trim().split(".");
   if (start !== mark || sum !== sumOf(body) || more.length > 0) return undefined;
   try {
-    const [addresses, pin, secret, until] = JSON.parse(Buffer.from(body, "base64url").toString()) as [string[], string, string, number];
-    const good = Array.isArray(addresses) && addresses.length > 0 && addresses.every((one) => typeof one === "string");
+    const [addresses, pin, secret, until] = JSON.parse(Buffer.from(body, "base64url").toString()) as [
+      string[],
+      string,
+      string,
+      number,
+    ];
+    const good =
+      Array.isArray(addresses) && addresses.length > 0 && addresses.every((one) => typeof one === "string");
     return good && /^[0-9a-f]{64}$/.test(pin) && typeof secret === "string" && Number.isSafeInteger(until)
       ? { addresses, pin, secret, until }
       : undefined;
@@ -38,6 +44,7 @@ export function readToken(text: string): Token | undefined {
 }
 
 /** Hash of the secret, as the state keeps it. */
-export const hashOf = (secret: string): string => createHash("sha256").update(`quoin join ${secret}`).digest("base64url");
+export const hashOf = (secret: string): string =>
+  createHash("sha256").update(`quoin join ${secret}`).digest("base64url");
 
 const sumOf = (body: string): string => crc32(body).toString(36);

@@ -40,7 +40,12 @@ export function startVoter(options: VoterOptions): RunningVoter {
   const { ca, certificate, key } = member.tls;
   const address = {
     address: new URL(member.client).host,
-    tls: { ca: readFileSync(ca), certificate: readFileSync(certificate), key: readFileSync(key), serverName: nameOf(member.name) },
+    tls: {
+      ca: readFileSync(ca),
+      certificate: readFileSync(certificate),
+      key: readFileSync(key),
+      serverName: nameOf(member.name),
+    },
     clock,
   };
   let reign = new AbortController();

@@ -39,5 +39,7 @@ export function readWitness(file: string): number | undefined {
   } catch {
     return undefined;
   }
-  return record.length === size && record.readUInt32LE(8) === crc32(record.subarray(0, 8)) ? Number(record.readBigUInt64LE(0)) : undefined;
+  return record.length === size && record.readUInt32LE(8) === crc32(record.subarray(0, 8))
+    ? Number(record.readBigUInt64LE(0))
+    : undefined;
 }

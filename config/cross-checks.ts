@@ -6,30 +6,61 @@ import type { Path } from "./walk.ts";
 
 /** Lists the problems between settings. `placeOf`: the file that holds a setting, or would. */
 export function acrossSettings(config: Config, placeOf: (path: Path) => SettingsSource): ConfigProblem[] {
-  return [...spoolLimits(config.spool, placeOf), ...snmpUser(config.snmp, placeOf), ...terminals(config, placeOf)];
+  return [
+    ...spoolLimits(config.spool, placeOf),
+    ...snmpUser(config.snmp, placeOf),
+    ...terminals(config, placeOf),
+  ];
 }
 
-function* spoolLimits(spool: Config["spool"], placeOf: (path: Path) => SettingsSource): Iterable<ConfigProblem> {
+function* spoolLimits(
+  spool: Config["spool"],
+  placeOf: (path: Path) => SettingsSource,
+): Iterable<ConfigProblem> {
   const { maxDocumentBytes, maxBytesPerPerson, maxBytes, maxJobsPerPerson, maxJobs } = spool;
   const atLeast = (name: keyof Config["spool"], what: string, least: string): ConfigProblem =>
-    problem(placeOf(["spool", name]), ["spool", name], what, `Write at least ${name}: ${least}`, { code: "at-least", with: { least } });
+    problem(placeOf(["spool", name]), ["spool", name], what, `Write at least ${name}: ${least}`, {
+      code: "at-least",
+      with: { least },
+    });
   if (maxDocumentBytes > maxBytesPerPerson)
-    yield atLeast("maxBytesPerPerson", "One document may be larger than what one person may have waiting.", sizeText(maxDocumentBytes));
+    yield atLeast(
+      "maxBytesPerPerson",
+      "One document may be larger than what one person may have waiting.",
+      sizeText(maxDocumentBytes),
+    );
   if (maxBytesPerPerson > maxBytes)
-    yield atLeast("maxBytes", "One person may have more waiting than the whole box.", sizeText(maxBytesPerPerson));
+    yield atLeast(
+      "maxBytes",
+      "One person may have more waiting than the whole box.",
+      sizeText(maxBytesPerPerson),
+    );
   if (maxJobsPerPerson > maxJobs)
-    yield atLeast("maxJobs", "One person may have more jobs waiting than the whole box.", String(maxJobsPerPerson));
+    yield atLeast(
+      "maxJobs",
+      "One person may have more jobs waiting than the whole box.",
+      String(maxJobsPerPerson),
+    );
 }
 
 /** SNMP knows no privacy without authentication: the secret part would be readable on the network. */
-function* snmpUser({ user, password, encryption }: Config["snmp"], placeOf: (path: Path) => SettingsSource): Iterable<ConfigProblem> {
+function* snmpUser(
+  { user, password, encryption }: Config["snmp"],
+  placeOf: (path: Path) => SettingsSource,
+): Iterable<ConfigProblem> {
   if (user === "" || encryption === "" || password !== "") return;
   const path = ["snmp", "password"];
   const what = `The SNMP user "${user}" has a privacy password and none for authentication; SNMP encrypts nothing without it.`;
-  yield problem(placeOf(path), path, what, "Write the authentication password, too, or leave encryption empty.", {
-    code: "snmp-password",
-    with: { user },
-  });
+  yield problem(
+    placeOf(path),
+    path,
+    what,
+    "Write the authentication password, too, or leave encryption empty.",
+    {
+      code: "snmp-password",
+      with: { user },
+    },
+  );
 }
 
 function* terminals(config: Config, placeOf: (path: Path) => SettingsSource): Iterable<ConfigProblem> {

@@ -66,13 +66,17 @@ terminals:
 /** Lists the settings that need no restart, a line for each section. */
 function atOnce(): string[] {
   const taken = settings.filter(({ name }) => takenAtOnce.has(name));
-  return [...Map.groupBy(taken, ({ section }) => section).values()].map((each) => `- ${each.map(({ name }) => code(name)).join(", ")}`);
+  return [...Map.groupBy(taken, ({ section }) => section).values()].map(
+    (each) => `- ${each.map(({ name }) => code(name)).join(", ")}`,
+  );
 }
 
 /** A table for the settings of one section, then those of the sections inside it. */
 function tables(section: z.ZodType, path: Path): string[] {
   const fields = Object.entries(fieldsOf(section) ?? {});
-  const rows = fields.filter(([, schema]) => fieldsOf(schema) === undefined).map(([name, schema]) => row(schema, [...path, name]));
+  const rows = fields
+    .filter(([, schema]) => fieldsOf(schema) === undefined)
+    .map(([name, schema]) => row(schema, [...path, name]));
   const head = `## ${pathText(path) || "At the top"}\n\n| Setting | Default | Must be | What it does |\n|---|---|---|---|`;
   const own = rows.length === 0 ? [] : [`${head}\n${rows.join("\n")}\n`];
   const inner = fields.flatMap(([name, schema]) => {
@@ -97,7 +101,8 @@ function standardText(path: Path, schema: z.ZodType): string {
   const entry = explained(schema)?.entry;
   if (typeof value === "number" && entry?.kind === "size") return code(sizeText(value));
   if (typeof value === "number" && entry?.kind === "duration") return code(durationText(value, entry.unit));
-  if (typeof value === "object" && value !== null && "host" in value && "port" in value) return code(`${value.host}:${value.port}`);
+  if (typeof value === "object" && value !== null && "host" in value && "port" in value)
+    return code(`${value.host}:${value.port}`);
   return code(typeof value === "string" ? value : JSON.stringify(value));
 }
 

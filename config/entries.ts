@@ -1,6 +1,16 @@
 // Kinds of values that a setting may have: accepted texts, and their description in a form, a file and a problem.
 import { z } from "zod";
-import { bytesOf, durationOf, durationText, type Listen, parseListen, sizeText, type TimeUnit, wholeOf, yesOf } from "./values.ts";
+import {
+  bytesOf,
+  durationOf,
+  durationText,
+  type Listen,
+  parseListen,
+  sizeText,
+  type TimeUnit,
+  wholeOf,
+  yesOf,
+} from "./values.ts";
 
 /** Way in which a value is written: forms and sentences in other languages are made from it. */
 export type Entry =
@@ -24,13 +34,17 @@ export const MiB = 1024 ** 2;
 export const GiB = 1024 ** 3;
 
 /** A section of settings; in an absent or empty one everything has its default. */
-export const section = <S extends z.ZodRawShape>(shape: S) => z.preprocess((given) => given ?? {}, z.strictObject(shape));
+export const section = <S extends z.ZodRawShape>(shape: S) =>
+  z.preprocess((given) => given ?? {}, z.strictObject(shape));
 
 /** A setting that is a whole number from `least` to `most`; `standard` is its default. */
 export const whole = (least: number, most: number, standard: number, what: string) =>
-  z
-    .preprocess(wholeOf, z.int().min(least).max(most).default(standard))
-    .meta({ what, mustBe: `a whole number from ${least} to ${most}`, example: String(standard), entry: { kind: "whole", least, most } });
+  z.preprocess(wholeOf, z.int().min(least).max(most).default(standard)).meta({
+    what,
+    mustBe: `a whole number from ${least} to ${most}`,
+    example: String(standard),
+    entry: { kind: "whole", least, most },
+  });
 
 /** A setting that is true or false. */
 export const yes = (standard: boolean, what: string) =>
@@ -57,11 +71,20 @@ export const bytes = (least: number, most: number, standard: number, what: strin
   });
 
 /** A setting that is one of some words. */
-export const oneOf = <const V extends readonly [string, ...string[]]>(values: V, standard: V[number], what: string) =>
+export const oneOf = <const V extends readonly [string, ...string[]]>(
+  values: V,
+  standard: V[number],
+  what: string,
+) =>
   z
     .enum(values)
     .default(standard as z.util.NoUndefined<V[number]>)
-    .meta({ what, mustBe: `one of ${values.join(", ")}`, example: standard, entry: { kind: "choice", options: values } });
+    .meta({
+      what,
+      mustBe: `one of ${values.join(", ")}`,
+      example: standard,
+      entry: { kind: "choice", options: values },
+    });
 
 /** A setting that is an address to listen on, as `HOST:PORT`. */
 export const listen = (what: string, example: string) =>

@@ -2,7 +2,11 @@
 
 /** Variables of the environment, for the documentation. */
 export const environmentSettings = [
-  { variable: "QUOIN_DATA", standard: "data", what: "The data directory of a box, where `--data` does not name one." },
+  {
+    variable: "QUOIN_DATA",
+    standard: "data",
+    what: "The data directory of a box, where `--data` does not name one.",
+  },
   {
     variable: "QUOIN_ETCD",
     standard: "",
@@ -23,7 +27,9 @@ export interface Environment {
 }
 
 /** Reads the settings that come from the environment; an empty variable counts as not set. */
-export function readEnvironment(variables: Readonly<Record<string, string | undefined>> = process.env): Environment {
+export function readEnvironment(
+  variables: Readonly<Record<string, string | undefined>> = process.env,
+): Environment {
   const [data, etcd] = environmentSettings;
   const named = variables[etcd.variable];
   const pcscSocket = variables["PCSCLITE_CSOCK_NAME"];

@@ -75,7 +75,8 @@ export function loadLayers(files: readonly SettingsFile[]): LayeredConfig | read
   if (problems.length > 0) return problems;
   const written = new Map(each.flatMap((one) => [...one]));
   const config = configSchema.parse(merged(written));
-  const placeOf = (path: Path): SettingsSource => places.get(pathText(settingPaths.find((one) => isBelow(path, one)) ?? [])) ?? last;
+  const placeOf = (path: Path): SettingsSource =>
+    places.get(pathText(settingPaths.find((one) => isBelow(path, one)) ?? [])) ?? last;
   const contradictions = inOrder(acrossSettings(config, placeOf));
   return contradictions.length > 0 ? contradictions : { config, written, each, notes };
 }
@@ -125,7 +126,14 @@ function readOne({ text, name, notes = [] }: SettingsFile): GivenValue | readonl
   const lines = new LineCounter();
   const nowhere: SettingsSource = { file: name, lineOf: () => 1 };
   if (text.length > mostCharacters)
-    return [problem(nowhere, [], `This file has ${text.length} characters.`, "A settings file is a few pages: is it the right file?")];
+    return [
+      problem(
+        nowhere,
+        [],
+        `This file has ${text.length} characters.`,
+        "A settings file is a few pages: is it the right file?",
+      ),
+    ];
   const document = parseDocument(typed(text), { lineCounter: lines, prettyErrors: false, logLevel: "error" });
   const faults = [...document.errors, ...document.warnings];
   if (faults.length > 0) {
@@ -138,8 +146,12 @@ function readOne({ text, name, notes = [] }: SettingsFile): GivenValue | readonl
       ),
     );
   }
-  const place: SettingsSource = { file: name, lineOf: (path) => lines.linePos(offsetOf(document, path)).line };
-  const version = document.contents !== null && isMap(document.contents) ? document.get("version") : undefined;
+  const place: SettingsSource = {
+    file: name,
+    lineOf: (path) => lines.linePos(offsetOf(document, path)).line,
+  };
+  const version =
+    document.contents !== null && isMap(document.contents) ? document.get("version") : undefined;
   if (typeof version === "number" && version > configVersion) {
     return [
       problem(
@@ -154,12 +166,23 @@ function readOne({ text, name, notes = [] }: SettingsFile): GivenValue | readonl
   return judged(document, place, notes);
 }
 
-function judged(document: Document, place: SettingsSource, notes: readonly string[]): GivenValue | readonly ConfigProblem[] {
+function judged(
+  document: Document,
+  place: SettingsSource,
+  notes: readonly string[],
+): GivenValue | readonly ConfigProblem[] {
   let given: unknown;
   try {
     given = document.toJS({ maxAliasCount: mostAliases });
   } catch {
-    return [problem(place, [], "This file repeats itself through too many aliases (*name).", "Write the settings out.")];
+    return [
+      problem(
+        place,
+        [],
+        "This file repeats itself through too many aliases (*name).",
+        "Write the settings out.",
+      ),
+    ];
   }
   const noted: Record<string, unknown> = {};
   if (isMap(document.contents)) {

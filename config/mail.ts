@@ -9,12 +9,18 @@ const server = (what: string, example: string) =>
     .optional()
     .meta({ what, mustBe: "the name or address of a mail server", example });
 
-const account = (what: string, example: string) => z.string().max(254).default("").meta({ what, mustBe: "up to 254 characters", example });
+const account = (what: string, example: string) =>
+  z.string().max(254).default("").meta({ what, mustBe: "up to 254 characters", example });
 
 const password = (what: string) =>
-  z.string().max(254).default("").meta({ what, mustBe: "up to 254 characters", example: "correct horse", secret: true });
+  z
+    .string()
+    .max(254)
+    .default("")
+    .meta({ what, mustBe: "up to 254 characters", example: "correct horse", secret: true });
 
-const address = (what: string, example: string) => z.email().max(254).optional().meta({ what, mustBe: "a mail address", example });
+const address = (what: string, example: string) =>
+  z.email().max(254).optional().meta({ what, mustBe: "a mail address", example });
 
 /** Settings of the connection to a mail server that takes mail. */
 const connection = {
@@ -24,7 +30,10 @@ const connection = {
     "starttls",
     "How the connection is protected; none: passwords and codes can be read on the way.",
   ),
-  user: account("The account as which the box signs in there; empty: none is needed.", "print@school.example"),
+  user: account(
+    "The account as which the box signs in there; empty: none is needed.",
+    "print@school.example",
+  ),
   password: password("The password of that account."),
 };
 
@@ -39,7 +48,10 @@ const spare = (what: string) =>
   });
 
 export const mail = section({
-  server: server("The mail server that takes the box's mail; absent: the box sends none.", "smtp.school.example"),
+  server: server(
+    "The mail server that takes the box's mail; absent: the box sends none.",
+    "smtp.school.example",
+  ),
   ...connection,
   anomalies: z
     .array(
@@ -63,12 +75,25 @@ export const mail = section({
 });
 
 export const mailToPrint = section({
-  address: address("The address to which people mail documents that they want to print; absent: none.", "documents@school.example"),
+  address: address(
+    "The address to which people mail documents that they want to print; absent: none.",
+    "documents@school.example",
+  ),
   listen: listen("Where mail for that address arrives by SMTP; absent: nowhere.", "0.0.0.0:2525").optional(),
-  onlyEncrypted: yes(false, "Whether mail that arrives there without TLS is refused. TLS is always offered, with the box's certificate."),
-  server: server("The mail server whose mailbox the box reads by IMAP for that address; absent: none.", "imap.school.example"),
+  onlyEncrypted: yes(
+    false,
+    "Whether mail that arrives there without TLS is refused. TLS is always offered, with the box's certificate.",
+  ),
+  server: server(
+    "The mail server whose mailbox the box reads by IMAP for that address; absent: none.",
+    "imap.school.example",
+  ),
   port: whole(1, 65_535, 993, "Its port: 993 with TLS, 143 with STARTTLS or without either."),
-  encryption: oneOf(["tls", "starttls", "none"], "tls", "How the connection is protected; none: the mails can be read on the way."),
+  encryption: oneOf(
+    ["tls", "starttls", "none"],
+    "tls",
+    "How the connection is protected; none: the mails can be read on the way.",
+  ),
   user: account("The account of that mailbox.", "documents@school.example"),
   password: password("Its password."),
 });

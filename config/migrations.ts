@@ -6,7 +6,9 @@ import type { Path } from "./walk.ts";
 /** Path of settings, in which `*` matches each item of a list; in `to`, the same item again. */
 type Pattern = readonly string[];
 
-export type MigrationStep = { readonly move: Pattern; readonly to: Pattern } | { readonly drop: Pattern; readonly because: string };
+export type MigrationStep =
+  | { readonly move: Pattern; readonly to: Pattern }
+  | { readonly drop: Pattern; readonly because: string };
 
 export interface Migration {
   /** Brings a file of this version to the next one. */
@@ -23,7 +25,8 @@ export function migrate(document: Document, from: number, list: readonly Migrati
     if (migration.from < from) continue;
     for (const step of migration.steps) apply(document, step);
   }
-  if (isMap(document.contents) && document.has("version")) document.set("version", Math.max(from, ...list.map((step) => step.from + 1)));
+  if (isMap(document.contents) && document.has("version"))
+    document.set("version", Math.max(from, ...list.map((step) => step.from + 1)));
 }
 
 function apply(document: Document, step: MigrationStep): void {

@@ -32,7 +32,9 @@ const changes = z.object({
 });
 
 /** Changes noted in the file. A note that was spoilt by hand costs no setting. */
-export function changesOf(notes: Readonly<Record<string, unknown>>): Pick<OwnSettings, "revision" | "changed"> {
+export function changesOf(
+  notes: Readonly<Record<string, unknown>>,
+): Pick<OwnSettings, "revision" | "changed"> {
   const parsed = changes.safeParse({ changed: {}, ...notes });
   return parsed.success ? parsed.data : { revision: 0, changed: {} };
 }
@@ -68,7 +70,8 @@ export function typedValue(name: string, typed: string): unknown {
       return /^-?\d{1,15}(\.\d+)?$/.test(text) ? Number(text) : text;
     case "list": {
       // Names as people write them in one line; whatever YAML reads as more than a text stays what it is.
-      if (/^[\w.@\\-]+(\s*[,;]\s*[\w.@\\-]+)*$/.test(text)) return text.split(/[,;]/).map((each) => each.trim());
+      if (/^[\w.@\\-]+(\s*[,;]\s*[\w.@\\-]+)*$/.test(text))
+        return text.split(/[,;]/).map((each) => each.trim());
       const document = parseDocument(text, { prettyErrors: false, logLevel: "error" });
       return document.errors.length > 0 || document.warnings.length > 0 ? text : plain(document);
     }

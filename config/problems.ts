@@ -16,7 +16,15 @@ export interface ConfigProblem {
 
 /** value: not what the setting must be. unknown: no setting of that name. The others span several settings. */
 export interface ProblemReason {
-  readonly code: "value" | "unknown" | "at-least" | "twice" | "simulated" | "snmp-password" | "fixed" | "currency";
+  readonly code:
+    | "value"
+    | "unknown"
+    | "at-least"
+    | "twice"
+    | "simulated"
+    | "snmp-password"
+    | "fixed"
+    | "currency";
   readonly with?: Readonly<Record<string, string>>;
 }
 
@@ -27,9 +35,21 @@ export interface SettingsSource {
 }
 
 /** Builds the problem of one setting: a sentence with its file and line, what is wrong, and the remedy. */
-export function problem({ file, lineOf }: SettingsSource, path: Path, what: string, remedy: string, why?: ProblemReason): ConfigProblem {
+export function problem(
+  { file, lineOf }: SettingsSource,
+  path: Path,
+  what: string,
+  remedy: string,
+  why?: ProblemReason,
+): ConfigProblem {
   const line = lineOf(path);
-  return { file, line, setting: pathText(path), sentence: `${file}:${line}: ${what} ${remedy}`, ...(why === undefined ? {} : { why }) };
+  return {
+    file,
+    line,
+    setting: pathText(path),
+    sentence: `${file}:${line}: ${what} ${remedy}`,
+    ...(why === undefined ? {} : { why }),
+  };
 }
 
 /** One sentence for each thing that zod found. */
@@ -46,26 +66,42 @@ function unknownSetting(place: SettingsSource, parent: Path, key: string): Confi
   const schema = at(parent);
   const names = Object.keys((schema && fieldsOf(schema)) ?? {});
   const meant = nearest(key, names);
-  const remedy = meant === undefined ? `Take it out, or write one of: ${names.join(", ")}.` : `Did you mean ${meant}?`;
-  return problem(place, path, `${parent.length === 0 ? "There" : `In ${pathText(parent)} there`} is no setting "${key}".`, remedy, {
-    code: "unknown",
-    with: { name: key },
-  });
+  const remedy =
+    meant === undefined ? `Take it out, or write one of: ${names.join(", ")}.` : `Did you mean ${meant}?`;
+  return problem(
+    place,
+    path,
+    `${parent.length === 0 ? "There" : `In ${pathText(parent)} there`} is no setting "${key}".`,
+    remedy,
+    {
+      code: "unknown",
+      with: { name: key },
+    },
+  );
 }
 
 function wrongValue(place: SettingsSource, path: Path, found: unknown): ConfigProblem {
   const schema = at(path);
   const about = schema && explained(schema);
   const last = path.at(-1) ?? "";
-  const what = found === undefined ? `${pathText(path)} is missing` : `${pathText(path) || "This file"} is ${shown(found)}`;
-  if (about === undefined) return problem(place, path, `${what}; it must hold settings by name.`, "See config/SETTINGS.md.");
+  const what =
+    found === undefined
+      ? `${pathText(path)} is missing`
+      : `${pathText(path) || "This file"} is ${shown(found)}`;
+  if (about === undefined)
+    return problem(place, path, `${what}; it must hold settings by name.`, "See config/SETTINGS.md.");
   const example = typeof last === "string" ? `${last}: ${about.example}` : `- ${about.example}`;
-  return problem(place, path, `${what}; it must be ${about.mustBe}.`, `Write, for example, ${example}`, { code: "value" });
+  return problem(place, path, `${what}; it must be ${about.mustBe}.`, `Write, for example, ${example}`, {
+    code: "value",
+  });
 }
 
 /** Looks up a path in a parsed value; undefined where a step is missing. */
 export function valueAt(value: unknown, path: Path): unknown {
-  return path.reduce<unknown>((inner, step) => (inner as Record<string | number, unknown> | null | undefined)?.[step], value);
+  return path.reduce<unknown>(
+    (inner, step) => (inner as Record<string | number, unknown> | null | undefined)?.[step],
+    value,
+  );
 }
 
 /** A long value would hide the sentence around it. */
@@ -96,7 +132,9 @@ function distance(a: string, b: string): number {
   for (const [i, letter] of [...a].entries()) {
     const next = [i + 1];
     for (const [j, other] of [...b].entries()) {
-      next.push(Math.min((next[j] ?? 0) + 1, (row[j + 1] ?? 0) + 1, (row[j] ?? 0) + (letter === other ? 0 : 1)));
+      next.push(
+        Math.min((next[j] ?? 0) + 1, (row[j + 1] ?? 0) + 1, (row[j] ?? 0) + (letter === other ? 0 : 1)),
+      );
     }
     row = next;
   }

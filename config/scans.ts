@@ -6,7 +6,12 @@ export const scans = section({
     "Where scanners send their scans by FTP, without encryption; absent: nowhere. Only scanners that are set up in the console may.",
     "0.0.0.0:21",
   ).optional(),
-  ftpDataPort: whole(0, 65_435, 50_000, "The first of the 100 ports to which scanners send the documents themselves; 0: any free ports."),
+  ftpDataPort: whole(
+    0,
+    65_435,
+    50_000,
+    "The first of the 100 ports to which scanners send the documents themselves; 0: any free ports.",
+  ),
   keepDays: whole(1, 365, 14, "Days after which a scan is deleted from its owner's page."),
   maxBytes: bytes(MiB, 16_384 * GiB, 20 * GiB, "What scans may take on this box in all."),
 });

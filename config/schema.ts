@@ -14,7 +14,13 @@ export const configVersion = 1;
 const hostName = /^(?!\d+(\.\d+)*$)(?!-)[a-z0-9-]{1,63}(?<!-)(\.(?!-)[a-z0-9-]{1,63}(?<!-))*$/;
 
 /** Forms of an entry in `network.withoutProxy`; a domain may be written as other programs want it, with `.` or `*.` before it. */
-const siteEntries = [z.ipv4(), z.ipv6(), z.cidrv4(), z.cidrv6(), z.string().refine((text) => hostName.test(text.replace(/^\*?\./, "")))];
+const siteEntries = [
+  z.ipv4(),
+  z.ipv6(),
+  z.cidrv4(),
+  z.cidrv6(),
+  z.string().refine((text) => hostName.test(text.replace(/^\*?\./, ""))),
+];
 
 const hostNames = (what: string) =>
   z
@@ -62,20 +68,24 @@ const device = z.strictObject({
       mustBe: "a name or an IP address, a colon and a port",
       example: "10.0.0.9:4001",
     }),
-  profile: name("How the reader writes cards: a profile that was learnt in the console.", "office").optional(),
-  options: z
-    .record(z.string(), z.unknown())
-    .default({})
-    .meta({ what: "Options of that driver; it checks them itself.", mustBe: "settings by name", example: "{ baudRate: 9600 }" }),
+  profile: name(
+    "How the reader writes cards: a profile that was learnt in the console.",
+    "office",
+  ).optional(),
+  options: z.record(z.string(), z.unknown()).default({}).meta({
+    what: "Options of that driver; it checks them itself.",
+    mustBe: "settings by name",
+    example: "{ baudRate: 9600 }",
+  }),
 });
 
 const terminal = z.strictObject({
   name: name("The place where people stand.", "hall"),
-  printers: z
-    .array(name("A printer.", "hall"))
-    .max(50)
-    .default([])
-    .meta({ what: "Names of the printers that stand beside it.", mustBe: "a list of printer names", example: "[hall]" }),
+  printers: z.array(name("A printer.", "hall")).max(50).default([]).meta({
+    what: "Names of the printers that stand beside it.",
+    mustBe: "a list of printer names",
+    example: "[hall]",
+  }),
   devices: z.array(device).max(20).default([]).meta({
     what: "The reader, keypad and other devices of this place.",
     mustBe: "a list of devices",
@@ -84,15 +94,34 @@ const terminal = z.strictObject({
 });
 
 const simulated = (what: string, example: string) =>
-  z.string().min(1).max(64).meta({ what, mustBe: "1 to 64 characters, in quotes where they are all digits", example });
+  z
+    .string()
+    .min(1)
+    .max(64)
+    .meta({ what, mustBe: "1 to 64 characters, in quotes where they are all digits", example });
 
 const spool = section({
-  maxDocumentBytes: bytes(MiB, 64 * GiB, 2 * GiB, "One document, unpacked. A larger one is refused while it arrives."),
+  maxDocumentBytes: bytes(
+    MiB,
+    64 * GiB,
+    2 * GiB,
+    "One document, unpacked. A larger one is refused while it arrives.",
+  ),
   maxBytesPerPerson: bytes(MiB, 1024 * GiB, 4 * GiB, "What one person may have waiting on this box."),
   maxBytes: bytes(MiB, 16_384 * GiB, 20 * GiB, "What may wait on this box in all."),
-  maxJobsPerPerson: whole(1, 100_000, 1000, "Jobs that one person, or one address where nobody is proven, may have waiting on this box."),
+  maxJobsPerPerson: whole(
+    1,
+    100_000,
+    1000,
+    "Jobs that one person, or one address where nobody is proven, may have waiting on this box.",
+  ),
   maxJobs: whole(1, 100_000, 50_000, "Jobs that may wait on this box in all."),
-  keepFreeBytes: bytes(0, 1024 * GiB, GiB, "Left free on the disk for accounts, books and logs, which never fail because somebody prints."),
+  keepFreeBytes: bytes(
+    0,
+    1024 * GiB,
+    GiB,
+    "Left free on the disk for accounts, books and logs, which never fail because somebody prints.",
+  ),
   secondCopyOn: z
     .array(name("A box.", "box2"))
     .max(20)
@@ -123,14 +152,30 @@ const inspect = section({
     "Who looks into PDF files; auto: PDFium for small ones, poppler for large ones where it is installed.",
   ),
   dpi: whole(20, 300, 50, "Resolution in which pages are looked at, in dots per inch."),
-  colorThreshold: whole(0, 254, 24, "A pixel is coloured when its strongest and weakest of red, green and blue differ by more than this."),
+  colorThreshold: whole(
+    0,
+    254,
+    24,
+    "A pixel is coloured when its strongest and weakest of red, green and blue differ by more than this.",
+  ),
   colorPixels: whole(0, 1_000_000, 2, "More coloured pixels than this make a page a colour page."),
   workers: whole(1, 16, 2, "Documents looked into at the same time."),
-  timeoutMs: duration("ms", 1000, 600_000, 60_000, "Time for one try at one document; then the job is held with a sentence."),
+  timeoutMs: duration(
+    "ms",
+    1000,
+    600_000,
+    60_000,
+    "Time for one try at one document; then the job is held with a sentence.",
+  ),
 });
 
 const paper = section({
-  sheetsPerTree: whole(1, 1_000_000, 8333, "Sheets of A4 that a tree is taken for, where people read what they printed in trees."),
+  sheetsPerTree: whole(
+    1,
+    1_000_000,
+    8333,
+    "Sheets of A4 that a tree is taken for, where people read what they printed in trees.",
+  ),
   source: z.string().min(1).max(200).default("Conservatree").meta({
     what: "Who says so; it is shown beside the figure.",
     mustBe: "a name of 1 to 200 characters",
@@ -149,16 +194,26 @@ function isTimeZone(name: string): boolean {
 const notice = (what: string) => oneOf(["none", "info", "confirm"], "info", what);
 
 const messages = section({
-  printed: notice("How people are told that a job of theirs was printed, with its price, where they chose nothing themselves."),
+  printed: notice(
+    "How people are told that a job of theirs was printed, with its price, where they chose nothing themselves.",
+  ),
   refunded: notice("How they are told that a job stopped half-way and what went back."),
   expired: notice("How they are told that a job was deleted because nobody fetched it in time."),
   creditLow: notice("How they are told that their credit is low."),
   refused: notice("How they are told that a document cannot be printed."),
-  lowCreditHundredths: whole(0, 1_000_000, 50, "Credit below this counts as low, in hundredths of the currency unit."),
+  lowCreditHundredths: whole(
+    0,
+    1_000_000,
+    50,
+    "Credit below this counts as low, in hundredths of the currency unit.",
+  ),
 });
 
 const registration = section({
-  open: yes(false, "Whether people may make their own account, after a code sent to their mail address. It needs a mail server."),
+  open: yes(
+    false,
+    "Whether people may make their own account, after a code sent to their mail address. It needs a mail server.",
+  ),
   domains: hostNames("Mail domains whose people may; none: those of every domain."),
   group: z
     .string()
@@ -166,24 +221,39 @@ const registration = section({
     .max(64)
     .regex(/^[^,=]*$/)
     .default("")
-    .meta({ what: "The group they belong to, for their prices; empty: none.", mustBe: "up to 64 characters", example: "visitor" }),
+    .meta({
+      what: "The group they belong to, for their prices; empty: none.",
+      mustBe: "up to 64 characters",
+      example: "visitor",
+    }),
 });
 
 const visits = section({
-  open: yes(false, "Whether people without an account may print: they scan a code, send a document, pay, and print it with six digits."),
+  open: yes(
+    false,
+    "Whether people without an account may print: they scan a code, send a document, pay, and print it with six digits.",
+  ),
   queue: z
     .string()
     .max(64)
     .regex(/^([A-Za-z0-9][A-Za-z0-9._-]*)?$/)
     .default("")
-    .meta({ what: "The queue of their documents; empty: the default queue.", mustBe: "the name of a queue", example: "library" }),
+    .meta({
+      what: "The queue of their documents; empty: the default queue.",
+      mustBe: "the name of a queue",
+      example: "library",
+    }),
   group: z
     .string()
     .trim()
     .max(64)
     .regex(/^[^,=]*$/)
     .default("")
-    .meta({ what: "The group they belong to, for their prices; empty: none.", mustBe: "up to 64 characters", example: "visitor" }),
+    .meta({
+      what: "The group they belong to, for their prices; empty: none.",
+      mustBe: "up to 64 characters",
+      example: "visitor",
+    }),
 });
 
 const cutOff = section({
@@ -194,7 +264,12 @@ const cutOff = section({
     "How much somebody limited may print for beyond what is set aside for them here, in one outage; in hundredths of the currency unit.",
   ),
   overdraftAllHundredths: whole(0, 10_000_000, 0, "How much all of them together may, at this box."),
-  unlimitedEachHundredths: whole(0, 10_000_000, 10_000, "How much somebody unlimited may print for here in one outage."),
+  unlimitedEachHundredths: whole(
+    0,
+    10_000_000,
+    10_000,
+    "How much somebody unlimited may print for here in one outage.",
+  ),
 });
 
 export const configSchema = section({
@@ -211,7 +286,11 @@ export const configSchema = section({
     .string()
     .refine((code) => Intl.supportedValuesOf("currency").includes(code))
     .default("EUR")
-    .meta({ what: "The currency of all amounts on this box.", mustBe: "three capital letters of ISO 4217", example: "EUR" }),
+    .meta({
+      what: "The currency of all amounts on this box.",
+      mustBe: "three capital letters of ISO 4217",
+      example: "EUR",
+    }),
   timeZone: z.string().refine(isTimeZone).optional().meta({
     what: "The time zone of the place: every time is shown in it, and kept in UTC. Absent: the machine's own.",
     mustBe: "a name of the IANA list, such as Europe/Paris",
@@ -220,10 +299,17 @@ export const configSchema = section({
   names: hostNames(
     "What people type to reach a box, the same for all boxes: they answer to these names, their certificate is for them, and links, QR codes and printed addresses hold the first.",
   ),
-  language: oneOf(["fr", "en"], "fr", "For people whose browser or terminal does not say which language they read."),
+  language: oneOf(
+    ["fr", "en"],
+    "fr",
+    "For people whose browser or terminal does not say which language they read.",
+  ),
   listen: section({
     http: listen("Where the pages and the API are served.", "127.0.0.1:8080").prefault("127.0.0.1:8080"),
-    https: listen("Where they are served with TLS, as passwords want it; absent: nowhere.", "0.0.0.0:8443").optional(),
+    https: listen(
+      "Where they are served with TLS, as passwords want it; absent: nowhere.",
+      "0.0.0.0:8443",
+    ).optional(),
     ipp: listen("Where jobs arrive over IPP.", "0.0.0.0:8631").prefault("0.0.0.0:8631"),
     ipps: listen("Where jobs arrive over IPP with TLS; absent: nowhere.", "0.0.0.0:8632").optional(),
     lpd: listen(
@@ -372,7 +458,10 @@ export const configSchema = section({
     ),
   }),
   devices: section({
-    simulated: yes(false, "Whether simulated readers and keypads exist: for demonstrations and tests, never where people pay."),
+    simulated: yes(
+      false,
+      "Whether simulated readers and keypads exist: for demonstrations and tests, never where people pay.",
+    ),
     cctalkPin: z
       .string()
       .regex(/^(|\d{4}|((25[0-5]|2[0-4]\d|1?\d?\d)\.){3}(25[0-5]|2[0-4]\d|1?\d?\d))$/)
@@ -384,7 +473,12 @@ export const configSchema = section({
         secret: true,
       }),
     cards: z
-      .array(z.strictObject({ name: simulated("Who holds it.", "Amélie"), number: simulated("Its number.", "25F512BA") }))
+      .array(
+        z.strictObject({
+          name: simulated("Who holds it.", "Amélie"),
+          number: simulated("Its number.", "25F512BA"),
+        }),
+      )
       .max(50)
       .default([])
       .meta({
@@ -409,7 +503,9 @@ export const configSchema = section({
   }),
   snmp,
   cluster: section({
-    listen: listen("Where the other boxes of its cluster reach this one.", "0.0.0.0:7443").prefault("0.0.0.0:7443"),
+    listen: listen("Where the other boxes of its cluster reach this one.", "0.0.0.0:7443").prefault(
+      "0.0.0.0:7443",
+    ),
     address: z
       .string()
       .regex(/^[A-Za-z0-9][A-Za-z0-9.-]{0,252}(:\d{1,5})?$/)
@@ -419,7 +515,9 @@ export const configSchema = section({
         mustBe: "HOST or HOST:PORT",
         example: "10.2.0.11",
       }),
-    etcdPeers: listen("Where etcd hears the other boxes that decide.", "0.0.0.0:2380").prefault("0.0.0.0:2380"),
+    etcdPeers: listen("Where etcd hears the other boxes that decide.", "0.0.0.0:2380").prefault(
+      "0.0.0.0:2380",
+    ),
     etcdAddress: z
       .string()
       .regex(/^[A-Za-z0-9][A-Za-z0-9.-]{0,252}:\d{1,5}$/)

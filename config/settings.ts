@@ -23,9 +23,18 @@ const text: Entry = { kind: "text" };
 
 /** Settings that a school changes first, in the order of the form; all others are folded away there. */
 export const usualSettings: readonly string[] = [
-  ...["box.name", "names", "language", "timeZone", "currency", "receipts.issuer"],
-  ...["spool.holdHours", "spool.keepPrintedHours", "spool.maxDocumentBytes"],
-  ...["messages.printed", "messages.lowCreditHundredths", "people.domains"],
+  "box.name",
+  "names",
+  "language",
+  "timeZone",
+  "currency",
+  "receipts.issuer",
+  "spool.holdHours",
+  "spool.keepPrintedHours",
+  "spool.maxDocumentBytes",
+  "messages.printed",
+  "messages.lowCreditHundredths",
+  "people.domains",
 ];
 
 /**
@@ -35,7 +44,13 @@ export const usualSettings: readonly string[] = [
 export const takenAtOnce: ReadonlySet<string> = new Set([
   "terminals",
   "devices.cctalkPin",
-  ...["box.name", "language", "names", "network.proxy", "receipts.issuer", "paper.sheetsPerTree", "paper.source"],
+  "box.name",
+  "language",
+  "names",
+  "network.proxy",
+  "receipts.issuer",
+  "paper.sheetsPerTree",
+  "paper.source",
   "network.withoutProxy",
   "network.authority",
   "people.printFromAnywhere",
@@ -45,19 +60,26 @@ export const takenAtOnce: ReadonlySet<string> = new Set([
   ...["mail", "mail.second", "mail.third"].flatMap((section) =>
     ["server", "port", "encryption", "user", "password", "sender"].map((name) => `${section}.${name}`),
   ),
-  ...(["address", "onlyEncrypted", "server", "port", "encryption", "user", "password"] as const).map((name) => `mailToPrint.${name}`),
-  ...["registration.open", "registration.domains", "registration.group"],
+  ...(["address", "onlyEncrypted", "server", "port", "encryption", "user", "password"] as const).map(
+    (name) => `mailToPrint.${name}`,
+  ),
+  "registration.open",
+  "registration.domains",
+  "registration.group",
   "scans.keepDays",
-  ...["visits.open", "visits.queue", "visits.group"],
-  ...["spool.holdHours", "spool.keepPrintedHours", "spool.markSentTwice"],
-  ...[
-    "messages.printed",
-    "messages.refunded",
-    "messages.expired",
-    "messages.creditLow",
-    "messages.refused",
-    "messages.lowCreditHundredths",
-  ],
+  "visits.open",
+  "visits.queue",
+  "visits.group",
+  "spool.holdHours",
+  "spool.keepPrintedHours",
+  "spool.markSentTwice",
+
+  "messages.printed",
+  "messages.refunded",
+  "messages.expired",
+  "messages.creditLow",
+  "messages.refused",
+  "messages.lowCreditHundredths",
 ]);
 
 /** The form of the file cannot be chosen. */
@@ -73,7 +95,19 @@ function leaves(section: z.ZodType, path: Path): Setting[] {
     if (about === undefined || !isChosen(pathText(here))) return [];
     const { what, mustBe, example, entry = text, secret = false } = about;
     const standard = writtenText(valueAt(defaults, here), entry);
-    return [{ name: pathText(here), section: pathText(path), path: here, what, mustBe, example, entry, secret, standard }];
+    return [
+      {
+        name: pathText(here),
+        section: pathText(path),
+        path: here,
+        what,
+        mustBe,
+        example,
+        entry,
+        secret,
+        standard,
+      },
+    ];
   });
 }
 

@@ -22,7 +22,11 @@ export const snmp = section({
     mustBe: "up to 32 characters",
     example: "quoin",
   }),
-  authentication: oneOf(["sha256", "sha1", "md5"], "sha256", "How that user signs, as it is set in the printers."),
+  authentication: oneOf(
+    ["sha256", "sha1", "md5"],
+    "sha256",
+    "How that user signs, as it is set in the printers.",
+  ),
   password: snmpPassword("Its authentication password; empty: it has none."),
   encryption: snmpPassword("Its privacy password, for AES-128; empty: nothing is encrypted."),
 });

@@ -13,7 +13,8 @@ const units: Readonly<Record<string, number>> = {
 };
 
 /** Reads a whole number in quotes as that number. What is no such text comes back as it is, for the schema to judge. */
-export const wholeOf = (given: unknown): unknown => (typeof given === "string" && /^\s*-?\d{1,15}\s*$/.test(given) ? Number(given) : given);
+export const wholeOf = (given: unknown): unknown =>
+  typeof given === "string" && /^\s*-?\d{1,15}\s*$/.test(given) ? Number(given) : given;
 
 const answers: ReadonlyMap<unknown, boolean> = new Map([
   ...["true", "yes", "on", "oui"].map((word) => [word, true] as const),
@@ -21,14 +22,19 @@ const answers: ReadonlyMap<unknown, boolean> = new Map([
 ]);
 
 /** Reads "yes", "Off" or "true" in quotes as true or false. */
-export const yesOf = (given: unknown): unknown => (typeof given === "string" ? (answers.get(given.trim().toLowerCase()) ?? given) : given);
+export const yesOf = (given: unknown): unknown =>
+  typeof given === "string" ? (answers.get(given.trim().toLowerCase()) ?? given) : given;
 
 /** Reads "2 GiB", "500 MB" or "1,5 Go" as bytes. What is no such text comes back as it is, for the schema to judge. */
 export function bytesOf(given: unknown): unknown {
   const [, digits = "", unit = ""] =
-    typeof given === "string" ? (/^(\d{1,15}(?:[.,]\d{1,3})?)\s*([kmgt]?i?)[bo]$/i.exec(given.trim()) ?? []) : [];
+    typeof given === "string"
+      ? (/^(\d{1,15}(?:[.,]\d{1,3})?)\s*([kmgt]?i?)[bo]$/i.exec(given.trim()) ?? [])
+      : [];
   const factor = units[`${unit.toLowerCase()}b`];
-  return digits === "" || factor === undefined ? wholeOf(given) : Math.round(Number(digits.replace(",", ".")) * factor);
+  return digits === "" || factor === undefined
+    ? wholeOf(given)
+    : Math.round(Number(digits.replace(",", ".")) * factor);
 }
 
 /** Writes a size with its unit: 2147483648 → "2 GiB", 50000000000 → "50 GB". */
@@ -42,7 +48,14 @@ export function sizeText(size: number): string {
 
 export type TimeUnit = "ms" | "h";
 
-const times: Readonly<Record<string, number>> = { ms: 1, s: 1e3, min: 60e3, h: 3_600e3, d: 86_400e3, j: 86_400e3 };
+const times: Readonly<Record<string, number>> = {
+  ms: 1,
+  s: 1e3,
+  min: 60e3,
+  h: 3_600e3,
+  d: 86_400e3,
+  j: 86_400e3,
+};
 const longNames = /^(s|h|d|j)(?:ec|econds?|ours?|eures?|ays?)?$/;
 
 /** "90 s", "2 days", "1,5 h" → that many of the unit, where it comes out whole. What is no such text comes back as it is. */
@@ -50,7 +63,9 @@ export const durationOf =
   (unit: TimeUnit) =>
   (given: unknown): unknown => {
     const [, digits = "", name = ""] =
-      typeof given === "string" ? (/^(\d{1,12}(?:[.,]\d{1,3})?)\s*([a-z]{1,8})$/i.exec(given.trim()) ?? []) : [];
+      typeof given === "string"
+        ? (/^(\d{1,12}(?:[.,]\d{1,3})?)\s*([a-z]{1,8})$/i.exec(given.trim()) ?? [])
+        : [];
     const word = name.toLowerCase();
     const factor = times[word] ?? times[longNames.exec(word)?.[1] ?? word.replace(/^minutes?$/, "min")];
     if (digits === "" || factor === undefined) return wholeOf(given);
@@ -79,7 +94,8 @@ export interface Listen {
 
 /** Parses an address to listen on: "127.0.0.1:8080", "[::1]:0", "localhost:631". */
 export function parseListen(text: string): Listen | undefined {
-  const [, bracketed, plain, digits] = /^(?:\[([0-9a-fA-F:.%]{2,60})\]|([A-Za-z0-9._-]{1,253})):(\d{1,5})$/.exec(text) ?? [];
+  const [, bracketed, plain, digits] =
+    /^(?:\[([0-9a-fA-F:.%]{2,60})\]|([A-Za-z0-9._-]{1,253})):(\d{1,5})$/.exec(text) ?? [];
   const host = bracketed ?? plain;
   const port = Number(digits);
   return host === undefined || port > 65_535 ? undefined : { host, port };

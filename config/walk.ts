@@ -25,7 +25,8 @@ function core(schema: z.ZodType): z.ZodType {
 }
 
 /** The settings inside an object; undefined for anything else. */
-export const fieldsOf = (schema: z.ZodType): Readonly<Record<string, z.ZodType>> | undefined => definition(core(schema)).shape;
+export const fieldsOf = (schema: z.ZodType): Readonly<Record<string, z.ZodType>> | undefined =>
+  definition(core(schema)).shape;
 
 /** Schema of a list's items; undefined for anything else. */
 export const itemOf = (schema: z.ZodType): z.ZodType | undefined => definition(core(schema)).element;
@@ -33,7 +34,8 @@ export const itemOf = (schema: z.ZodType): z.ZodType | undefined => definition(c
 /** Finds a setting's description: the one nearest to the outside, since `.meta()` comes last in the schema. */
 export function explained(schema: z.ZodType): SettingDescription | undefined {
   const meta = schema.meta() as Partial<SettingDescription> | undefined;
-  if (meta?.what !== undefined && meta.mustBe !== undefined && meta.example !== undefined) return meta as SettingDescription;
+  if (meta?.what !== undefined && meta.mustBe !== undefined && meta.example !== undefined)
+    return meta as SettingDescription;
   const { innerType } = definition(schema);
   return innerType === undefined ? undefined : explained(innerType);
 }
@@ -48,4 +50,8 @@ export function at(path: Path, from: z.ZodType = configSchema): z.ZodType | unde
 
 /** Writes a path as administrators read it, counted from one: terminals, 0, name → "terminals[1].name". */
 export const pathText = (path: Path): string =>
-  path.reduce<string>((text, step) => (typeof step === "number" ? `${text}[${step + 1}]` : text === "" ? step : `${text}.${step}`), "");
+  path.reduce<string>(
+    (text, step) =>
+      typeof step === "number" ? `${text}[${step + 1}]` : text === "" ? step : `${text}.${step}`,
+    "",
+  );

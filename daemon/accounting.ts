@@ -1,5 +1,11 @@
 // The only way to the replicated state: propose a command, ask a query, follow the changes. Small and generic on purpose.
-import type { DecidedOutcome, FollowedProjection, KeyValue, RevisionChanges, StateStore } from "../cluster/index.ts";
+import type {
+  DecidedOutcome,
+  FollowedProjection,
+  KeyValue,
+  RevisionChanges,
+  StateStore,
+} from "../cluster/index.ts";
 import { AmbiguousOutcome, StoreUnavailable } from "../cluster/index.ts";
 import type { Account } from "./domain/account.ts";
 import type { Engine } from "./domain/conversion.ts";
@@ -24,7 +30,13 @@ import { recordsOf } from "./state/records.ts";
 /** Change of the state, in the order of commits. A closed union. */
 export type Fact =
   /** Change of a job; `before`: its former owner, where that is another one. */
-  | { readonly kind: "job"; readonly revision: number; readonly job: Job; readonly ended: boolean; readonly before?: UserId }
+  | {
+      readonly kind: "job";
+      readonly revision: number;
+      readonly job: Job;
+      readonly ended: boolean;
+      readonly before?: UserId;
+    }
   | { readonly kind: "config"; readonly revision: number }
   /** A box came, went, or is another than it was. */
   | { readonly kind: "boxes"; readonly revision: number }
@@ -75,7 +87,8 @@ const judgedAtOnce = 1_000;
 const trimAtOnce = 256;
 
 /** Longest wait for a copy that lags behind an answer, and the interval of looks: the client reads the copy next. */
-const [copyLagsMs, lookEveryMs] = [2_000, 50];
+const copyLagsMs = 2_000;
+const lookEveryMs = 50;
 
 /** Records that are kept for a while only. */
 type TrimmedPrefix =
@@ -148,8 +161,10 @@ export class BoxAccounting implements Accounting {
       if (!isRefusal(outcome)) await this.#reached(revision);
       return outcome as Outcome<N>;
     } catch (error) {
-      if (error instanceof StoreUnavailable) throw new Fault("store-unavailable", error.message, { retry: "later", cause: error });
-      if (error instanceof AmbiguousOutcome) throw new Fault("store-ambiguous", error.message, { retry: "later", cause: error });
+      if (error instanceof StoreUnavailable)
+        throw new Fault("store-unavailable", error.message, { retry: "later", cause: error });
+      if (error instanceof AmbiguousOutcome)
+        throw new Fault("store-ambiguous", error.message, { retry: "later", cause: error });
       throw error;
     }
   }
@@ -181,7 +196,11 @@ export class BoxAccounting implements Accounting {
    * Rows on their way to the ledger, oldest first, in batches of `atOnce` rows or as many more as its last revision has. The outbox is read
    * once, whatever its length, and others work in between; later rows are left for the next time. `after`: of later revisions only.
    */
-  async *outbox(atOnce: number, breathe: () => Promise<void>, after = 0): AsyncGenerator<readonly WaitingRow[]> {
+  async *outbox(
+    atOnce: number,
+    breathe: () => Promise<void>,
+    after = 0,
+  ): AsyncGenerator<readonly WaitingRow[]> {
     const { replica: projection } = this.#deps;
     const upTo = projection.revision;
     const places: Pick<KeyValue, "key" | "revision">[] = [];
@@ -228,7 +247,10 @@ export class BoxAccounting implements Accounting {
   }
 
   /** Changes records that are kept for a while only: `change` answers the record as it is to be, or undefined to delete it. */
-  async amend<P extends AmendedPrefix>(prefix: P, change: (record: Records[P]) => Records[P] | undefined): Promise<number> {
+  async amend<P extends AmendedPrefix>(
+    prefix: P,
+    change: (record: Records[P]) => Records[P] | undefined,
+  ): Promise<number> {
     const { store, replica } = this.#deps;
     if (!store) return 0;
     let amended = 0;
@@ -249,11 +271,15 @@ export class BoxAccounting implements Accounting {
 
   async #forget(records: readonly Pick<KeyValue, "key" | "revision">[]): Promise<number> {
     const { store } = this.#deps;
-    if (!store) throw new Fault("store-unavailable", "only a box that keeps the store forgets", { retry: "never" });
+    if (!store)
+      throw new Fault("store-unavailable", "only a box that keeps the store forgets", { retry: "never" });
     let forgotten = 0;
     for (let i = 0; i < records.length; i += trimAtOnce) {
       const compares = records.slice(i, i + trimAtOnce).map(({ key, revision }) => ({ key, revision }));
-      const answer = await store.commit({ compares, writes: compares.map(({ key }) => ({ key, value: undefined })) });
+      const answer = await store.commit({
+        compares,
+        writes: compares.map(({ key }) => ({ key, value: undefined })),
+      });
       if (answer.committed) forgotten += compares.length;
     }
     return forgotten;
@@ -284,7 +310,11 @@ export class BoxAccounting implements Accounting {
     const told = new Promise<void>((resolve) => this.#waiting.push({ revision, resolve }));
     if (!sleep) return told;
     // A revision that changed nothing which is shown here is not told of: the copy is looked at as well.
-    for (let waitedMs = 0; waitedMs < copyLagsMs && replica.revision < revision && !this.#closed; waitedMs += lookEveryMs)
+    for (
+      let waitedMs = 0;
+      waitedMs < copyLagsMs && replica.revision < revision && !this.#closed;
+      waitedMs += lookEveryMs
+    )
       if (await Promise.race([told.then(() => true), sleep(lookEveryMs)])) return;
   }
 
@@ -295,10 +325,12 @@ export class BoxAccounting implements Accounting {
     for (const { key, value } of changes) {
       // Ids of rows are derived from their acts: one is never written over another.
       if (key.startsWith("/k/row/")) this.#rowsWaiting += value === undefined ? -1 : 1;
-      else if (key.startsWith("/q/job/")) this.#jobChanged(revision, key.slice("/q/job/".length) as JobId, value, rows);
+      else if (key.startsWith("/q/job/"))
+        this.#jobChanged(revision, key.slice("/q/job/".length) as JobId, value, rows);
       else if (key.startsWith("/q/order/") && value !== undefined)
         this.#tell({ kind: "message", revision, user: (JSON.parse(value) as PrintRoomOrder).user });
-      else if (key.startsWith("/q/message/")) this.#tell({ kind: "message", revision, user: key.slice("/q/message/".length) as UserId });
+      else if (key.startsWith("/q/message/"))
+        this.#tell({ kind: "message", revision, user: key.slice("/q/message/".length) as UserId });
       else if (key.startsWith("/q/box/")) this.#tell({ kind: "boxes", revision });
       else if (key === "/q/config") this.#tell({ kind: "config", revision });
       else if (value !== undefined || key.startsWith("/q/user/")) this.#people.changed(key);

@@ -3,7 +3,13 @@ import { openOutgoing } from "./adapters/outgoing.ts";
 import type { ClockWatch } from "./runtime/clock-watch.ts";
 import { join } from "node:path";
 import about from "../package.json" with { type: "json" };
-import { type FollowedProjection, restoring, StoreDamaged, StoreInUse, StoreUnavailable } from "../cluster/index.ts";
+import {
+  type FollowedProjection,
+  restoring,
+  StoreDamaged,
+  StoreInUse,
+  StoreUnavailable,
+} from "../cluster/index.ts";
 import type { Config } from "../config/index.ts";
 import { BoxAccounting } from "./accounting.ts";
 import { type Books, namelessAct, openBooks } from "./books/index.ts";
@@ -75,7 +81,13 @@ export interface BoxOptions extends Flags {
 export interface Box {
   /** Resolves when the box can no longer promise anything, and must end: its disk failed under a commit, or the others are newer. */
   readonly failed: Promise<Error>;
-  readonly ready: { readonly box: string; readonly http: string; readonly https?: string; readonly ipp: string; readonly ipps?: string };
+  readonly ready: {
+    readonly box: string;
+    readonly http: string;
+    readonly https?: string;
+    readonly ipp: string;
+    readonly ipps?: string;
+  };
   /** Text for the machine's console: the box has no administrator yet. */
   readonly notice?: string;
   /** Resolves when the box was asked to restart, which its caller does. */
@@ -89,7 +101,8 @@ const { version } = about;
 const clock = systemClock;
 const random = systemRandom;
 const secrecyWith = (titles: TitleSeal): Secrecy => ({
-  ...{ salt: () => newSalt(random), namelessAct },
+  salt: () => newSalt(random),
+  namelessAct,
   mark: (title) => titles.mark(title),
 });
 const newId = (): string => uuidv7(clock.now(), random);
@@ -109,8 +122,10 @@ export async function startBox(options: BoxOptions, before?: RestartState): Prom
       return await startOnce(options, before, { restored });
     } catch (error) {
       const problem = error instanceof Error ? error.message : String(error);
-      if (restored.is === "proving") return await startOnce(options, before, { restored: await giveUp(data, problem) });
-      if (!before || !isFault(error, "config-invalid") || !(await undoSettings(data, before.settings))) throw error;
+      if (restored.is === "proving")
+        return await startOnce(options, before, { restored: await giveUp(data, problem) });
+      if (!before || !isFault(error, "config-invalid") || !(await undoSettings(data, before.settings)))
+        throw error;
       return await startOnce(options, before, { restored, undone: problem });
     }
   } finally {
@@ -133,7 +148,11 @@ interface Outcome {
   readonly undone?: string;
 }
 
-async function startOnce(options: BoxOptions, before: RestartState | undefined, { restored, undone }: Outcome): Promise<Box> {
+async function startOnce(
+  options: BoxOptions,
+  before: RestartState | undefined,
+  { restored, undone }: Outcome,
+): Promise<Box> {
   growInLargeSteps();
   const money = { moved: () => true };
   const settings = await readSettings({
@@ -146,8 +165,10 @@ async function startOnce(options: BoxOptions, before: RestartState | undefined, 
   const kept = await keepLog(options.data);
   const forwarding = forwardLog(settings.config, clock);
   const log = createLog({ level: settings.config.log.level, sink: andStderr(kept, forwarding) });
-  if (undone !== undefined) log.error("changed settings do not let the box start and were undone", { problem: undone });
-  if (restored.is === "undone") log.error("the restore failed, and the data from before is in force", { problem: restored.why });
+  if (undone !== undefined)
+    log.error("changed settings do not let the box start and were undone", { problem: undone });
+  if (restored.is === "undone")
+    log.error("the restore failed, and the data from before is in force", { problem: restored.why });
   const shutdown = createShutdown({ clock, log });
   shutdown.add("syslog", forwarding.stop);
   try {
@@ -163,7 +184,9 @@ async function startOnce(options: BoxOptions, before: RestartState | undefined, 
 
 /** Restores a backup into the data directory of a stopped box. */
 export const restoreBox = (file: string, data: string, asked: RestoreInput): ReturnType<typeof restoreInto> =>
-  restoreInto(file, data, { engine: restoring, newId }, asked).catch((error: unknown) => Promise.reject(explained(error)));
+  restoreInto(file, data, { engine: restoring, newId }, asked).catch((error: unknown) =>
+    Promise.reject(explained(error)),
+  );
 
 type StartParts = {
   readonly settings: BoxSettings;
@@ -172,23 +195,69 @@ type StartParts = {
   readonly restored: RestoreState;
 };
 
-async function build(options: BoxOptions, told: StartParts, log: Log, shutdown: Shutdown, before?: RestartState): Promise<Box> {
+async function build(
+  options: BoxOptions,
+  told: StartParts,
+  log: Log,
+  shutdown: Shutdown,
+  before?: RestartState,
+): Promise<Box> {
   const { settings, money, kept, restored } = told;
   const { data } = options;
   const { config } = settings;
   const next = nextLife(clock);
-  const { engine, texts, secrecy, books, inUse, failed, diskFailed } = await openData(data, config, log, shutdown);
-  const box = await identify({ data, store: engine.replica, books, currency: config.currency, money, newId, now: clock.now });
+  const { engine, texts, secrecy, books, inUse, failed, diskFailed } = await openData(
+    data,
+    config,
+    log,
+    shutdown,
+  );
+  const box = await identify({
+    data,
+    store: engine.replica,
+    books,
+    currency: config.currency,
+    money,
+    newId,
+    now: clock.now,
+  });
   const secrets = await unlock(options, inUse, log);
   const watched: WatchedClock = {};
   const { accounting, access, keeper, verifier } = await openLedger(engine, {
-    ...{ data, texts, secrecy, books, box, config, log, shutdown, failed: diskFailed, watched },
+    data,
+    texts,
+    secrecy,
+    books,
+    box,
+    config,
+    log,
+    shutdown,
+    failed: diskFailed,
+    watched,
     keys: secrets.fingerprints,
   });
   const { guard, http } = openOutgoing({ accounting, settings, clock });
-  const base = { data, box, config, keys: secrets.fingerprints, accounting, guard, http, clock, random, log, shutdown };
+  const base = {
+    data,
+    box,
+    config,
+    keys: secrets.fingerprints,
+    accounting,
+    guard,
+    http,
+    clock,
+    random,
+    log,
+    shutdown,
+  };
   const proofs = await openSignIn({ ...base, books, secrets, log: log.child("sign-in"), newId });
-  const upkeep = await startPrivacy(engine, access, { ...base, ...proofs, books, kept, isClockRight: ageJudge(watched, books) });
+  const upkeep = await startPrivacy(engine, access, {
+    ...base,
+    ...proofs,
+    books,
+    kept,
+    isClockRight: ageJudge(watched, books),
+  });
   keepRecorded(engine, settings, base);
   const site = await openSite(base);
   watched.time = site.time;
@@ -197,25 +266,56 @@ async function build(options: BoxOptions, told: StartParts, log: Log, shutdown: 
   keepAccounts(base);
   await setTerminals(base);
   const cutOff = cutOffOf(access);
-  const places = openTerminals({ ...base, printing, signIn: proofs.signIn, secrets, cutOff, role: engine.role });
+  const places = openTerminals({
+    ...base,
+    printing,
+    signIn: proofs.signIn,
+    secrets,
+    cutOff,
+    role: engine.role,
+  });
   followTerminals(settings, () => setTerminals(base), places.devices);
 
   const isInUse = (): boolean => money.moved() || accounting.ask({ name: "jobs" }).length > 0;
   const rename = renaming(settings, box);
-  const cluster = await openCluster({ ...base, rename, ...proofs, version, engine, newId, isInUse, ...next.acts, zone: zoneOf(config) });
+  const cluster = await openCluster({
+    ...base,
+    rename,
+    ...proofs,
+    version,
+    engine,
+    newId,
+    isInUse,
+    ...next.acts,
+    zone: zoneOf(config),
+  });
   const { addresses, notice } = await startListeners({
-    ...{ ...site, ...base, version },
+    ...site,
+    ...base,
+    version,
     listen: placesOf(options, config, before?.ports),
     kept,
     moneyMoved: money.moved,
     ...next.acts,
     restored,
     prepareRestore: (file, passphrase) =>
-      prepareIn(data, { file, passphrase: async () => passphrase, newId, engine: restoring, breathe: () => clock.sleep(0) }),
+      prepareIn(data, {
+        file,
+        passphrase: async () => passphrase,
+        newId,
+        engine: restoring,
+        breathe: () => clock.sleep(0),
+      }),
     store: engine,
     role: engine.role,
     cluster,
-    ...{ ...othersOf(engine), cutOff, books, keeper, verifier, secrets, settings },
+    ...othersOf(engine),
+    cutOff,
+    books,
+    keeper,
+    verifier,
+    secrets,
+    settings,
     breaches: contradictions(engine.replica, log),
     ...proofs,
     upkeep,
@@ -238,7 +338,9 @@ async function build(options: BoxOptions, told: StartParts, log: Log, shutdown: 
 
 /** Closes accounts whose end has come, and books regular grants. */
 function keepAccounts(
-  parts: Parameters<typeof closeEndedUsers>[0] & Parameters<typeof bookDueGrants>[0] & Pick<LedgerParts, "shutdown">,
+  parts: Parameters<typeof closeEndedUsers>[0] &
+    Parameters<typeof bookDueGrants>[0] &
+    Pick<LedgerParts, "shutdown">,
 ): void {
   parts.shutdown.add("ended accounts", closeEndedUsers(parts).stop);
   parts.shutdown.add("regular grants", bookDueGrants(parts).stop);
@@ -251,7 +353,11 @@ const renaming =
     settings.change({ values: { "box.name": name }, by, at: clock.now() });
 
 /** Changed terminals and devices are in effect at once. */
-const followTerminals = (settings: BoxSettings, set: () => Promise<void>, devices: { renew(): Promise<void> }): void =>
+const followTerminals = (
+  settings: BoxSettings,
+  set: () => Promise<void>,
+  devices: { renew(): Promise<void> },
+): void =>
   settings.follow(async (changed) => {
     if (!changed.includes("terminals") && !changed.includes("devices.cctalkPin")) return;
     await set();
@@ -270,17 +376,27 @@ async function openSignIn(parts: SignInStart) {
   const directories = await DirectoryPasswords.open({ ...parts, directories: sourceDirectories(parts) });
   const signIn = createSignIn({ ...parts, directories });
   return {
-    ...{ signIn, secondFactors: new SecondFactors(parts), providers: new ProviderSignIn(parts), payments: new OnlinePayments(parts) },
+    signIn,
+    secondFactors: new SecondFactors(parts),
+    providers: new ProviderSignIn(parts),
+    payments: new OnlinePayments(parts),
     forgetPasswords: (isErased: (user: UserId) => boolean) => directories.forgetErased(isErased),
   };
 }
 
-type PrivacyStart = Omit<Parameters<typeof keepPrivacy>[0], "mayTrim" | "rewriteState" | "forgetJournal" | "repeatErasures"> &
+type PrivacyStart = Omit<
+  Parameters<typeof keepPrivacy>[0],
+  "mayTrim" | "rewriteState" | "forgetJournal" | "repeatErasures"
+> &
   Parameters<typeof repeatErasures>[0] &
   Pick<LedgerParts, "box">;
 
 /** Repeats erasures that a restored backup does not know, before anybody is served; then deletes personal data when its time is over. */
-async function startPrivacy(engine: Engine, { offline }: EngineAccess, parts: PrivacyStart): Promise<ReturnType<typeof keepPrivacy>> {
+async function startPrivacy(
+  engine: Engine,
+  { offline }: EngineAccess,
+  parts: PrivacyStart,
+): Promise<ReturnType<typeof keepPrivacy>> {
   const repeat = async (): Promise<void> => {
     if (engine.role === "alone") await repeatErasures({ ...parts, log: parts.log.child("privacy") });
   };
@@ -325,18 +441,33 @@ async function openData(data: string, config: Config, log: Log, shutdown: Shutdo
   return { engine, texts, secrecy, books, inUse, failed, diskFailed: resolve };
 }
 
-async function unlock({ data, hashCost }: BoxOptions, inUse: boolean, log: Log): Promise<Awaited<ReturnType<typeof openSecrets>>> {
+async function unlock(
+  { data, hashCost }: BoxOptions,
+  inUse: boolean,
+  log: Log,
+): Promise<Awaited<ReturnType<typeof openSecrets>>> {
   const secrets = await openSecrets({ directory: join(data, "secrets"), random, clock, inUse, hashCost });
-  if (secrets.made && inUse) log.warn("the key of the spool is new: documents taken before cannot be opened", { data });
+  if (secrets.made && inUse)
+    log.warn("the key of the spool is new: documents taken before cannot be opened", { data });
   return secrets;
 }
 
 /** Conditions beyond the settings file: drivers check their own options, and money cannot be relabelled. */
-const misfits = (config: Config, running: Config = config, money: MoneyMovement): readonly SettingProblem[] => [
+const misfits = (
+  config: Config,
+  running: Config = config,
+  money: MoneyMovement,
+): readonly SettingProblem[] => [
   ...deviceProblems(config).map((sentence) => ({ setting: "terminals", sentence })),
   ...(config.currency === running.currency || !money.moved()
     ? []
-    : [{ setting: "currency", sentence: "", why: { code: "currency", with: { currency: running.currency } } } as const]),
+    : [
+        {
+          setting: "currency",
+          sentence: "",
+          why: { code: "currency", with: { currency: running.currency } },
+        } as const,
+      ]),
 ];
 
 /** Watch of the clock, which starts after the first commands. */
@@ -380,14 +511,21 @@ async function openLedger(engine: Engine, parts: LedgerParts) {
   const { accounting, access } = await openAccounting(engine, { ...parts, past });
   const together = keepTogether({ ...parts, engine, accounting, clock, past });
   const incarnation = (): string => incarnationOf(engine.replica);
-  return { accounting, access, ...keepBooks({ ...parts, accounting, clock, incarnation, ...(together ? { together } : {}) }) };
+  return {
+    accounting,
+    access,
+    ...keepBooks({ ...parts, accounting, clock, incarnation, ...(together ? { together } : {}) }),
+  };
 }
 
 interface AccountingParts extends LedgerParts {
   readonly past: { isKnown: () => boolean };
 }
 
-async function openAccounting(engine: Engine, parts: AccountingParts): Promise<{ accounting: BoxAccounting; access: EngineAccess }> {
+async function openAccounting(
+  engine: Engine,
+  parts: AccountingParts,
+): Promise<{ accounting: BoxAccounting; access: EngineAccess }> {
   const { books, past, box, config, secrecy, shutdown, watched } = parts;
   const machine = findMachine();
   const decide: Decide = (command, read, stamp) =>
@@ -421,8 +559,11 @@ function explained(error: unknown): unknown {
     (one) => (one as NodeJS.ErrnoException | undefined)?.syscall === "listen",
   );
   if (taken) return cannotListen(taken as NodeJS.ErrnoException);
-  if (error instanceof StoreInUse) return new Fault("data-in-use", error.message, { retry: "later", cause: error });
-  if (error instanceof StoreUnavailable) return new Fault("store-unavailable", error.message, { retry: "later", cause: error });
-  if (error instanceof StoreDamaged) return new Fault("data-damaged", error.message, { retry: "never", cause: error });
+  if (error instanceof StoreInUse)
+    return new Fault("data-in-use", error.message, { retry: "later", cause: error });
+  if (error instanceof StoreUnavailable)
+    return new Fault("store-unavailable", error.message, { retry: "later", cause: error });
+  if (error instanceof StoreDamaged)
+    return new Fault("data-damaged", error.message, { retry: "never", cause: error });
   return error;
 }

@@ -33,7 +33,10 @@ const directory = new DemoDirectory();
 try {
   const result = options.once ? await once() : await school();
   if (options.json) process.stdout.write(`${JSON.stringify(result)}\n`);
-  if (options.once) tell(`\nThe printed file and the box's data stay in ${data}; remove that directory when you have seen them.`);
+  if (options.once)
+    tell(
+      `\nThe printed file and the box's data stay in ${data}; remove that directory when you have seen them.`,
+    );
   else await serve();
 } catch (error) {
   tellFailure(error, data, tell);
@@ -84,10 +87,13 @@ async function school(): Promise<Result> {
   await mkdir(join(data, "paper"));
   await liveYear(password);
   await box.start(settings, onNetwork ? "0.0.0.0" : "127.0.0.1");
-  tell(`A school's box is running, with three printers, ${members.length} people and a year behind it: ${box.ready.ipp}`);
+  tell(
+    `A school's box is running, with three printers, ${members.length} people and a year behind it: ${box.ready.ipp}`,
+  );
   await bringPupils();
   await openPaymentPage();
-  if (await directory.bring(box, password)) tell("The pupils come from a list, the teachers from a directory (OpenLDAP).");
+  if (await directory.bring(box, password))
+    tell("The pupils come from a list, the teachers from a directory (OpenLDAP).");
   const screen = await openScreen(box);
   const result = await printOnce(box, paperOf({ name: "hall" }), tell);
   for (const { login, title, leaves } of waiting) await box.submit(documentOf(leaves), login, title);
@@ -109,7 +115,13 @@ async function openPaymentPage(): Promise<void> {
   const { address } = provider;
   const fields = { key: stripeKey, endpoint: stripeEndpoint, address };
   const amounts = [50_000, 100_000, 200_000];
-  await box.ask("PUT", "/api/v1/payment-contracts/carte", { provider: "stripe", title: "Carte bancaire", offered: true, fields, amounts });
+  await box.ask("PUT", "/api/v1/payment-contracts/carte", {
+    provider: "stripe",
+    title: "Carte bancaire",
+    offered: true,
+    fields,
+    amounts,
+  });
 }
 
 function paperOf({ name }: Pick<SchoolPrinter, "name">): string {
@@ -119,7 +131,10 @@ function paperOf({ name }: Pick<SchoolPrinter, "name">): string {
 async function liveYear(password: string): Promise<void> {
   const now = systemClock.now();
   const midnight = dateOf(now).setHours(0, 0, 0, 0);
-  await using past = await openPast(data, begunBefore(midnight), { clock: systemClock, random: systemRandom });
+  await using past = await openPast(data, begunBefore(midnight), {
+    clock: systemClock,
+    random: systemRandom,
+  });
   const uriOf = (printer: SchoolPrinter): string => `simulated:${paperOf(printer)}${printer.query}`;
   await live({ past, random: systemRandom, now, midnight, weekday: dateOf(now).getDay(), password, uriOf });
 }

@@ -32,8 +32,12 @@ interface IdentifyParts extends Omit<IdentityParts, "known"> {
 /** Identifies the box once it is sure that the store is its own. */
 export function identify({ data, store, books, currency, money, newId, now }: IdentifyParts): Promise<BoxId> {
   const meta = store.get("/q/meta");
-  const isIn = (prefix: string, counts: (value: string) => boolean): boolean => [...store.scan(prefix)].some(({ value }) => counts(value));
-  money.moved = () => books.hasMoney() || isIn("/q/reservation/", () => true) || isIn("/k/row/", (row) => isPosted(JSON.parse(row) as Row));
+  const isIn = (prefix: string, counts: (value: string) => boolean): boolean =>
+    [...store.scan(prefix)].some(({ value }) => counts(value));
+  money.moved = () =>
+    books.hasMoney() ||
+    isIn("/q/reservation/", () => true) ||
+    isIn("/k/row/", (row) => isPosted(JSON.parse(row) as Row));
   refuseOtherMeta(meta && (JSON.parse(meta.value) as Meta), currency, money.moved());
   const known = Array.from(store.scan("/q/box/"), ({ value }) => (JSON.parse(value) as { id: BoxId }).id);
   return identityOf({ data, known, newId, now });
@@ -48,7 +52,10 @@ async function identityOf({ data, known, newId, now }: IdentityParts): Promise<B
     throw damaged(
       `${file} says that this is the box ${said}, but the store is of the box ${known.join(", ")}: one of them was put here from elsewhere`,
     );
-  if (known.length > 1) throw damaged(`${file}, which says who this box is, is gone, and the store knows several: ${known.join(", ")}`);
+  if (known.length > 1)
+    throw damaged(
+      `${file}, which says who this box is, is gone, and the store knows several: ${known.join(", ")}`,
+    );
   const id = known[0] ?? (newId() as BoxId);
   await replaceFile(file, JSON.stringify({ id, createdAt: now() }));
   return id;
@@ -66,7 +73,9 @@ async function readId(file: string): Promise<BoxId | undefined> {
   } catch {
     // told below, as any other text without a user
   }
-  throw damaged(`${file} does not say who this box is. Move it away: where the store knows, it is written anew`);
+  throw damaged(
+    `${file} does not say who this box is. Move it away: where the store knows, it is written anew`,
+  );
 }
 
 /**
@@ -101,8 +110,12 @@ export const newerThanThis = (meta: Pick<Meta, "level">): Fault | undefined =>
  */
 export function refuseLostStore(data: string, inUse: boolean, rows: number): void {
   if (!inUse && rows > 0)
-    throw damaged(`The books hold ${rows} rows, but the store in ${join(data, "store")}, where the balances stand, is gone or empty`);
+    throw damaged(
+      `The books hold ${rows} rows, but the store in ${join(data, "store")}, where the balances stand, is gone or empty`,
+    );
 }
 
 const damaged = (what: string): Fault =>
-  new Fault("data-damaged", `${what}. Put it back, or restore a backup with: quoin restore FILE`, { retry: "never" });
+  new Fault("data-damaged", `${what}. Put it back, or restore a backup with: quoin restore FILE`, {
+    retry: "never",
+  });

@@ -12,7 +12,8 @@ import { systemClock } from "./runtime/clock.ts";
 import { isFault } from "./runtime/faults.ts";
 import { systemRandom } from "./runtime/random.ts";
 
-const usage = "Usage: quoin run --data DIR [--config FILE] [--http HOST:PORT] [--https HOST:PORT] [--ipp HOST:PORT] [--ipps HOST:PORT]";
+const usage =
+  "Usage: quoin run --data DIR [--config FILE] [--http HOST:PORT] [--https HOST:PORT] [--ipp HOST:PORT] [--ipps HOST:PORT]";
 
 /** Longer than any box takes to stop: every step of the stopping has its own limit. */
 const stopTimeoutMs = 60_000;
@@ -79,7 +80,9 @@ async function runBox(args: readonly string[]): Promise<void> {
     }
     await stop(box);
     const failure = end instanceof Error ? end : undefined;
-    const disk = isFault(failure, "data-damaged") ? "" : "the disk failed, and nothing more can be promised until the box starts again: ";
+    const disk = isFault(failure, "data-damaged")
+      ? ""
+      : "the disk failed, and nothing more can be promised until the box starts again: ";
     if (failure) process.stderr.write(`quoin: ${disk}${failure.message}\n`);
     process.exit(failure ? 3 : 0);
   } catch (error) {
@@ -100,7 +103,9 @@ function endOf(box: Box, stopAsked: Promise<"stop">): Promise<"stop" | "restart"
 }
 
 function stop(box: Box): Promise<void> {
-  const late = systemClock.sleep(stopTimeoutMs).then(() => Promise.reject(new Error("the box did not stop in time")));
+  const late = systemClock
+    .sleep(stopTimeoutMs)
+    .then(() => Promise.reject(new Error("the box did not stop in time")));
   return Promise.race([box.stop(), late]);
 }
 

@@ -20,10 +20,23 @@ export interface SettingsRecord {
 }
 
 /** Records all that the ledger holds of a lone box's settings. */
-export async function recordSettings({ accounting, box, config, keys, newId }: SettingsRecord): Promise<void> {
+export async function recordSettings({
+  accounting,
+  box,
+  config,
+  keys,
+  newId,
+}: SettingsRecord): Promise<void> {
   const by: Actor = { kind: "box", name: box };
   const { currency } = config;
-  await accounting.propose({ name: "init-box", by, box, boxName: config.box.name, incarnation: newId(), currency });
+  await accounting.propose({
+    name: "init-box",
+    by,
+    box,
+    boxName: config.box.name,
+    incarnation: newId(),
+    currency,
+  });
   await accounting.propose({ name: "set-notices", by, notices: noticesOf(config) });
   await accounting.propose({ name: "report-box", by, box, issuer: config.receipts.issuer ?? "", keys });
 }
@@ -32,7 +45,10 @@ export async function recordSettings({ accounting, box, config, keys, newId }: S
  * Records the default notifications of the settings.
  * In a cluster only those that were changed: the others may have been set at another box.
  */
-export async function recordNotices({ accounting, box, config }: SettingsRecord, changed: readonly string[]): Promise<Refusal | undefined> {
+export async function recordNotices(
+  { accounting, box, config }: SettingsRecord,
+  changed: readonly string[],
+): Promise<Refusal | undefined> {
   const notices = noticesAfter(accounting.ask({ name: "notices" }), noticesOf(config), changed);
   if (notices === undefined) return undefined;
   const done = await accounting.propose({ name: "set-notices", by: { kind: "box", name: box }, notices });
@@ -45,10 +61,18 @@ const noticesOf = ({ messages: { creditLow, lowCreditHundredths, ...events } }: 
   lowCredit: money(lowCreditHundredths * (unit / 100)),
 });
 
-function noticesAfter(shared: NoticeDefaults | undefined, own: NoticeDefaults, changed: readonly string[]): NoticeDefaults | undefined {
-  const names = changed.flatMap((name) => (name.startsWith("messages.") ? [name.slice("messages.".length)] : []));
+function noticesAfter(
+  shared: NoticeDefaults | undefined,
+  own: NoticeDefaults,
+  changed: readonly string[],
+): NoticeDefaults | undefined {
+  const names = changed.flatMap((name) =>
+    name.startsWith("messages.") ? [name.slice("messages.".length)] : [],
+  );
   if (names.length === 0) return undefined;
-  const events = Object.entries(own.events).filter(([event]) => names.includes(event === "credit-low" ? "creditLow" : event));
+  const events = Object.entries(own.events).filter(([event]) =>
+    names.includes(event === "credit-low" ? "creditLow" : event),
+  );
   return {
     events: { ...(shared ?? own).events, ...Object.fromEntries(events) },
     lowCredit: names.includes("lowCreditHundredths") ? own.lowCredit : (shared ?? own).lowCredit,
@@ -74,7 +98,11 @@ export function recordChanges(
     left.clear();
     try {
       const refused = await record(changed);
-      if (refused) log.warn("changed settings count for this box alone", { settings: changed, refused: refused.refused });
+      if (refused)
+        log.warn("changed settings count for this box alone", {
+          settings: changed,
+          refused: refused.refused,
+        });
     } catch (error) {
       for (const name of changed) left.add(name);
       log.warn("changed settings are in force and not recorded yet", { settings: changed, error });

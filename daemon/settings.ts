@@ -78,7 +78,9 @@ export type SettingsRefusal = Refusal & { readonly misfits?: readonly SettingPro
 
 /** Each with the file that says so. */
 const misfitsOf = ({ config, written }: LayeredConfig, { judge }: SettingsSources): string[] =>
-  judge(config).map(({ setting, sentence }) => [written.get(setting)?.file, sentence].filter((part) => part !== undefined).join(": "));
+  judge(config).map(({ setting, sentence }) =>
+    [written.get(setting)?.file, sentence].filter((part) => part !== undefined).join(": "),
+  );
 
 /** Reads the box's own settings file and that of --config. Throws Fault config-invalid with every problem and what to do. */
 export async function readSettings(asked: SettingsSources): Promise<BoxSettings> {
@@ -90,10 +92,17 @@ export async function readSettings(asked: SettingsSources): Promise<BoxSettings>
   const problems = "config" in loaded ? misfitsOf(loaded, asked) : loaded.map(({ sentence }) => sentence);
   if (problems.length > 0 || !("config" in loaded)) {
     const path = join(asked.data, ownName);
-    const remedy = own === undefined ? [] : [`The box wrote ${path} itself: mend it there, or move it away and the box has its defaults.`];
-    throw new Fault("config-invalid", [...problems, ...(problems.some((problem) => problem.includes(ownName)) ? remedy : [])].join("\n"), {
-      retry: "never",
-    });
+    const remedy =
+      own === undefined
+        ? []
+        : [`The box wrote ${path} itself: mend it there, or move it away and the box has its defaults.`];
+    throw new Fault(
+      "config-invalid",
+      [...problems, ...(problems.some((problem) => problem.includes(ownName)) ? remedy : [])].join("\n"),
+      {
+        retry: "never",
+      },
+    );
   }
   return new BoxSettings(asked, loaded, { ...defined({ own, given }) });
 }
@@ -191,9 +200,11 @@ export class BoxSettings {
     if (misfits.length > 0) return refuseFields(misfits);
     const revision = before.revision + 1;
     const overtaken = names.find(
-      (name) => since !== undefined && (since > before.revision || (before.changed[name]?.revision ?? 0) > since),
+      (name) =>
+        since !== undefined && (since > before.revision || (before.changed[name]?.revision ?? 0) > since),
     );
-    if (overtaken !== undefined) return refuse("settings-changed", { setting: overtaken, by: before.changed[overtaken]?.by ?? "" });
+    if (overtaken !== undefined)
+      return refuse("settings-changed", { setting: overtaken, by: before.changed[overtaken]?.by ?? "" });
     const changed = { ...before.changed, ...changesBy(names, { revision, at, by }) };
     const text = ownText({ revision, changed, values: withValues(before.values, values) });
     const loaded = loadLayers(layers(this.#asked, text, this.#given));
@@ -202,7 +213,8 @@ export class BoxSettings {
     await replaceFile(join(this.#asked.data, ownName), text);
     this.#own = text;
     this.#now = loaded;
-    for (const { name, path } of settings) if (takenAtOnce.has(name)) setIn(this.config, path, settingIn(loaded.config, path));
+    for (const { name, path } of settings)
+      if (takenAtOnce.has(name)) setIn(this.config, path, settingIn(loaded.config, path));
     this.#inForce = this.#inForceAfter(values, { revision, at, by });
     for (const tell of this.#followers) await tell(names);
     return undefined;
@@ -233,19 +245,25 @@ export class BoxSettings {
 
   #standing({ name, entry, secret, standard }: Setting): Pick<SettingState, "text" | "source" | "where"> {
     const flag = this.#flag(name);
-    if (flag !== undefined) return { text: writtenText(flag, entry), source: "flag", where: `--${name.replace("listen.", "")}` };
+    if (flag !== undefined)
+      return { text: writtenText(flag, entry), source: "flag", where: `--${name.replace("listen.", "")}` };
     const written = this.#now.written.get(name);
     if (written === undefined) return { text: secret ? "" : standard, source: "default" };
     const text = secret ? "" : writtenText(written.value, entry);
     const isOwn = written.file === join(this.#asked.data, ownName);
-    return isOwn ? { text, source: "box" } : { text, source: "file", where: `${basename(written.file)}:${written.line}` };
+    return isOwn
+      ? { text, source: "box" }
+      : { text, source: "file", where: `${basename(written.file)}:${written.line}` };
   }
 
   #unchangeable(name: string): SettingProblem[] {
     const setting = settings.find((each) => each.name === name);
-    if (setting === undefined) return [{ setting: name, sentence: "", why: { code: "unknown", with: { name } } }];
+    if (setting === undefined)
+      return [{ setting: name, sentence: "", why: { code: "unknown", with: { name } } }];
     const { source, where = "" } = this.#standing(setting);
-    return source === "file" || source === "flag" ? [{ setting: name, sentence: "", why: { code: "fixed", with: { where } } }] : [];
+    return source === "file" || source === "flag"
+      ? [{ setting: name, sentence: "", why: { code: "fixed", with: { where } } }]
+      : [];
   }
 
   #waits({ name, path }: Setting): boolean {
@@ -254,7 +272,9 @@ export class BoxSettings {
   }
 
   #flag(name: string): Listen | undefined {
-    return name.startsWith("listen.") ? this.#asked.flags[name.replace("listen.", "") as keyof Flags] : undefined;
+    return name.startsWith("listen.")
+      ? this.#asked.flags[name.replace("listen.", "") as keyof Flags]
+      : undefined;
   }
 }
 
@@ -263,8 +283,10 @@ const refuseFields = (misfits: readonly SettingProblem[]): SettingsRefusal => ({
   misfits,
 });
 
-const changesBy = (names: readonly string[], change: OwnSettings["changed"][string]): OwnSettings["changed"] =>
-  Object.fromEntries(names.map((name) => [name, change]));
+const changesBy = (
+  names: readonly string[],
+  change: OwnSettings["changed"][string],
+): OwnSettings["changed"] => Object.fromEntries(names.map((name) => [name, change]));
 
 function withValues(before: OwnSettings["values"], typed: SettingsChange["values"]): OwnSettings["values"] {
   const after = { ...before };
@@ -287,7 +309,10 @@ function layers(
 }
 
 const settingIn = (config: Config, path: readonly (string | number)[]): unknown =>
-  path.reduce<unknown>((inner, step) => (inner as Record<string | number, unknown> | undefined)?.[step], config);
+  path.reduce<unknown>(
+    (inner, step) => (inner as Record<string | number, unknown> | undefined)?.[step],
+    config,
+  );
 
 function setIn(config: Config, path: readonly (string | number)[], value: unknown): void {
   const section = settingIn(config, path.slice(0, -1)) as Record<string | number, unknown>;

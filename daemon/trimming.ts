@@ -66,18 +66,28 @@ export async function trimStore({
   };
   const receipts = await accounting.trim(
     "/k/receipt/",
-    (receipt, id, revision) => revision <= allHave && isOld(receipt.at, receiptKeptMs) && isKnownWithout(receipt, id),
+    (receipt, id, revision) =>
+      revision <= allHave && isOld(receipt.at, receiptKeptMs) && isKnownWithout(receipt, id),
     breathe,
   );
-  const locks = await accounting.trim("/q/lock/", ({ tries }) => tries.every((at) => isOld(at, triesKeptMs)), breathe);
+  const locks = await accounting.trim(
+    "/q/lock/",
+    ({ tries }) => tries.every((at) => isOld(at, triesKeptMs)),
+    breathe,
+  );
   // Pages that are lent to a box, or on their way to a printer, count in the span that they were taken from.
   const lately = dateAt(now - quotasKeptMs, "UTC");
   const isFormer = (account: Account): boolean =>
-    isQuotaAccount(account.id) && account.reserved === 0 && account.allowances === 0 && (account as QuotaAccount).next < lately;
+    isQuotaAccount(account.id) &&
+    account.reserved === 0 &&
+    account.allowances === 0 &&
+    (account as QuotaAccount).next < lately;
   await accounting.trim("/q/account/", isFormer, breathe);
-  const isFormerUsage = ({ periods: { year } }: QuotaUsage): boolean => year !== undefined && dayAfter("year", year.first) < lately;
+  const isFormerUsage = ({ periods: { year } }: QuotaUsage): boolean =>
+    year !== undefined && dayAfter("year", year.first) < lately;
   await accounting.trim("/q/usage/", isFormerUsage, breathe);
-  const isSpent = (lent: Allowance): boolean => isQuotaAccount(lent.account) && outstanding(lent) === 0 && isOld(lent.at, quotasKeptMs);
+  const isSpent = (lent: Allowance): boolean =>
+    isQuotaAccount(lent.account) && outstanding(lent) === 0 && isOld(lent.at, quotasKeptMs);
   await accounting.trim("/q/allowance/", isSpent, breathe);
   const sessions = await accounting.trim("/q/session/", (session) => isOver(session, now), breathe);
   await accounting.trim("/q/delegation/", ({ endsAt }) => now >= endsAt + delegationKeptMs, breathe);
@@ -115,16 +125,26 @@ async function trimPayments({ accounting, books, clock, allHave }: Required<Trim
   // One that is still open was never answered for, as after the restore of an old backup: its provider is asked first.
   const keptMs = (state: PaymentState): number =>
     state === "open" || state === "pending" ? reviewedForMs : state === "doubt" ? paidKeptMs : unpaidKeptMs;
-  await accounting.trim("/q/payment/", ({ at, endedAt = at, state }) => isOld(endedAt, keptMs(state)), breathe);
+  await accounting.trim(
+    "/q/payment/",
+    ({ at, endedAt = at, state }) => isOld(endedAt, keptMs(state)),
+    breathe,
+  );
   const isInLedger = (payment: Payment): boolean => {
     const booked = readBookedPayment(payment.id, (act) => books.findCommand(act));
-    if (!booked || (booked.reversed ?? 0) !== (payment.reversed ?? 0) || booked.reinstatements !== payment.reinstatements) return false;
+    if (
+      !booked ||
+      (booked.reversed ?? 0) !== (payment.reversed ?? 0) ||
+      booked.reinstatements !== payment.reinstatements
+    )
+      return false;
     // Older rows lack the provider's reference, by which it is asked for disputes.
     return booked.reference === payment.reference || isOld(payment.at, reviewedForMs);
   };
   await accounting.trim(
     "/q/paid/",
-    (payment, _name, revision) => revision <= allHave && isOld(payment.reversedAt ?? payment.at, paidKeptMs) && isInLedger(payment),
+    (payment, _name, revision) =>
+      revision <= allHave && isOld(payment.reversedAt ?? payment.at, paidKeptMs) && isInLedger(payment),
     breathe,
   );
 }
@@ -134,10 +154,13 @@ async function trimVisits({ accounting, clock }: TrimmingAccess): Promise<void> 
   const now = clock.now();
   const isOld = isOldAt(now);
   const breathe = (): Promise<void> => clock.sleep(0);
-  const isOverVisit = ({ visit, closed, endsAt = now }: User): boolean => visit !== undefined && closed && isOld(endsAt, paidKeptMs);
+  const isOverVisit = ({ visit, closed, endsAt = now }: User): boolean =>
+    visit !== undefined && closed && isOld(endsAt, paidKeptMs);
   const isEmpty = ({ id, balance, granted, reserved, allowances }: Account): boolean => {
     const owner =
-      balance === 0 && granted === undefined && reserved === 0 && allowances === 0 && !isQuotaAccount(id) ? ownerOf(id) : undefined;
+      balance === 0 && granted === undefined && reserved === 0 && allowances === 0 && !isQuotaAccount(id)
+        ? ownerOf(id)
+        : undefined;
     const user = owner && accounting.ask({ name: "user", id: owner });
     return user !== undefined && isOverVisit(user);
   };

@@ -20,9 +20,15 @@ export interface FieldChange {
 }
 
 /** Compares what a reader sees now with what it saw. A card arrives anew only after it was missing for `awayMs`. */
-export function watchField(before: CardField, seen: readonly Sighting[], now: number, awayMs = defaultAwayMs): FieldChange {
+export function watchField(
+  before: CardField,
+  seen: readonly Sighting[],
+  now: number,
+  awayMs = defaultAwayMs,
+): FieldChange {
   const field = new Map<string, number | undefined>();
-  for (const [key, missingSince = now] of before) if (now - missingSince < awayMs) field.set(key, missingSince);
+  for (const [key, missingSince = now] of before)
+    if (now - missingSince < awayMs) field.set(key, missingSince);
   const arrived: Sighting[] = [];
   for (const sighting of seen) {
     const key = "id" in sighting ? sighting.id : sighting.dropped;
@@ -33,7 +39,8 @@ export function watchField(before: CardField, seen: readonly Sighting[], now: nu
 }
 
 /** Reads the UID of an ISO 14443 A card. Four bytes that begin with 08 are drawn anew at each tap (NXP AN10927), as phones do. */
-export const sightingOfUid = (uid: string): Sighting => (/^08.{6}$/.test(uid) ? { dropped: "random-number" } : { id: uid });
+export const sightingOfUid = (uid: string): Sighting =>
+  /^08.{6}$/.test(uid) ? { dropped: "random-number" } : { id: uid };
 
 /** Writes a number of so many bits as whole bytes, the most significant first. */
 export const hexOfBits = (value: bigint, bits: number): string =>

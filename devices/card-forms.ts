@@ -3,7 +3,10 @@ import { type CardRules, readCard } from "./card-number.ts";
 
 /** Rules that differ from a reader's defaults, without its own prefix and suffix. */
 export type CardForm = Partial<
-  Pick<CardRules, "cutStart" | "cutEnd" | "written" | "bits" | "reverse" | "dropParity" | "keepBits" | "write" | "digits">
+  Pick<
+    CardRules,
+    "cutStart" | "cutEnd" | "written" | "bits" | "reverse" | "dropParity" | "keepBits" | "write" | "digits"
+  >
 >;
 
 /** Nothing is changed, and what could be a bank card's number is dropped. */
@@ -41,7 +44,8 @@ export function formsOf(text: string, isKnown: (number: string) => boolean): rea
   return found;
 }
 
-const shortens = ({ cutStart, cutEnd, keepBits }: CardForm): boolean => [cutStart, cutEnd, keepBits].some((cut) => cut !== undefined);
+const shortens = ({ cutStart, cutEnd, keepBits }: CardForm): boolean =>
+  [cutStart, cutEnd, keepBits].some((cut) => cut !== undefined);
 
 /** Lists the forms to try, from the simplest to the rarest. */
 function* usualForms(text: string): Iterable<CardForm> {
@@ -51,7 +55,10 @@ function* usualForms(text: string): Iterable<CardForm> {
   const most = Math.min(mostCut, length - leastWhenCut);
   for (let cut = 1; cut <= most; cut++)
     for (let start = cut; start >= 0; start--) {
-      const cuts = { ...(start > 0 ? { cutStart: start } : {}), ...(cut > start ? { cutEnd: cut - start } : {}) };
+      const cuts = {
+        ...(start > 0 ? { cutStart: start } : {}),
+        ...(cut > start ? { cutEnd: cut - start } : {}),
+      };
       yield { ...cuts, written: "text" };
       yield* numbersIn(cuts);
     }

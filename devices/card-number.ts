@@ -33,11 +33,18 @@ export interface CardRules {
   readonly digits?: number | undefined;
 }
 
-export type CardNumberResult = { readonly number: string } | { readonly dropped: "payment-card" | "unreadable" };
+export type CardNumberResult =
+  | { readonly number: string }
+  | { readonly dropped: "payment-card" | "unreadable" };
 
 const unreadable: CardNumberResult = { dropped: "unreadable" };
 
-const patterns = { hex: /^[0-9A-F]+$/, decimal: /^[0-9]+$/, facility: /^[0-9]{6,8}$/, text: /^[0-9A-Z]+$/ } as const;
+const patterns = {
+  hex: /^[0-9A-F]+$/,
+  decimal: /^[0-9]+$/,
+  facility: /^[0-9]{6,8}$/,
+  text: /^[0-9A-Z]+$/,
+} as const;
 
 /** Turns a reader's text into a card's number by its rules, or says why it is dropped: unreadable, or a payment card. */
 export function readCard(text: string, rules: CardRules): CardNumberResult {
@@ -47,7 +54,8 @@ export function readCard(text: string, rules: CardRules): CardNumberResult {
     .replace(/[\s:.,-]/g, "")
     .toUpperCase();
   const bare = whole.slice(rules.cutStart, Math.max(rules.cutStart, whole.length - rules.cutEnd));
-  if (bare.length < rules.least || bare.length > rules.most || !patterns[rules.written].test(bare)) return unreadable;
+  if (bare.length < rules.least || bare.length > rules.most || !patterns[rules.written].test(bare))
+    return unreadable;
   if (rules.written === "facility" && !isFacility(bare)) return unreadable;
   return asItCame(rules) ? { number: bare } : converted(bare, rules);
 }
@@ -60,7 +68,12 @@ function stripped(text: string, { prefix, suffix }: CardRules): string {
 
 const asItCame = ({ written, bits, reverse, dropParity, keepBits, write, digits }: CardRules): boolean =>
   written === "text" ||
-  (bits === undefined && !reverse && !dropParity && keepBits === undefined && digits === undefined && (write ?? written) === written);
+  (bits === undefined &&
+    !reverse &&
+    !dropParity &&
+    keepBits === undefined &&
+    digits === undefined &&
+    (write ?? written) === written);
 
 /** A number of so many bits. */
 interface Bits {
@@ -87,16 +100,19 @@ function converted(bare: string, rules: CardRules): CardNumberResult {
 const numberDigits = 5;
 
 /** One byte and two: a larger number would be taken for that of another card. */
-const isFacility = (bare: string): boolean => Number(bare.slice(0, -numberDigits)) <= 0xff && Number(bare.slice(-numberDigits)) <= 0xffff;
+const isFacility = (bare: string): boolean =>
+  Number(bare.slice(0, -numberDigits)) <= 0xff && Number(bare.slice(-numberDigits)) <= 0xffff;
 
 /** Hexadecimal digits tell their width; of decimal ones the fewest whole bytes, unless the rules say. */
 function parsed(bare: string, rules: CardRules): Bits {
   if (rules.written === "facility") {
-    const value = (BigInt(bare.slice(0, -numberDigits)) << 16n) | BigInt.asUintN(16, BigInt(bare.slice(-numberDigits)));
+    const value =
+      (BigInt(bare.slice(0, -numberDigits)) << 16n) | BigInt.asUintN(16, BigInt(bare.slice(-numberDigits)));
     return low({ value, width: 24 }, rules.bits ?? 24);
   }
   const value = rules.written === "decimal" ? BigInt(bare) : BigInt(`0x${bare}`);
-  const width = rules.written === "decimal" ? Math.max(1, Math.ceil(value.toString(16).length / 2)) * 8 : bare.length * 4;
+  const width =
+    rules.written === "decimal" ? Math.max(1, Math.ceil(value.toString(16).length / 2)) * 8 : bare.length * 4;
   return rules.bits === undefined ? { value, width } : low({ value, width }, rules.bits);
 }
 
@@ -111,7 +127,10 @@ function reversed({ value, width }: Bits): Bits {
 function written({ value, width }: Bits, as: "hex" | "decimal" | "facility"): string {
   if (as === "decimal") return value.toString();
   if (as === "facility")
-    return `${BigInt.asUintN(8, value >> 16n)}`.padStart(3, "0") + `${BigInt.asUintN(16, value)}`.padStart(numberDigits, "0");
+    return (
+      `${BigInt.asUintN(8, value >> 16n)}`.padStart(3, "0") +
+      `${BigInt.asUintN(16, value)}`.padStart(numberDigits, "0")
+    );
   return value
     .toString(16)
     .toUpperCase()

@@ -47,8 +47,13 @@ function* contradictions(rules: CardRules): Iterable<[keyof CardRules, string]> 
   const { written, bits, reverse, dropParity, keepBits, write, digits, least, most } = rules;
   const changed = reverse || dropParity || [bits, keepBits, write, digits].some((rule) => rule !== undefined);
   if (least > most) yield ["least", `cannot be more than most (${most})`];
-  if (written === "text" && changed) yield ["written", "text is no number: it cannot be reversed, cut or written in another way"];
+  if (written === "text" && changed)
+    yield ["written", "text is no number: it cannot be reversed, cut or written in another way"];
   if (written === "decimal" && (reverse || dropParity) && bits === undefined)
-    yield ["bits", "must say how many bits the reader means (32 for a four-byte chip): decimal digits do not show leading zeros"];
-  if (reverse && bits !== undefined && bits % 8 !== 0) yield ["bits", "must be whole bytes (a multiple of 8) to be reversed"];
+    yield [
+      "bits",
+      "must say how many bits the reader means (32 for a four-byte chip): decimal digits do not show leading zeros",
+    ];
+  if (reverse && bits !== undefined && bits % 8 !== 0)
+    yield ["bits", "must be whole bytes (a multiple of 8) to be reversed"];
 }

@@ -24,7 +24,10 @@ export interface ReaderContext {
  * Resolves after the first look, whose cards do not count: a card that was forgotten on the reader must not print when the box or the reader
  * starts again.
  */
-export async function pollCards(reader: PolledReader, { rules, report, timers }: ReaderContext): Promise<Closable> {
+export async function pollCards(
+  reader: PolledReader,
+  { rules, report, timers }: ReaderContext,
+): Promise<Closable> {
   // A chip's serial number is no bank account, whatever its digits.
   const chipRules = { ...rules, magnetic: false };
   let field: CardField = emptyField;
@@ -46,7 +49,10 @@ export async function pollCards(reader: PolledReader, { rules, report, timers }:
   };
   const schedule = (): void => {
     if (isClosed) return;
-    cancel = timers.after(reader.pauseMs, () => void poll().then(schedule, (error: unknown) => report.lost(deviceFault(error))));
+    cancel = timers.after(
+      reader.pauseMs,
+      () => void poll().then(schedule, (error: unknown) => report.lost(deviceFault(error))),
+    );
   };
   await look();
   schedule();

@@ -2,7 +2,9 @@
 import type { z } from "zod";
 import type { DeviceKind, Driver, DriverDeclaration, Transport } from "./contract.ts";
 
-export function defineDriver<K extends DeviceKind, T extends Transport, O extends z.ZodType>(declared: DriverDeclaration<K, T, O>): Driver {
+export function defineDriver<K extends DeviceKind, T extends Transport, O extends z.ZodType>(
+  declared: DriverDeclaration<K, T, O>,
+): Driver {
   const { name, kind, over, fits, openMs } = declared;
   return {
     name,
@@ -15,7 +17,8 @@ export function defineDriver<K extends DeviceKind, T extends Transport, O extend
       if (!checked.success) return { problems: checked.error.issues.map(told) };
       const options = checked.data;
       return {
-        open: async (locate, reports, timers) => declared.open({ port: await locate[over](), options, report: reports[kind], timers }),
+        open: async (locate, reports, timers) =>
+          declared.open({ port: await locate[over](), options, report: reports[kind], timers }),
       };
     },
   };

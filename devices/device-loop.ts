@@ -112,7 +112,8 @@ export class SupervisedDevice {
       cash: {
         position: () => cash.position(),
         // The next attempt finds this money by the device's counters.
-        taken: (taken) => (live() ? cash.taken(taken) : Promise.reject(new DeviceFault("gone", this.#condition.name))),
+        taken: (taken) =>
+          live() ? cash.taken(taken) : Promise.reject(new DeviceFault("gone", this.#condition.name)),
         backAsked: () => void (live() && cash.backAsked()),
         ready: (controls) => void (live() && cash.ready(controls)),
         lost: gone,

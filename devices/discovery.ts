@@ -16,7 +16,9 @@ export function choose<F extends FoundPort & { readonly keyboard?: boolean }>(
   fits: readonly Fingerprint[],
   at?: string,
 ): F {
-  const meant = found.filter((one) => (at === undefined || one.path === at) && isMeant(one, place, at === undefined ? fits : []));
+  const meant = found.filter(
+    (one) => (at === undefined || one.path === at) && isMeant(one, place, at === undefined ? fits : []),
+  );
   // A reader with several interfaces types on one of them.
   const typing = meant.filter((one) => one.keyboard === true);
   const chosen = typing.length > 0 ? typing : meant;
@@ -26,7 +28,11 @@ export function choose<F extends FoundPort & { readonly keyboard?: boolean }>(
   return first;
 }
 
-function isMeant(found: FoundPort, { vendorId, productId, serialNumber }: DeviceLocation, fits: readonly Fingerprint[]): boolean {
+function isMeant(
+  found: FoundPort,
+  { vendorId, productId, serialNumber }: DeviceLocation,
+  fits: readonly Fingerprint[],
+): boolean {
   if (vendorId !== undefined && found.vendorId !== vendorId) return false;
   if (productId !== undefined && found.productId !== productId) return false;
   if (serialNumber !== undefined && found.serialNumber !== serialNumber) return false;
@@ -35,7 +41,10 @@ function isMeant(found: FoundPort, { vendorId, productId, serialNumber }: Device
 }
 
 /** "/dev/serial/by-id/usb-reader", "09d8:0420, serial number 12", or the ids that the driver knows. */
-function described({ port, vendorId, productId, serialNumber }: DeviceLocation, fits: readonly Fingerprint[]): string {
+function described(
+  { port, vendorId, productId, serialNumber }: DeviceLocation,
+  fits: readonly Fingerprint[],
+): string {
   const ids =
     vendorId === undefined && productId === undefined
       ? fits.map((fit) => `${four(fit.vendorId)}:${four(fit.productId)}`).join(", ")
@@ -70,17 +79,26 @@ export function unused(
 ): UnusedDevice[] {
   const isPlanned = (one: FoundPort): boolean =>
     planned.some(({ settings, driver, at }) =>
-      settings.port === undefined ? isMeant(one, settings, driver.fits) : at === undefined ? isMeant(one, settings, []) : at === one.path,
+      settings.port === undefined
+        ? isMeant(one, settings, driver.fits)
+        : at === undefined
+          ? isMeant(one, settings, [])
+          : at === one.path,
     );
   const free = found
     .filter((one) => !isPlanned(one))
     .flatMap((one): UnusedDevice[] => {
-      const knows = drivers.find(({ fits }) => fits.some((fit) => fit.vendorId === one.vendorId && fit.productId === one.productId));
-      const driver = knows ?? (one.keyboard === false ? undefined : drivers.find(({ kind }) => kind === seemsToBe(one.name)));
+      const knows = drivers.find(({ fits }) =>
+        fits.some((fit) => fit.vendorId === one.vendorId && fit.productId === one.productId),
+      );
+      const driver =
+        knows ??
+        (one.keyboard === false ? undefined : drivers.find(({ kind }) => kind === seemsToBe(one.name)));
       return driver ? [{ driver, found: one, known: knows !== undefined, could: knows ? [] : drivers }] : [];
     });
   // One with several interfaces is one.
-  const nameOf = ({ found: { vendorId, productId, serialNumber } }: UnusedDevice): string => [vendorId, productId, serialNumber].join();
+  const nameOf = ({ found: { vendorId, productId, serialNumber } }: UnusedDevice): string =>
+    [vendorId, productId, serialNumber].join();
   return free.filter((one, place) => free.findIndex((other) => nameOf(other) === nameOf(one)) === place);
 }
 
@@ -93,13 +111,23 @@ export function meantPcscReaders(
   const { port } = place;
   const meant = found
     .filter((one) => isMeant(one, place, []))
-    .flatMap((one) => (port === undefined || one.path === port ? [one] : one.slots.includes(port) ? [{ ...one, slots: [port] }] : []));
+    .flatMap((one) =>
+      port === undefined || one.path === port
+        ? [one]
+        : one.slots.includes(port)
+          ? [{ ...one, slots: [port] }]
+          : [],
+    );
   const known = meant.filter((one) => isMeant(one, {}, fits));
   return known.length > 0 ? known : meant;
 }
 
 /** PC/SC readers that no planned device could be. Many have no serial number: two of one model are offered with their sockets. */
-export function unusedPcscReaders(found: readonly FoundPcscReader[], driver: Driver, planned: readonly PlannedDevice[]): UnusedDevice[] {
+export function unusedPcscReaders(
+  found: readonly FoundPcscReader[],
+  driver: Driver,
+  planned: readonly PlannedDevice[],
+): UnusedDevice[] {
   const used = planned
     .filter((device) => device.driver === driver)
     .flatMap(({ settings }) => meantPcscReaders(found, settings, driver.fits));
@@ -107,7 +135,13 @@ export function unusedPcscReaders(found: readonly FoundPcscReader[], driver: Dri
     .filter((one) => !used.some(({ path }) => path === one.path))
     .map((one) => {
       const needsPort = one.vendorId === 0 || found.some((other) => other !== one && isMeant(other, one, []));
-      return { driver, found: one, known: isMeant(one, {}, driver.fits), could: [], ...(needsPort ? { port: one.path } : {}) };
+      return {
+        driver,
+        found: one,
+        known: isMeant(one, {}, driver.fits),
+        could: [],
+        ...(needsPort ? { port: one.path } : {}),
+      };
     });
 }
 

@@ -27,7 +27,11 @@ export class DeviceFault extends Error {
   readonly detail: string;
   readonly debianPackage: string | undefined;
 
-  constructor(code: DeviceFaultCode, detail: string, options: { debianPackage?: string; cause?: unknown } = {}) {
+  constructor(
+    code: DeviceFaultCode,
+    detail: string,
+    options: { debianPackage?: string; cause?: unknown } = {},
+  ) {
     super(`${code}: ${detail}`, options.cause === undefined ? undefined : { cause: options.cause });
     this.code = code;
     this.detail = detail;

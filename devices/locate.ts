@@ -32,18 +32,24 @@ export interface LocatedDevice {
 
 /** Creates, for each kind of transport, the function that finds this device's port. */
 export function locator({ place, driver, transports, timers, hand, gone }: LocatedDevice): LocatePorts {
-  const at = async (): Promise<string | undefined> => (place.port === undefined ? undefined : currentPath(place.port));
+  const at = async (): Promise<string | undefined> =>
+    place.port === undefined ? undefined : currentPath(place.port);
   return {
     serial: async () => {
       const serial = await transports.serial();
       const here = await at();
       // A port alone needs no look around, and so no udev.
-      const path = here !== undefined && !hasIds(place) ? here : choose(await serial.devices(), place, driver.fits, here).path;
+      const path =
+        here !== undefined && !hasIds(place)
+          ? here
+          : choose(await serial.devices(), place, driver.fits, here).path;
       return {
         open: (settings, heard) => serial.open(path, settings, guarded(heard, gone), gone),
         // Without udev a lasting name still tells the make: usb-OEM_TWN4_B1.09_NCF4.06_PRS1.04-if00.
         identify: async () =>
-          (await serial.devices().catch(() => [])).find((found) => found.path === path) ?? { name: basename(place.port ?? "") },
+          (await serial.devices().catch(() => [])).find((found) => found.path === path) ?? {
+            name: basename(place.port ?? ""),
+          },
       };
     },
     hid: async () => {
@@ -68,7 +74,9 @@ export function locator({ place, driver, transports, timers, hand, gone }: Locat
       const found = choose(meantPcscReaders(await transports.pcsc.devices(), place, driver.fits), place, []);
       return { found, open: () => transports.pcsc.open(found) };
     },
-    network: async () => ({ open: (heard) => transports.network.open(place.address ?? "", guarded(heard, gone), gone) }),
+    network: async () => ({
+      open: (heard) => transports.network.open(place.address ?? "", guarded(heard, gone), gone),
+    }),
     contacts: async () => {
       const module = await transports.contacts(place.address ?? "");
       return { open: () => module };

@@ -26,7 +26,10 @@ export interface Plan {
 }
 
 /** Checks each device against its driver and those before it, and answers the usable ones and the problems. */
-export function planDevices(wanted: readonly NamedDevice[], { simulated }: { readonly simulated: boolean }): Plan {
+export function planDevices(
+  wanted: readonly NamedDevice[],
+  { simulated }: { readonly simulated: boolean },
+): Plan {
   const drivers = driversOf({ simulated });
   const devices: PlannedDevice[] = [];
   const problems: PlanProblem[] = [];
@@ -38,10 +41,15 @@ export function planDevices(wanted: readonly NamedDevice[], { simulated }: { rea
   return { devices, problems };
 }
 
-function check(device: NamedDevice, drivers: readonly Driver[], before: readonly PlannedDevice[]): PlannedDevice | string {
+function check(
+  device: NamedDevice,
+  drivers: readonly Driver[],
+  before: readonly PlannedDevice[],
+): PlannedDevice | string {
   const { settings } = device;
   const driver = drivers.find(({ name }) => name === settings.driver);
-  if (!driver) return `There is no driver ${settings.driver}. Write one of ${drivers.map(({ name }) => name).join(", ")}.`;
+  if (!driver)
+    return `There is no driver ${settings.driver}. Write one of ${drivers.map(({ name }) => name).join(", ")}.`;
   if (isCalled(driver) !== (settings.address !== undefined))
     return isCalled(driver)
       ? `The driver ${driver.name} reads over the network. Write the reader's address, such as 10.0.0.9:4001.`
@@ -49,7 +57,12 @@ function check(device: NamedDevice, drivers: readonly Driver[], before: readonly
   const folder = settings.port === undefined ? undefined : lastingNames(settings.port);
   if (folder !== undefined)
     return `The port ${settings.port} is given out anew at each plugging in. Write its lasting name: ls -l ${folder}, or name vendorId and productId.`;
-  if (hasCable(driver) && driver.fits.length === 0 && settings.port === undefined && settings.vendorId === undefined)
+  if (
+    hasCable(driver) &&
+    driver.fits.length === 0 &&
+    settings.port === undefined &&
+    settings.vendorId === undefined
+  )
     return `The driver ${driver.name} knows no device by itself. Write vendorId and productId as lsusb shows them, or port.`;
   const twin = before.find((other) => driver.over !== "hand" && sameHardware(other.settings, settings));
   if (twin) return `${twin.name} could be the same device. Tell them apart by port or serialNumber.`;
@@ -67,5 +80,10 @@ const hasCable = (driver: Driver): boolean => driver.over !== "hand" && !isCalle
 function sameHardware(a: DeviceSettings, b: DeviceSettings): boolean {
   if (a.address !== undefined || b.address !== undefined) return a.address === b.address;
   if (a.port !== undefined || b.port !== undefined) return a.port === b.port;
-  return a.driver === b.driver && a.vendorId === b.vendorId && a.productId === b.productId && a.serialNumber === b.serialNumber;
+  return (
+    a.driver === b.driver &&
+    a.vendorId === b.vendorId &&
+    a.productId === b.productId &&
+    a.serialNumber === b.serialNumber
+  );
 }

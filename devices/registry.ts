@@ -16,8 +16,16 @@ import { simulatedKeypad } from "./simulated/keypad.ts";
 import { simulatedReader } from "./simulated/reader.ts";
 
 const real: readonly Driver[] = [
-  ...[serialLine, keyboardWedge, pcsc, networkLine, numberPad, twoLineDisplay],
-  ...[cctalk, mdbCardTerminal, mdbVending, cardDispenser],
+  serialLine,
+  keyboardWedge,
+  pcsc,
+  networkLine,
+  numberPad,
+  twoLineDisplay,
+  cctalk,
+  mdbCardTerminal,
+  mdbVending,
+  cardDispenser,
 ];
 const simulated: readonly Driver[] = [simulatedReader, simulatedKeypad, simulatedCoins, simulatedDispenser];
 

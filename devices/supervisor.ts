@@ -77,13 +77,22 @@ function paymentsOf(
   const none = (): never => {
     throw new Error(`${name} is no device for payments`);
   };
-  const cash = payments && kind === "cash" ? payments.cash(name) : { position: none, taken: none, backAsked: none, ready: none };
+  const cash =
+    payments && kind === "cash"
+      ? payments.cash(name)
+      : { position: none, taken: none, backAsked: none, ready: none };
   const cards = payments && kind === "card-terminal" ? payments.cardTerminal(name) : { ready: none };
-  const vending = payments && kind === "vending" ? payments.vending(name) : { ready: none, asked: none, awaitsOutcome: none, ended: none };
-  const dispenser = payments && kind === "dispenser" ? payments.dispenser(name) : { ready: none, stocked: none };
+  const vending =
+    payments && kind === "vending"
+      ? payments.vending(name)
+      : { ready: none, asked: none, awaitsOutcome: none, ended: none };
+  const dispenser =
+    payments && kind === "dispenser" ? payments.dispenser(name) : { ready: none, stocked: none };
   return {
-    ...{ cash: { ...cash, lost }, "card-terminal": { ...cards, lost } },
-    ...{ vending: { ...vending, lost }, dispenser: { ...dispenser, lost } },
+    cash: { ...cash, lost },
+    "card-terminal": { ...cards, lost },
+    vending: { ...vending, lost },
+    dispenser: { ...dispenser, lost },
   };
 }
 
@@ -128,10 +137,14 @@ export function startDevices({
       for (const [name] of ended) supervised.delete(name);
       // The port of one may be that of another from now on.
       await Promise.all(ended.map(([, device]) => device.close()));
-      for (const planned of next.devices) if (!supervised.has(planned.name)) supervised.set(planned.name, supervise(planned));
+      for (const planned of next.devices)
+        if (!supervised.has(planned.name)) supervised.set(planned.name, supervise(planned));
     },
     conditions: () => [...supervised.values()].map(({ condition }) => condition),
-    hand: (device) => (plan.devices.find(({ name }) => name === device)?.driver.over === "hand" ? supervised.get(device)?.hand : undefined),
+    hand: (device) =>
+      plan.devices.find(({ name }) => name === device)?.driver.over === "hand"
+        ? supervised.get(device)?.hand
+        : undefined,
     unused: () => findUnused(transports, plan),
     close: async () => {
       const closing = [...supervised.values()].map((one) => one.close());
@@ -143,12 +156,17 @@ export function startDevices({
 }
 
 async function findUnused(transports: Transports, plan: Plan): Promise<readonly UnusedDevice[]> {
-  const driversOver = (over: Transport): readonly Driver[] => driversOf({ simulated: false }).filter((driver) => driver.over === over);
+  const driversOver = (over: Transport): readonly Driver[] =>
+    driversOf({ simulated: false }).filter((driver) => driver.over === over);
   const onCables = (["serial", "hid"] as const).map(async (over) => {
     const found = await transports[over]()
       .then((transport): Promise<readonly FoundPort[]> => transport.devices())
       .catch(() => []);
-    return unused(found, driversOver(over), await Promise.all(plan.devices.filter(({ driver }) => driver.over === over).map(placed)));
+    return unused(
+      found,
+      driversOver(over),
+      await Promise.all(plan.devices.filter(({ driver }) => driver.over === over).map(placed)),
+    );
   });
   const atPcscd = driversOver("pcsc").map(async (driver) =>
     unusedPcscReaders(await transports.pcsc.devices().catch(() => []), driver, plan.devices),
@@ -164,7 +182,12 @@ async function placed(planned: PlannedDevice): Promise<PlacedDevice> {
   return at === undefined ? planned : { ...planned, at };
 }
 
-async function heard(hearing: DeviceEvents, device: string, text: string | undefined, rules: CardRules): Promise<DropReason | undefined> {
+async function heard(
+  hearing: DeviceEvents,
+  device: string,
+  text: string | undefined,
+  rules: CardRules,
+): Promise<DropReason | undefined> {
   const read = text === undefined ? { dropped: "unreadable" as const } : readCard(text, rules);
   const isSecret = "dropped" in read && read.dropped === "payment-card";
   if (text !== undefined && !isSecret && hearing.text?.(device, text)) return undefined;
@@ -174,7 +197,11 @@ async function heard(hearing: DeviceEvents, device: string, text: string | undef
 }
 
 /** Native libraries, loaded by the first device that needs one; a failed loading is tried again with the device. */
-function nativeTransports(timers: Timers, closed: ClosedAddresses, pcscSocket: string | undefined): Transports {
+function nativeTransports(
+  timers: Timers,
+  closed: ClosedAddresses,
+  pcscSocket: string | undefined,
+): Transports {
   let serial: Promise<Serial> | undefined;
   let hid: Promise<Hid> | undefined;
   return {

@@ -12,18 +12,40 @@ import { partsFor } from "./processor-parts.ts";
 const root = join(import.meta.dirname, "..");
 const sources = join(import.meta.dirname, "debian");
 const tree = join(root, "built", "debian");
-const { values, positionals } = parseArgs({ options: { arch: { type: "string" }, quick: { type: "boolean" } }, allowPositionals: true });
+const { values, positionals } = parseArgs({
+  options: { arch: { type: "string" }, quick: { type: "boolean" } },
+  allowPositionals: true,
+});
 const { architecture, processor, project, node, etcd } = await partsFor(values.arch);
 
 /** Programs without which a box refuses a kind of document, and the letters of plain text. */
 const needs = [
-  ...["adduser", "bubblewrap", "fonts-dejavu-core", "ghostscript", "libc6 (>= 2.28)", "libheif-examples", "libtiff-tools"],
-  ...["passwd", "poppler-utils", "util-linux"],
+  "adduser",
+  "bubblewrap",
+  "fonts-dejavu-core",
+  "ghostscript",
+  "libc6 (>= 2.28)",
+  "libheif-examples",
+  "libtiff-tools",
+  "passwd",
+  "poppler-utils",
+  "util-linux",
   // Readers and keypads are opened through these.
-  ...["libpcsclite1", "libstdc++6", "libudev1", "libusb-1.0-0"],
+  "libpcsclite1",
+  "libstdc++6",
+  "libudev1",
+  "libusb-1.0-0",
 ];
 /** Office documents, scans into people's folders, PC/SC readers, and rights on devices that are plugged in. */
-const recommended = ["libccid", "libreoffice-calc", "libreoffice-impress", "libreoffice-writer", "pcscd", "smbclient", "udev"];
+const recommended = [
+  "libccid",
+  "libreoffice-calc",
+  "libreoffice-impress",
+  "libreoffice-writer",
+  "pcscd",
+  "smbclient",
+  "udev",
+];
 
 interface LockedPackage {
   readonly dev?: boolean;
@@ -39,8 +61,11 @@ async function productPackages(): Promise<readonly string[]> {
   const lacking = Object.keys(about.optionalDependencies).filter(
     (name) => !name.startsWith("node-linux-") && lock.packages[`node_modules/${name}`] === undefined,
   );
-  if (lacking.length > 0) throw new Error(`${lacking.join(", ")} is not installed: run npm install --include=optional`);
-  return Object.entries(lock.packages).flatMap(([path, { dev, devOptional }]) => (dev || devOptional ? [] : [path]));
+  if (lacking.length > 0)
+    throw new Error(`${lacking.join(", ")} is not installed: run npm install --include=optional`);
+  return Object.entries(lock.packages).flatMap(([path, { dev, devOptional }]) =>
+    dev || devOptional ? [] : [path],
+  );
 }
 
 async function put(from: string, to: string, mode = 0o644): Promise<void> {
@@ -64,12 +89,17 @@ function isRead(file: string, of: string): boolean {
   const path = relative(of, file);
   if (licence.test(basename(path))) return true;
   const abi = /\.abi(\d+)\./.exec(path)?.[1];
-  return !unread.test(file) && !unreadFolders.has(path.split(sep)[0] ?? "") && (abi === undefined || abi === process.versions.modules);
+  return (
+    !unread.test(file) &&
+    !unreadFolders.has(path.split(sep)[0] ?? "") &&
+    (abi === undefined || abi === process.versions.modules)
+  );
 }
 
 /** Nested packages are copied with those that hold them, and chosen by themselves. */
 async function putPackage(path: string): Promise<void> {
-  const [from, to] = [join(project, path), join(tree, "usr/lib/quoin", path)];
+  const from = join(project, path);
+  const to = join(tree, "usr/lib/quoin", path);
   // Packages for other processors are not installed here.
   const isHere = await lstat(from).then(
     () => true,
@@ -77,12 +107,17 @@ async function putPackage(path: string): Promise<void> {
   );
   if (!isHere || /node_modules\/node-linux-/.test(path)) return;
   const runsHere = (file: string): boolean => isRead(file, from) && !otherMachines.test(file);
-  await cp(from, to, { recursive: true, filter: (file) => file !== join(from, "node_modules") && runsHere(file) });
+  await cp(from, to, {
+    recursive: true,
+    filter: (file) => file !== join(from, "node_modules") && runsHere(file),
+  });
 }
 
 async function bytesIn(folder: string): Promise<number> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
-  const sizes = entries.filter((entry) => entry.isFile()).map(async (entry) => (await lstat(join(entry.parentPath, entry.name))).size);
+  const sizes = entries
+    .filter((entry) => entry.isFile())
+    .map(async (entry) => (await lstat(join(entry.parentPath, entry.name))).size);
   return (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0);
 }
 
@@ -129,12 +164,15 @@ for (const [file, name] of [
   ["LICENSE", "copyright"],
 ] as const)
   await put(join(root, file), `usr/share/doc/quoin/${name}`);
-for (const script of ["postinst", "prerm", "postrm"]) await put(join(sources, script), `DEBIAN/${script}`, 0o755);
+for (const script of ["postinst", "prerm", "postrm"])
+  await put(join(sources, script), `DEBIAN/${script}`, 0o755);
 await writeFile(join(tree, "DEBIAN/conffiles"), "/etc/quoin/quoin.yaml\n");
 await writeFile(join(tree, "DEBIAN/control"), control(await bytesIn(tree)));
 
 const file = join(positionals[0] ?? root, `quoin_${about.version}_${architecture}.deb`);
 const packing = values.quick ? ["-Znone"] : ["-Zxz", "-z6"];
-execFileSync("dpkg-deb", ["--root-owner-group", ...packing, "--build", tree, file], { stdio: ["ignore", 2, 2] });
+execFileSync("dpkg-deb", ["--root-owner-group", ...packing, "--build", tree, file], {
+  stdio: ["ignore", 2, 2],
+});
 await rm(join(root, "built"), { recursive: true, force: true });
 process.stdout.write(`${file}\n`);

@@ -9,7 +9,14 @@ import process from "node:process";
 import { pipeline } from "node:stream/promises";
 import { parseArgs } from "node:util";
 import about from "../package.json" with { type: "json" };
-import { dependenciesOf, fetchPackages, indexPackages, loaderPackages, systemPackages, touchPackages } from "./disk/packages.ts";
+import {
+  dependenciesOf,
+  fetchPackages,
+  indexPackages,
+  loaderPackages,
+  systemPackages,
+  touchPackages,
+} from "./disk/packages.ts";
 import { slotBytes, writeDisk } from "./disk/partitions.ts";
 import { packageList } from "./disk/licences.ts";
 import { defined } from "../daemon/domain/defined.ts";
@@ -45,7 +52,8 @@ const kept = resolve(values.packages ?? join(work, named("packages")));
 /** Packages beside Quoin's own. */
 const wanted = values.touch ? [...systemPackages, ...touchPackages] : systemPackages;
 const madeAt = Number(
-  process.env["SOURCE_DATE_EPOCH"] ?? execFileSync("git", ["log", "-1", "--format=%ct"], { cwd: root, encoding: "utf8" }),
+  process.env["SOURCE_DATE_EPOCH"] ??
+    execFileSync("git", ["log", "-1", "--format=%ct"], { cwd: root, encoding: "utf8" }),
 );
 const release = { version: about.version, built: madeAt, ...defined({ edition }) };
 
@@ -70,10 +78,14 @@ async function ownPackage(): Promise<string> {
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
   const env = { ...process.env, SOURCE_DATE_EPOCH: String(madeAt) };
-  const made = execFileSync(process.execPath, [join(import.meta.dirname, "debian-package.ts"), "--quick", folder], {
-    env,
-    stdio: ["ignore", "pipe", 2],
-  });
+  const made = execFileSync(
+    process.execPath,
+    [join(import.meta.dirname, "debian-package.ts"), "--quick", folder],
+    {
+      env,
+      stdio: ["ignore", "pipe", 2],
+    },
+  );
   await indexPackages(folder);
   return made.toString().trim();
 }
@@ -96,7 +108,10 @@ async function facts(key: ReturnType<typeof createPrivateKey>): Promise<string> 
   await rm(folder, { recursive: true, force: true });
   await mkdir(join(folder, "update-keys"), { recursive: true });
   await writeFile(join(folder, "release.json"), `${JSON.stringify(release)}\n`);
-  await writeFile(join(folder, "update-keys/image.pem"), createPublicKey(key).export({ type: "spki", format: "pem" }));
+  await writeFile(
+    join(folder, "update-keys/image.pem"),
+    createPublicKey(key).export({ type: "spki", format: "pem" }),
+  );
   return folder;
 }
 
@@ -106,7 +121,11 @@ async function digestOf(file: string): Promise<string> {
   return hash.digest("hex");
 }
 
-async function writeUpdate(file: string, squashed: string, key: ReturnType<typeof createPrivateKey>): Promise<void> {
+async function writeUpdate(
+  file: string,
+  squashed: string,
+  key: ReturnType<typeof createPrivateKey>,
+): Promise<void> {
   const { size: bytes } = await stat(squashed);
   const header = headerOf({ ...release, architecture: "x64", bytes, sha256: await digestOf(squashed) }, key);
   await writeFile(file, header);
@@ -115,7 +134,8 @@ async function writeUpdate(file: string, squashed: string, key: ReturnType<typeo
 
 /** The system as one file: read-only, with its kernel. */
 async function system(own: string, given: string): Promise<string> {
-  const [tree, file] = [join(work, "system"), join(work, "system.squashfs")];
+  const tree = join(work, "system");
+  const file = join(work, "system.squashfs");
   await rm(tree, { recursive: true, force: true });
   const env = { ...process.env, SOURCE_DATE_EPOCH: String(madeAt) };
   const leaveOut = ["man", "info", "locale", "doc", "lintian", "bug", "bash-completion", "zsh"].map(
@@ -124,22 +144,23 @@ async function system(own: string, given: string): Promise<string> {
   execFileSync(
     "mmdebstrap",
     [
-      ...[
-        "--quiet",
-        "--mode=root",
-        "--format=directory",
-        "--variant=essential",
-        ...leaveOut,
-        "--dpkgopt=path-include=/usr/share/doc/*/copyright",
-        // A build that a power cut ends begins anew: it need not wait for the disk after every file.
-        "--dpkgopt=force-unsafe-io",
-      ],
+      "--quiet",
+      "--mode=root",
+      "--format=directory",
+      "--variant=essential",
+      ...leaveOut,
+      "--dpkgopt=path-include=/usr/share/doc/*/copyright",
+      // A build that a power cut ends begins anew: it need not wait for the disk after every file.
+      "--dpkgopt=force-unsafe-io",
       `--include=${[...wanted, "quoin", ...(values.office ? dependenciesOf(own, ["Recommends"]) : [])].join(",")}`,
       `--essential-hook=cp --recursive ${sources}/tree/etc/initramfs-tools "$1/etc/"`,
       // An update must find the data of the one before: the number of its user never changes.
       '--essential-hook=groupadd --root "$1" --system --gid 800 quoin; useradd --root "$1" --system --uid 800 --gid 800 --home-dir /nonexistent --no-create-home --shell /usr/sbin/nologin quoin',
       `--customize-hook=${sources}/customize.sh "$1" ${values.touch ? "touch" : ""} && cp --recursive --no-preserve=ownership ${given}/. "$1/usr/lib/quoin-system/"`,
-      ...["", tree, `deb [trusted=yes] copy:${kept} ./`, `deb [trusted=yes] copy:${join(work, "own")} ./`],
+      "",
+      tree,
+      `deb [trusted=yes] copy:${kept} ./`,
+      `deb [trusted=yes] copy:${join(work, "own")} ./`,
     ],
     { env, stdio: ["ignore", 2, 2] },
   );
@@ -169,7 +190,11 @@ async function build(folder: string): Promise<readonly string[]> {
   const there = await readdir(kept).catch(() => []);
   const lacking = names.filter((name) => !there.some((file) => file.startsWith(`${name}_`)));
   if (lacking.length > 0) {
-    say(there.length === 0 ? "fetching Debian's packages (only this once)" : `fetching packages that are new here: ${lacking.join(" ")}`);
+    say(
+      there.length === 0
+        ? "fetching Debian's packages (only this once)"
+        : `fetching packages that are new here: ${lacking.join(" ")}`,
+    );
     await fetchPackages(kept, names, loaderPackages);
   }
   await indexPackages(kept);
@@ -178,7 +203,9 @@ async function build(folder: string): Promise<readonly string[]> {
   const squashed = await system(own, await facts(key));
   await mkdir(folder, { recursive: true });
   const name = named(`quoin-${about.version}`);
-  const [image, update, list] = ["img", "update", "packages.txt"].map((end) => join(folder, `${name}.${end}`)) as [string, string, string];
+  const [image, update, list] = ["img", "update", "packages.txt"].map((end) =>
+    join(folder, `${name}.${end}`),
+  ) as [string, string, string];
   await writeFile(list, await packageList(join(work, "system"), kept));
   await writeUpdate(update, squashed, key);
   await writeDisk(image, { packages: kept, system: squashed, madeAt });

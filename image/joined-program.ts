@@ -7,7 +7,11 @@ import { pathToFileURL } from "node:url";
 
 interface Plugin {
   readonly name: string;
-  readonly resolveId?: (id: string, importer: string | undefined, how: { readonly kind: string }) => object | undefined;
+  readonly resolveId?: (
+    id: string,
+    importer: string | undefined,
+    how: { readonly kind: string },
+  ) => object | undefined;
   readonly load?: (id: string) => string | undefined;
   readonly transform?: (code: string, file: string) => { code: string } | undefined;
 }
@@ -20,7 +24,8 @@ interface Bundler {
 const everyStart = /^(fastify|pino|ws|yaml|yargs|zod)(\/|$)/;
 
 const isApart = (id: string, importer = ""): boolean =>
-  id !== "node:http" && (id.startsWith("node:") || !(/^[./]/.test(id) || importer.includes("node_modules") || everyStart.test(id)));
+  id !== "node:http" &&
+  (id.startsWith("node:") || !(/^[./]/.test(id) || importer.includes("node_modules") || everyStart.test(id)));
 
 /**
  * Writes `main.js` and its parts into the folder, and answers its path. `entry` is the daemon's main file inside `root`. Its threads and helper
@@ -39,8 +44,21 @@ export async function joinProgram(
   const helpers = new Map<string, string>();
   const write = async (input: Readonly<Record<string, string>>): Promise<void> => {
     const plugins = [helperPrograms(root, helpers), placesOfSources(root, folder), httpAlone];
-    const joined = await rolldown({ input, cwd: root, platform: "node", external: isApart, plugins, logLevel: "silent" });
-    await joined.write({ dir: folder, format: "esm", entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js", comments: false });
+    const joined = await rolldown({
+      input,
+      cwd: root,
+      platform: "node",
+      external: isApart,
+      plugins,
+      logLevel: "silent",
+    });
+    await joined.write({
+      dir: folder,
+      format: "esm",
+      entryFileNames: "[name].js",
+      chunkFileNames: "[name]-[hash].js",
+      comments: false,
+    });
     await joined.close();
   };
   await write({ main: join(root, entry), ...others });
@@ -91,7 +109,9 @@ const httpAlone: Plugin = {
   },
   load: (id) => {
     if (id !== "\0http") return undefined;
-    const parts = Object.entries(Object.getOwnPropertyDescriptors(http)).flatMap(([name, { get }]) => (get ? [] : [name]));
+    const parts = Object.entries(Object.getOwnPropertyDescriptors(http)).flatMap(([name, { get }]) =>
+      get ? [] : [name],
+    );
     return `export const { ${parts.join(", ")} } = process.getBuiltinModule("node:http");`;
   },
 };

@@ -10,7 +10,8 @@ const root = join(import.meta.dirname, "..");
 const built = join(root, "built");
 
 await rm(built, { recursive: true, force: true });
-for await (const source of glob("{daemon,cluster,devices,config}/**/*.ts", { cwd: root })) await write(source);
+for await (const source of glob("{daemon,cluster,devices,config}/**/*.ts", { cwd: root }))
+  await write(source);
 for (const file of ["package.json", "cluster/etcd.proto", "daemon/books/verify-archive.py"])
   await copyFile(join(root, file), join(built, file));
 await joinProgram(built, "daemon/main.js", join(built, "daemon/joined"));

@@ -21,17 +21,30 @@ export interface ProcessorParts {
 }
 
 const bringEtcd = (...args: readonly string[]): string =>
-  execFileSync(process.execPath, [join(root, "test/setup/bring-etcd.ts"), ...args], { encoding: "utf8" }).trim();
+  execFileSync(process.execPath, [join(root, "test/setup/bring-etcd.ts"), ...args], {
+    encoding: "utf8",
+  }).trim();
 
 /** Returns the parts for a Debian architecture, by default this machine's, and fetches what is missing. */
-export async function partsFor(architecture = process.arch === "x64" ? "amd64" : "arm64"): Promise<ProcessorParts> {
+export async function partsFor(
+  architecture = process.arch === "x64" ? "amd64" : "arm64",
+): Promise<ProcessorParts> {
   const processor = processors[architecture];
-  if (processor === undefined) throw new Error(`there is no package for ${architecture}: --arch is amd64 or arm64`);
-  if (processor === process.arch) return { architecture, processor, project: root, node: process.execPath, etcd: bringEtcd() };
+  if (processor === undefined)
+    throw new Error(`there is no package for ${architecture}: --arch is amd64 or arm64`);
+  if (processor === process.arch)
+    return { architecture, processor, project: root, node: process.execPath, etcd: bringEtcd() };
   const project = join(root, ".image", architecture);
   await mkdir(project, { recursive: true });
-  for (const file of ["package.json", "package-lock.json", ".npmrc"]) await copyFile(join(root, file), join(project, file));
-  const options = ["--no-save", "--ignore-scripts", "--omit=dev", `--cpu=${processor}`, `--prefix=${project}`];
+  for (const file of ["package.json", "package-lock.json", ".npmrc"])
+    await copyFile(join(root, file), join(project, file));
+  const options = [
+    "--no-save",
+    "--ignore-scripts",
+    "--omit=dev",
+    `--cpu=${processor}`,
+    `--prefix=${project}`,
+  ];
   execFileSync("npm", ["install", ...options], { cwd: project, stdio: ["ignore", 2, 2] });
   const node = join(project, `node_modules/node-linux-${processor}/bin/node`);
   return { architecture, processor, project, node, etcd: bringEtcd(architecture, join(project, "etcd")) };

@@ -67,7 +67,8 @@ async function all(): Promise<Step[]> {
   const e2e = e2eStep([], { endAt, concurrency: sideBySide.e2e, oneMoreAfter: unit });
   const done = [checked, ...(await Promise.all([unit, e2e, seedsStep([], { endAt })]))];
   const again: Step[] = [];
-  for (const step of done) again.push(systemClock.monotonic() < endAt ? await failedAgain(step, endAt) : step);
+  for (const step of done)
+    again.push(systemClock.monotonic() < endAt ? await failedAgain(step, endAt) : step);
   return again;
 }
 
@@ -75,7 +76,8 @@ async function all(): Promise<Step[]> {
 function bringPeers(): void {
   bringDebianPackages();
   const lacking = bringEtcd((line) => console.log(line));
-  if (lacking !== undefined) console.log(`left out and counted as skipped: the tests that need etcd (${lacking})`);
+  if (lacking !== undefined)
+    console.log(`left out and counted as skipped: the tests that need etcd (${lacking})`);
 }
 
 async function checkStep(): Promise<Step> {
@@ -87,14 +89,23 @@ async function checkStep(): Promise<Step> {
   }
   const failures = checked.filter(({ problems }) => problems !== "");
   const told = failures.map(({ name, problems }) => `${name}: ${problems.slice(0, longestProblem)}`);
-  return { name: "check", passed: checked.length - failures.length, failed: failures.length, skipped: 0, failures: told };
+  return {
+    name: "check",
+    passed: checked.length - failures.length,
+    failed: failures.length,
+    skipped: 0,
+    failures: told,
+  };
 }
 
 async function unitStep(filters: readonly string[], options: TestOptions = {}): Promise<Step> {
   const files = testFiles(root, "test/**/*.test.ts", "test/e2e/", filters);
   const isWhole = filters.length === 0;
   const whole = isWhole ? { concurrency: concurrency.unit, env: await boxes() } : {};
-  return tested("unit", await runTests(root, files, { filesTogether: unitFilesTogether, ...whole, ...options, show }));
+  return tested(
+    "unit",
+    await runTests(root, files, { filesTogether: unitFilesTogether, ...whole, ...options, show }),
+  );
 }
 
 async function e2eStep(filters: readonly string[], options: TestOptions = {}): Promise<Step> {
@@ -108,7 +119,8 @@ async function e2eStep(filters: readonly string[], options: TestOptions = {}): P
 
 async function sweepsStep(filters: readonly string[]): Promise<Step> {
   const isSwept = (file: string): boolean =>
-    file.startsWith("test/e2e/sweeps/") || readFileSync(join(root, file), "utf8").includes("runner/sweeps.ts");
+    file.startsWith("test/e2e/sweeps/") ||
+    readFileSync(join(root, file), "utf8").includes("runner/sweeps.ts");
   const files = testFiles(root, "test/**/*.test.ts", "test/runner/", filters).filter(isSwept);
   await using browser = await shareBrowser();
   const env = { ...sweeping, ...browser.env, ...withoutPictures, ...(await boxes()) };
@@ -140,5 +152,11 @@ async function seedsStep(_filters: readonly string[], { endAt }: TestOptions = {
   if (code === 0 && last !== null && Number(last[1]) > 0)
     return { name: "seeds", passed: Number(last[1]), failed: 0, skipped: 0, failures: [] };
   const said = lines.find((line) => /violation|seed/i.test(line)) ?? lines.at(-1);
-  return { name: "seeds", passed: 0, failed: 1, skipped: 0, failures: [said || `it ended with code ${code}`] };
+  return {
+    name: "seeds",
+    passed: 0,
+    failed: 1,
+    skipped: 0,
+    failures: [said || `it ended with code ${code}`],
+  };
 }

@@ -9,7 +9,11 @@ import { buildHelp } from "./help/build-help.ts";
 const root = join(import.meta.dirname, "..");
 const stamp = join(import.meta.dirname, "dist", ".stamp");
 /** Sources of the pages. */
-const sources = ["webui/**/*.{ts,tsx,css,html,svg,webmanifest,json,md,webp}", "daemon/words/**/*.ts", "daemon/domain/**/*.ts"];
+const sources = [
+  "webui/**/*.{ts,tsx,css,html,svg,webmanifest,json,md,webp}",
+  "daemon/words/**/*.ts",
+  "daemon/domain/**/*.ts",
+];
 
 const wanted = await hashOfSources();
 if ((await readFile(stamp, "utf8").catch(() => "")) !== wanted) {
@@ -37,7 +41,9 @@ async function compress(): Promise<void> {
 
 async function hashOfSources(): Promise<string> {
   const hash = createHash("sha256");
-  const files = (await Array.fromAsync(glob(sources, { cwd: root, exclude: ["webui/dist/**", "webui/node_modules/**"] }))).sort();
+  const files = (
+    await Array.fromAsync(glob(sources, { cwd: root, exclude: ["webui/dist/**", "webui/node_modules/**"] }))
+  ).sort();
   for (const file of files)
     hash
       .update(file)

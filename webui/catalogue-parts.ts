@@ -24,19 +24,29 @@ export function catalogueParts(): Plugin {
 }
 
 /** Keys that a face can say: those of the sources that its first view imports, and all others of the same subjects. */
-export function keysOf(face: string): { readonly first: readonly string[]; readonly rest: readonly string[] } {
+export function keysOf(face: string): {
+  readonly first: readonly string[];
+  readonly rest: readonly string[];
+} {
   const main = join(import.meta.dirname, face, "main.tsx");
   const first = new Set([...sourcesOf(main, atOnce).values()].flatMap(keysIn));
   const subjects = new Set([...sourcesOf(main, ever).values()].flatMap(keysIn).map(subjectOf));
-  return { first: [...first].sort(), rest: all.filter((key) => subjects.has(subjectOf(key)) && !first.has(key)) };
+  return {
+    first: [...first].sort(),
+    rest: all.filter((key) => subjects.has(subjectOf(key)) && !first.has(key)),
+  };
 }
 
 const subjectOf = (key: string): string => key.split(".", 1)[0] ?? key;
 
 /** Finds the keys that a source names whole, or begin as a template of it does: `money.${kind}`. */
 export function keysIn(source: string): string[] {
-  const whole = [...source.matchAll(/"([\w.-]+)"/g)].map(([, key]) => key ?? "").filter((key) => Object.hasOwn(en, key));
-  const begun = [...source.matchAll(/`([\w-]+\.[\w.-]*)\$\{/g)].flatMap(([, start]) => all.filter((key) => key.startsWith(start ?? "")));
+  const whole = [...source.matchAll(/"([\w.-]+)"/g)]
+    .map(([, key]) => key ?? "")
+    .filter((key) => Object.hasOwn(en, key));
+  const begun = [...source.matchAll(/`([\w-]+\.[\w.-]*)\$\{/g)].flatMap(([, start]) =>
+    all.filter((key) => key.startsWith(start ?? "")),
+  );
   return [...whole, ...begun];
 }
 
@@ -45,7 +55,11 @@ const atOnce = /^(?!import type)(?:.*\bfrom|import) "(\.[^"]+\.tsx?)"/gm;
 const ever = /^(?!import type).*(?:from|import)\s*\(?"(\.[^"]+\.tsx?)"/gm;
 
 /** A page's sources, as one leads to the next; the catalogues themselves say nothing. */
-function sourcesOf(file: string, imports: RegExp, seen = new Map<string, string>()): ReadonlyMap<string, string> {
+function sourcesOf(
+  file: string,
+  imports: RegExp,
+  seen = new Map<string, string>(),
+): ReadonlyMap<string, string> {
   if (seen.has(file)) return seen;
   const source = readFileSync(file, "utf8");
   seen.set(file, source);

@@ -8,7 +8,12 @@ import { weights } from "./weights.ts";
 const here = import.meta.dirname;
 
 /** One page for each face, and one into which the manual's are set. */
-export const pages = ["portal/index.html", "kiosk/index.html", "admin/index.html", "help/shell.html"] as const;
+export const pages = [
+  "portal/index.html",
+  "kiosk/index.html",
+  "admin/index.html",
+  "help/shell.html",
+] as const;
 
 /** Everything that the first view of a page imports, in one script. */
 const first = { name: "first", tags: ["$initial" as const], priority: 1 };

@@ -23,11 +23,19 @@ export function weights(): Plugin {
   return {
     name: "quoin-weights",
     generateBundle(_options, bundle) {
-      const chunks = new Map(Object.values(bundle).flatMap((file) => (file.type === "chunk" ? [[file.fileName, file as Chunk]] : [])));
+      const chunks = new Map(
+        Object.values(bundle).flatMap((file) =>
+          file.type === "chunk" ? [[file.fileName, file as Chunk]] : [],
+        ),
+      );
       for (const chunk of chunks.values()) {
         const face = /webui\/(\w+)\/index\.html$/.exec(chunk.facadeModuleId ?? "")?.[1];
         if (face === undefined) continue;
-        this.emitFile({ type: "asset", fileName: `.weight-${face}.json`, source: JSON.stringify(weightOf(face, chunk, chunks)) });
+        this.emitFile({
+          type: "asset",
+          fileName: `.weight-${face}.json`,
+          source: JSON.stringify(weightOf(face, chunk, chunks)),
+        });
       }
     },
   };
@@ -42,13 +50,15 @@ function weightOf(face: string, entry: Chunk, chunks: ReadonlyMap<string, Chunk>
   };
   fetch(entry);
   // The first sentences come with every page; the French ones are the longer.
-  const words = (chunk: Chunk | undefined): boolean => chunk?.facadeModuleId?.endsWith(`words/fr.ts?first=${face}`) ?? false;
+  const words = (chunk: Chunk | undefined): boolean =>
+    chunk?.facadeModuleId?.endsWith(`words/fr.ts?first=${face}`) ?? false;
   const sentences = [...chunks.values()].find(words);
   if (!sentences) throw new Error(`the first sentences of ${face} are not found among its scripts`);
   fetch(sentences);
   const parts = new Map<string, number>();
   for (const { modules } of fetched)
-    for (const [id, { renderedLength }] of Object.entries(modules)) parts.set(partOf(id), (parts.get(partOf(id)) ?? 0) + renderedLength);
+    for (const [id, { renderedLength }] of Object.entries(modules))
+      parts.set(partOf(id), (parts.get(partOf(id)) ?? 0) + renderedLength);
   return {
     face,
     bytes: [...fetched].reduce((sum, { code }) => sum + gzipSync(code, { level: 9 }).length, 0),
@@ -59,5 +69,8 @@ function weightOf(face: string, entry: Chunk, chunks: ReadonlyMap<string, Chunk>
 /** A package, a component of the component library, or a file of ours. */
 function partOf(id: string): string {
   const inPackage = /.*node_modules\/(@mantine\/core\/esm\/\w+\/\w+|(?:@[^/]+\/)?[^/]+)/.exec(id)?.[1];
-  return inPackage?.replace("/esm/components", "") ?? id.replace(/^.*?\/((?:webui|daemon)\/)/, "$1").replace(/\?.*$/, "");
+  return (
+    inPackage?.replace("/esm/components", "") ??
+    id.replace(/^.*?\/((?:webui|daemon)\/)/, "$1").replace(/\?.*$/, "")
+  );
 }

@@ -27,7 +27,13 @@ export interface AdvertisedQueues {
   check(domain: string): Promise<readonly ZoneFinding[]>;
 }
 
-export function advertisedQueues({ accounting, box, printing, addresses, publicName }: Parts): AdvertisedQueues {
+export function advertisedQueues({
+  accounting,
+  box,
+  printing,
+  addresses,
+  publicName,
+}: Parts): AdvertisedQueues {
   const service = { reads: printing.reads, ask: accounting.ask.bind(accounting) };
   const list = (): readonly AdvertisedQueue[] => {
     const endpoints = (["ipp", "ipps"] as const).flatMap((type) => {
@@ -36,7 +42,9 @@ export function advertisedQueues({ accounting, box, printing, addresses, publicN
     });
     return accounting
       .ask({ name: "queues" })
-      .flatMap((queue) => endpoints.map((endpoint) => advertised(offerOf(queue, service), box, endpoint, undefined)));
+      .flatMap((queue) =>
+        endpoints.map((endpoint) => advertised(offerOf(queue, service), box, endpoint, undefined)),
+      );
   };
   return {
     list,
@@ -46,4 +54,9 @@ export function advertisedQueues({ accounting, box, printing, addresses, publicN
   };
 }
 
-const expected = ({ name, type, port, txt }: AdvertisedQueue): ExpectedService => ({ name, type, port, path: txt["rp"] ?? "" });
+const expected = ({ name, type, port, txt }: AdvertisedQueue): ExpectedService => ({
+  name,
+  type,
+  port,
+  path: txt["rp"] ?? "",
+});

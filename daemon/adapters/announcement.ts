@@ -44,7 +44,8 @@ export async function announce(announcing: AnnouncementParts): Promise<() => Pro
   const responder = getResponder(found.length === 0 ? {} : { interface: found });
   let unfollow = (): void => undefined;
   const named = findName(responder, announcing).then(
-    (hostname) => (unfollow = hostname === undefined ? unfollow : showQueues(responder, hostname, announcing)),
+    (hostname) =>
+      (unfollow = hostname === undefined ? unfollow : showQueues(responder, hostname, announcing)),
     (error: unknown) => void announcing.log.warn("not announced on this network", { error }),
   );
   return async () => {
@@ -74,9 +75,20 @@ function showQueues(responder: Responder, hostname: string, { queues, log }: Ann
         continue;
       }
       // The library holds a host name for one service: each has its own.
-      const service = responder.createService({ name, type, subtypes: [...subtypes], port, txt, hostname: `${hostname}-${mark}` });
+      const service = responder.createService({
+        name,
+        type,
+        subtypes: [...subtypes],
+        port,
+        txt,
+        hostname: `${hostname}-${mark}`,
+      });
       shown.set(mark, { service, txt: said });
-      service.advertise().catch((error: unknown) => log.warn("a queue is not announced on this network", { queue: name, error }));
+      service
+        .advertise()
+        .catch((error: unknown) =>
+          log.warn("a queue is not announced on this network", { queue: name, error }),
+        );
     }
   };
   show();
@@ -85,15 +97,26 @@ function showQueues(responder: Responder, hostname: string, { queues, log }: Ann
 
 /** Lists the interfaces by name: left to itself the library does not know a VLAN, which the system lists as eth0.10@eth0. */
 const interfaces = (): string[] =>
-  Object.entries(networkInterfaces()).flatMap(([name, all]) => (all?.some(({ internal }) => !internal) ? [name] : []));
+  Object.entries(networkInterfaces()).flatMap(([name, all]) =>
+    all?.some(({ internal }) => !internal) ? [name] : [],
+  );
 
 /** The host name it got; undefined: none. */
-async function findName(responder: Responder, { local, endpoint, renamed, log }: AnnouncementParts): Promise<string | undefined> {
+async function findName(
+  responder: Responder,
+  { local, endpoint, renamed, log }: AnnouncementParts,
+): Promise<string | undefined> {
   const mark = local.replace(/^quoin-/, "").toUpperCase();
   for (let n = 1; n <= mostNames; n++) {
     const hostname = n === 1 ? local : `${local}-${n}`;
     const name = n === 1 ? `Quoin ${mark}` : `Quoin ${mark} (${n})`;
-    const service = responder.createService({ name, hostname, type: endpoint.scheme, port: endpoint.port, txt: { path } });
+    const service = responder.createService({
+      name,
+      hostname,
+      type: endpoint.scheme,
+      port: endpoint.port,
+      txt: { path },
+    });
     if (await isFree(service)) {
       if (n > 1) renamed(hostname);
       log.info("announced", { host: `${hostname}.local`, service: name });

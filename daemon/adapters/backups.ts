@@ -74,13 +74,18 @@ async function record(
   file: string | undefined,
 ): Promise<void> {
   if (file !== undefined)
-    await rememberBackup(data, { file, madeAt: clock.now() }, accounting.ask({ name: "erasures" })).catch((error: unknown) =>
-      log.warn("a backup is not in the list of those to be deleted", { error }),
+    await rememberBackup(data, { file, madeAt: clock.now() }, accounting.ask({ name: "erasures" })).catch(
+      (error: unknown) => log.warn("a backup is not in the list of those to be deleted", { error }),
     );
-  await forgettable(accounting, journals).catch((error: unknown) => log.warn("journals are kept until the next backup", { error }));
+  await forgettable(accounting, journals).catch((error: unknown) =>
+    log.warn("journals are kept until the next backup", { error }),
+  );
 }
 
-async function forgettable(accounting: Parts["accounting"], journals: BackupResult["journals"]): Promise<void> {
+async function forgettable(
+  accounting: Parts["accounting"],
+  journals: BackupResult["journals"],
+): Promise<void> {
   for (let from = 0; from < journals.length; from += boxesAtOnce) {
     const boxes = journals.slice(from, from + boxesAtOnce);
     await accounting.propose({ name: "record-backup", by: { kind: "operator", name: "backup" }, boxes });

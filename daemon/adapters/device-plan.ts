@@ -27,7 +27,10 @@ export function planTerminals(config: DeviceConfig, profiles?: ReaderProfiles): 
   const withoutProfile: { name: string; profile: string }[] = [];
   for (const terminal of terminals) {
     const names = deviceNames(terminal.devices);
-    for (const [at, { driver, port, vendorId, productId, serialNumber, address, profile, options }] of terminal.devices.entries()) {
+    for (const [
+      at,
+      { driver, port, vendorId, productId, serialNumber, address, profile, options },
+    ] of terminal.devices.entries()) {
       const name = `${terminal.name}/${names[at]}`;
       places.set(name, terminal.name as TerminalName);
       if (profile !== undefined) follows.set(name, profile);
@@ -35,7 +38,10 @@ export function planTerminals(config: DeviceConfig, profiles?: ReaderProfiles): 
       if (profiles && profile !== undefined && !form) withoutProfile.push({ name, profile });
       else {
         const place = defined({ port, vendorId, productId, serialNumber, address });
-        named.push({ name, settings: { driver, options: { ...form, ...withSiteOptions(config, driver, options) }, ...place } });
+        named.push({
+          name,
+          settings: { driver, options: { ...form, ...withSiteOptions(config, driver, options) }, ...place },
+        });
       }
     }
   }
@@ -43,7 +49,11 @@ export function planTerminals(config: DeviceConfig, profiles?: ReaderProfiles): 
 }
 
 /** Adds what drivers for payments take from other settings. The PIN has a secret setting because `terminals` is shown in the console. */
-function withSiteOptions({ currency, devices }: DeviceConfig, driver: string, options: Record<string, unknown>): Record<string, unknown> {
+function withSiteOptions(
+  { currency, devices }: DeviceConfig,
+  driver: string,
+  options: Record<string, unknown>,
+): Record<string, unknown> {
   if (driver === "cctalk") return { country: currency.slice(0, 2), ...options, sitePin: devices.cctalkPin };
   return driver === "mdb-card-terminal" ? { currency, ...options } : options;
 }
@@ -56,4 +66,5 @@ export const deviceProblems = (config: DeviceConfig): string[] =>
   });
 
 /** Names of the drivers, for `quoin doctor`. */
-export const driverNames = (config: Pick<Config, "devices">): string[] => driversOf(config.devices).map(({ name }) => name);
+export const driverNames = (config: Pick<Config, "devices">): string[] =>
+  driversOf(config.devices).map(({ name }) => name);

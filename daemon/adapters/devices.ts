@@ -37,7 +37,10 @@ export interface BoxDevicesParts {
   readonly running: RunningTerminals;
   /** Addresses that no reader on the network has. */
   readonly closed: NonNullable<DevicesParts["closed"]>;
-  readonly payments: Pick<PaymentDevices, "cash" | "cardTerminal" | "vending" | "dispenser" | "dispenserAway" | "troubleOf" | "cardRead">;
+  readonly payments: Pick<
+    PaymentDevices,
+    "cash" | "cardTerminal" | "vending" | "dispenser" | "dispenserAway" | "troubleOf" | "cardRead"
+  >;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -49,7 +52,10 @@ export class BoxDevices implements Terminals {
   #planned: TerminalPlan;
   #renewing: Promise<void> = Promise.resolve();
   /** Times at which each device was last heard and last changed its condition, since the start. */
-  readonly #last = new Map<string, Pick<TerminalDevice, "changedAt" | "heardAt" | "droppedAt" | "droppedAs">>();
+  readonly #last = new Map<
+    string,
+    Pick<TerminalDevice, "changedAt" | "heardAt" | "droppedAt" | "droppedAs">
+  >();
   readonly #waiting = new NextText();
   /** Pages that learn how a reader writes: they get its own text. */
   readonly #learning = new NextText();
@@ -112,7 +118,13 @@ export class BoxDevices implements Terminals {
 
   conditions(): BoxStatus["devices"] {
     const without = this.#planned.withoutProfile.map(
-      ({ name, profile }): DeviceCondition => ({ name, kind: "reader", state: "failed", fault: "profile-missing", problem: profile }),
+      ({ name, profile }): DeviceCondition => ({
+        name,
+        kind: "reader",
+        state: "failed",
+        fault: "profile-missing",
+        problem: profile,
+      }),
     );
     return [...this.#devices.conditions().map((condition) => this.#conditionOf(condition)), ...without];
   }
@@ -186,7 +198,9 @@ export class BoxDevices implements Terminals {
 
   async press(terminal: TerminalName, typed: string, cards?: number): Promise<Refusal | undefined> {
     const handle = this.#parts.running.handle(terminal);
-    return handle ? eachKey(typed, (key) => handle.key(key, cards)) : refuse("no-such-thing", { kind: "terminal", name: terminal });
+    return handle
+      ? eachKey(typed, (key) => handle.key(key, cards))
+      : refuse("no-such-thing", { kind: "terminal", name: terminal });
   }
 
   async signIn(terminal: TerminalName, login: string, secret: string): Promise<Refusal | undefined> {
@@ -223,14 +237,16 @@ export class BoxDevices implements Terminals {
 
   async unused(): ReturnType<Terminals["unused"]> {
     const four = (id = 0): string => id.toString(16).padStart(4, "0");
-    return (await this.#devices.unused()).map(({ driver, known, could, port, found: { vendorId, productId, serialNumber, name } }) => ({
-      driver: driver.name,
-      kind: driver.kind,
-      vendorId: four(vendorId),
-      productId: four(productId),
-      ...defined({ serialNumber, name, port }),
-      ...(known ? { known } : { could: could.map(({ name: other, kind }) => ({ driver: other, kind })) }),
-    }));
+    return (await this.#devices.unused()).map(
+      ({ driver, known, could, port, found: { vendorId, productId, serialNumber, name } }) => ({
+        driver: driver.name,
+        kind: driver.kind,
+        vendorId: four(vendorId),
+        productId: four(productId),
+        ...defined({ serialNumber, name, port }),
+        ...(known ? { known } : { could: could.map(({ name: other, kind }) => ({ driver: other, kind })) }),
+      }),
+    );
   }
 
   async close(): Promise<void> {
@@ -242,7 +258,9 @@ export class BoxDevices implements Terminals {
   /** A device for payments may be open and yet unable to do its job, like a dispenser without cards. */
   #conditionOf(condition: Condition): DeviceCondition {
     const trouble = condition.state === "ready" ? this.#parts.payments.troubleOf(condition.name) : undefined;
-    return trouble === undefined ? conditionOf(condition) : { ...conditionOf(condition), state: "failed", ...trouble };
+    return trouble === undefined
+      ? conditionOf(condition)
+      : { ...conditionOf(condition), state: "failed", ...trouble };
   }
 
   #note(device: string, what: "changedAt" | "heardAt"): void {
@@ -254,13 +272,15 @@ export class BoxDevices implements Terminals {
     const { log, clock } = this.#parts;
     this.#last.set(device, { ...this.#last.get(device), droppedAt: clock.now(), droppedAs: why });
     (why === "payment-card" ? log.info : log.debug)("what was read is no card of ours", { device, why });
-    if (why === "random-number" || why === "no-number") void this.#tell(device, async (handle) => handle.refuseCard(refuse(`card-${why}`)));
+    if (why === "random-number" || why === "no-number")
+      void this.#tell(device, async (handle) => handle.refuseCard(refuse(`card-${why}`)));
   }
 
   /** Sends a card to a page that waits for one there, else to the session. */
   #card(device: string, number: string): Promise<void> {
     const terminal = this.#placeOf(device);
-    if (this.#parts.payments.cardRead(terminal, device.slice(terminal.length + 1), number)) return Promise.resolve();
+    if (this.#parts.payments.cardRead(terminal, device.slice(terminal.length + 1), number))
+      return Promise.resolve();
     if (this.#waiting.take(terminal, number)) return Promise.resolve();
     return this.#tell(device, (handle) => handle.card(number));
   }
@@ -275,9 +295,11 @@ export class BoxDevices implements Terminals {
   }
 
   #simulated(terminal: TerminalName, kind: DeviceKind) {
-    if (!this.#parts.running.handle(terminal)) return refuse("no-such-thing", { kind: "terminal", name: terminal });
+    if (!this.#parts.running.handle(terminal))
+      return refuse("no-such-thing", { kind: "terminal", name: terminal });
     for (const { name, driver } of this.#planned.plan.devices) {
-      const hand = this.#terminalOf(name) === terminal && driver.kind === kind ? this.#devices.hand(name) : undefined;
+      const hand =
+        this.#terminalOf(name) === terminal && driver.kind === kind ? this.#devices.hand(name) : undefined;
       if (hand) return hand;
     }
     return refuse("no-such-thing", {
@@ -288,11 +310,16 @@ export class BoxDevices implements Terminals {
   }
 
   /** A terminal that waits for its printers has no session yet: cards there are ignored. */
-  async #tell(device: string, tell: (handle: NonNullable<ReturnType<RunningTerminals["handle"]>>) => Promise<void>): Promise<void> {
+  async #tell(
+    device: string,
+    tell: (handle: NonNullable<ReturnType<RunningTerminals["handle"]>>) => Promise<void>,
+  ): Promise<void> {
     const terminal = this.#terminalOf(device);
     const handle = terminal === undefined ? undefined : this.#parts.running.handle(terminal);
     if (!handle) return this.#parts.log.debug("no terminal listens to this device yet", { device });
-    await tell(handle).catch((error: unknown) => this.#parts.log.error("the terminal broke", { device, error }));
+    await tell(handle).catch((error: unknown) =>
+      this.#parts.log.error("the terminal broke", { device, error }),
+    );
   }
 }
 

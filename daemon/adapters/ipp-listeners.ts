@@ -58,8 +58,13 @@ export async function jobListeners(parts: JobDoorsParts): Promise<IppListeners> 
   const log = parts.log.child("ipp");
   const service = createPrintService({
     ...printing,
-    ...{ accounting, box, identify, clock, log },
-    ...{ tokenHash: secrets.tokenHash, hashSecret: secrets.hashSecret },
+    accounting,
+    box,
+    identify,
+    clock,
+    log,
+    tokenHash: secrets.tokenHash,
+    hashSecret: secrets.hashSecret,
     present: parts.present,
     signIn: async (login, password, place) => {
       const user = await signIn.byPassword(login, password, place);
@@ -78,7 +83,10 @@ export async function jobListeners(parts: JobDoorsParts): Promise<IppListeners> 
     async open(scheme, { host, port }, addresses, tls) {
       const other = scheme === "ipp" ? "ipps" : "ipp";
       const server = createIppServer({
-        ...{ service, notify, clock, version },
+        service,
+        notify,
+        clock,
+        version,
         log: parts.log.child(scheme),
         identity: box,
         currency: config.currency,
@@ -91,11 +99,21 @@ export async function jobListeners(parts: JobDoorsParts): Promise<IppListeners> 
       addresses[scheme] = `${scheme}://${host.includes(":") ? `[${host}]` : host}:${bound.port}/ipp/print`;
     },
     async openOld() {
-      const machines = legacyJobs({ ...config.spool, ...parts, service, directory: parts.data, log: parts.log.child("intake") });
+      const machines = legacyJobs({
+        ...config.spool,
+        ...parts,
+        service,
+        directory: parts.data,
+        log: parts.log.child("intake"),
+      });
       for (const protocol of ["lpd", "raw"] as const) {
         const place = config.listen[protocol];
         if (!place) continue;
-        const opened = await startLegacyListener(protocol, place, { machines, clock, log: parts.log.child(protocol) });
+        const opened = await startLegacyListener(protocol, place, {
+          machines,
+          clock,
+          log: parts.log.child(protocol),
+        });
         shutdown.add(protocol, () => opened.close());
       }
     },
@@ -103,8 +121,10 @@ export async function jobListeners(parts: JobDoorsParts): Promise<IppListeners> 
 }
 
 /** Another listener of this box, once it has started. */
-export const endpoint = <S extends string>(scheme: S, uri: string | undefined): { scheme: S; port: number } | undefined =>
-  uri ? { scheme, port: portOf(uri) } : undefined;
+export const endpoint = <S extends string>(
+  scheme: S,
+  uri: string | undefined,
+): { scheme: S; port: number } | undefined => (uri ? { scheme, port: portOf(uri) } : undefined);
 
 /** Port of a URI. Where it names none: 443 for https, else 80. */
 export const portOf = (uri: string): number => {

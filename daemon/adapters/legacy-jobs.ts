@@ -41,7 +41,14 @@ const longestName = 131;
 /** A page or two of them; `lpq` has no way to turn further. */
 const mostListed = 100;
 
-export function legacyJobs({ service, directory, maxDocumentBytes, keepFreeBytes, random, log }: LegacyJobsParts): LegacyJobs {
+export function legacyJobs({
+  service,
+  directory,
+  maxDocumentBytes,
+  keepFreeBytes,
+  random,
+  log,
+}: LegacyJobsParts): LegacyJobs {
   const queueOf = (name: string): Queue | undefined => service.ask({ name: "queue-by-name", typed: name });
 
   const submit = async (
@@ -66,7 +73,8 @@ export function legacyJobs({ service, directory, maxDocumentBytes, keepFreeBytes
       // An empty connection is a port scan.
       if (isEmpty) return undefined;
       const known =
-        formatAsOriginal(queue, format) ?? (isRefusal(format) || takes(queue, format) ? format : refuse("document-format-not-supported"));
+        formatAsOriginal(queue, format) ??
+        (isRefusal(format) || takes(queue, format) ? format : refuse("document-format-not-supported"));
       if (isRefusal(known)) service.notTaken(submission, known);
       const outcome = isRefusal(known) ? known : await service.submit(submission, known, document);
       if (isRefusal(outcome))
@@ -98,8 +106,12 @@ export function legacyJobs({ service, directory, maxDocumentBytes, keepFreeBytes
     },
     submit: (name, said, document, address) => submit(queueOf(name), said, document, address),
     submitBare: async (document, address) =>
-      (await submit(service.ask({ name: "default-queue" }), { user: "", title: "", copies: 1, source: "socket" }, document, address)) !==
-      undefined,
+      (await submit(
+        service.ask({ name: "default-queue" }),
+        { user: "", title: "", copies: 1, source: "socket" },
+        document,
+        address,
+      )) !== undefined,
     async keep(document, bytes) {
       if (bytes > maxDocumentBytes) return undefined;
       const kept = await Scratch.open(directory, random, { mostBytes: maxDocumentBytes, keepFreeBytes });
@@ -120,14 +132,23 @@ export function legacyJobs({ service, directory, maxDocumentBytes, keepFreeBytes
       const waiting = service.list({ ended: false }).filter(({ job }) => job.queue === queue.name);
       const own = waiting.filter(({ job }) => mayTouchAs({ address, named: "" }, job, service));
       const asked = own.filter(
-        ({ job }) => about.length === 0 || about.some((one) => one === String(job.number) || one === job.sender.named),
+        ({ job }) =>
+          about.length === 0 || about.some((one) => one === String(job.number) || one === job.sender.named),
       );
       const jobs = asked.slice(0, mostListed).map(({ job: { number, sender, title, document }, state }) => ({
-        ...{ number, title, owner: sender.named || "nobody", bytes: document?.bytes ?? 0 },
+        number,
+        title,
+        owner: sender.named || "nobody",
+        bytes: document?.bytes ?? 0,
         state: state === "processing" ? "printing" : "waiting",
       }));
       return queueText(
-        { queue: queue.name, open: !queue.closed, jobs, others: about.length === 0 ? waiting.length - own.length : 0 },
+        {
+          queue: queue.name,
+          open: !queue.closed,
+          jobs,
+          others: about.length === 0 ? waiting.length - own.length : 0,
+        },
         long,
       );
     },

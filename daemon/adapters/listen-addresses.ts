@@ -31,7 +31,9 @@ export function placesOf(flags: Flags, { listen }: Config, before: Ports = {}): 
 
 /** Says whether other machines reach a listener of this box; a box that none can reach sends nothing beyond its own machine. */
 export const isReachable = (places: ListenAddresses, { listen }: Config): boolean =>
-  [...Object.values<Listen | undefined>({ ...places }), listen.lpd, listen.raw].some((each) => each !== undefined && isOpen(each.host));
+  [...Object.values<Listen | undefined>({ ...places }), listen.lpd, listen.raw].some(
+    (each) => each !== undefined && isOpen(each.host),
+  );
 
 /** Reads the ports out of the listeners' addresses, to be used again after a restart. */
 export const portsOf = (addresses: Readonly<Partial<Record<ListenerName, string>>>): Ports =>
@@ -43,7 +45,9 @@ export const portsOf = (addresses: Readonly<Partial<Record<ListenerName, string>
   );
 
 /** Fault for an address that cannot be listened on, with its cause and the remedy. */
-export function cannotListen(cause: NodeJS.ErrnoException & { readonly address?: string; readonly port?: number }): Fault {
+export function cannotListen(
+  cause: NodeJS.ErrnoException & { readonly address?: string; readonly port?: number },
+): Fault {
   const { code, address, port } = cause;
   const why =
     code === "EADDRINUSE"
@@ -52,6 +56,7 @@ export function cannotListen(cause: NodeJS.ErrnoException & { readonly address?:
         ? "ports below 1024 need a right this user does not have"
         : `this machine answers ${code}`;
   const sentence = `The box cannot listen on ${address}:${port}: ${why}.`;
-  const remedy = "Name another place with --http, --https, --ipp or --ipps, or under listen: in the settings.";
+  const remedy =
+    "Name another place with --http, --https, --ipp or --ipps, or under listen: in the settings.";
   return new Fault("config-invalid", `${sentence} ${remedy}`, { retry: "later", cause });
 }

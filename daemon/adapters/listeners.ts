@@ -12,7 +12,14 @@ import { startApi } from "../api/index.ts";
 import { BookReview, type Books, type Keeper, Reading, type Verifier } from "../books/index.ts";
 import type { BoxRecord, BoxRole } from "../domain/box.ts";
 import { defined } from "../domain/defined.ts";
-import { approvalOf, type BoxId, type CommandId, correctionOf, refundOf, type TerminalName } from "../domain/ids.ts";
+import {
+  approvalOf,
+  type BoxId,
+  type CommandId,
+  correctionOf,
+  refundOf,
+  type TerminalName,
+} from "../domain/ids.ts";
 import type { CutOff } from "../domain/cut-off.ts";
 import { listVat, paymentRateAt } from "../domain/vat.ts";
 import { Certificates } from "../certificates/certificates.ts";
@@ -148,7 +155,15 @@ export async function startListeners(parts: ListenersParts): Promise<Listeners> 
   await jobs.openOld();
   const setup = await openSetup(parts);
   const queues = advertisedQueues({ ...parts, addresses, publicName: () => certificates.publicName });
-  const opened = { setup, firstRun: await openFirstRun(data), certificates, addresses, queues, present, startedAt };
+  const opened = {
+    setup,
+    firstRun: await openFirstRun(data),
+    certificates,
+    addresses,
+    queues,
+    present,
+    startedAt,
+  };
   const mail = mailOf(parts);
   const deps = apiDeps(parts, opened, { ...mail, scans: await startScans({ ...parts, ...mail }) });
   shutdown.add("incidents", watchIncidents(deps).stop);
@@ -165,7 +180,12 @@ export async function startListeners(parts: ListenersParts): Promise<Listeners> 
   shutdown.add("tills", closeTills(deps).stop);
   shutdown.add(
     "updates",
-    followServer({ ...parts, ...deps, address: () => parts.settings.wanted.updates.server, boxes: () => boxesOf(parts) }).stop,
+    followServer({
+      ...parts,
+      ...deps,
+      address: () => parts.settings.wanted.updates.server,
+      boxes: () => boxesOf(parts),
+    }).stop,
   );
   const api = await startApi(deps, {
     data,
@@ -183,10 +203,15 @@ export async function startListeners(parts: ListenersParts): Promise<Listeners> 
 const boxesOf = ({ accounting }: Pick<ListenersParts, "accounting">): readonly BoxRecord[] =>
   accounting.ask({ name: "boxes" }).filter(({ removed }) => !removed);
 
-const resolve = (name: string, type: string): Promise<string[]> => resolveName(name, type) as Promise<string[]>;
+const resolve = (name: string, type: string): Promise<string[]> =>
+  resolveName(name, type) as Promise<string[]>;
 
 /** Documents by mail: those that a mail server brings, and those in a mailbox. */
-async function receiveMail({ config, settings, shutdown, log }: ListenersParts, deps: Deps, tls: Tls | undefined): Promise<void> {
+async function receiveMail(
+  { config, settings, shutdown, log }: ListenersParts,
+  deps: Deps,
+  tls: Tls | undefined,
+): Promise<void> {
   shutdown.add("mail to print", fetchMailToPrint(deps, resolve).stop);
   const { listen } = config.mailToPrint;
   if (!listen) return;
@@ -206,13 +231,23 @@ async function openCertificates(parts: ListenersParts, tls: boolean): Promise<Ce
   const log = parts.log.child("certificates");
   const names = (): readonly string[] => config.names;
   const isAnnounced = config.listen.announce && isOpen(announcedEndpoint(parts).host);
-  const certificates = await Certificates.open({ ...parts, boxName: config.box.name, tls, announced: isAnnounced, names, log });
+  const certificates = await Certificates.open({
+    ...parts,
+    boxName: config.box.name,
+    tls,
+    announced: isAnnounced,
+    names,
+    log,
+  });
   shutdown.add("certificates", () => certificates.close());
   return certificates;
 }
 
 /** The safer of those that show pages. */
-function announcedEndpoint({ config, listen }: ListenersParts): Listen & { readonly scheme: "http" | "https" } {
+function announcedEndpoint({
+  config,
+  listen,
+}: ListenersParts): Listen & { readonly scheme: "http" | "https" } {
   const safe = listen.https ?? config.listen.https;
   return safe ? { ...safe, scheme: "https" } : { ...(listen.http ?? config.listen.http), scheme: "http" };
 }
@@ -308,7 +343,9 @@ function apiDeps(
     secrets,
     terminals: devices,
     status: statusIn(parts, opened, site),
-    ...{ clock, random, log },
+    clock,
+    random,
+    log,
     currency: config.currency,
     documentBytes: config.spool.maxDocumentBytes,
     documentFormats: printing.reads,
@@ -322,7 +359,8 @@ function apiDeps(
     release: (request) => printing.releases.releaseOnce(request),
     ...documentsOf(printing),
     printers: printersOf(parts),
-    ...{ ...backupsOf(parts), nightlyBackups: nightlyBackupsOf(parts) },
+    ...backupsOf(parts),
+    nightlyBackups: nightlyBackupsOf(parts),
     ...restoresOf(parts),
     cluster: parts.cluster,
     settings: parts.settings,
@@ -337,7 +375,8 @@ function apiDeps(
     clouds: cloudsOf(parts),
     cardReading: parts.cardReading,
     ...importsOf(parts),
-    ...{ cardClaims: parts.cardClaims, copiers: parts.copiers },
+    cardClaims: parts.cardClaims,
+    copiers: parts.copiers,
     present,
     setup,
     ...started,
@@ -347,42 +386,89 @@ function apiDeps(
     ...outgoingOf(parts),
     zoneOfQueues: queues.zone,
     checkZone: queues.check,
-    ...(printing.simulated ? { simulation: createSimulation({ ...parts, ...printing, printers: printing.simulated }) } : {}),
-    ...{ firstRun, ...site },
+    ...(printing.simulated
+      ? { simulation: createSimulation({ ...parts, ...printing, printers: printing.simulated }) }
+      : {}),
+    firstRun,
+    ...site,
   };
 }
 
 const privacyOf = (parts: ListenersParts, reading: Reading, { personal }: Deps["scans"]): Privacy =>
   new Privacy({
-    ...{ ...parts, reading, currency: parts.config.currency, zone: zoneOf(parts.config) },
+    ...parts,
+    reading,
+    currency: parts.config.currency,
+    zone: zoneOf(parts.config),
     scansOf: async (user) => (await personal.list(user)).scans,
   });
 
-const outgoingOf = ({ clock, http, printing: { guard } }: ListenersParts): Pick<Deps, "http" | "postWebhook" | "refusesReceiver"> => ({
+const outgoingOf = ({
+  clock,
+  http,
+  printing: { guard },
+}: ListenersParts): Pick<Deps, "http" | "postWebhook" | "refusesReceiver"> => ({
   http,
   postWebhook: webhookClient({ clock, http }),
   refusesReceiver: (url) => refusesReceiver(guard, url),
 });
 
 const cloudsOf = ({ accounting, secrets, http, log, config }: ListenersParts): Clouds =>
-  new Clouds({ accounting, secrets, http, log: log.child("clouds"), addressOf: (kind) => config.clouds[kind] });
+  new Clouds({
+    accounting,
+    secrets,
+    http,
+    log: log.child("clouds"),
+    addressOf: (kind) => config.clouds[kind],
+  });
 
 /** Lists of people that an operator brings, and sources that are read from now on when they are due. */
-function importsOf(parts: ListenersParts): Pick<Deps, "importer" | "accountImporter" | "schoolYear" | "sources" | "pins"> {
+function importsOf(
+  parts: ListenersParts,
+): Pick<Deps, "importer" | "accountImporter" | "schoolYear" | "sources" | "pins"> {
   const { accounting, secrets, box, clock, random, data, config, shutdown } = parts;
   const pins = new ListPins({ accounting, secrets, clock, box, data, log: parts.log.child("people") });
   shutdown.add("PINs of lists", pins.start());
   const records = new ImportRecords(join(data, "imports"));
   const { currency } = config;
-  const accountImporter = new AccountImporter({ accounting, currency, clock, random, records, zone: zoneOf(config) });
+  const accountImporter = new AccountImporter({
+    accounting,
+    currency,
+    clock,
+    random,
+    records,
+    zone: zoneOf(config),
+  });
   const ledger = {
     isBooked: (id: CommandId) => parts.books.findCommand(id).length > 0,
     caughtUp: () => parts.keeper.caughtUp(),
   };
-  const importer = new PeopleImporter({ accounting, secrets, clock, random, pins, records, currency, ...ledger });
-  const schoolYear = new SchoolYear({ ...{ accounting, importer, records, zone: zoneOf(config) }, ...ledger, now: () => clock.now() });
+  const importer = new PeopleImporter({
+    accounting,
+    secrets,
+    clock,
+    random,
+    pins,
+    records,
+    currency,
+    ...ledger,
+  });
+  const schoolYear = new SchoolYear({
+    accounting,
+    importer,
+    records,
+    zone: zoneOf(config),
+    ...ledger,
+    now: () => clock.now(),
+  });
   const sources = new SourceRuns({
-    ...{ accounting, secrets, pins, box, clock, log: parts.log.child("sources"), folder: join(data, "lists") },
+    accounting,
+    secrets,
+    pins,
+    box,
+    clock,
+    log: parts.log.child("sources"),
+    folder: join(data, "lists"),
     mayRead: parts.role !== "observer",
     isBooked: ledger.isBooked,
     currency,
@@ -406,8 +492,15 @@ const documentsOf = ({
   stops,
   spool,
   inspect,
-}: ListenersParts["printing"]): Pick<Deps, "away" | "locks" | "deletions" | "stops" | "pictures" | "inspect"> => ({
-  ...{ away, locks, deletions, stops, inspect },
+}: ListenersParts["printing"]): Pick<
+  Deps,
+  "away" | "locks" | "deletions" | "stops" | "pictures" | "inspect"
+> => ({
+  away,
+  locks,
+  deletions,
+  stops,
+  inspect,
   pictures: spool.pictures,
 });
 
@@ -428,7 +521,9 @@ function printersOf({ data, printing, clock, random, log }: ListenersParts): Dep
 const booksPatienceMs = 2_000;
 
 /** Open pages ask again at each change: while one answer is under way, all who ask the same wait for it. */
-function oneAtOnce<Given extends readonly unknown[], Answer>(ask: (...given: Given) => Promise<Answer>): typeof ask {
+function oneAtOnce<Given extends readonly unknown[], Answer>(
+  ask: (...given: Given) => Promise<Answer>,
+): typeof ask {
   const under = new Map<string, Promise<Answer>>();
   return (...given) => {
     const key = JSON.stringify(given);
@@ -438,7 +533,11 @@ function oneAtOnce<Given extends readonly unknown[], Answer>(ask: (...given: Giv
   };
 }
 
-function booksFor({ books, keeper, verifier, clock, accounting }: ListenersParts, reading: Reading, reporting: Reading): Deps["books"] {
+function booksFor(
+  { books, keeper, verifier, clock, accounting }: ListenersParts,
+  reading: Reading,
+  reporting: Reading,
+): Deps["books"] {
   const rateAt = (at: number): number | undefined => paymentRateAt(accounting.ask({ name: "vat" }), at);
   const review = new BookReview({ books, rateAt, pause: () => clock.sleep(0) });
   return {
@@ -447,7 +546,8 @@ function booksFor({ books, keeper, verifier, clock, accounting }: ListenersParts
     dump: () => books.dump(),
     verify: () => verifier.run(),
     mistakes: () => review.mistakes(),
-    correctedVat: (row) => books.findCommand(correctionOf(row)).flatMap((entry) => (entry.kind === "audit" ? listVat(entry) : [])),
+    correctedVat: (row) =>
+      books.findCommand(correctionOf(row)).flatMap((entry) => (entry.kind === "audit" ? listVat(entry) : [])),
     verification: () => ({
       ...(verifier.running ? { running: verifier.running } : {}),
       ...(verifier.last ? { last: verifier.last } : {}),
@@ -480,7 +580,9 @@ function booksFor({ books, keeper, verifier, clock, accounting }: ListenersParts
     endedJob: (id) => books.findJob(id),
     jobsByNumber: (box, number) => books.jobsByNumber(box, number),
     isLookedAt: (job, reservation) =>
-      [approvalOf(job), ...(reservation ? [refundOf(reservation)] : [])].some((act) => books.findCommand(act as CommandId).length > 0),
+      [approvalOf(job), ...(reservation ? [refundOf(reservation)] : [])].some(
+        (act) => books.findCommand(act as CommandId).length > 0,
+      ),
     chargesOfJob: (job) => books.chargesOfJob(job),
   };
 }

@@ -50,7 +50,8 @@ export async function startLegacyListener(
       part(socket, clock);
     } catch (error) {
       socket.destroy();
-      if (error instanceof ClientGone) log.debug("a client went away", { address: wire.address, why: error.message });
+      if (error instanceof ClientGone)
+        log.debug("a client went away", { address: wire.address, why: error.message });
       else log.error("a connection failed", { address: wire.address, error });
     }
   };

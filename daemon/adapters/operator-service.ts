@@ -36,15 +36,26 @@ export function createOperatorService(parts: OperatorServiceParts): OperatorServ
    * Says whether a job can be taken back: while it waits for its printer, or from a printer whose count is known to be true while nothing
    * has come out. With any other the job would be over.
    */
-  const mayTakeBack = ({ reservation: { printer } }: RunningRelease, { state, impressions = 0 }: Progress): boolean =>
-    state === "waiting" || (impressions === 0 && accounting.ask({ name: "printer", printer })?.evidence !== undefined);
+  const mayTakeBack = (
+    { reservation: { printer } }: RunningRelease,
+    { state, impressions = 0 }: Progress,
+  ): boolean =>
+    state === "waiting" ||
+    (impressions === 0 && accounting.ask({ name: "printer", printer })?.evidence !== undefined);
 
   return {
     change: ({ name, mode, printers }, change, by) =>
-      accounting.propose({ name: "set-queue", queue: { name, mode, printers, ...change }, makeDefault: false, by }),
+      accounting.propose({
+        name: "set-queue",
+        queue: { name, mode, printers, ...change },
+        makeDefault: false,
+        by,
+      }),
     askPrinters: ({ printers }) => {
       for (const printer of printers)
-        monitor.probe(printer).catch((error: unknown) => log.warn("printer does not answer", { printer, error }));
+        monitor
+          .probe(printer)
+          .catch((error: unknown) => log.warn("printer does not answer", { printer, error }));
     },
     forget,
     next: (job, after) => {

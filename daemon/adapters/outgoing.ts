@@ -13,13 +13,20 @@ interface OutgoingParts {
   readonly clock: Clock;
 }
 
-export function openOutgoing({ accounting, settings, clock }: OutgoingParts): { readonly guard: Guard; readonly http: HttpClient } {
+export function openOutgoing({ accounting, settings, clock }: OutgoingParts): {
+  readonly guard: Guard;
+  readonly http: HttpClient;
+} {
   const { config } = settings;
-  const trust = (): void => setSiteAuthorities((parseCertificates(config.network.authority ?? "") ?? []).map(String));
+  const trust = (): void =>
+    setSiteAuthorities((parseCertificates(config.network.authority ?? "") ?? []).map(String));
   trust();
   settings.follow(async (changed) => {
     if (changed.includes("network.authority")) trust();
   });
   const guard = guardOf({ accounting, config });
-  return { guard, http: createHttpClient({ clock, settings: () => config.network, closedAt: (port) => guard.atWeb(port) }) };
+  return {
+    guard,
+    http: createHttpClient({ clock, settings: () => config.network, closedAt: (port) => guard.atWeb(port) }),
+  };
 }

@@ -56,14 +56,30 @@ const stopPatienceMs = 1_000;
 const canceledBySender = "canceled by its sender";
 
 export function createPrintService(parts: PrintServiceParts): PrintService {
-  const { accounting, box, intake, arrivals, releases, stops, monitor, signIn, tokenHash, giveWay, identify, clock, log } = parts;
+  const {
+    accounting,
+    box,
+    intake,
+    arrivals,
+    releases,
+    stops,
+    monitor,
+    signIn,
+    tokenHash,
+    giveWay,
+    identify,
+    clock,
+    log,
+  } = parts;
   const live = (id: JobId): Job | undefined => accounting.ask({ name: "job", id }) ?? intake.fresh(id);
 
   /** View of a job. One that waits for a busy printer is `pending` in IPP, not `processing`. */
   const viewOf = (job: Job): JobView => {
     const running = job.state === "processing" ? releases.running(job.id) : undefined;
     const isWaiting = running !== undefined && progressOf(running).state === "waiting";
-    return isWaiting ? { job, state: "pending", reasons: ["none"] } : { job, state: job.state, reasons: job.reasons };
+    return isWaiting
+      ? { job, state: "pending", reasons: ["none"] }
+      : { job, state: job.state, reasons: job.reasons };
   };
 
   const first = async <T>(take: () => Promise<T>): Promise<T> => {
@@ -105,7 +121,8 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
 
   /** The client knows of one job, so its further documents end with it: the last first, or it would print in place of those before it. */
   const cancelWhole = async (id: JobId, by: Actor): Promise<{ done: true } | Refusal> => {
-    for (const further of intake.furtherDocuments(id).toReversed()) if (live(further)) await cancel(further, by);
+    for (const further of intake.furtherDocuments(id).toReversed())
+      if (live(further)) await cancel(further, by);
     return cancel(id, by);
   };
 
@@ -113,7 +130,11 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
     accounting.propose({ name: "cancel-job", job: id, reason: canceledBySender, by });
 
   /** A release of which nothing came out leaves the job held; its sender wanted it gone. */
-  const endIfHeldAgain = async (done: Promise<{ heldAgain: boolean }>, id: JobId, by: Actor): Promise<void> => {
+  const endIfHeldAgain = async (
+    done: Promise<{ heldAgain: boolean }>,
+    id: JobId,
+    by: Actor,
+  ): Promise<void> => {
     try {
       if ((await done).heldAgain) await giveUp(id, by);
     } catch (error) {
@@ -126,7 +147,10 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
   const forgotten = new Map<QueueName, number>();
 
   const tell = tellingRefusals(accounting, log);
-  const toldTo = async (whose: Pick<Job, "sender" | "title"> | undefined, take: () => Promise<Job | Refusal>): Promise<Job | Refusal> => {
+  const toldTo = async (
+    whose: Pick<Job, "sender" | "title"> | undefined,
+    take: () => Promise<Job | Refusal>,
+  ): Promise<Job | Refusal> => {
     const outcome = await take();
     if (whose) tell(whose, outcome);
     return outcome;
@@ -136,11 +160,14 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
   /** Submission with a slow hash in place of the PIN, before it reaches the spool. */
   const sealed = async ({ password, source = "ipp", ...rest }: IppSubmission): Promise<Submission> => {
     const submission = { ...rest, source };
-    return password === undefined ? submission : { ...submission, pin: await pins.run(() => parts.hashSecret(password)) };
+    return password === undefined
+      ? submission
+      : { ...submission, pin: await pins.run(() => parts.hashSecret(password)) };
   };
 
   const separated = separating(accounting);
-  const present = (user: User | undefined): User | undefined => (user && isPresent(user, clock.now()) ? user : undefined);
+  const present = (user: User | undefined): User | undefined =>
+    user && isPresent(user, clock.now()) ? user : undefined;
 
   return {
     reads: parts.reads,
@@ -149,13 +176,24 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
     submit: (submission, format, document) =>
       toldTo(submission, () =>
         first(async () =>
-          intake.submit(await sealed(submission), format as DocumentFormat, separated(submission.queue.name, format, document)),
+          intake.submit(
+            await sealed(submission),
+            format as DocumentFormat,
+            separated(submission.queue.name, format, document),
+          ),
         ),
       ),
     open: (submission) => toldTo(submission, async () => intake.open(await sealed(submission))),
     receive: (id, format, document, last) =>
       toldTo(intake.fresh(id), () =>
-        first(() => intake.receive(id, format as DocumentFormat, separated(intake.fresh(id)?.queue, format, document), last)),
+        first(() =>
+          intake.receive(
+            id,
+            format as DocumentFormat,
+            separated(intake.fresh(id)?.queue, format, document),
+            last,
+          ),
+        ),
       ),
     closeJob: (id) => toldTo(intake.fresh(id), () => intake.closeJob(id)),
     notTaken: tell,
@@ -170,9 +208,10 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
         ? endedJobs()
             .filter(({ job, endedAt }) => endedAt > (forgotten.get(job.queue) ?? 0))
             .map(endedView)
-        : [...accounting.ask({ name: "jobs" }), ...intake.freshJobs().filter((job) => !accounting.ask({ name: "job", id: job.id }))].map(
-            viewOf,
-          ),
+        : [
+            ...accounting.ask({ name: "jobs" }),
+            ...intake.freshJobs().filter((job) => !accounting.ask({ name: "job", id: job.id })),
+          ].map(viewOf),
     cancel: async (id, by) => (live(id) ? cancelWhole(id, by) : { refused: "job-not-found" }),
     change,
     identify,
@@ -180,12 +219,16 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
       return parts.reprints();
     },
     printed: parts.printed,
-    operators: createOperatorService({ ...parts, forget: ({ name }) => void forgotten.set(name, endedJobs()[0]?.endedAt ?? 0) }),
+    operators: createOperatorService({
+      ...parts,
+      forget: ({ name }) => void forgotten.set(name, endedJobs()[0]?.endedAt ?? 0),
+    }),
     follow: (tell) => {
       const ends = [
         // Numbers are each box's own.
         accounting.follow((fact) => {
-          if (fact.kind === "job" && fact.job.spoolBox === box) tell({ kind: "job", number: fact.job.number });
+          if (fact.kind === "job" && fact.job.spoolBox === box)
+            tell({ kind: "job", number: fact.job.number });
           else if (fact.kind === "config") tell({ kind: "queues" });
         }),
         monitor.follow(() => tell({ kind: "printers" })),
@@ -214,7 +257,10 @@ const separating =
       : separateDocuments(stream, format as DocumentFormat);
 
 const endedView = ({ job, state, endedAt, impressions }: EndedJob): JobView => ({
-  ...{ job, state, endedAt, impressions },
+  job,
+  state,
+  endedAt,
+  impressions,
   reasons: endedReasons[state] ?? [],
 });
 
@@ -236,6 +282,13 @@ const tellingRefusals =
   ({ sender: { user, named, strength }, title }, outcome) => {
     if (user === undefined || !isRefusal(outcome) || clientsOwn.has(outcome.refused)) return;
     accounting
-      .propose({ name: "tell-refusal", user, title, refusal: outcome, strength, by: { kind: "user", name: named } })
+      .propose({
+        name: "tell-refusal",
+        user,
+        title,
+        refusal: outcome,
+        strength,
+        by: { kind: "user", name: named },
+      })
       .catch((error: unknown) => log.warn("a refusal was not told", { error, refused: outcome.refused }));
   };

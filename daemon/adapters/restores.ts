@@ -14,7 +14,13 @@ import { keepErased } from "../privacy/erasing.ts";
 import { makeDirectory } from "../runtime/files.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { type Random, uuidv7 } from "../runtime/random.ts";
-import { besideOf, type Decision, type PreparedBackup, type RestoreState, UnusableBackup } from "../restore/index.ts";
+import {
+  besideOf,
+  type Decision,
+  type PreparedBackup,
+  type RestoreState,
+  UnusableBackup,
+} from "../restore/index.ts";
 
 export interface RestoreParts {
   readonly data: string;
@@ -55,7 +61,10 @@ export function restoresOf(parts: RestoreParts): { readonly restores: Restores }
     await rm(besideOf(data), { recursive: true, force: true });
   };
 
-  const take = async (document: AsyncIterable<Uint8Array>, passphrase: string | undefined): Promise<RestoreView | Refusal> => {
+  const take = async (
+    document: AsyncIterable<Uint8Array>,
+    passphrase: string | undefined,
+  ): Promise<RestoreView | Refusal> => {
     await discard();
     const file = join(besideOf(data), "upload");
     const bytes = await write(file, data, document);
@@ -89,7 +98,8 @@ export function restoresOf(parts: RestoreParts): { readonly restores: Restores }
         return undefined;
       },
       begin: async ({ id, name, by }) => {
-        if (brought === undefined || brought.id !== id || isUnderWay) return refuse("backup-unusable", { detail: "backup-gone" });
+        if (brought === undefined || brought.id !== id || isUnderWay)
+          return refuse("backup-unusable", { detail: "backup-gone" });
         if (name.trim().toLowerCase() !== parts.config.box.name.toLowerCase())
           return refuse("bad-input", { field: "name", detail: "box-name", box: parts.config.box.name });
         isUnderWay = true; // nothing takes its place until the box starts with it
@@ -98,7 +108,12 @@ export function restoresOf(parts: RestoreParts): { readonly restores: Restores }
         const { about, places } = prepared;
         // The restored state may be older than these erasures: the box repeats them when it starts.
         await keepErased(parts.data, parts.accounting.ask({ name: "erasures" }));
-        const asked = { id, by, ...(about === undefined ? {} : { madeAt: about.madeAt }), rowsLost: lost.rows };
+        const asked = {
+          id,
+          by,
+          ...(about === undefined ? {} : { madeAt: about.madeAt }),
+          rowsLost: lost.rows,
+        };
         parts.restore({ places, ofAnother: prepared.box !== parts.box, asked });
         return undefined;
       },
@@ -112,7 +127,11 @@ function flaw(error: unknown): Refusal {
 }
 
 /** Answers how many bytes came. */
-async function write(file: string, data: string, document: AsyncIterable<Uint8Array>): Promise<number | Refusal> {
+async function write(
+  file: string,
+  data: string,
+  document: AsyncIterable<Uint8Array>,
+): Promise<number | Refusal> {
   await makeDirectory(besideOf(data));
   const { bavail, bsize } = await statfs(data);
   const room = Math.floor((bavail * bsize - leftFree) / timesItsSize);
@@ -126,7 +145,8 @@ async function write(file: string, data: string, document: AsyncIterable<Uint8Ar
     }
   } catch (error) {
     const { code, syscall } = error as NodeJS.ErrnoException;
-    if (code === "ENOSPC" || code === "EDQUOT") return refuse("backup-unusable", { detail: "backup-no-room" });
+    if (code === "ENOSPC" || code === "EDQUOT")
+      return refuse("backup-unusable", { detail: "backup-no-room" });
     if (syscall === "write") throw error;
     return refuse("backup-unusable", { detail: "backup-cut" }); // its sender went
   } finally {
@@ -138,7 +158,8 @@ async function write(file: string, data: string, document: AsyncIterable<Uint8Ar
 }
 
 async function viewOf(parts: RestoreParts, { id, bytes, prepared }: UploadedBackup): Promise<RestoreView> {
-  const { about, authority, awaited, box, boxName, currency, rows, outbox, users, held, credit, lastAt } = prepared;
+  const { about, authority, awaited, box, boxName, currency, rows, outbox, users, held, credit, lastAt } =
+    prepared;
   const jobs = parts.accounting.ask({ name: "jobs" });
   const here = new Set(jobs.map((job) => job.id));
   const isSame = box === parts.box;
@@ -168,7 +189,10 @@ async function viewOf(parts: RestoreParts, { id, bytes, prepared }: UploadedBack
 }
 
 /** Rows that the ledger has now and the backup lacks. If the ledger does not continue the backup's last row, all of them. */
-async function lostOf(parts: RestoreParts, { rows, hash, outbox }: PreparedBackup): Promise<RestoreView["lost"]> {
+async function lostOf(
+  parts: RestoreParts,
+  { rows, hash, outbox }: PreparedBackup,
+): Promise<RestoreView["lost"]> {
   await parts.keeper.settled();
   const goesOn = rows === 0 ? parts.books.rows === 0 || outbox.size > 0 : parts.books.hashOf(rows) === hash;
   const lost = { rows: 0, jobs: 0, paidIn: 0, charged: 0, goesOn };

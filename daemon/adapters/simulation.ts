@@ -9,7 +9,11 @@ import type { PrinterName } from "../domain/ids.ts";
 import { refuse } from "../domain/refusal.ts";
 import type { PrinterMonitor } from "../printing/printers/printer-monitor.ts";
 import type { Inspection } from "../printing/documents/inspect/inspection.ts";
-import type { PrintedSide, SimulatedPrinter, SimulatedPrinters } from "../printing/printers/drivers/simulated.ts";
+import type {
+  PrintedSide,
+  SimulatedPrinter,
+  SimulatedPrinters,
+} from "../printing/printers/drivers/simulated.ts";
 
 export interface SimulationParts {
   readonly config: Pick<Config, "devices">;
@@ -24,7 +28,13 @@ const mostPictureBytes = 8 * 1024 * 1024;
 
 const idOf = ({ reference, impression }: PrintedSide): string => `${reference}-${impression}`;
 
-export function createSimulation({ config, accounting, printers, monitor, picture }: SimulationParts): Simulation {
+export function createSimulation({
+  config,
+  accounting,
+  printers,
+  monitor,
+  picture,
+}: SimulationParts): Simulation {
   const find = (name: PrinterName): SimulatedPrinter | undefined => {
     const printer = accounting.ask({ name: "printer", printer: name });
     return printer && printers.find(printer.uri);
@@ -55,7 +65,8 @@ export function createSimulation({ config, accounting, printers, monitor, pictur
 async function pictureOf(side: PrintedSide, draw: Inspection["picture"]): Promise<Picture | undefined> {
   const { size } = await stat(side.file);
   const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString("base64");
-  if (side.format === "image/jpeg" && size <= mostPictureBytes) return { type: side.format, data: base64(await readFile(side.file)) };
+  if (side.format === "image/jpeg" && size <= mostPictureBytes)
+    return { type: side.format, data: base64(await readFile(side.file)) };
   if (side.format !== "application/pdf") return undefined;
   const png = await draw(() => createReadStream(side.file), size, side.page);
   return png && { type: "image/png", data: base64(png), ...(side.monochrome ? { monochrome: true } : {}) };

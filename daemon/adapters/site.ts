@@ -10,7 +10,11 @@ import { type Network, openNetwork } from "../network/network.ts";
 import { hostAndPort, tryBoxName, tryName, tryProxy, tryTime } from "../network/tests.ts";
 import { testDocument } from "../printing/printers/calibration.ts";
 import { createDiscovery } from "../printing/printers/discovery/index.ts";
-import { allInterfaces, loopback, type SearchedInterfaces } from "../printing/printers/discovery/interfaces.ts";
+import {
+  allInterfaces,
+  loopback,
+  type SearchedInterfaces,
+} from "../printing/printers/discovery/interfaces.ts";
 import type { Printing } from "../printing/start.ts";
 import { processor } from "../runtime/machine.ts";
 import { type ClockWatch, watchClock } from "../runtime/clock-watch.ts";
@@ -39,13 +43,19 @@ interface Site {
 export async function openSite({ data, config, clock, random, log, shutdown }: SiteParts): Promise<Site> {
   const time = await watchClock({ data, clock, log: log.child("clock") });
   shutdown.add("clock", () => time.stop());
-  const network = await openNetwork({ directory: config.network.directory, clock, random, log: log.child("network") });
+  const network = await openNetwork({
+    directory: config.network.directory,
+    clock,
+    random,
+    log: log.child("network"),
+  });
   shutdown.add("network", () => network.stop());
   return { network, time };
 }
 
 /** Time zone of the site: from the settings, or the machine's own. */
-export const zoneOf = ({ timeZone }: Pick<Config, "timeZone">): string => timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone;
+export const zoneOf = ({ timeZone }: Pick<Config, "timeZone">): string =>
+  timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 interface SiteDepsParts extends LocaleParts, Site {
   readonly data: string;
@@ -57,7 +67,10 @@ interface SiteDepsParts extends LocaleParts, Site {
 }
 
 /** Interfaces on which a box looks for printers: one that only its own machine reaches never searches the network. */
-export const searchedBy = ({ listen, config }: Pick<SiteDepsParts, "listen" | "config">): SearchedInterfaces =>
+export const searchedBy = ({
+  listen,
+  config,
+}: Pick<SiteDepsParts, "listen" | "config">): SearchedInterfaces =>
   isReachable(listen, config) ? allInterfaces : loopback;
 
 /** Parts of the API that concern the site: discovery, network, clock, locale, updates, the disk's key and the test document. */
@@ -65,7 +78,10 @@ export const siteDeps = (
   parts: SiteDepsParts,
 ): Pick<Deps, "discovery" | "network" | "time" | "place" | "testDocument" | "updates" | "diskKey"> => ({
   discovery: createDiscovery({
-    ...{ clock: parts.clock, random: systemRandom, access: parts.config.snmp, guard: parts.printing.guard },
+    clock: parts.clock,
+    random: systemRandom,
+    access: parts.config.snmp,
+    guard: parts.printing.guard,
     interfaces: searchedBy(parts),
     readers: () => parts.printing.monitor.readers(),
     log: parts.log.child("discovery"),
@@ -88,7 +104,11 @@ export const siteDeps = (
 const target = "example.org";
 
 /** `wanted`: what the settings say now. */
-const siteNetwork = (network: Network, wanted: () => Pick<Config, "network" | "box">, clock: Clock): SiteNetwork => ({
+const siteNetwork = (
+  network: Network,
+  wanted: () => Pick<Config, "network" | "box">,
+  clock: Clock,
+): SiteNetwork => ({
   mayChange: network.mayChange,
   plan: () => network.plan(),
   pending: () => network.pending(),
@@ -98,10 +118,13 @@ const siteNetwork = (network: Network, wanted: () => Pick<Config, "network" | "b
   proxy: () => wanted().network.proxy,
   tryName,
   tryBoxName: async (name, others) => {
-    const own = (await networkFacts()).interfaces.flatMap(({ addresses }) => addresses.map((address) => address.replace(/\/.*/, "")));
+    const own = (await networkFacts()).interfaces.flatMap(({ addresses }) =>
+      addresses.map((address) => address.replace(/\/.*/, "")),
+    );
     return tryBoxName(name, [...own, ...others.map((address) => hostAndPort(address, 0).host)]);
   },
-  trySyslog: async (address) => (await import("../network/syslog.ts")).trySyslog({ address, boxName: () => wanted().box.name, clock }),
+  trySyslog: async (address) =>
+    (await import("../network/syslog.ts")).trySyslog({ address, boxName: () => wanted().box.name, clock }),
   tryTime: (server) => tryTime(server, clock),
   tryProxy: (asked) => tryProxy(asked, target, clock),
 });
@@ -129,7 +152,8 @@ const localeOf = ({ config, settings, restart, moneyMoved, clock }: LocaleParts)
       ...(currency === config.currency ? {} : { currency }),
       ...(zone === config.timeZone ? {} : { timeZone: zone }),
     };
-    const refused = Object.keys(values).length === 0 ? undefined : await settings.change({ values, by, at: clock.now() });
+    const refused =
+      Object.keys(values).length === 0 ? undefined : await settings.change({ values, by, at: clock.now() });
     if (refused) return refused;
     if (settings.waits) restart();
     return { restarts: settings.waits };

@@ -50,7 +50,11 @@ export async function startScans(parts: ScansStart): Promise<ScanService> {
   const { data, config, secrets, printing, visits, clock, random, shutdown } = parts;
   const log = parts.log.child("scans");
   const store = await ScanStore.open({
-    ...{ directory: join(data, "scans"), boxKey: secrets.boxKey, clock, random, log },
+    directory: join(data, "scans"),
+    boxKey: secrets.boxKey,
+    clock,
+    random,
+    log,
     limits: {
       documentBytes: config.spool.maxDocumentBytes,
       totalBytes: config.scans.maxBytes,
@@ -58,7 +62,9 @@ export async function startScans(parts: ScansStart): Promise<ScanService> {
     },
   });
   const scans = new Scans({
-    ...{ ...parts, store, log },
+    ...parts,
+    store,
+    log,
     inspect: printing.inspect,
     keepDays: () => config.scans.keepDays,
     language: () => config.language,
@@ -66,14 +72,21 @@ export async function startScans(parts: ScansStart): Promise<ScanService> {
   });
   shutdown.add("scans", () => scans.close());
   const bookings = new ScanBookings({
-    ...{ ...parts, store, scans, log },
+    ...parts,
+    store,
+    scans,
+    log,
     nextNumber: () => printing.spool.nextNumber(),
     title: (service) => say(config.language, `copier.title.${service}`),
   });
   shutdown.add("bookings of scans", () => bookings.close());
   const trust = await openTrust(join(data, "scanner-certificates.json"));
   const terminal = new TerminalScans({
-    ...{ scans, visits, clock, log, stay: parts.stay },
+    scans,
+    visits,
+    clock,
+    log,
+    stay: parts.stay,
     closed: (port) => printing.guard.at(port),
     accept: (authority, fingerprint) => trust.accept(authority, fingerprint),
   });
@@ -110,7 +123,10 @@ async function listenByFtp(parts: ScansStart, scans: Scans, log: Log): Promise<n
   return listener.port;
 }
 
-async function findScanner({ accounting }: Pick<ScansStart, "accounting">, address: string): Promise<Scanner | undefined> {
+async function findScanner(
+  { accounting }: Pick<ScansStart, "accounting">,
+  address: string,
+): Promise<Scanner | undefined> {
   for (const scanner of scannersOf(accounting)) if (await hasAddress(scanner, address)) return scanner;
   return undefined;
 }

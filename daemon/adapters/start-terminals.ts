@@ -90,7 +90,16 @@ export function openTerminals(parts: OpenTerminalsParts) {
   });
   shutdown.add("terminals", () => terminals.close());
   const closed = (port: number): BlockList => printing.guard.at(port);
-  const devices = new BoxDevices({ config, data, accounting, running: terminals, payments, closed, clock, log: log.child("devices") });
+  const devices = new BoxDevices({
+    config,
+    data,
+    accounting,
+    running: terminals,
+    payments,
+    closed,
+    clock,
+    log: log.child("devices"),
+  });
   shutdown.add("devices", () => devices.close());
   const identify = (queue: Queue): void => terminals.identify(queue);
   const stay = (terminal: TerminalName): void => terminals.handle(terminal)?.stay();
@@ -98,10 +107,14 @@ export function openTerminals(parts: OpenTerminalsParts) {
 }
 
 function openCopiers({ printing, config, clock, random, ...parts }: OpenTerminalsParts): Copiers {
-  const session = config.snmp.user === "" ? {} : { session: new SnmpSession(snmpUser(config.snmp), { clock, random }) };
+  const session =
+    config.snmp.user === "" ? {} : { session: new SnmpSession(snmpUser(config.snmp), { clock, random }) };
   return new Copiers({
     ...parts,
-    ...{ clock, random, guard: printing.guard, simulated: config.devices.simulated },
+    clock,
+    random,
+    guard: printing.guard,
+    simulated: config.devices.simulated,
     titleOf: (service) => say(config.language, `copier.title.${service}`),
     nextNumber: () => printing.spool.nextNumber(),
     snmp: { clock, random, access: config.snmp, guard: printing.guard, ...session },
@@ -118,7 +131,10 @@ interface SetTerminalsParts {
 /** Sets up the terminals of the settings file as it says, as soon as their printers are; those made by command stay as they are. */
 export async function setTerminals({ accounting, config, box, log }: SetTerminalsParts): Promise<void> {
   const waiting = new Set(
-    config.terminals.map(({ name, printers }) => ({ name: name as TerminalName, printers: printers as PrinterName[] })),
+    config.terminals.map(({ name, printers }) => ({
+      name: name as TerminalName,
+      printers: printers as PrinterName[],
+    })),
   );
   const by: Actor = { kind: "box", name: box };
   const tryAll = async (): Promise<void> => {

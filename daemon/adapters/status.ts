@@ -59,7 +59,13 @@ export function statusOf(parts: StatusParts): () => Promise<BoxStatus> {
       ...parts.addresses(),
       ...offered,
       ...defined({ selfTest }),
-      store: { engine: store.engine, revision: store.revision, keys: store.keys, bytes: store.bytes, breaches: parts.breaches },
+      store: {
+        engine: store.engine,
+        revision: store.revision,
+        keys: store.keys,
+        bytes: store.bytes,
+        breaches: parts.breaches,
+      },
       books: booksOf(parts),
       damagedKeys: parts.damagedKeys(),
       unreadable: parts.unreadable(),
@@ -81,7 +87,11 @@ interface KeyCheckParts {
 }
 
 /** Files that are not what cards, codes, PINs and passwords were stored with. */
-export function damagedKeys({ accounting, secrets: { fingerprints }, box }: KeyCheckParts): readonly string[] {
+export function damagedKeys({
+  accounting,
+  secrets: { fingerprints },
+  box,
+}: KeyCheckParts): readonly string[] {
   const told = accounting.ask({ name: "box", id: box })?.keys ?? {};
   return Object.keys(told).filter((file) => told[file] !== fingerprints[file]);
 }

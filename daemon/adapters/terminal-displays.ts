@@ -13,7 +13,11 @@ interface DisplayParts {
 type Show = (lines: readonly [string, string]) => void;
 
 /** Calls `show` with the lines of now, then with every change. The answer ends it. */
-export function followLines({ config, accounting, running }: DisplayParts, terminal: TerminalName, show: Show): () => void {
+export function followLines(
+  { config, accounting, running }: DisplayParts,
+  terminal: TerminalName,
+  show: Show,
+): () => void {
   let stop: (() => void) | undefined;
   const draw = (): void => show(running.screen(terminal, config.language)?.twoLines ?? ["", ""]);
   const begin = (): void => {

@@ -29,7 +29,14 @@ interface TerminalServiceParts extends Pick<Printing, "away" | "follow" | "locks
   readonly accounting: Accounting;
   readonly payments: Pick<
     PaymentDevices,
-    "visit" | "takesCards" | "payByCard" | "cancelCard" | "cardPrice" | "beginSale" | "sellCard" | "followSales"
+    | "visit"
+    | "takesCards"
+    | "payByCard"
+    | "cancelCard"
+    | "cardPrice"
+    | "beginSale"
+    | "sellCard"
+    | "followSales"
   >;
   readonly copiers: Pick<Copiers, "visit" | "asksActivity">;
   readonly releases: Releases;
@@ -67,9 +74,15 @@ export function createTerminalService({
     return found;
   };
   const operates = (user: UserId, { name }: Terminal): boolean =>
-    typed.get(name) === user && (!asksSecondFactor || accounting.ask({ name: "second-factor", user }) !== undefined);
+    typed.get(name) === user &&
+    (!asksSecondFactor || accounting.ask({ name: "second-factor", user }) !== undefined);
   const sharedJobs = (user: UserId, terminal: Terminal): readonly Job[] =>
-    accounting.ask({ name: "shared-jobs", user, operates: operates(user, terminal), printers: terminal.printers });
+    accounting.ask({
+      name: "shared-jobs",
+      user,
+      operates: operates(user, terminal),
+      printers: terminal.printers,
+    });
   return {
     signInByCard: async (number, place) => {
       typed.delete(place);
@@ -88,7 +101,8 @@ export function createTerminalService({
       if (!isRefusal(found) && found.pin === undefined) binding.signedIn(place, found.id);
       return found;
     },
-    signInByLogin: async (login, secret, place) => proved(place, await signIn.byPasswordOrPin(login, secret, place)),
+    signInByLogin: async (login, secret, place) =>
+      proved(place, await signIn.byPasswordOrPin(login, secret, place)),
     checkPin: async (id, pin, place) => {
       const user = accounting.ask({ name: "user", id });
       return user ? proved(place, await signIn.checkPin(user, pin, place)) : { refused: "sign-in-failed" };
@@ -102,23 +116,37 @@ export function createTerminalService({
         .filter((job) => !isLeaving(job, clock.now()))
         .map((job) => owned(accounting, job)),
     ],
-    automaticQueues: () => accounting.ask({ name: "queues" }).flatMap(({ name, release }) => (release === "automatic" ? [name] : [])),
+    automaticQueues: () =>
+      accounting
+        .ask({ name: "queues" })
+        .flatMap(({ name, release }) => (release === "automatic" ? [name] : [])),
     quote: (id, printer, ticket) => {
       const job = accounting.ask({ name: "job", id });
-      return job && locks.of(job) === "pin" ? refuse("job-password-wait") : accounting.ask({ name: "quote", job: id, printer, ticket });
+      return job && locks.of(job) === "pin"
+        ? refuse("job-password-wait")
+        : accounting.ask({ name: "quote", job: id, printer, ticket });
     },
     outlook: (id, printer, ticket) => {
       const job = accounting.ask({ name: "job", id });
       const gone = job && away(job);
       const able = accounting.ask({ name: "printer", printer })?.capabilities;
       const facts = job?.document?.facts;
-      const quote = facts?.driver || facts?.original ? accounting.ask({ name: "quote", job: id, printer, ticket }) : undefined;
+      const quote =
+        facts?.driver || facts?.original
+          ? accounting.ask({ name: "quote", job: id, printer, ticket })
+          : undefined;
       return {
         ...stoppedAt(monitor, printer),
         finishings: finishingsOf([able]),
         ...(able ? { options: able } : {}),
         ...(facts
-          ? { leavesOut: omissionsOf(quote && !isRefusal(quote) ? quote : {}, facts, leftOut(ticket, facts, able, job?.document?.format)) }
+          ? {
+              leavesOut: omissionsOf(
+                quote && !isRefusal(quote) ? quote : {},
+                facts,
+                leftOut(ticket, facts, able, job?.document?.format),
+              ),
+            }
           : {}),
         ...(gone ? { away: gone } : {}),
         ...(job && mayKeepColor(accounting, job, printer) ? { keepsColor: true } : {}),
@@ -136,19 +164,24 @@ export function createTerminalService({
       ...accounting.ask({ name: "messages", user }).filter((message) => isFresh(message, clock.now())),
     ],
     confirmMessage: async (user, message, by) =>
-      (await binding.confirm(user, message, by)) ?? accounting.propose({ name: "confirm-message", user, message, by }),
+      (await binding.confirm(user, message, by)) ??
+      accounting.propose({ name: "confirm-message", user, message, by }),
     userCredit: (user) => accounting.ask({ name: "user-credit", user }),
     release: async ({ said, at, ...request }) => {
       const printer = accounting.ask({ name: "printer", printer: request.printer });
-      if (printer?.pinNeeded && typed.get(at.terminal) !== at.user) return refuse("pin-needed", { name: displayName(printer) });
-      const kept = said && (await accounting.propose({ name: "change-job", by: request.by, job: request.job, ...said }));
+      if (printer?.pinNeeded && typed.get(at.terminal) !== at.user)
+        return refuse("pin-needed", { name: displayName(printer) });
+      const kept =
+        said && (await accounting.propose({ name: "change-job", by: request.by, job: request.job, ...said }));
       return isRefusal(kept) ? kept : releases.release(request);
     },
     refused: (request, refusal) => releases.refused(request, refusal),
     unlock: (job, secret, by, lasts) => locks.unlock(job, secret, by, lasts),
-    deleteJob: (job, by) => accounting.propose({ name: "cancel-job", job, reason: "deleted at the terminal", by }),
+    deleteJob: (job, by) =>
+      accounting.propose({ name: "cancel-job", job, reason: "deleted at the terminal", by }),
     takeCoins: (user, place, { coin, backAsked }) => payments.visit(place, { user, heard: coin, backAsked }),
-    openCopier: (user, place, copied) => copiers.visit(place, { user, copied: ({ pages, amount }) => copied(pages, amount) }),
+    openCopier: (user, place, copied) =>
+      copiers.visit(place, { user, copied: ({ pages, amount }) => copied(pages, amount) }),
     asksCopies: (user, place) => copiers.asksActivity(place, user),
     takesCards: (place) => payments.takesCards(place),
     payByCard: (user, amount, place) => payments.payByCard(place, user, amount),
@@ -158,10 +191,16 @@ export function createTerminalService({
     sellCard: (user, place) => payments.sellCard(place, user),
     followSales: (changed) => payments.followSales(changed),
     follow: (user, changed) => {
-      const isShown = (owner: UserId | undefined): boolean => owner === user || sharedBy(accounting, user, owner);
+      const isShown = (owner: UserId | undefined): boolean =>
+        owner === user || sharedBy(accounting, user, owner);
       const unfollow = [
         accounting.follow((fact) => {
-          if (fact.kind === "config" || (fact.kind === "job" && isShown(fact.job.sender.user)) || fact.kind === "rows") changed();
+          if (
+            fact.kind === "config" ||
+            (fact.kind === "job" && isShown(fact.job.sender.user)) ||
+            fact.kind === "rows"
+          )
+            changed();
         }),
         follow(changed),
       ];
@@ -173,10 +212,17 @@ export function createTerminalService({
 }
 
 /** Values of an extra field that fit what was typed; where any text does, the text itself. `total` above 0 offers letters to type. */
-function valuesOf(accounting: Accounting, name: string, search: string, from: number): Answer<"activities-of"> {
+function valuesOf(
+  accounting: Accounting,
+  name: string,
+  search: string,
+  from: number,
+): Answer<"activities-of"> {
   const field = accounting.ask({ name: "job-fields" }).find((each) => each.name === name);
   if (!field?.choices) return { activities: search === "" ? [] : [{ name: search }], total: 1 };
-  const found = field.choices.filter((choice) => plain(choice).includes(plain(search))).map((choice) => ({ name: choice }));
+  const found = field.choices
+    .filter((choice) => plain(choice).includes(plain(search)))
+    .map((choice) => ({ name: choice }));
   return { activities: found.slice(from, from + choicesOnPage), total: found.length };
 }
 
@@ -194,7 +240,10 @@ function owned(accounting: Accounting, job: Job): ListedJob {
   const userCredit = job.sender.user && accounting.ask({ name: "user-credit", user: job.sender.user });
   return {
     ...job,
-    owner: { name: owner ? owner.name : job.sender.named, ...(userCredit?.limited ? { limit: userCredit.spendable } : {}) },
+    owner: {
+      name: owner ? owner.name : job.sender.named,
+      ...(userCredit?.limited ? { limit: userCredit.spendable } : {}),
+    },
   };
 }
 
@@ -209,7 +258,10 @@ function jobsAt(accounting: Accounting, jobs: readonly Job[], { printers }: Term
   return jobs.filter((job) => here.has(job.queue));
 }
 
-function stoppedAt(monitor: Pick<PrinterMonitor, "condition">, printer: PrinterName): Pick<PrinterOutlook, "stopped"> {
+function stoppedAt(
+  monitor: Pick<PrinterMonitor, "condition">,
+  printer: PrinterName,
+): Pick<PrinterOutlook, "stopped"> {
   const { state, reasons } = monitor.condition(printer);
   if (state !== "stopped" && state !== "unreachable") return {};
   return { stopped: state === "unreachable" && reasons.length === 0 ? ["printer-unreachable"] : reasons };
@@ -234,7 +286,13 @@ function elsewhere(
   for (const printer of queue?.printers ?? []) {
     const other = accounting.ask({ name: "printer", printer });
     const isSuggested = printer === suggested;
-    if (!other || here.includes(printer) || (asked.has(other.price) && !isSuggested) || stoppedAt(monitor, printer).stopped) continue;
+    if (
+      !other ||
+      here.includes(printer) ||
+      (asked.has(other.price) && !isSuggested) ||
+      stoppedAt(monitor, printer).stopped
+    )
+      continue;
     if (leftOut(ticket, facts, other.capabilities).length > 0) continue;
     const answer = accounting.ask({ name: "quote", job: id, printer, ticket });
     if (isRefusal(answer)) continue;

@@ -57,7 +57,11 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
     };
     const reader = { language, currency, zone, printerName };
     const screen = handle.screen();
-    return { state: screen.state, lines: textLines(screen, reader), twoLines: pageDue(twoLinePages(screen, reader), handle.page()) };
+    return {
+      state: screen.state,
+      lines: textLines(screen, reader),
+      twoLines: pageDue(twoLinePages(screen, reader), handle.page()),
+    };
   }
 
   view(name: TerminalName): ReturnType<Terminals["view"]> {
@@ -88,7 +92,9 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
 
   /** A terminal that was changed starts anew: no user stays signed in at another place. */
   #sync(): void {
-    const wanted = new Map(this.#parts.accounting.ask({ name: "terminals" }).map((terminal) => [terminal.name, terminal]));
+    const wanted = new Map(
+      this.#parts.accounting.ask({ name: "terminals" }).map((terminal) => [terminal.name, terminal]),
+    );
     for (const [name, { set, handle }] of this.#running) {
       if (JSON.stringify(wanted.get(name)) === set) continue;
       handle.close();

@@ -33,9 +33,16 @@ export const uploadsTo =
         const { format, isEmpty } = arriving;
         if (isEmpty) return refuse("document-empty");
         if (isRefusal(format)) return format;
-        if (!reads.includes(format) || (format === "text/plain" && !mayBeText(declared))) return refuse("document-format-not-supported");
+        if (!reads.includes(format) || (format === "text/plain" && !mayBeText(declared)))
+          return refuse("document-format-not-supported");
         const visit = user.visit === undefined ? {} : ({ visit: true } as const);
-        const sender = { strength: mailed ?? "proven", user: user.id, named: user.login, address, ...visit } as const;
+        const sender = {
+          strength: mailed ?? "proven",
+          user: user.id,
+          named: user.login,
+          address,
+          ...visit,
+        } as const;
         return await intake.submit(
           { queue, sender, title, ticket: defaultTicket(queue), heldByClient: false, source },
           format,
@@ -53,4 +60,5 @@ export const uploadsTo =
  * Says whether text is plausible: nearly anything can be read as text, also a film that was cut short. Browsers do not know every ending,
  * and on Windows take lists for Excel's.
  */
-const mayBeText = (declared: string): boolean => /^$|^text\/|^application\/(?:octet-stream|json|xml|vnd\.ms-excel)/.test(declared);
+const mayBeText = (declared: string): boolean =>
+  /^$|^text\/|^application\/(?:octet-stream|json|xml|vnd\.ms-excel)/.test(declared);

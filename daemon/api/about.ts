@@ -11,7 +11,10 @@ import own from "../../package.json" with { type: "json" };
 
 export const aboutHandlers: Handlers<typeof aboutRoutes> = {
   "GET /api/v1/about": async (deps) => {
-    const [{ ipp, ipps, ...status }, { bavail, blocks, bsize }] = await Promise.all([deps.status(), statfs(deps.data)]);
+    const [{ ipp, ipps, ...status }, { bavail, blocks, bsize }] = await Promise.all([
+      deps.status(),
+      statfs(deps.data),
+    ]);
     return {
       ...status,
       ipp: printAddress(ipp),
@@ -44,17 +47,24 @@ const atOnce = 16;
  * inside its pages.
  */
 export async function installedPackages(from = packagesFolder): Promise<PackageView[]> {
-  const directories = [...(await recorded(from)), ...(await recorded(join(from, "webui")))].slice(0, mostPackages);
+  const directories = [...(await recorded(from)), ...(await recorded(join(from, "webui")))].slice(
+    0,
+    mostPackages,
+  );
   const found = new Map<string, PackageView>();
   while (directories.length > 0)
     for (const one of await Promise.all(directories.splice(0, atOnce).map(described)))
       if (one) found.set(`${one.name}@${one.version}`, one);
-  return [...found.values()].sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : a.version < b.version ? -1 : 1));
+  return [...found.values()].sort((a, b) =>
+    a.name < b.name ? -1 : a.name > b.name ? 1 : a.version < b.version ? -1 : 1,
+  );
 }
 
 /** npm's own record of what it installed; none: nothing is installed there. */
 async function recorded(directory: string): Promise<string[]> {
-  const text = await readFile(join(directory, "node_modules/.package-lock.json"), "utf8").catch(() => '{"packages":{}}');
+  const text = await readFile(join(directory, "node_modules/.package-lock.json"), "utf8").catch(
+    () => '{"packages":{}}',
+  );
   const { packages } = JSON.parse(text) as { packages: Record<string, { dev?: boolean }> };
   return Object.entries(packages).flatMap(([path, { dev }]) => (dev ? [] : [join(directory, path)]));
 }
@@ -63,8 +73,16 @@ async function recorded(directory: string): Promise<string[]> {
 async function described(directory: string): Promise<PackageView | undefined> {
   const text = await readFile(join(directory, "package.json"), "utf8").catch(() => undefined);
   if (text === undefined) return undefined;
-  const { name, version, license } = JSON.parse(text) as { name?: unknown; version?: unknown; license?: unknown };
+  const { name, version, license } = JSON.parse(text) as {
+    name?: unknown;
+    version?: unknown;
+    license?: unknown;
+  };
   // The older way of saying it is an object.
   const said = typeof license === "object" && license !== null && "type" in license ? license.type : license;
-  return { name: String(name ?? ""), version: String(version ?? ""), license: typeof said === "string" ? said : "" };
+  return {
+    name: String(name ?? ""),
+    version: String(version ?? ""),
+    license: typeof said === "string" ? said : "",
+  };
 }

@@ -36,12 +36,17 @@ export const actHandlers: Handlers<typeof actRoutes> = {
     // Before they go: what is deleted has no name afterwards.
     const names = new Map(body.jobs.map((job) => [job, jobName(deps, job as JobId)]));
     const done = await all(deps, language, body.jobs as JobId[], each, (job) => names.get(job) ?? "");
-    if (what.act === "delete") return { ...done, pending: done.done.filter((job) => deps.deletions.canUndo(job as JobId, by)) };
+    if (what.act === "delete")
+      return { ...done, pending: done.done.filter((job) => deps.deletions.canUndo(job as JobId, by)) };
     return what.act === "release" ? { ...done, reserved } : done;
   },
 
   "POST /api/v1/users/acts": (deps, { body, by, id, language, session }) => {
-    const refused = asksProof(deps, session, "amount" in body.what ? body.what.amount * body.users.length : 0);
+    const refused = asksProof(
+      deps,
+      session,
+      "amount" in body.what ? body.what.amount * body.users.length : 0,
+    );
     if (refused) return refused;
     const find = (user: UserId): User | undefined => deps.accounting.ask({ name: "user", id: user });
     const each = async (who: UserId): Promise<Refusal | undefined> => {
@@ -62,7 +67,12 @@ interface OfJob {
 }
 
 /** Answers what was set aside for it. */
-async function actOnJob(deps: Deps, job: JobId, what: JobAct, { by, id, to, language }: OfJob): Promise<number | Refusal> {
+async function actOnJob(
+  deps: Deps,
+  job: JobId,
+  what: JobAct,
+  { by, id, to, language }: OfJob,
+): Promise<number | Refusal> {
   const { accounting } = deps;
   switch (what.act) {
     case "release": {
@@ -70,12 +80,16 @@ async function actOnJob(deps: Deps, job: JobId, what: JobAct, { by, id, to, lang
       return isRefusal(reserved) ? reserved : reserved.holds.reduce((sum, hold) => sum + hold.amount, 0);
     }
     case "delete":
-      return nothing(await deleteSoon(deps, { job, by, id, reason: what.reason ?? unexplained }, what.undo, language));
+      return nothing(
+        await deleteSoon(deps, { job, by, id, reason: what.reason ?? unexplained }, what.undo, language),
+      );
     case "keep":
       return nothing(await keepJob(deps, job, by));
     case "assign":
       if (to === undefined) return noSuchUser(what.login);
-      return nothing(await accounting.propose({ name: "assign-job", by, id, job, user: to, reason: what.reason }));
+      return nothing(
+        await accounting.propose({ name: "assign-job", by, id, job, user: to, reason: what.reason }),
+      );
     case "move":
       return nothing(await accounting.propose({ name: "move-job", by, id, job, queue: what.queue }));
   }
@@ -83,7 +97,13 @@ async function actOnJob(deps: Deps, job: JobId, what: JobAct, { by, id, to, lang
 
 const nothing = (outcome: object): 0 | Refusal => (isRefusal(outcome) ? outcome : 0);
 
-async function actOnUser(deps: Deps, user: User, what: UserAct, by: Actor, id: CommandId): Promise<object | Refusal> {
+async function actOnUser(
+  deps: Deps,
+  user: User,
+  what: UserAct,
+  by: Actor,
+  id: CommandId,
+): Promise<object | Refusal> {
   const { accounting } = deps;
   // Closing their own account would shut an administrator out.
   if (what.act === "close" && by.name === user.login) return refuse("account-authorization-failed");
@@ -91,24 +111,54 @@ async function actOnUser(deps: Deps, user: User, what: UserAct, by: Actor, id: C
   if (user.closed) return refuse("account-closed");
   switch (what.act) {
     case "department":
-      return accounting.propose({ name: "change-user", by, id, user: user.id, change: { department: what.department } });
+      return accounting.propose({
+        name: "change-user",
+        by,
+        id,
+        user: user.id,
+        change: { department: what.department },
+      });
     case "groups":
-      return accounting.propose({ name: "change-user", by, id, user: user.id, change: { groups: what.groups } });
+      return accounting.propose({
+        name: "change-user",
+        by,
+        id,
+        user: user.id,
+        change: { groups: what.groups },
+      });
     case "join":
     case "leave": {
       const change = unitChange(user, what.kind, what.unit, what.act === "join");
       return change ? accounting.propose({ name: "change-user", by, id, user: user.id, change }) : user;
     }
     case "limit":
-      return accounting.propose({ name: "change-user", by, id, user: user.id, change: { limited: what.limited } });
+      return accounting.propose({
+        name: "change-user",
+        by,
+        id,
+        user: user.id,
+        change: { limited: what.limited },
+      });
     case "top-up":
     case "adjust":
-      return accounting.propose({ name: what.act, by, id, user: user.id, amount: what.amount, reason: what.reason });
+      return accounting.propose({
+        name: what.act,
+        by,
+        id,
+        user: user.id,
+        amount: what.amount,
+        reason: what.reason,
+      });
   }
 }
 
 /** Change by which a user joins or leaves a unit; undefined: nothing changes. */
-function unitChange(user: User, kind: UnitKind, unit: string, joins: boolean): Command<"change-user">["change"] | undefined {
+function unitChange(
+  user: User,
+  kind: UnitKind,
+  unit: string,
+  joins: boolean,
+): Command<"change-user">["change"] | undefined {
   if (kind === "site" || kind === "department") {
     if (joins === (user[kind] === unit)) return undefined;
     return { [kind]: joins ? unit : "" };

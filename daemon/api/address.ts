@@ -18,4 +18,6 @@ export function pageAddress(listening: string, host: string): string {
 }
 
 const named = (listening: string): string =>
-  listening.replace(/^(ipps?:\/\/)(0\.0\.0\.0|\[::\])(?=[:/])/, (_, scheme: string) => scheme + hostname()).replace(/\/$/, "");
+  listening
+    .replace(/^(ipps?:\/\/)(0\.0\.0\.0|\[::\])(?=[:/])/, (_, scheme: string) => scheme + hostname())
+    .replace(/\/$/, "");

@@ -19,7 +19,8 @@ const calmMs = 5 * 60_000;
 /** Reports that wait while the box is cut off. */
 const mostWaiting = 1_000;
 /** Interval at which the box writes down that it runs, and the shortest time off that counts. */
-const [aliveEveryMs, shortestOffMs] = [10 * 60_000, 15 * 60_000];
+const aliveEveryMs = 10 * 60_000;
+const shortestOffMs = 15 * 60_000;
 
 interface SeenAlert {
   readonly facts: AlertFacts;
@@ -101,7 +102,9 @@ export class AlertWatch {
       }
       if (!each.isReported) return false;
       each.goneAt ??= now;
-      return now - each.goneAt < calmMs || !this.#report(device, facts, { since, until: wallTime(each.goneAt) });
+      return (
+        now - each.goneAt < calmMs || !this.#report(device, facts, { since, until: wallTime(each.goneAt) })
+      );
     });
     this.#seen.set(keyOf(device), left);
   }
@@ -112,7 +115,12 @@ export class AlertWatch {
     return accounting
       .ask({ name: "open-alerts", device })
       .filter(({ boxes }) => boxes.includes(box))
-      .map(({ boxes: _boxes, since, ...facts }) => ({ facts, from: clock.monotonic(), since, isReported: true }));
+      .map(({ boxes: _boxes, since, ...facts }) => ({
+        facts,
+        from: clock.monotonic(),
+        since,
+        isReported: true,
+      }));
   }
 
   /** Answers whether there was room. */
@@ -120,7 +128,15 @@ export class AlertWatch {
     const { box, clock, random } = this.#deps;
     if (this.#waiting.length >= mostWaiting) return false;
     const id = `alert.${uuidv7(clock.now(), random)}` as CommandId;
-    this.#waiting.push({ name: "report-alert", by: { kind: "box", name: box }, id, box, device, ...facts, ...times });
+    this.#waiting.push({
+      name: "report-alert",
+      by: { kind: "box", name: box },
+      id,
+      box,
+      device,
+      ...facts,
+      ...times,
+    });
     return true;
   }
 

@@ -22,11 +22,15 @@ export const apiKeyHandlers: Handlers<typeof apiKeyRoutes> = {
     return isRefusal(made) ? made : { ...viewOf(made), token };
   },
 
-  "DELETE /api/v1/api-keys/{key}": ({ accounting }, { params, by }) => accounting.propose({ name: "end-api-key", by, key: params.key }),
+  "DELETE /api/v1/api-keys/{key}": ({ accounting }, { params, by }) =>
+    accounting.propose({ name: "end-api-key", by, key: params.key }),
 };
 
 const viewOf = ({ name, scopes, createdAt, by, endsAt, seenAt }: ApiKey): ApiKeyView => ({
-  ...{ name, scopes: [...scopes], createdAt, by },
+  name,
+  scopes: [...scopes],
+  createdAt,
+  by,
   ...defined({ endsAt, seenAt }),
 });
 

@@ -18,18 +18,32 @@ export const approvalHandlers: Handlers<typeof approvalRoutes> = {
   },
 
   "POST /api/v1/approvals/{act}": async ({ accounting, clock }, { params, body, by }) => {
-    const judged = await accounting.propose({ name: "judge-act", by, act: params.act, approved: body.approved });
+    const judged = await accounting.propose({
+      name: "judge-act",
+      by,
+      act: params.act,
+      approved: body.approved,
+    });
     return isRefusal(judged) ? judged : viewOf(accounting, judged, clock.now());
   },
 };
 
-const ruleView = ({ amount = 0, people = 0 }: Partial<Record<keyof ApprovalRule, number>>) => ({ amount, people });
+const ruleView = ({ amount = 0, people = 0 }: Partial<Record<keyof ApprovalRule, number>>) => ({
+  amount,
+  people,
+});
 
 const viewOf = (accounting: Deps["accounting"], act: LargeAct, now: number): LargeActView => ({
-  ...{ id: act.id, kind: act.kind, by: act.by, at: act.at, until: act.at + approvalMs, people: act.people },
+  id: act.id,
+  kind: act.kind,
+  by: act.by,
+  at: act.at,
+  until: act.at + approvalMs,
+  people: act.people,
   state: act.state === "waiting" && !isAwaited(act, now) ? "expired" : act.state,
   ...defined({
-    ...{ amount: act.amount, judge: act.judge },
+    amount: act.amount,
+    judge: act.judge,
     name: act.user && accounting.ask({ name: "user", id: act.user })?.name,
     rule: act.rule && ruleView(act.rule),
   }),

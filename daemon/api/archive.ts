@@ -35,7 +35,11 @@ export async function archiveOf({ books, zone, clock, status }: Deps, year: numb
     for (const line of rows()) yield Buffer.from(line);
     yield Buffer.concat([tarFill(bytes), tarEnd]);
   }
-  return { name: `quoin-${year}.tar.gz`, type: "application/gzip", body: Readable.from(parts()).pipe(createGzip()) };
+  return {
+    name: `quoin-${year}.tar.gz`,
+    type: "application/gzip",
+    body: Readable.from(parts()).pipe(createGzip()),
+  };
 }
 
 function* lines(rows: Iterable<ArchiveRow>): Generator<string> {

@@ -25,11 +25,16 @@ export const bookMistakeHandlers: Handlers<typeof bookMistakeRoutes> = {
   "POST /api/v1/ledger/corrections": async ({ books, accounting }, { body: { row }, by }) => {
     await books.caughtUp();
     const chosen = (await books.mistakes()).filter((mistake) => row === undefined || mistake.row === row);
-    if (row !== undefined && !books.entry(row as BookMistake["row"])) return refuse("no-such-thing", { kind: "receipt", name: row });
+    if (row !== undefined && !books.entry(row as BookMistake["row"]))
+      return refuse("no-such-thing", { kind: "receipt", name: row });
     const all = chosen.flatMap((mistake) => correctionFor(mistake) ?? []);
     let corrected = 0;
     for (let first = 0; first < all.length; first += maxCorrectionsAtOnce) {
-      const outcome = await accounting.propose({ name: "correct-books", by, corrections: all.slice(first, first + maxCorrectionsAtOnce) });
+      const outcome = await accounting.propose({
+        name: "correct-books",
+        by,
+        corrections: all.slice(first, first + maxCorrectionsAtOnce),
+      });
       if (isRefusal(outcome)) return outcome;
       corrected += outcome.corrected;
       await books.caughtUp();
@@ -41,7 +46,12 @@ export const bookMistakeHandlers: Handlers<typeof bookMistakeRoutes> = {
 function mistakeView({ books }: Deps, mistake: BookMistake): MistakeView {
   const { seq: number, vat, ...rest } = mistake;
   const login = books.entry(mistake.row)?.row.login || undefined;
-  return { ...rest, number, ...defined({ login, vat: vat && [...vat] }), correctable: correctionFor(mistake) !== undefined };
+  return {
+    ...rest,
+    number,
+    ...defined({ login, vat: vat && [...vat] }),
+    correctable: correctionFor(mistake) !== undefined,
+  };
 }
 
 const sumVat = (mistakes: readonly BookMistake[]): number =>
@@ -62,16 +72,22 @@ const maxNamed = 5;
 export async function mistakeFindings(deps: Deps, language: Language): Promise<readonly MistakeFinding[]> {
   const all = await reviewWithin(deps, patienceMs);
   if (!all) return [{ level: "advice", code: "books-in-review" }];
-  const named = (names: readonly string[]): string => [...names.slice(0, maxNamed), ...(names.length > maxNamed ? ["…"] : [])].join(", ");
+  const named = (names: readonly string[]): string =>
+    [...names.slice(0, maxNamed), ...(names.length > maxNamed ? ["…"] : [])].join(", ");
   const taxed = all.filter(({ vat }) => vat);
   const receipts = all.flatMap(({ receipt }) => receipt ?? []);
   const rows = all.filter((mistake) => !correctionFor(mistake)).map(({ seq }) => String(seq));
   const found = [
-    { code: "books-vat", facts: { n: taxed.length, amount: formatMoney(language, money(sumVat(taxed)), deps.currency) } },
+    {
+      code: "books-vat",
+      facts: { n: taxed.length, amount: formatMoney(language, money(sumVat(taxed)), deps.currency) },
+    },
     { code: "archive-receipts", facts: { n: receipts.length, receipts: named(receipts) } },
     { code: "archive-lines", facts: { n: rows.length, rows: named(rows) } },
   ];
-  return found.filter(({ facts }) => facts.n > 0).map((finding) => ({ ...finding, level: "needs", command: "quoin ledger mistakes" }));
+  return found
+    .filter(({ facts }) => facts.n > 0)
+    .map((finding) => ({ ...finding, level: "needs", command: "quoin ledger mistakes" }));
 }
 
 /** undefined: the review has not ended yet. A damaged ledger is a finding of its own. */

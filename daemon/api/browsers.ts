@@ -42,7 +42,8 @@ export function whoShows(deps: Deps, request: BrowserRequest, who: RouteAudience
     return screen ? { kind: "kiosk", terminal: screen.terminal } : { kind: "anonymous" };
   }
   const session = shown(deps, request, "session", (id) => deps.accounting.ask({ name: "session", id }));
-  if (!session || isOver(session, deps.clock.now()) || (session.onlyAt ?? deps.box) !== deps.box) return { kind: "anonymous" };
+  if (!session || isOver(session, deps.clock.now()) || (session.onlyAt ?? deps.box) !== deps.box)
+    return { kind: "anonymous" };
   const found = deps.accounting.ask({ name: "user", id: session.user });
   if (!found || !isPresent(found, deps.clock.now()) || !isOfNow(session, found)) return { kind: "anonymous" };
   // Without the second factor that the settings ask for a role is worth nothing.
@@ -53,13 +54,21 @@ export function whoShows(deps: Deps, request: BrowserRequest, who: RouteAudience
 }
 
 /** Says whether a user with a role has yet to set up the second factor that the settings ask for. */
-export const needsSecondFactor = ({ secondFactors, asksSecondFactor }: Deps, { id, roles = [] }: User): boolean =>
-  asksSecondFactor && roles.length > 0 && !secondFactors.isOn(id);
+export const needsSecondFactor = (
+  { secondFactors, asksSecondFactor }: Deps,
+  { id, roles = [] }: User,
+): boolean => asksSecondFactor && roles.length > 0 && !secondFactors.isOn(id);
 
 /** Address in the form that the print listeners use, so that both mean the same device; "" over the box's own socket. */
-export const addressOf = ({ ip }: { readonly ip: string | undefined }): string => (ip ?? "").replace(/^::ffff:(?=\d+\.)/, "");
+export const addressOf = ({ ip }: { readonly ip: string | undefined }): string =>
+  (ip ?? "").replace(/^::ffff:(?=\d+\.)/, "");
 
-function shown<T>(deps: Deps, request: BrowserRequest, cookie: Cookie, find: (id: string) => T | undefined): T | undefined {
+function shown<T>(
+  deps: Deps,
+  request: BrowserRequest,
+  cookie: Cookie,
+  find: (id: string) => T | undefined,
+): T | undefined {
   const token = cookieOf(request, cookie);
   return token === undefined ? undefined : find(deps.secrets.tokenHash(token));
 }
@@ -97,9 +106,11 @@ export function isOwnPage(deps: Deps, request: FastifyRequest, principal: Princi
 export const csrfOf = (deps: Deps, session: string): string => deps.secrets.tokenHash(`csrf ${session}`);
 
 /** Over TLS the name itself forbids that another port or path of the host sets it. */
-export const cookieName = (cookie: Cookie, overTls: boolean): string => `${overTls ? "__Host-" : ""}quoin-${cookie}`;
+export const cookieName = (cookie: Cookie, overTls: boolean): string =>
+  `${overTls ? "__Host-" : ""}quoin-${cookie}`;
 
-const nameOf = (request: BrowserRequest, cookie: Cookie): string => cookieName(cookie, request.protocol === "https");
+const nameOf = (request: BrowserRequest, cookie: Cookie): string =>
+  cookieName(cookie, request.protocol === "https");
 
 function cookieOf(request: BrowserRequest, cookie: Cookie): string | undefined {
   const name = nameOf(request, cookie);
@@ -120,10 +131,14 @@ export function browserOf(request: FastifyRequest, reply: FastifyReply): Browser
   };
   return {
     address: addressOf(request),
-    origin: request.socket.remoteAddress === undefined ? undefined : `${request.protocol}://${request.headers.host}`,
+    origin:
+      request.socket.remoteAddress === undefined
+        ? undefined
+        : `${request.protocol}://${request.headers.host}`,
     agent: request.headers["user-agent"] ?? "",
     // The box ends a session itself; the cookie outlives the window, as people expect on their own phone.
-    remember: (cookie, token) => set(cookie, token, cookie === "sign-in" ? signInMs / 1000 : kioskDays * 24 * 60 * 60),
+    remember: (cookie, token) =>
+      set(cookie, token, cookie === "sign-in" ? signInMs / 1000 : kioskDays * 24 * 60 * 60),
     shown: (cookie) => cookieOf(request, cookie),
     forget: (cookie) => set(cookie, "", 0),
   };

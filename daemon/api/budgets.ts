@@ -16,7 +16,10 @@ export const budgetHandlers: Handlers<typeof budgetRoutes> = {
     const lines = owners.flatMap((owner) => {
       const kind = owner.kind as "department" | "activity";
       const title = accounting.ask({ name: "unit", kind, unit: owner.name })?.unit.title ?? owner.name;
-      return linesOf(deps, accounting.ask({ name: "quota-lines", owner })).map((line) => ({ ...line, title }));
+      return linesOf(deps, accounting.ask({ name: "quota-lines", owner })).map((line) => ({
+        ...line,
+        title,
+      }));
     });
     const part = ({ left, limit }: (typeof lines)[number]): number => (limit === 0 ? 0 : left / limit);
     return { lines: lines.toSorted((a, b) => part(a) - part(b)).slice(0, mostLines) };
@@ -25,8 +28,12 @@ export const budgetHandlers: Handlers<typeof budgetRoutes> = {
 
 /** A head sees the budgets of their departments; activities belong to no department. */
 function seenBy({ accounting }: Deps, me: User | undefined) {
-  const headed = accounting.ask({ name: "units", kind: "department" }).flatMap(({ unit }) => (unit.manager === me?.id ? [unit.name] : []));
+  const headed = accounting
+    .ask({ name: "units", kind: "department" })
+    .flatMap(({ unit }) => (unit.manager === me?.id ? [unit.name] : []));
   const reach = me ? reachOf(me, "reports.see", headed) : "everywhere";
   return ({ kind, name }: { readonly kind: string; readonly name: string }): boolean =>
-    reach === "everywhere" ? kind === "department" || kind === "activity" : kind === "department" && reach.departments.includes(name);
+    reach === "everywhere"
+      ? kind === "department" || kind === "activity"
+      : kind === "department" && reach.departments.includes(name);
 }

@@ -23,7 +23,12 @@ const plain = { encoding: "", ending: "" } as const;
 const fileName = /^\w[\w.-]*$/;
 
 /** Serves the files of one folder below `prefix`. `isKept`: in memory, for small files that every page asks for. */
-export function addBuiltFiles(app: FastifyInstance, prefix: string, folder: string, { isKept = false } = {}): void {
+export function addBuiltFiles(
+  app: FastifyInstance,
+  prefix: string,
+  folder: string,
+  { isKept = false } = {},
+): void {
   const kept = new Map<string, Promise<Buffer | undefined>>();
   const contents = (name: string): Promise<Buffer | undefined> => {
     const read = kept.get(name) ?? readFile(join(folder, name)).catch(() => undefined);
@@ -39,7 +44,10 @@ export function addBuiltFiles(app: FastifyInstance, prefix: string, folder: stri
       const type = types[extname(name)];
       if (type === undefined || !fileName.test(name)) return reply.callNotFound();
       const taken = takenEncodings(headers["accept-encoding"]);
-      for (const { encoding, ending } of [...packings.filter((packing) => taken.has(packing.encoding)), plain]) {
+      for (const { encoding, ending } of [
+        ...packings.filter((packing) => taken.has(packing.encoding)),
+        plain,
+      ]) {
         const bytes = await contents(name + ending);
         if (bytes === undefined) continue;
         if (encoding !== "") reply.header("content-encoding", encoding);

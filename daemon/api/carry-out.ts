@@ -14,7 +14,8 @@ import { handlers } from "./server.ts";
 const lookEveryMs = 2_000;
 
 /** Starts the task that carries out approved acts every two seconds. */
-export const carryOutApproved = (deps: Deps): ScheduledTask => every(lookEveryMs, "carry out large acts", () => carryOutDue(deps), deps);
+export const carryOutApproved = (deps: Deps): ScheduledTask =>
+  every(lookEveryMs, "carry out large acts", () => carryOutDue(deps), deps);
 
 /** Acts that wait came from a browser that is gone. */
 const noBrowser: Browser = {
@@ -31,16 +32,22 @@ export async function carryOutDue(deps: Deps): Promise<void> {
   const { accounting, box, clock, log, data } = deps;
   // Looked for first: the act of each is known by the end, or still being asked for.
   const files = await readdir(join(data, "approvals")).catch(() => []);
-  const approved = accounting.ask({ name: "large-acts" }).filter((each) => each.state === "approved" && each.box === box);
+  const approved = accounting
+    .ask({ name: "large-acts" })
+    .filter((each) => each.state === "approved" && each.box === box);
   for (const { id: act } of approved) {
-    const outcome = await carryOut(deps, act).catch((error: unknown) => void log.warn("an approved act is tried again", { act, error }));
+    const outcome = await carryOut(deps, act).catch(
+      (error: unknown) => void log.warn("an approved act is tried again", { act, error }),
+    );
     if (outcome === undefined) continue;
     if (isRefusal(outcome)) log.warn("an approved act was refused", { act, outcome });
     const failed = isRefusal(outcome) ? { failed: true as const } : {};
     await accounting.propose({ name: "end-act", by: { kind: "box", name: box }, act, box, ...failed });
   }
   const acts = accounting.ask({ name: "large-acts" });
-  const open = new Set(acts.filter((act) => act.state === "approved" || isAwaited(act, clock.now())).map(({ id }) => id));
+  const open = new Set(
+    acts.filter((act) => act.state === "approved" || isAwaited(act, clock.now())).map(({ id }) => id),
+  );
   for (const act of new Set(files.map((file) => file.replace(/\..*$/, ""))))
     if (!open.has(act) && !isBeingAsked(act)) await forgetAct(deps, act);
 }

@@ -17,12 +17,14 @@ export const certificateHandlers: Handlers<typeof certificateRoutes> = {
     return (await deps.certificates.give(files, body.passphrase)) ?? view(deps, language);
   },
 
-  "DELETE /api/v1/certificate": async (deps, { language }) => (await deps.certificates.backToOwn()) ?? view(deps, language),
+  "DELETE /api/v1/certificate": async (deps, { language }) =>
+    (await deps.certificates.backToOwn()) ?? view(deps, language),
 
   "PUT /api/v1/certificate/acme": async (deps, { body: { agreed: _yes, ...settings }, language }) =>
     unfit(deps, settings) ?? (await deps.certificates.order(settings)) ?? view(deps, language),
 
-  "POST /api/v1/certificate/acme/order": (deps, { language }) => deps.certificates.orderAgain() ?? view(deps, language),
+  "POST /api/v1/certificate/acme/order": (deps, { language }) =>
+    deps.certificates.orderAgain() ?? view(deps, language),
 
   "GET /api/v1/trust": async (deps) => {
     const { source, authority } = deps.certificates.state();
@@ -39,16 +41,26 @@ function view({ certificates }: Deps, language: Language): CertificateView {
     ...(inForce ? { inForce: { ...inForce, names: [...inForce.names] } } : {}),
     ...(authority ? { authority: { ...authority, names: [...authority.names] } } : {}),
     ...(acme
-      ? { acme: { ...acme, names: [...acme.names], ...(acme.problem ? { problem: acmeSentence(language, acme.problem) } : {}) } }
+      ? {
+          acme: {
+            ...acme,
+            names: [...acme.names],
+            ...(acme.problem ? { problem: acmeSentence(language, acme.problem) } : {}),
+          },
+        }
       : {}),
   } as CertificateView;
 }
 
 /** Sentence that says why an ACME order failed. */
-export const acmeSentence = (language: Language, { kind, detail }: AcmeProblem): string => say(language, `acme.failed.${kind}`, { detail });
+export const acmeSentence = (language: Language, { kind, detail }: AcmeProblem): string =>
+  say(language, `acme.failed.${kind}`, { detail });
 
 /** Refusals for values that a schema rejects without a sentence of its own. */
-function unfit({ certificates }: Deps, { directory, email, names, keyId, hmac, root }: AcmeSettings): Refusal | undefined {
+function unfit(
+  { certificates }: Deps,
+  { directory, email, names, keyId, hmac, root }: AcmeSettings,
+): Refusal | undefined {
   const no = (field: string, facts: Record<string, string> = {}): Refusal =>
     refuse("bad-input", { field: `acme-${field}`, detail: `acme-${field}`, ...facts });
   if (URL.parse(directory)?.protocol !== "https:") return no("directory");
@@ -58,7 +70,8 @@ function unfit({ certificates }: Deps, { directory, email, names, keyId, hmac, r
   const before = certificates.state().acme;
   const isKnown = before?.directory === directory && before.keyId === keyId;
   if (keyId !== undefined && hmac === undefined && !isKnown) return no("hmac");
-  if (hmac !== undefined && (keyId === undefined || !/^[\w+/-]{8,}={0,2}$/.test(hmac))) return no(keyId === undefined ? "key" : "hmac");
+  if (hmac !== undefined && (keyId === undefined || !/^[\w+/-]{8,}={0,2}$/.test(hmac)))
+    return no(keyId === undefined ? "key" : "hmac");
   return root === undefined || isCertificate(root) ? undefined : no("root");
 }
 

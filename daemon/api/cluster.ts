@@ -16,9 +16,11 @@ export const clusterHandlers: Handlers<typeof clusterRoutes> = {
 
   "POST /api/v1/cluster/tokens": ({ cluster }, { body, by }) => cluster.token(by, body.replaces),
 
-  "POST /api/v1/cluster/membership": (deps, { body, by }) => begun(deps, () => deps.cluster.join(body.token, by)),
+  "POST /api/v1/cluster/membership": (deps, { body, by }) =>
+    begun(deps, () => deps.cluster.join(body.token, by)),
 
-  "DELETE /api/v1/cluster/membership": (deps, { query, by }) => begun(deps, () => deps.cluster.leave(by, query.forget)),
+  "DELETE /api/v1/cluster/membership": (deps, { query, by }) =>
+    begun(deps, () => deps.cluster.leave(by, query.forget)),
 
   "POST /api/v1/cluster/boxes/{box}/vote": async ({ cluster }, { params, by }) =>
     (await cluster.setRole(params.box, "voter", by)) ?? { done: true },
@@ -32,9 +34,11 @@ export const clusterHandlers: Handlers<typeof clusterRoutes> = {
   "POST /api/v1/cluster/boxes/{box}/passed-over": async ({ cluster }, { params, by }) =>
     (await cluster.passOver(params.box, by)) ?? { done: true },
 
-  "DELETE /api/v1/cluster/boxes/{box}/holdings": ({ cluster }, { params, query, by }) => cluster.free(params.box, query.reason, by),
+  "DELETE /api/v1/cluster/boxes/{box}/holdings": ({ cluster }, { params, query, by }) =>
+    cluster.free(params.box, query.reason, by),
 
-  "POST /api/v1/cluster/recovery": (deps, { body, by }) => begun(deps, () => deps.cluster.recover(body.name, by)),
+  "POST /api/v1/cluster/recovery": (deps, { body, by }) =>
+    begun(deps, () => deps.cluster.recover(body.name, by)),
 
   // A page that was left open must not split a cluster whose voters have come back.
   "POST /api/v1/cluster/takeover": async (deps, { body, by, language }) => {
@@ -43,7 +47,8 @@ export const clusterHandlers: Handlers<typeof clusterRoutes> = {
     return begun(deps, () => deps.cluster.recover(body.name, by));
   },
 
-  "POST /api/v1/cluster/resumption": async ({ cutOff }, { body, by }) => (await cutOff.resume(by, body.reason)) ?? { done: true },
+  "POST /api/v1/cluster/resumption": async ({ cutOff }, { body, by }) =>
+    (await cutOff.resume(by, body.reason)) ?? { done: true },
 };
 
 /** Time at which the box was started: a client that waits for a restart asks until it changes. */

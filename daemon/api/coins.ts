@@ -12,5 +12,6 @@ export const coinHandlers: Handlers<typeof coinRoutes> = {
   "POST /api/v1/kiosk/coins": async (deps, { terminal, body }) =>
     (await deps.terminals.insert(terminal, centsOf(body.amount))) ?? { done: true },
 
-  "POST /api/v1/kiosk/coins/return": (deps, { terminal }) => deps.terminals.giveBack(terminal) ?? { done: true },
+  "POST /api/v1/kiosk/coins/return": (deps, { terminal }) =>
+    deps.terminals.giveBack(terminal) ?? { done: true },
 };

@@ -20,13 +20,20 @@ export async function runContractTrial(
   const currencies = providerNamed(contract?.provider ?? "")?.currencies;
   if (currencies && !currencies.includes(deps.currency))
     return refuse("bad-input", { field: "currency", detail: "options", options: currencies.join(", ") });
-  const outcome = await deps.payments.act("test", { ...request, ...defined({ notified: await publicOrigin(deps) }) });
+  const outcome = await deps.payments.act("test", {
+    ...request,
+    ...defined({ notified: await publicOrigin(deps) }),
+  });
   if (isRefusal(outcome)) return outcome;
   const { known, notes = notesOfOlderBox } = outcome;
   const checks = trialResults.flatMap((result) =>
     notes
       .filter(({ name }) => resultsOfTrialNotes[name] === result)
-      .map(({ name, detail = "" }) => ({ name, result, text: say(request.language, `contracts.trial.${name}`, { detail }) })),
+      .map(({ name, detail = "" }) => ({
+        name,
+        result,
+        text: say(request.language, `contracts.trial.${name}`, { detail }),
+      })),
   );
   return { known, checks };
 }

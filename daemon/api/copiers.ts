@@ -33,7 +33,10 @@ export const copierHandlers: Handlers<typeof copierRoutes> = {
     copiers: deps.accounting.ask({ name: "copiers" }).map((copier) => copierView(deps, copier)),
     profiles: copierProfiles.map(({ title, ...profile }) => {
       const wiring = wirings.find(({ name }) => name === profile.name);
-      return { ...profile, title: wiring ? say(language, `copier.wiring.${wiring.name}`) : (title ?? profile.name) };
+      return {
+        ...profile,
+        title: wiring ? say(language, `copier.wiring.${wiring.name}`) : (title ?? profile.name),
+      };
     }),
     boxes: deps.accounting
       .ask({ name: "boxes" })
@@ -74,7 +77,11 @@ export const copierHandlers: Handlers<typeof copierRoutes> = {
       if (trial === undefined) return refuse("copier-not-counted", { name: title });
       if (isRefusal(trial)) return trial;
       const kept = withPart(copier.trial, part, trial);
-      const set = await deps.accounting.propose({ name: "set-copier", by, copier: { name: copier.name, trial: kept } });
+      const set = await deps.accounting.propose({
+        name: "set-copier",
+        by,
+        copier: { name: copier.name, trial: kept },
+      });
       return isRefusal(set) ? set : copierView(deps, set);
     }),
 
@@ -92,7 +99,11 @@ export const copierHandlers: Handlers<typeof copierRoutes> = {
       const lines = codeMakerNamed(copier.profile)
         .list(people)
         .map((cells) => `${cells.map(csvCell).join(",")}\r\n`);
-      return { name: `${copier.name}-codes.csv`, type: "text/csv; charset=utf-8", body: Buffer.from(lines.join("")) };
+      return {
+        name: `${copier.name}-codes.csv`,
+        type: "text/csv; charset=utf-8",
+        body: Buffer.from(lines.join("")),
+      };
     }),
 
   "POST /api/v1/copiers/{copier}/codes": (deps, { params, query, document, by }) =>
@@ -104,14 +115,17 @@ export const copierHandlers: Handlers<typeof copierRoutes> = {
         rows.map(({ cells }) => cells),
         maker,
       );
-      if (!file || file.rows.length === 0) return refuse("bad-input", { field: "file", detail: "no-counters" });
+      if (!file || file.rows.length === 0)
+        return refuse("bad-input", { field: "file", detail: "no-counters" });
       // Also of people who have left or may copy no longer: their pages were made.
       const owners = new Map<string, UserId>();
-      for await (const users of everyUser(deps)) for (const person of withCodes(deps, users)) owners.set(maker.keyOf(person), person.user);
+      for await (const users of everyUser(deps))
+        for (const person of withCodes(deps, users)) owners.set(maker.keyOf(person), person.user);
       const owned = file.rows.map((row) => ({ ...row, ...defined({ user: owners.get(row.code) }) }));
       const unknown = owned.flatMap(({ code, user }) => (user === undefined ? [code] : []));
       const people = owned.length - unknown.length;
-      if (people === 0) return refuse("copier-codes-unknown", { codes: unknown.slice(0, maxNamedCodes).join(", ") });
+      if (people === 0)
+        return refuse("copier-codes-unknown", { codes: unknown.slice(0, maxNamedCodes).join(", ") });
       const outcome = await point.readCodes({ rows: owned, ...defined({ reset: query.reset }) });
       if (outcome === "backwards") return refuse("copier-codes-lower");
       if (outcome === "other") return refuse("copier-codes-other");
@@ -150,19 +164,34 @@ function chosenProfile(
   const way = change.interface ?? before?.interface ?? "none";
   if (!change.profile || change.profile === before?.profile || way === "none") return undefined;
   const names = copierProfiles.flatMap((profile) => (profile.interface === way ? [profile.name] : []));
-  return findProfile(way, change.profile)?.name ?? refuse("copier-profile-unknown", { profiles: names.join(", ") });
+  return (
+    findProfile(way, change.profile)?.name ?? refuse("copier-profile-unknown", { profiles: names.join(", ") })
+  );
 }
 
 /** Counters by people's codes show that the copier asks for them, so no trial copies are needed. Their columns show what it counts. */
-async function learnFromFile({ accounting, clock, box, log }: Deps, copier: Copier, { rows }: CounterFile, by: Actor): Promise<void> {
+async function learnFromFile(
+  { accounting, clock, box, log }: Deps,
+  copier: Copier,
+  { rows }: CounterFile,
+  by: Actor,
+): Promise<void> {
   const { name } = copier;
   const trial = { at: clock.now(), made: 0, counted: 0 };
-  const saved = copier.trial ? copier : await accounting.propose({ name: "set-copier", by, copier: { name, trial } });
+  const saved = copier.trial
+    ? copier
+    : await accounting.propose({ name: "set-copier", by, copier: { name, trial } });
   const found = { features: featuresOf(rows[0]?.counts ?? {}) };
   if (isRefusal(saved) || JSON.stringify(found) === JSON.stringify(saved.found)) return;
   // The file's pages are booked whether this succeeds or not. The next file reports the counters again.
   await accounting
-    .propose({ name: "report-copier", by: { kind: "box", name: box }, copier: name, version: saved.version ?? 1, found })
+    .propose({
+      name: "report-copier",
+      by: { kind: "box", name: box },
+      copier: name,
+      version: saved.version ?? 1,
+      found,
+    })
     .catch((error: unknown) => log.warn("a copier's counters were not recorded", { copier: name, error }));
 }
 
@@ -177,7 +206,11 @@ function copierView({ copiers }: Pick<Deps, "copiers">, record: Copier): CopierV
     ...supportOf(record),
     countersFound: found !== undefined,
     control: controlOf(copier),
-    ...defined({ betterProfile: found?.betterProfile, silentSince: point?.silentSince, alarm: point?.record.alarm }),
+    ...defined({
+      betterProfile: found?.betterProfile,
+      silentSince: point?.silentSince,
+      alarm: point?.record.alarm,
+    }),
     version,
   };
 }
@@ -209,7 +242,8 @@ async function* everyUser({ accounting, clock }: Deps): AsyncIterable<readonly U
 /** Says whether a user may copy there, and the caller may see them. */
 const mayCopy = ({ accounting }: Deps, copier: Copier, { id }: User): boolean =>
   accounting.ask({ name: "user", id }) !== undefined &&
-  accounting.ask({ name: "copier-terms", copier: copier.name, user: id })?.functions.includes("copy") === true;
+  accounting.ask({ name: "copier-terms", copier: copier.name, user: id })?.functions.includes("copy") ===
+    true;
 
 type CodedUser = CodedPerson & { readonly user: UserId };
 

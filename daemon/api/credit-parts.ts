@@ -6,9 +6,14 @@ import type { PersonCredit } from "../state/queries.ts";
 import { type Language, say } from "../words/index.ts";
 
 /** Reason of a movement, or the document of an order. Regular grants, and ends of grants, have none of a person's. */
-export function reasonOf(language: Language, { title, reason = title, kind, grants, legs: [own, other] }: MoneyRow): string | undefined {
+export function reasonOf(
+  language: Language,
+  { title, reason = title, kind, grants, legs: [own, other] }: MoneyRow,
+): string | undefined {
   if (other?.account === writeOffs)
-    return (own?.amount ?? 0) < 0 ? say(language, "entry.write-off-undone") : say(language, "entry.written-off", { reason: reason ?? "" });
+    return (own?.amount ?? 0) < 0
+      ? say(language, "entry.write-off-undone")
+      : say(language, "entry.written-off", { reason: reason ?? "" });
   if (reason !== undefined || kind !== "adjustment" || !grants) return reason;
   return say(language, (own?.amount ?? 0) < 0 ? "entry.grant-ended" : "entry.grant");
 }

@@ -15,7 +15,12 @@ export interface Day {
 }
 
 const clockOf = (zone: string): Intl.DateTimeFormat =>
-  new Intl.DateTimeFormat("en-CA", { timeZone: zone, hourCycle: "h23", dateStyle: "short", timeStyle: "medium" });
+  new Intl.DateTimeFormat("en-CA", {
+    timeZone: zone,
+    hourCycle: "h23",
+    dateStyle: "short",
+    timeStyle: "medium",
+  });
 
 /** Day of a moment in ms since 1970, such as `2026-11-26`. */
 export const dayAt = (at: number, zone: string): string => dayOf(clockOf(zone), at);

@@ -16,12 +16,27 @@ export const debtHandlers: Handlers<typeof debtRoutes> = {
     const { debtors, count, total } = accounting.ask({ name: "debtors", all: query.all, limit: maxListed });
     const people = debtors.flatMap(({ id, standing, amount, department }): DebtorView[] => {
       const user = accounting.ask({ name: "user", id });
-      return user ? [{ id, login: user.login, name: user.name, ...defined({ department }), standing, limited: user.limited, amount }] : [];
+      return user
+        ? [
+            {
+              id,
+              login: user.login,
+              name: user.name,
+              ...defined({ department }),
+              standing,
+              limited: user.limited,
+              amount,
+            },
+          ]
+        : [];
     });
     return { people, count, total };
   },
 
-  "POST /api/v1/debts/settlements": async (deps, { body: { people, how, reason }, by, id, session, language }) => {
+  "POST /api/v1/debts/settlements": async (
+    deps,
+    { body: { people, how, reason }, by, id, session, language },
+  ) => {
     const total = people.reduce((sum, { amount }) => sum + amount, 0);
     const unproven = asksProof(deps, session, total);
     if (unproven) return unproven;
@@ -29,9 +44,18 @@ export const debtHandlers: Handlers<typeof debtRoutes> = {
     const settled: number[] = [];
     for (const { id: user, amount } of people) {
       const name = deps.accounting.ask({ name: "user", id: user })?.name;
-      const command = { name: "settle-debt", by, id: `${id}.${user}` as CommandId, user, amount, how, reason } as const;
+      const command = {
+        name: "settle-debt",
+        by,
+        id: `${id}.${user}` as CommandId,
+        user,
+        amount,
+        how,
+        reason,
+      } as const;
       const outcome = name === undefined ? noSuchUser(user) : await deps.accounting.propose(command);
-      if (isRefusal(outcome)) failed.push({ name: name ?? user, sentence: sentence(language, outcome, deps.currency) });
+      if (isRefusal(outcome))
+        failed.push({ name: name ?? user, sentence: sentence(language, outcome, deps.currency) });
       else settled.push(amount);
     }
     return { settled: settled.length, amount: settled.reduce((sum, amount) => sum + amount, 0), failed };

@@ -12,7 +12,8 @@ import { myJobView } from "./my-jobs.ts";
 import { withUser } from "./users.ts";
 
 export const delegationHandlers: Handlers<typeof delegationRoutes> = {
-  "GET /api/v1/users/{login}/delegations": (deps, { params }) => withUser(deps, params.login, (user) => delegationsOf(deps, user)),
+  "GET /api/v1/users/{login}/delegations": (deps, { params }) =>
+    withUser(deps, params.login, (user) => delegationsOf(deps, user)),
 
   "PUT /api/v1/users/{login}/delegations/{to}": (deps, { params, body, by }) =>
     withUser(deps, params.login, (user) => give(deps, user, { to: params.to, until: body.until, by })),
@@ -22,7 +23,8 @@ export const delegationHandlers: Handlers<typeof delegationRoutes> = {
 
   "GET /api/v1/me/delegations": (deps, { me }) => delegationsOf(deps, me),
 
-  "PUT /api/v1/me/delegations/{to}": (deps, { me, params, body, by }) => give(deps, me, { to: params.to, until: body.until, by }),
+  "PUT /api/v1/me/delegations/{to}": (deps, { me, params, body, by }) =>
+    give(deps, me, { to: params.to, until: body.until, by }),
 
   "DELETE /api/v1/me/delegations/{to}": (deps, { me, params, by }) => end(deps, me, params.to, by),
 
@@ -49,19 +51,32 @@ interface DelegationRequest {
   readonly by: Actor;
 }
 
-function give(deps: Deps, user: User, { to, until, by }: DelegationRequest): Promise<DelegationsView | Refusal> | Refusal {
+function give(
+  deps: Deps,
+  user: User,
+  { to, until, by }: DelegationRequest,
+): Promise<DelegationsView | Refusal> | Refusal {
   return withUser(deps, to, async (assistant) => {
     const endsAt = endOf(until, deps.zone);
-    const given = await deps.accounting.propose({ name: "set-delegation", by, user: user.id, to: assistant.id, endsAt });
+    const given = await deps.accounting.propose({
+      name: "set-delegation",
+      by,
+      user: user.id,
+      to: assistant.id,
+      endsAt,
+    });
     return isRefusal(given) ? given : delegationsOf(deps, user);
   });
 }
 
 const end = (deps: Deps, user: User, to: string, by: Actor) =>
-  withUser(deps, to, (assistant) => deps.accounting.propose({ name: "remove-delegation", by, user: user.id, to: assistant.id }));
+  withUser(deps, to, (assistant) =>
+    deps.accounting.propose({ name: "remove-delegation", by, user: user.id, to: assistant.id }),
+  );
 
 /** A day and a half after midnight is the next day. */
-const endOf = (day: string, zone: string): number => beginningOf(dayAt(beginningOf(day, zone) + 36 * 60 * 60_000, zone), zone);
+const endOf = (day: string, zone: string): number =>
+  beginningOf(dayAt(beginningOf(day, zone) + 36 * 60 * 60_000, zone), zone);
 
 function delegationsOf(deps: Deps, { id }: User): DelegationsView {
   const all = deps.accounting.ask({ name: "delegations", user: id });

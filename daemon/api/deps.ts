@@ -74,7 +74,16 @@ export interface Deps {
   readonly accounting: Accounting;
   readonly secrets: Pick<
     Secrets,
-    "cardIndex" | "cardIndexes" | "mac" | "codeIndex" | "hashSecret" | "verifySecret" | "seal" | "unseal" | "newToken" | "tokenHash"
+    | "cardIndex"
+    | "cardIndexes"
+    | "mac"
+    | "codeIndex"
+    | "hashSecret"
+    | "verifySecret"
+    | "seal"
+    | "unseal"
+    | "newToken"
+    | "tokenHash"
   >;
   readonly books: Books;
   /** Answers once the reservation is committed; delivery and settling go on by themselves. */
@@ -95,7 +104,10 @@ export interface Deps {
   readonly proofs: Pick<RecentProofs, "prove" | "isRecent">;
   /** Says whether people with a role need a second factor. */
   readonly asksSecondFactor: boolean;
-  readonly providers: Pick<ProviderSignIn, "begin" | "stateOf" | "check" | "entryOf" | "trialOf" | "endByProvider" | "signOutAddress">;
+  readonly providers: Pick<
+    ProviderSignIn,
+    "begin" | "stateOf" | "check" | "entryOf" | "trialOf" | "endByProvider" | "signOutAddress"
+  >;
   readonly payments: Pick<OnlinePayments, "offers" | "failure" | "act" | "receive" | "records" | "backlog">;
   readonly clouds: Pick<Clouds, "of" | "begin" | "finish" | "list" | "read" | "end">;
   readonly cardReading: Pick<CardReading, "begin" | "of" | "end">;
@@ -105,7 +117,10 @@ export interface Deps {
   readonly accountImporter: Pick<AccountImporter, "preview" | "run">;
   /** PINs out of lists that are still to be set. */
   readonly pins: Pick<ListPins, "waiting">;
-  readonly sources: Pick<SourceRuns, "run" | "preview" | "try" | "keepFile" | "dueCredits" | "progress" | "problems">;
+  readonly sources: Pick<
+    SourceRuns,
+    "run" | "preview" | "try" | "keepFile" | "dueCredits" | "progress" | "problems"
+  >;
   readonly present: Pick<SignedInPeople, "seen" | "left">;
   readonly deletions: Pick<Deletions, "begin" | "has" | "canUndo" | "undo">;
   readonly privacy: Pick<Privacy, "clearRows" | "applySoon" | "erase" | "fileOf">;
@@ -119,7 +134,16 @@ export interface Deps {
   readonly refusesReceiver: (url: string) => "own-address" | "no-receiver" | undefined;
   readonly certificates: Pick<
     Certificates,
-    "state" | "authority" | "knows" | "isVouched" | "publicName" | "proof" | "give" | "backToOwn" | "order" | "orderAgain"
+    | "state"
+    | "authority"
+    | "knows"
+    | "isVouched"
+    | "publicName"
+    | "proof"
+    | "give"
+    | "backToOwn"
+    | "order"
+    | "orderAgain"
   >;
   readonly firstRun: FirstRun;
   readonly place: LocaleService;
@@ -133,7 +157,12 @@ export interface Deps {
   readonly locks: {
     of(job: Job): Lock | undefined;
     /** Unlocks a job. `lasts`: says whether its user is still signed in. */
-    unlock(job: JobId, secret: string, by: Actor, lasts: () => boolean): Promise<{ readonly done: true } | Refusal>;
+    unlock(
+      job: JobId,
+      secret: string,
+      by: Actor,
+      lasts: () => boolean,
+    ): Promise<{ readonly done: true } | Refusal>;
   };
   /** Pictures of the first pages of documents that wait here. */
   readonly pictures: Pick<Pictures, "has" | "read">;
@@ -175,7 +204,8 @@ export interface Deps {
   readonly language: Language;
 }
 
-export interface ScanService extends Pick<Scans, "all" | "targets" | "assign" | "remove" | "trial" | "take" | "usersAt"> {
+export interface ScanService
+  extends Pick<Scans, "all" | "targets" | "assign" | "remove" | "trial" | "take" | "usersAt"> {
   /** A person's own scans, on all boxes. */
   readonly personal: Pick<PersonalScans, "list" | "act" | "read">;
   /** Scans that were started at terminals. */
@@ -191,7 +221,17 @@ export interface ScanService extends Pick<Scans, "all" | "targets" | "assign" | 
 /** The ledger. Searches through many rows run in a thread of their own. */
 export interface Books
   extends Omit<Searches, "clearRows" | "personRows">,
-    Pick<Ledger, "statement" | "tillRows" | "archive" | "archiveRows" | "entries" | "entry" | "jobsByNumber" | "rowsAfter"> {
+    Pick<
+      Ledger,
+      | "statement"
+      | "tillRows"
+      | "archive"
+      | "archiveRows"
+      | "entries"
+      | "entry"
+      | "jobsByNumber"
+      | "rowsAfter"
+    > {
   readonly rowCount: number;
   /** Calls when the ledger has the rows up to a revision, a moment after the state told of them. The answer stops the calls. */
   readonly follow: Keeper["follow"];
@@ -237,7 +277,10 @@ export interface Cluster {
   found(by: Actor): Promise<Refusal | undefined>;
   token(by: Actor, replaces?: string): Promise<{ readonly token: string; readonly until: number } | Refusal>;
   /** Makes a token for each box of a list: all of them, or none where one cannot be expected. */
-  invite(boxes: readonly InvitedBox[], by: Actor): Promise<{ readonly until: number; readonly tokens: readonly string[] } | Refusal>;
+  invite(
+    boxes: readonly InvitedBox[],
+    by: Actor,
+  ): Promise<{ readonly until: number; readonly tokens: readonly string[] } | Refusal>;
   /** Boxes that are expected and have not come. */
   invitations(): readonly (InvitedBox & { readonly until: number })[];
   /** Takes back the token of a box that is expected. */
@@ -263,7 +306,11 @@ export interface Restores {
   take(document: AsyncIterable<Uint8Array>, passphrase?: string): Promise<RestoreView | Refusal>;
   discard(): Promise<Refusal | undefined>;
   /** `name`: what was typed for that of this box. The box starts with it a moment after the answer. */
-  begin(asked: { readonly id: string; readonly name: string; readonly by: Actor }): Promise<Refusal | undefined>;
+  begin(asked: {
+    readonly id: string;
+    readonly name: string;
+    readonly by: Actor;
+  }): Promise<Refusal | undefined>;
 }
 
 /** A document that a user uploads on a page. */
@@ -418,7 +465,12 @@ export interface BoxStatus {
   readonly damagedKeys: readonly string[];
   /** Documents that wait here and cannot be decrypted. */
   readonly unreadable: number;
-  readonly spool: { readonly jobs: number; readonly bytes: number; readonly most: number; readonly free: number };
+  readonly spool: {
+    readonly jobs: number;
+    readonly bytes: number;
+    readonly most: number;
+    readonly free: number;
+  };
   /** Last known condition of each printer. */
   readonly printers: readonly PrinterCondition[];
   readonly devices: readonly DeviceCondition[];

@@ -1,5 +1,11 @@
 // Reports about printers and boxes, from the alerts in the ledger.
-import { type AlertCause, type AlertDevice, type AlertQuery, type AlertCoverage, noAlerts } from "../domain/alert.ts";
+import {
+  type AlertCause,
+  type AlertDevice,
+  type AlertQuery,
+  type AlertCoverage,
+  noAlerts,
+} from "../domain/alert.ts";
 import { defined } from "../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import { alertsTable, type DeviceLine, operationsTable } from "../reports/devices.ts";
@@ -32,7 +38,8 @@ export async function deviceReport(
   const asked = { ...period, ...defined({ device, cause: query.cause }) };
   if (parts.name === "alerts") {
     const found = await deps.books.alerts(asked, mostAlerts + 1);
-    if (found.count > mostAlerts) return refuse("bad-input", { field: "from", detail: "too-big", n: mostAlerts });
+    if (found.count > mostAlerts)
+      return refuse("bad-input", { field: "from", detail: "too-big", n: mostAlerts });
     const known = knownDevices(deps);
     const end = period.upTo === undefined ? now : found.at;
     const timeOf = (at: number): number => wallTimeOf(at, deps.zone);
@@ -51,16 +58,28 @@ export async function deviceReport(
   const lines = new Map<string, DeviceLine>();
   const put = (line: Omit<DeviceLine, "key" | "title">): void => {
     const { kind, name } = line.device;
-    lines.set(`${kind} ${name}`, { ...line, key: `${kind} ${known.keyOf(line.device)}`, title: known.titleOf(line.device) });
+    lines.set(`${kind} ${name}`, {
+      ...line,
+      key: `${kind} ${known.keyOf(line.device)}`,
+      title: known.titleOf(line.device),
+    });
   };
   for (const each of device ? [device] : known.devices) put({ device: each, ...noAlerts });
   for (const line of found.devices) put(line);
   const end = Math.min(period.to, period.upTo === undefined ? now : found.at);
   const ms = end - Math.max(period.from, found.knownSince ?? end);
-  return operationsTable({ ...withNote(deps, parts, asked, found), lines: [...lines.values()], ms, upTo: found.upTo });
+  return operationsTable({
+    ...withNote(deps, parts, asked, found),
+    lines: [...lines.values()],
+    ms,
+    upTo: found.upTo,
+  });
 }
 
-function deviceOf({ accounting }: Deps, { printer, box }: DeviceReportQuery): AlertDevice | Refusal | undefined {
+function deviceOf(
+  { accounting }: Deps,
+  { printer, box }: DeviceReportQuery,
+): AlertDevice | Refusal | undefined {
   if (printer !== undefined) return { kind: "printer", name: printer };
   if (box === undefined) return undefined;
   const found = accounting.ask({ name: "boxes" }).findLast(({ name }) => name === box);
@@ -68,23 +87,37 @@ function deviceOf({ accounting }: Deps, { printer, box }: DeviceReportQuery): Al
 }
 
 /** Says from when on alerts are known, where the period begins before. */
-function withNote({ zone }: Deps, parts: TableParts, { from }: AlertQuery, { knownSince }: AlertCoverage): TableParts {
+function withNote(
+  { zone }: Deps,
+  parts: TableParts,
+  { from }: AlertQuery,
+  { knownSince }: AlertCoverage,
+): TableParts {
   if (knownSince === undefined || knownSince <= from) return parts;
-  return { ...parts, missing: [say(parts.language, "report.since", { day: formatDay(parts.language, knownSince, zone) })] };
+  return {
+    ...parts,
+    missing: [say(parts.language, "report.since", { day: formatDay(parts.language, knownSince, zone) })],
+  };
 }
 
 /** Printers and boxes of today, and the names that people know. */
 function knownDevices({ accounting }: Deps) {
-  const printers = new Map(accounting.ask({ name: "printers" }).map(({ name, title }) => [name as string, title ?? name]));
+  const printers = new Map(
+    accounting.ask({ name: "printers" }).map(({ name, title }) => [name as string, title ?? name]),
+  );
   const boxes = new Map(accounting.ask({ name: "boxes" }).map((box) => [box.id as string, box]));
   const devices: AlertDevice[] = [
     ...[...printers.keys()].map((name) => ({ kind: "printer", name }) as const),
-    ...[...boxes.values()].flatMap(({ id, removed }) => (removed ? [] : [{ kind: "box", name: id } as const])),
+    ...[...boxes.values()].flatMap(({ id, removed }) =>
+      removed ? [] : [{ kind: "box", name: id } as const],
+    ),
   ];
-  const keyOf = ({ kind, name }: AlertDevice): string => (kind === "box" ? (boxes.get(name)?.name ?? name) : name);
+  const keyOf = ({ kind, name }: AlertDevice): string =>
+    kind === "box" ? (boxes.get(name)?.name ?? name) : name;
   return {
     devices,
     keyOf,
-    titleOf: (device: AlertDevice): string => (device.kind === "box" ? keyOf(device) : (printers.get(device.name) ?? device.name)),
+    titleOf: (device: AlertDevice): string =>
+      device.kind === "box" ? keyOf(device) : (printers.get(device.name) ?? device.name),
   };
 }

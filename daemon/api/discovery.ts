@@ -8,7 +8,10 @@ import type { Handlers } from "./handler.ts";
 
 export const discoveryHandlers: Handlers<typeof discoveryRoutes> = {
   "GET /api/v1/discovery/devices": async (deps) => ({
-    devices: (await deps.terminals.unused()).map(({ could, ...device }) => ({ ...device, ...(could ? { could: [...could] } : {}) })),
+    devices: (await deps.terminals.unused()).map(({ could, ...device }) => ({
+      ...device,
+      ...(could ? { could: [...could] } : {}),
+    })),
   }),
 
   "GET /api/v1/discovery/printers": async (deps, { query }) => ({
@@ -19,7 +22,17 @@ export const discoveryHandlers: Handlers<typeof discoveryRoutes> = {
     const heard = await deps.discovery.at(body.address);
     if (heard === undefined) return refuse("bad-input", { field: "address", detail: "network-address" });
     const printers = heard.flatMap(({ uri, printer }) =>
-      printer ? [{ name: printer.makeModel || uri, uri, model: printer.makeModel, color: printer.color, duplex: printer.duplex }] : [],
+      printer
+        ? [
+            {
+              name: printer.makeModel || uri,
+              uri,
+              model: printer.makeModel,
+              color: printer.color,
+              duplex: printer.duplex,
+            },
+          ]
+        : [],
     );
     const usable = found(deps, printers);
     if (usable.length > 0) return { printers: usable };
@@ -33,13 +46,18 @@ export const discoveryHandlers: Handlers<typeof discoveryRoutes> = {
     const why = said === undefined ? undefined : reasonSentence(language, said);
     return {
       printers: [],
-      sentence: why === undefined ? say(language, "discovery.silent") : say(language, "discovery.no-printer", { why }),
+      sentence:
+        why === undefined
+          ? say(language, "discovery.silent")
+          : say(language, "discovery.no-printer", { why }),
     };
   },
 };
 
-const searched = (discovery: Deps["discovery"], how: { readonly pluggedIn?: boolean; readonly announced?: boolean }) =>
-  how.pluggedIn ? discovery.pluggedIn() : how.announced ? discovery.announced() : discovery.around();
+const searched = (
+  discovery: Deps["discovery"],
+  how: { readonly pluggedIn?: boolean; readonly announced?: boolean },
+) => (how.pluggedIn ? discovery.pluggedIn() : how.announced ? discovery.announced() : discovery.around());
 
 /** Announcement of a printer before it is set up. */
 type DiscoveredPrinter = Omit<FoundPrinter, "suggested" | "added">;

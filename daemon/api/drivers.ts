@@ -51,7 +51,10 @@ export const driverHandlers: Handlers<typeof driverRoutes> = {
 export const listOverruns = ({ accounting }: Pick<Deps, "accounting">): OverrunView[] =>
   accounting
     .ask({ name: "overruns" })
-    .map(({ user, ...overrun }) => ({ ...overrun, ...defined({ login: user && accounting.ask({ name: "user", id: user })?.login }) }))
+    .map(({ user, ...overrun }) => ({
+      ...overrun,
+      ...defined({ login: user && accounting.ask({ name: "user", id: user })?.login }),
+    }))
     .reverse();
 
 /** The driver of a request as the state keeps it; `setQueue` adds the printers' models. */
@@ -65,5 +68,10 @@ export function driverOfRequest(
 /** The fields of a queue's view that say whether it passes originals. */
 export function originalsView({ driver, raw, printers }: Queue): { driver?: QueueDriverView; raw?: boolean } {
   if (!driver) return raw ? { raw } : {};
-  return { driver: { ...driver, printers: driver.printers.map(({ name }) => name).filter((name) => printers.includes(name)) } };
+  return {
+    driver: {
+      ...driver,
+      printers: driver.printers.map(({ name }) => name).filter((name) => printers.includes(name)),
+    },
+  };
 }

@@ -28,7 +28,8 @@ export const entryHandlers: Handlers<typeof entryRoutes> = {
   },
 };
 
-const textOf = ({ login, title = "", reason = title, by }: MoneyRow): string => plain(`${login} ${reason} ${by.name}`);
+const textOf = ({ login, title = "", reason = title, by }: MoneyRow): string =>
+  plain(`${login} ${reason} ${by.name}`);
 
 function entryView(language: Language, { seq, row }: Entry): EntryView {
   const [own] = row.legs;

@@ -28,7 +28,8 @@ import type { BoxStatus, Deps, DeviceCondition } from "./deps.ts";
 const spoolFullPercent = 90;
 
 /** Levels of a full store. It usually stays far below, so that an administrator has weeks. */
-const [storeLargePercent, storeFullPercent] = [40, 80];
+const storeLargePercent = 40;
+const storeFullPercent = 80;
 
 /** The keeper takes a thousand every 20 ms: this many waiting means that it cannot follow, whatever a busy morning left. */
 const mostRowsBehind = 2_000;
@@ -52,7 +53,12 @@ export async function findings(deps: Deps, status: BoxStatus, language: Language
   const mistakes = viewed(deps, await mistakeFindings(deps, language), language);
   const advice = viewed(
     deps,
-    [...(await reviews(deps)), ...debts(deps, language), ...(await disk(deps)), ...(await beyondJobs(deps, language))],
+    [
+      ...(await reviews(deps)),
+      ...debts(deps, language),
+      ...(await disk(deps)),
+      ...(await beyondJobs(deps, language)),
+    ],
     language,
   );
   return [...urgentFindings(deps, status, language), ...mistakes, ...advice];
@@ -97,7 +103,9 @@ function viewed(deps: Deps, found: readonly FindingFacts[], language: Language):
     // Commands need the name of the printer's address; people know the other one.
     sentence: fill(language, `doctor.${code}` as Key, {
       ...facts,
-      ...(code.startsWith("printer-") && subject !== undefined && titles[subject] !== undefined ? { name: titles[subject] } : {}),
+      ...(code.startsWith("printer-") && subject !== undefined && titles[subject] !== undefined
+        ? { name: titles[subject] }
+        : {}),
     }),
     remedy: fill(language, `doctor.${code}.remedy` as Key, facts),
     ...defined({ command }),
@@ -119,14 +127,22 @@ function* backups({ accounting, clock }: Deps, language: Language): Iterable<Fin
   const { failure, paused, since, files } = backup;
   const last = formatDate(language, files[0]?.at ?? since);
   if (paused) yield { level: "needs", code: "backup-paused" };
-  else if (failure) yield { level: "needs", code: "backup-failed", facts: backupFailureFacts(language, failure.problem) };
-  else if (isOverdue(backup, clock.now())) yield { level: "needs", code: "backup-overdue", facts: { at: last } };
+  else if (failure)
+    yield { level: "needs", code: "backup-failed", facts: backupFailureFacts(language, failure.problem) };
+  else if (isOverdue(backup, clock.now()))
+    yield { level: "needs", code: "backup-overdue", facts: { at: last } };
 }
 
 /** Originals of which a printer counted more pages than the box. */
 function* overruns(deps: Deps): Iterable<FindingFacts> {
   for (const { job, login, printer, counted, reserved } of listOverruns(deps)) {
-    const facts = { job, counted, reserved, printer: printerName(deps, printer as PrinterName), ...defined({ login }) };
+    const facts = {
+      job,
+      counted,
+      reserved,
+      printer: printerName(deps, printer as PrinterName),
+      ...defined({ login }),
+    };
     yield { level: "needs", code: login === undefined ? "overrun-unowned" : "overrun", subject: job, facts };
   }
 }
@@ -141,13 +157,19 @@ function* approvals({ accounting, clock }: Deps): Iterable<FindingFacts> {
 function* coins({ accounting }: Deps): Iterable<FindingFacts> {
   for (const { till, state } of accounting.ask({ name: "tills" }))
     if (state?.unclaimed?.length)
-      yield { level: "advice", code: "coins-unclaimed", subject: till.name, facts: { name: till.title ?? till.name } };
+      yield {
+        level: "advice",
+        code: "coins-unclaimed",
+        subject: till.name,
+        facts: { name: till.title ?? till.name },
+      };
 }
 
 /** Reports of payment providers that could not be booked, and notifications that wait at this box. */
 function* payments({ accounting, payments: online }: Deps): Iterable<FindingFacts> {
   const n = accounting.ask({ name: "payment-findings" }).length;
-  if (n > 0) yield { level: "needs", code: "payments-unbooked", facts: { n }, command: "quoin payment findings" };
+  if (n > 0)
+    yield { level: "needs", code: "payments-unbooked", facts: { n }, command: "quoin payment findings" };
   const { overdue, isFull } = online.backlog();
   if (isFull) yield { level: "needs", code: "payments-inbox-full" };
   else if (overdue > 0) yield { level: "advice", code: "payments-waiting", facts: { n: overdue } };
@@ -156,9 +178,16 @@ function* payments({ accounting, payments: online }: Deps): Iterable<FindingFact
 /** Copiers whose pages are not charged: their counters are in doubt, or sign-ins at this box do not reach them. And those with a poor profile. */
 function* copiers({ accounting, copiers: counted }: Deps): Iterable<FindingFacts> {
   for (const { name: subject, title: name = subject } of accounting.ask({ name: "copiers" }))
-    if (counted.point(subject)?.record.alarm) yield { level: "needs", code: "copier-alarm", subject, facts: { name } };
+    if (counted.point(subject)?.record.alarm)
+      yield { level: "needs", code: "copier-alarm", subject, facts: { name } };
   for (const { name: subject, title: name = subject, found } of accounting.ask({ name: "copiers" }))
-    if (found?.betterProfile) yield { level: "advice", code: "copier-profile", subject, facts: { name, profile: found.betterProfile } };
+    if (found?.betterProfile)
+      yield {
+        level: "advice",
+        code: "copier-profile",
+        subject,
+        facts: { name, profile: found.betterProfile },
+      };
   for (const { name: subject, title: name = subject } of counted.missed())
     yield { level: "needs", code: "copier-elsewhere", subject, facts: { name } };
 }
@@ -166,10 +195,8 @@ function* copiers({ accounting, copiers: counted }: Deps): Iterable<FindingFacts
 /** Cards that one person wanted and another has: often one that changed hands. */
 function* claimedCards({ accounting, cardClaims }: Deps): Iterable<FindingFacts> {
   for (const { user, index, ends } of cardClaims.recent()) {
-    const [claimant, owner] = [
-      accounting.ask({ name: "user", id: user })?.login,
-      accounting.ask({ name: "user-by-card", indexes: [index] })?.login,
-    ];
+    const claimant = accounting.ask({ name: "user", id: user })?.login;
+    const owner = accounting.ask({ name: "user-by-card", indexes: [index] })?.login;
     if (claimant === undefined || owner === undefined || claimant === owner) continue;
     yield { level: "advice", code: "card-claimed", subject: owner, facts: { ends, name: claimant, owner } };
   }
@@ -182,10 +209,16 @@ function* setUp(deps: Deps): Iterable<FindingFacts> {
   if (prices.length === 0) yield { level: "needs", code: "no-price" };
   if (all.length === 0) yield { level: "needs", code: "no-printer" };
   if (open.length === 0) yield { level: "needs", code: "no-queue" };
-  else if (!deps.accounting.ask({ name: "default-queue" })) yield { level: "advice", code: "no-default-queue" };
+  else if (!deps.accounting.ask({ name: "default-queue" }))
+    yield { level: "advice", code: "no-default-queue" };
   for (const printer of prices.length === 0 ? [] : all) {
     if (!prices.some((price) => price.name === printer.price)) {
-      yield { level: "needs", code: "price-missing", subject: printer.name, facts: { name: printer.name, price: printer.price } };
+      yield {
+        level: "needs",
+        code: "price-missing",
+        subject: printer.name,
+        facts: { name: printer.name, price: printer.price },
+      };
     }
   }
 }
@@ -198,7 +231,8 @@ function* printers(deps: Deps, status: BoxStatus, language: Language): Iterable<
       yield { level: "needs", code: "printer-certificate", subject: printer.name, facts };
     // Its own box tells how it is.
     else if (condition?.reasons.includes("printer-elsewhere")) continue;
-    else if (condition?.state === "unreachable") yield { level: "needs", code: "printer-unreachable", subject: printer.name, facts };
+    else if (condition?.state === "unreachable")
+      yield { level: "needs", code: "printer-unreachable", subject: printer.name, facts };
     else if (condition?.state === "stopped") {
       yield {
         level: "needs",
@@ -206,11 +240,13 @@ function* printers(deps: Deps, status: BoxStatus, language: Language): Iterable<
         subject: printer.name,
         facts: { ...facts, reasons: standstillSentence(language, condition.reasons) },
       };
-    } else if (!printer.capabilities) yield { level: "needs", code: "printer-never-asked", subject: printer.name, facts };
+    } else if (!printer.capabilities)
+      yield { level: "needs", code: "printer-never-asked", subject: printer.name, facts };
     if (printer.capabilities && !isCalibrated(printer)) {
       yield { level: "advice", code: "printer-uncalibrated", subject: printer.name, facts };
     }
-    if (hasUnprovenCopies(printer.evidence)) yield { level: "advice", code: "printer-copies-unproven", subject: printer.name, facts };
+    if (hasUnprovenCopies(printer.evidence))
+      yield { level: "advice", code: "printer-copies-unproven", subject: printer.name, facts };
     if (condition?.snmp && condition.snmp !== "snmp-locked") {
       const reason = standstillSentence(language, [condition.snmp]);
       yield { level: "advice", code: "printer-snmp", subject: printer.name, facts: { ...facts, reason } };
@@ -220,16 +256,30 @@ function* printers(deps: Deps, status: BoxStatus, language: Language): Iterable<
 }
 
 /** Supplies that are low by their levels, else by the printer's own reasons; one that stops the printer is reported as that. */
-function* supplies({ name, state, reasons, supplies = [] }: BoxStatus["printers"][number], language: Language): Iterable<FindingFacts> {
+function* supplies(
+  { name, state, reasons, supplies = [] }: BoxStatus["printers"][number],
+  language: Language,
+): Iterable<FindingFacts> {
   const low = supplies.filter((supply) => supply.low);
-  const said = state === "stopped" ? [] : reasons.filter((reason) => /^(?:toner|marker)-.*(?:low|empty|full)/.test(reason));
+  const said =
+    state === "stopped"
+      ? []
+      : reasons.filter((reason) => /^(?:toner|marker)-.*(?:low|empty|full)/.test(reason));
   const told =
-    low.length > 0 ? low.map((supply) => supplySentence(language, supply)) : said.map((reason) => standstillSentence(language, [reason]));
+    low.length > 0
+      ? low.map((supply) => supplySentence(language, supply))
+      : said.map((reason) => standstillSentence(language, [reason]));
   if (told.length === 0) return;
   const needs =
-    low.some(({ level, waste }) => level === 0 && !waste) || (low.length === 0 && said.some((reason) => reason.includes("empty")));
+    low.some(({ level, waste }) => level === 0 && !waste) ||
+    (low.length === 0 && said.some((reason) => reason.includes("empty")));
   const named = told.slice(0, mostNamed).join(", ");
-  yield { level: needs ? "needs" : "advice", code: "printer-supply", subject: name, facts: { name, supplies: named } };
+  yield {
+    level: needs ? "needs" : "advice",
+    code: "printer-supply",
+    subject: name,
+    facts: { name, supplies: named },
+  };
 }
 
 const supplySentence = (language: Language, { name, level = 0, waste }: Supply): string =>
@@ -237,14 +287,22 @@ const supplySentence = (language: Language, { name, level = 0, waste }: Supply):
 
 /** Or cannot be: a folder's paper log is exact by itself, and a print server does not know what comes out. */
 const isCalibrated = ({ uri, capabilities, ...printer }: Printer): boolean =>
-  countingOf(printer) !== undefined || uri.startsWith("folder:") || uri.includes("takes=RAW") || capabilities?.passesOn === true;
+  countingOf(printer) !== undefined ||
+  uri.startsWith("folder:") ||
+  uri.includes("takes=RAW") ||
+  capabilities?.passesOn === true;
 
 function* queues(deps: Deps): Iterable<FindingFacts> {
   const names = deps.accounting.ask({ name: "printers" }).map((printer) => printer.name);
   const open = deps.accounting.ask({ name: "queues" });
   for (const queue of open) {
     if (!queue.printers.some((name) => names.includes(name)))
-      yield { level: "needs", code: "queue-without-printer", subject: queue.name, facts: { name: queue.name } };
+      yield {
+        level: "needs",
+        code: "queue-without-printer",
+        subject: queue.name,
+        facts: { name: queue.name },
+      };
   }
   for (const name of open.length === 0 ? [] : names) {
     if (!open.some(({ printers }) => printers.includes(name)))
@@ -261,7 +319,14 @@ function* codes(deps: Deps): Iterable<FindingFacts> {
   const named = people.slice(0, mostNamed).map((user) => user.login);
   const users = deps.accounting.ask({ name: "user-count" });
   const logins = [...named, ...(people.length > named.length ? ["…"] : [])].join(", ");
-  const facts = { n: people.length, logins, login: named[0] ?? "", users, digits: codeDigits(users), asked: codeDigitsToSet(users) };
+  const facts = {
+    n: people.length,
+    logins,
+    login: named[0] ?? "",
+    users,
+    digits: codeDigits(users),
+    asked: codeDigitsToSet(users),
+  };
   yield { level: "needs", code: "codes-short", subject: facts.login, facts };
 }
 
@@ -269,16 +334,29 @@ function* codes(deps: Deps): Iterable<FindingFacts> {
 function* sources({ accounting }: Deps, language: Language): Iterable<FindingFacts> {
   for (const { name: subject, title: name = subject, paused } of accounting.ask({ name: "sources" })) {
     const { awaits, problem, detail } = accounting.ask({ name: "run", source: subject }) ?? {};
-    if (awaits !== undefined) yield { level: "needs", code: "source-awaits", subject, facts: { name, n: awaits } };
+    if (awaits !== undefined)
+      yield { level: "needs", code: "source-awaits", subject, facts: { name, n: awaits } };
     else if (problem !== undefined && !paused)
-      yield { level: "needs", code: "source-problem", subject, facts: { name, problem: problemSentence(language, problem, detail) } };
+      yield {
+        level: "needs",
+        code: "source-problem",
+        subject,
+        facts: { name, problem: problemSentence(language, problem, detail) },
+      };
   }
 }
 
 function debts({ accounting, currency }: Deps, language: Language): readonly FindingFacts[] {
   const { count: n, total } = accounting.ask({ name: "debtors", all: false, limit: 0 });
   return n > 0
-    ? [{ level: "advice", code: "debts", facts: { n, amount: formatMoney(language, total, currency) }, command: "quoin debt list" }]
+    ? [
+        {
+          level: "advice",
+          code: "debts",
+          facts: { n, amount: formatMoney(language, total, currency) },
+          command: "quoin debt list",
+        },
+      ]
     : [];
 }
 
@@ -300,17 +378,33 @@ async function beyondJobs(deps: Deps, language: Language): Promise<readonly Find
   const [most] = found;
   if (most === undefined) return [];
   const sum = (of: "pages" | "amount"): number => found.reduce((total, each) => total + each[of], 0);
-  const named = found.slice(0, mostNamed).map(({ printer, pages }) => `${printer} ${formatCount(language, pages)}`);
-  const names = found.length === 1 ? most.printer : [...named, ...(found.length > named.length ? ["…"] : [])].join(", ");
+  const named = found
+    .slice(0, mostNamed)
+    .map(({ printer, pages }) => `${printer} ${formatCount(language, pages)}`);
+  const names =
+    found.length === 1 ? most.printer : [...named, ...(found.length > named.length ? ["…"] : [])].join(", ");
   const amount = formatMoney(language, money(sum("amount")), deps.currency);
-  return [{ level: "advice", code: "unexplained", subject: most.printer, facts: { n: sum("pages"), names, name: most.printer, amount } }];
+  return [
+    {
+      level: "advice",
+      code: "unexplained",
+      subject: most.printer,
+      facts: { n: sum("pages"), names, name: most.printer, amount },
+    },
+  ];
 }
 
 function* devices(status: BoxStatus): Iterable<FindingFacts> {
   for (const device of status.devices) {
     if (device.state === "ready") continue;
     const command = device.debianPackage === undefined ? {} : { command: install(device.debianPackage) };
-    yield { level: "needs", code: deviceFinding(device), subject: device.name, facts: deviceFacts(device), ...command };
+    yield {
+      level: "needs",
+      code: deviceFinding(device),
+      subject: device.name,
+      facts: deviceFacts(device),
+      ...command,
+    };
   }
 }
 
@@ -341,12 +435,15 @@ function* restored({ restores: { failure } }: Deps): Iterable<FindingFacts> {
 
 function* halted({ accounting, box, cluster, cutOff }: Deps, status: BoxStatus): Iterable<FindingFacts> {
   const halt = cutOff.halt();
-  const own = halt === undefined ? [] : [{ name: accounting.ask({ name: "box", id: box })?.name ?? status.name, halt }];
-  for (const { name, halt } of [...own, ...cluster.halted()]) yield { level: "needs", code: `box-${halt}`, subject: name, facts: { name } };
+  const own =
+    halt === undefined ? [] : [{ name: accounting.ask({ name: "box", id: box })?.name ?? status.name, halt }];
+  for (const { name, halt } of [...own, ...cluster.halted()])
+    yield { level: "needs", code: `box-${halt}`, subject: name, facts: { name } };
 }
 
 function* damaged({ damagedKeys, unreadable }: BoxStatus): Iterable<FindingFacts> {
-  if (damagedKeys.length > 0) yield { level: "needs", code: "keys-damaged", facts: { files: damagedKeys.join(", ") } };
+  if (damagedKeys.length > 0)
+    yield { level: "needs", code: "keys-damaged", facts: { files: damagedKeys.join(", ") } };
   if (unreadable > 0) yield { level: "needs", code: "documents-unreadable", facts: { n: unreadable } };
 }
 
@@ -358,13 +455,16 @@ function* settings({ settings: { undone, waits } }: Deps): Iterable<FindingFacts
 /** Contradictions in the box's own data. */
 function* truth({ store, books }: BoxStatus): Iterable<FindingFacts> {
   const [breach] = store.breaches;
-  if (breach !== undefined) yield { level: "needs", code: "state-contradicts", facts: { n: store.breaches.length, breach } };
-  if (books.verified?.ok === false) yield { level: "needs", code: "books-unsound", facts: { sentence: books.verified.sentence } };
+  if (breach !== undefined)
+    yield { level: "needs", code: "state-contradicts", facts: { n: store.breaches.length, breach } };
+  if (books.verified?.ok === false)
+    yield { level: "needs", code: "books-unsound", facts: { sentence: books.verified.sentence } };
 }
 
 /** Each voter keeps the whole ledger, and the fullest one refuses for all. */
 function* storage({ cluster }: Deps): Iterable<FindingFacts> {
-  const percentOf = ({ file, limit }: { readonly file: number; readonly limit: number }): number => Math.round((file * 100) / limit);
+  const percentOf = ({ file, limit }: { readonly file: number; readonly limit: number }): number =>
+    Math.round((file * 100) / limit);
   const fullest = cluster.storage().toSorted((a, b) => percentOf(b) - percentOf(a))[0];
   const percent = fullest ? percentOf(fullest) : 0;
   if (!fullest || percent < storeLargePercent) return;
@@ -389,12 +489,18 @@ function* machine(status: BoxStatus): Iterable<FindingFacts> {
   const { spool, books } = status;
   const percent = spool.most === 0 ? 0 : Math.round((spool.bytes * 100) / spool.most);
   if (percent >= spoolFullPercent) yield { level: "needs", code: "spool-full", facts: { percent } };
-  if (books.problem !== undefined) yield { level: "needs", code: "books-stopped", facts: { problem: books.problem, rows: books.behind } };
-  else if (books.behind >= mostRowsBehind) yield { level: "needs", code: "books-behind", facts: { rows: books.behind } };
-  if (status.engines.length === 0) yield { level: "needs", code: "no-engine", command: install("poppler-utils") };
-  else if (!status.engines.includes("poppler")) yield { level: "advice", code: "no-poppler", command: install("poppler-utils") };
-  if (status.sandbox === "none") yield { level: "advice", code: "sandbox-none", command: install("util-linux") };
-  if (status.sandbox === "limits") yield { level: "advice", code: "sandbox-limits", command: "sysctl kernel.unprivileged_userns_clone=1" };
+  if (books.problem !== undefined)
+    yield { level: "needs", code: "books-stopped", facts: { problem: books.problem, rows: books.behind } };
+  else if (books.behind >= mostRowsBehind)
+    yield { level: "needs", code: "books-behind", facts: { rows: books.behind } };
+  if (status.engines.length === 0)
+    yield { level: "needs", code: "no-engine", command: install("poppler-utils") };
+  else if (!status.engines.includes("poppler"))
+    yield { level: "advice", code: "no-poppler", command: install("poppler-utils") };
+  if (status.sandbox === "none")
+    yield { level: "advice", code: "sandbox-none", command: install("util-linux") };
+  if (status.sandbox === "limits")
+    yield { level: "advice", code: "sandbox-limits", command: "sysctl kernel.unprivileged_userns_clone=1" };
   if (status.ipps === undefined || status.https === undefined) yield { level: "advice", code: "no-tls" };
 }
 
@@ -402,13 +508,25 @@ function* machine(status: BoxStatus): Iterable<FindingFacts> {
 function* certificate({ certificates, clock }: Deps, language: Language): Iterable<FindingFacts> {
   const { source, inForce, acme, names, lost } = certificates.state();
   if (lost) yield { level: "needs", code: "certificate-lost" };
-  if (acme?.problem) yield { level: "needs", code: "certificate-order", facts: { sentence: acmeSentence(language, acme.problem) } };
+  if (acme?.problem)
+    yield {
+      level: "needs",
+      code: "certificate-order",
+      facts: { sentence: acmeSentence(language, acme.problem) },
+    };
   if (!inForce || source === "own") return;
-  const facts = { name: inForce.names[0] ?? inForce.subject, issuer: inForce.issuer, at: formatDate(language, inForce.until) };
+  const facts = {
+    name: inForce.names[0] ?? inForce.subject,
+    issuer: inForce.issuer,
+    at: formatDate(language, inForce.until),
+  };
   const left = inForce.until - clock.now();
   if (left <= 0) yield { level: "needs", code: "certificate-ended", facts };
-  else if (left < certificateEndsMs && source === "uploaded") yield { level: "needs", code: "certificate-ends", facts };
-  if (source === "uploaded" && inForce.end === "open") yield { level: "advice", code: "certificate-open", facts };
+  else if (left < certificateEndsMs && source === "uploaded")
+    yield { level: "needs", code: "certificate-ends", facts };
+  if (source === "uploaded" && inForce.end === "open")
+    yield { level: "advice", code: "certificate-open", facts };
   const missing = names.filter((name) => !covers(inForce.names, name));
-  if (missing.length > 0) yield { level: "advice", code: "certificate-names", facts: { names: missing.join(", ") } };
+  if (missing.length > 0)
+    yield { level: "advice", code: "certificate-names", facts: { names: missing.join(", ") } };
 }

@@ -34,7 +34,11 @@ export const firstRunHandlers: Handlers<typeof firstRunRoutes> = {
     }
     const known = deps.accounting.ask({ name: "terminals" }).find(({ name }) => name === reader);
     const printers = [...new Set([...(known?.printers ?? []), body.printer])];
-    const terminal = await deps.accounting.propose({ name: "set-terminal", by, terminal: { name: reader, printers } });
+    const terminal = await deps.accounting.propose({
+      name: "set-terminal",
+      by,
+      terminal: { name: reader, printers },
+    });
     return isRefusal(terminal) ? terminal : { terminal: reader, restarts: false };
   },
 
@@ -44,14 +48,24 @@ export const firstRunHandlers: Handlers<typeof firstRunRoutes> = {
     const queue = deps.accounting.ask({ name: "default-queue" });
     if (!queue) return refuse("no-such-thing", { kind: "queue", name: "" });
     const title = say(language, "first-run.test.title");
-    const job = await deps.upload({ user, queue, title, address: browser.address, document: deps.testDocument(), declared: undefined });
+    const job = await deps.upload({
+      user,
+      queue,
+      title,
+      address: browser.address,
+      document: deps.testDocument(),
+      declared: undefined,
+    });
     return isRefusal(job) ? job : { job: job.number };
   },
 
   "POST /api/v1/terminals/{terminal}/card-readings": async (deps, { params, signal }) => {
     if (!deps.accounting.ask({ name: "terminal", terminal: params.terminal }))
       return refuse("no-such-thing", { kind: "terminal", name: params.terminal });
-    const number = await deps.terminals.nextCard(params.terminal, AbortSignal.any([signal, deps.clock.timeout(cardWaitMs)]));
+    const number = await deps.terminals.nextCard(
+      params.terminal,
+      AbortSignal.any([signal, deps.clock.timeout(cardWaitMs)]),
+    );
     return number === undefined ? {} : { number };
   },
 };
@@ -70,6 +84,8 @@ async function viewed(deps: Deps): Promise<FirstRunView> {
 
 /** The terminal of the first reader that works; devices are named after it: hall/keyboard-wedge. */
 async function readyReader(deps: Deps): Promise<TerminalName | undefined> {
-  const reader = (await deps.status()).devices.find(({ kind, state }) => kind === "reader" && state === "ready");
+  const reader = (await deps.status()).devices.find(
+    ({ kind, state }) => kind === "reader" && state === "ready",
+  );
   return reader?.name.split("/")[0] as TerminalName | undefined;
 }

@@ -5,7 +5,12 @@ import type { RefundRequest } from "../domain/payment.ts";
 import { orderOfCharge, priceOfPages } from "../domain/refund.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import { sentence } from "../words/refusals.ts";
-import type { givenBackRoutes, LeaverView, MyRefundRequestView, RefundRequestView } from "./contract/given-back.ts";
+import type {
+  givenBackRoutes,
+  LeaverView,
+  MyRefundRequestView,
+  RefundRequestView,
+} from "./contract/given-back.ts";
 import type { Deps } from "./deps.ts";
 import type { Handlers } from "./handler.ts";
 import { chargesOfJob } from "./refunds.ts";
@@ -24,7 +29,8 @@ export const givenBackHandlers: Handlers<typeof givenBackRoutes> = {
     await deps.books.caughtUp();
     const job = deps.books.endedJob(body.job);
     const charges = (job ? chargesOfJob(deps, job) : []).filter(({ whole }) => whole.user === me.id);
-    if (!job || charges.length === 0) return refuse("job-not-possible", { uncharged: job?.user === me.id ? job.number : body.job });
+    if (!job || charges.length === 0)
+      return refuse("job-not-possible", { uncharged: job?.user === me.id ? job.number : body.job });
     const charge = charges.find(({ id }) => !deps.books.isLookedAt(job.job, id));
     if (!charge) return refuse("refunded-before");
     const printed = charge.whole.pages;
@@ -40,15 +46,30 @@ export const givenBackHandlers: Handlers<typeof givenBackRoutes> = {
     const to = accounting.ask({ name: "user-by-login", login: body.to });
     if (!to) return noSuchUser(body.to);
     const reason = `${me.login} → ${to.login}`;
-    return accounting.propose({ name: "transfer", by, id, user: me.id, to: to.id, amount: body.amount, reason });
+    return accounting.propose({
+      name: "transfer",
+      by,
+      id,
+      user: me.id,
+      to: to.id,
+      amount: body.amount,
+      reason,
+    });
   },
 
   "GET /api/v1/refund-requests": (deps) => ({
-    requests: deps.accounting.ask({ name: "refund-requests" }).flatMap((request) => requestView(deps, request) ?? []),
+    requests: deps.accounting
+      .ask({ name: "refund-requests" })
+      .flatMap((request) => requestView(deps, request) ?? []),
   }),
 
-  "PUT /api/v1/refund-requests/{reservation}": async (deps, { params: { reservation }, body, by, session }) => {
-    const request = deps.accounting.ask({ name: "refund-requests" }).find((each) => each.reservation === reservation);
+  "PUT /api/v1/refund-requests/{reservation}": async (
+    deps,
+    { params: { reservation }, body, by, session },
+  ) => {
+    const request = deps.accounting
+      .ask({ name: "refund-requests" })
+      .find((each) => each.reservation === reservation);
     const before = request && requestView(deps, request);
     if (!request || !before) return refuse("no-such-thing", { kind: "refund request", name: reservation });
     await deps.books.caughtUp();
@@ -62,7 +83,11 @@ export const givenBackHandlers: Handlers<typeof givenBackRoutes> = {
     if (unproven) return unproven;
     const decided = await deps.accounting.propose({
       name: "decide-refund",
-      ...{ by, user: request.user, reservation: reservation as ReservationId, amount, reason: body.reason },
+      by,
+      user: request.user,
+      reservation: reservation as ReservationId,
+      amount,
+      reason: body.reason,
       ...defined({ pages, order: orderOfCharge(charge.charge) }),
       // An amount of 0 that the operator gives refuses the request.
       ...(amount === 0 && body.amount === undefined ? { granted: true } : {}),
@@ -83,7 +108,8 @@ export const givenBackHandlers: Handlers<typeof givenBackRoutes> = {
       people.reduce((sum, { amount }) => sum + amount, 0),
     );
     if (unproven) return unproven;
-    const [failed, done]: [{ name: string; sentence: string }[], number[]] = [[], []];
+    const failed: { name: string; sentence: string }[] = [];
+    const done: number[] = [];
     for (const { id: user, amount } of people) {
       const name = deps.accounting.ask({ name: "user", id: user })?.name;
       const own = `${id}.${user}` as CommandId;
@@ -91,7 +117,8 @@ export const givenBackHandlers: Handlers<typeof givenBackRoutes> = {
         name === undefined
           ? noSuchUser(user)
           : await deps.accounting.propose({ name: "pay-out", by, id: own, user, amount, reason: reference });
-      if (isRefusal(outcome)) failed.push({ name: name ?? user, sentence: sentence(language, outcome, deps.currency) });
+      if (isRefusal(outcome))
+        failed.push({ name: name ?? user, sentence: sentence(language, outcome, deps.currency) });
       else done.push(amount);
     }
     return { paid: done.length, amount: done.reduce((sum, amount) => sum + amount, 0), failed };
@@ -99,10 +126,14 @@ export const givenBackHandlers: Handlers<typeof givenBackRoutes> = {
 
   "GET /api/v1/transfers": ({ accounting }) => ({ open: accounting.ask({ name: "transfers" }) }),
 
-  "PUT /api/v1/transfers": ({ accounting }, { body: { open }, by }) => accounting.propose({ name: "set-transfers", by, open }),
+  "PUT /api/v1/transfers": ({ accounting }, { body: { open }, by }) =>
+    accounting.propose({ name: "set-transfers", by, open }),
 };
 
-const myView = ({ books }: Deps, { user: _user, decision, ...request }: RefundRequest): MyRefundRequestView => ({
+const myView = (
+  { books }: Deps,
+  { user: _user, decision, ...request }: RefundRequest,
+): MyRefundRequestView => ({
   ...request,
   title: books.endedJob(request.job as Parameters<typeof books.endedJob>[0])?.title ?? "",
   ...(decision ? { decision } : {}),
@@ -118,7 +149,14 @@ function requestView(deps: Deps, request: RefundRequest): RefundRequestView | un
 const mostLeavers = 1_000;
 
 function leavers({ accounting }: Deps): LeaverView[] {
-  const { users } = accounting.ask({ name: "people", sort: "login", down: false, words: [], closed: true, limit: mostLeavers });
+  const { users } = accounting.ask({
+    name: "people",
+    sort: "login",
+    down: false,
+    words: [],
+    closed: true,
+    limit: mostLeavers,
+  });
   return users.flatMap(({ id, login, name, department }): LeaverView[] => {
     const { own = 0 } = accounting.ask({ name: "user-credit", user: id as UserId }) ?? {};
     return own > 0 ? [{ id, login, name, ...defined({ department }), amount: own }] : [];

@@ -15,7 +15,16 @@ export const grantHandlers: Handlers<typeof grantRoutes> = {
     withUser(deps, params.login, (user) => {
       const { amount, until, reason } = body;
       const next = dayAfter("day", until);
-      return deps.accounting.propose({ name: "grant-credit", by, id, user: user.id, amount, next, zone: deps.zone, reason });
+      return deps.accounting.propose({
+        name: "grant-credit",
+        by,
+        id,
+        user: user.id,
+        amount,
+        next,
+        zone: deps.zone,
+        reason,
+      });
     }),
 
   "GET /api/v1/grants": (deps) => plansView(deps, deps.accounting.ask({ name: "grant-plans" })),

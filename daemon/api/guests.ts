@@ -12,9 +12,12 @@ export const guestHandlers: Handlers<typeof guestRoutes> = {
   "POST /api/v1/guests": async (deps, { body, by }) => {
     const { name, credit, ...profile } = body;
     if (body.endsAt <= deps.clock.now()) return refuse("bad-input", { field: "endsAt", detail: "past" });
-    if (credit !== undefined && credit < 0) return refuse("bad-input", { field: "credit", detail: "too-small", n: 0 });
+    if (credit !== undefined && credit < 0)
+      return refuse("bad-input", { field: "credit", detail: "too-small", n: 0 });
     const wish = {
-      ...{ ...profile, word: say(deps.language, "guest.login"), reason: say(deps.language, "guest.credit.reason") },
+      ...profile,
+      word: say(deps.language, "guest.login"),
+      reason: say(deps.language, "guest.credit.reason"),
       ...defined({ displayName: name, credit }),
     };
     const guest = await addGuest(deps, wish, by);

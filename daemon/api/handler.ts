@@ -18,7 +18,9 @@ export type Call<R> = HandlerInput<R> &
   (R extends { readonly sealed: true } ? { readonly passphrase?: string } : unknown) &
   (R extends { readonly who: "person" } ? { readonly me: User; readonly session: BrowserSession } : unknown) &
   /** Absent: who calls is no person, and comes with the token or by the socket. */
-  (R extends { readonly who: "operator" } ? { readonly me?: User; readonly session?: BrowserSession } : unknown) &
+  (R extends { readonly who: "operator" }
+    ? { readonly me?: User; readonly session?: BrowserSession }
+    : unknown) &
   (R extends { readonly who: "kiosk" } ? { readonly terminal: TerminalName } : unknown);
 
 export interface Caller {
@@ -39,7 +41,11 @@ export interface FileAnswer {
 }
 
 type Lines = Iterable<string> | AsyncIterable<string>;
-export type Reply<R> = R extends { readonly lines: true } ? Lines : R extends { readonly file: true } ? FileAnswer : HandlerAnswer<R>;
+export type Reply<R> = R extends { readonly lines: true }
+  ? Lines
+  : R extends { readonly file: true }
+    ? FileAnswer
+    : HandlerAnswer<R>;
 
 export type Handler<R> = (deps: Deps, call: Call<R>) => Reply<R> | Refusal | Promise<Reply<R> | Refusal>;
 

@@ -23,13 +23,19 @@ export function home(deps: Deps, status: BoxStatus, language: Language): string 
     [say(language, "home.printing"), `<code>${safe(printAddress(status.ipp))}</code>`],
     ...(status.ipps === undefined
       ? []
-      : [[say(language, "home.printing-safe"), `<code>${safe(printAddress(status.ipps))}</code>`] as [string, string]]),
+      : [
+          [say(language, "home.printing-safe"), `<code>${safe(printAddress(status.ipps))}</code>`] as [
+            string,
+            string,
+          ],
+        ]),
     [say(language, "home.queues"), list(queues)],
     [say(language, "home.printers"), list(printers)],
     [say(language, "home.terminals"), list(terminals)],
   ];
   const steps = nextSteps(deps).map(
-    ([what, command]) => `<li><span>${safe(say(language, what))}</span><code>npx quoin ${safe(command)}</code></li>`,
+    ([what, command]) =>
+      `<li><span>${safe(say(language, what))}</span><code>npx quoin ${safe(command)}</code></li>`,
   );
   const state = status.ready ? "ready" : "starting";
   return `<!doctype html>
@@ -52,7 +58,8 @@ function nextSteps(deps: Deps): Step[] {
   const [queue] = ask({ name: "queues" });
   const [terminal] = ask({ name: "terminals" });
   const steps: Step[] = [];
-  if (ask({ name: "prices" }).length === 0) steps.push(["home.next.price", "price set default --mono 0.05 --color 0.20"]);
+  if (ask({ name: "prices" }).length === 0)
+    steps.push(["home.next.price", "price set default --mono 0.05 --color 0.20"]);
   if (!printer) steps.push(["home.next.printer", "printer add hall --uri ipp://192.168.1.20/ipp/print"]);
   if (!queue) steps.push(["home.next.queue", `queue add main --pull ${printer?.name ?? "hall"} --default`]);
   if (ask({ name: "user-count" }) === 0) {
@@ -69,7 +76,12 @@ function nextSteps(deps: Deps): Step[] {
 }
 
 const safe = (text: string): string =>
-  text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;").replaceAll("'", "&#39;");
+  text
+    .replaceAll("&", "&amp;")
+    .replaceAll("<", "&lt;")
+    .replaceAll(">", "&gt;")
+    .replaceAll('"', "&quot;")
+    .replaceAll("'", "&#39;");
 
 /** Two wedges locked into a square. */
 const mark = `<svg viewBox="0 0 32 32" width="40" height="40" aria-hidden="true"><path fill="currentColor" d="M3 3h26L3 18zM29 29H3l26-15z"/></svg>`;

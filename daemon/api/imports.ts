@@ -21,12 +21,17 @@ export const importHandlers: Handlers<typeof importRoutes> = {
 
   "POST /api/v1/imports": async ({ importer }, { document, query, by, language }) => {
     const imported = await importer.run(document, by, {
-      ...{ fields: query.columns, from: query.from },
+      fields: query.columns,
+      from: query.from,
       reason: say(language, `import.opening.${query.from}`),
     });
     return isRefusal(imported)
       ? imported
-      : { ...imported, ignored: [...imported.ignored], refused: imported.refused.map((row) => told(language, row)) };
+      : {
+          ...imported,
+          ignored: [...imported.ignored],
+          refused: imported.refused.map((row) => told(language, row)),
+        };
   },
 
   "POST /api/v1/imports/accounts/preview": async ({ accountImporter }, { document, query, language }) => {
@@ -41,14 +46,17 @@ export const importHandlers: Handlers<typeof importRoutes> = {
 
   "POST /api/v1/imports/accounts": async ({ accountImporter }, { document, query, by, language }) => {
     const imported = await accountImporter.run(document, by, choicesOf(query));
-    return isRefusal(imported) ? imported : { ...imported, refused: rowSentences(language, "import.account", imported.refused) };
+    return isRefusal(imported)
+      ? imported
+      : { ...imported, refused: rowSentences(language, "import.account", imported.refused) };
   },
 
   "POST /api/v1/prices/preview": async ({ clock, currency }, { document, query, language }) => {
     const rows = await readSheetApart(document, clock);
     if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
     const { table, prices, refused } = priceListOf(rows, currency, query.columns);
-    if (prices.length > mostShown) return refuse("bad-input", { field: "file", detail: "too-many", n: mostShown });
+    if (prices.length > mostShown)
+      return refuse("bad-input", { field: "file", detail: "too-many", n: mostShown });
     return {
       columns: [...table.columns],
       prices: prices.map(({ row: _row, ...price }) => price),
@@ -56,7 +64,10 @@ export const importHandlers: Handlers<typeof importRoutes> = {
     };
   },
 
-  "GET /api/v1/imports": async ({ importer, pins }) => ({ imports: [...(await importer.past())], pins: pins.waiting }),
+  "GET /api/v1/imports": async ({ importer, pins }) => ({
+    imports: [...(await importer.past())],
+    pins: pins.waiting,
+  }),
 
   "DELETE /api/v1/imports/{import}": (deps, { params, query, by }) => {
     const only = query.login === undefined ? undefined : withAnybody(deps, query.login, ({ id }) => id);
@@ -64,13 +75,19 @@ export const importHandlers: Handlers<typeof importRoutes> = {
   },
 };
 
-const choicesOf = ({ columns: fields, ...rest }: { readonly columns?: AccountChoices["fields"] } & Omit<AccountChoices, "fields">) => ({
+const choicesOf = ({
+  columns: fields,
+  ...rest
+}: { readonly columns?: AccountChoices["fields"] } & Omit<AccountChoices, "fields">) => ({
   fields,
   ...rest,
 });
 
 /** Preview of an import for the API: its columns with examples, its counts, and the first refused rows. */
-export const previewOf = ({ columns, ignored, plan, credit }: Preview, language: Language): ImportPreview => ({
+export const previewOf = (
+  { columns, ignored, plan, credit }: Preview,
+  language: Language,
+): ImportPreview => ({
   columns: [...columns],
   ignored: [...ignored],
   added: plan.added.length,
@@ -82,4 +99,7 @@ export const previewOf = ({ columns, ignored, plan, credit }: Preview, language:
 });
 
 /** A refused row of a list, with its reason as a sentence. */
-export const told = (language: Language, { row, why, what }: RefusedRow) => ({ row, why: say(language, `import.why.${why}`, { what }) });
+export const told = (language: Language, { row, why, what }: RefusedRow) => ({
+  row,
+  why: say(language, `import.why.${why}`, { what }),
+});

@@ -54,7 +54,9 @@ const headersTimeoutMs = 10_000;
 const socketPath = (data: string): string => join(data, "quoin.sock");
 
 export async function startApi(deps: Deps, options: ApiOptions): Promise<Api> {
-  const verifier = new TokenVerifier(await loadToken(options.data, deps.random), deps.clock, (token) => keyWith(deps, token));
+  const verifier = new TokenVerifier(await loadToken(options.data, deps.random), deps.clock, (token) =>
+    keyWith(deps, token),
+  );
   const languageFor: LanguageOfRequest = (request) => {
     const wanted = request.headers["accept-language"];
     return wanted === undefined || wanted === "*" ? deps.language : languageOf(wanted);
@@ -115,7 +117,11 @@ const listenerOf =
   (deps: Deps, knows: NameCheck) =>
   (request: IncomingMessage): AdmittedListener | number => {
     const ip = request.socket.remoteAddress ?? "";
-    const showing: BrowserRequest = { headers: request.headers, ip, protocol: "encrypted" in request.socket ? "https" : "http" };
+    const showing: BrowserRequest = {
+      headers: request.headers,
+      ip,
+      protocol: "encrypted" in request.socket ? "https" : "http",
+    };
     if (foreign(showing, knows)) return 403;
     const principal = whoShows(deps, showing, "person");
     if (principal.kind !== "person") return 401;
@@ -147,7 +153,8 @@ function foreign(request: BrowserRequest, knows: NameCheck): "foreign-origin" | 
   const host = (request.headers.host ?? "").toLowerCase();
   if (!isOurs(host, knows)) return "unknown-host";
   const origin = request.headers.origin;
-  if (origin !== undefined && origin.toLowerCase() !== `${request.protocol}://${host}`) return "foreign-origin";
+  if (origin !== undefined && origin.toLowerCase() !== `${request.protocol}://${host}`)
+    return "foreign-origin";
   return undefined;
 }
 
@@ -155,7 +162,9 @@ function foreign(request: BrowserRequest, knows: NameCheck): "foreign-origin" | 
 function isOurs(host: string, knows: NameCheck): boolean {
   const name = host.replace(/:\d{1,5}$/, "").replace(/\.$/, "");
   if (isIP(name.replace(/^\[(.*)\]$/, "$1")) !== 0) return true;
-  return /^[a-z0-9-]{1,63}$/.test(name) || /\.(local|localhost|internal|home\.arpa|lan)$/.test(name) || knows(name);
+  return (
+    /^[a-z0-9-]{1,63}$/.test(name) || /\.(local|localhost|internal|home\.arpa|lan)$/.test(name) || knows(name)
+  );
 }
 
 /** Adds routes outside the contract: pages, and probes for monitoring. */
@@ -185,7 +194,9 @@ function addProbes(app: FastifyInstance, deps: Deps, admit: Authorize, languageF
   page("/metrics", "operator", "box.see", "text/plain; version=0.0.4; charset=utf-8", async () =>
     metrics(statusView(deps, await deps.status())),
   );
-  page("/api/openapi.json", "operator", undefined, "application/json", async () => JSON.stringify(openapi((await deps.status()).version)));
+  page("/api/openapi.json", "operator", undefined, "application/json", async () =>
+    JSON.stringify(openapi((await deps.status()).version)),
+  );
 }
 
 /** Serves the first page of a checkout whose pages are not built: what runs here, and the next commands. */

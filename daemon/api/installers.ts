@@ -36,7 +36,10 @@ const scriptOf = ({ name, uri, language, defaults }: InstalledQueue) => ({
   name,
   uri,
   ...defined({ sides: defaults?.sides }),
-  sentences: { added: fill(language, "adding.script.added", { name }), missing: say(language, "adding.script.missing") },
+  sentences: {
+    added: fill(language, "adding.script.added", { name }),
+    missing: say(language, "adding.script.missing"),
+  },
 });
 
 const powershell = (installed: InstalledQueue, unattended: boolean): string =>
@@ -54,7 +57,12 @@ const personal: typeof scripts = {
   ...scripts,
   "quoin.mobileconfig": {
     type: "application/x-apple-aspen-config",
-    of: (installed) => profile({ ...installed, name: `Quoin (${installed.name.replace(/ \(.*$/, "")})`, authority: undefined }),
+    of: (installed) =>
+      profile({
+        ...installed,
+        name: `Quoin (${installed.name.replace(/ \(.*$/, "")})`,
+        authority: undefined,
+      }),
   },
 };
 /** Files for everybody, and for the tools by which fleets are managed. */
@@ -63,26 +71,41 @@ const shared: typeof scripts = {
   "quoin.mobileconfig": { type: "application/x-apple-aspen-config", of: profile },
   "chromeos.json": {
     type: "application/json",
-    of: ({ name, uri, hex, authority }) => chromeosPolicy({ id: hex.slice(0, 32), name, uri, certificate: authority?.pem }),
+    of: ({ name, uri, hex, authority }) =>
+      chromeosPolicy({ id: hex.slice(0, 32), name, uri, certificate: authority?.pem }),
   },
   "group-policy.ps1": { type: "text/plain; charset=utf-8", of: (installed) => powershell(installed, true) },
 };
 
 /** Adds the routes under `/add/`: installers of a personal queue, reached by its token, and of a shared queue. */
-export function addInstallers(app: FastifyInstance, deps: Deps, languageFor: (request: FastifyRequest) => Language): void {
-  app.get<{ Params: { queue: string; token: string; file: string } }>("/add/:queue/:token/:file", async (request, reply) => {
-    const { queue, token, file } = request.params;
-    const hash = deps.secrets.tokenHash(token);
-    const user = deps.accounting.ask({ name: "user-by-token", hash });
-    const offered = Object.hasOwn(personal, file) ? personal[file] : undefined;
-    if (!user || !offered) return reply.callNotFound();
-    const uri = reachedBy(request, await personalUri(deps, queue as QueueName, token));
-    const hex = Buffer.from(hash, "base64url").toString("hex");
-    const name = personalName(queue, user.login);
-    const defaults = deps.accounting.ask({ name: "queue", queue: queue as QueueName })?.defaults;
-    const text = offered.of({ name, uri, hex, defaults, authority: authorityOf(deps), language: languageFor(request) });
-    return reply.type(offered.type).headers(kept(file)).send(text);
-  });
+export function addInstallers(
+  app: FastifyInstance,
+  deps: Deps,
+  languageFor: (request: FastifyRequest) => Language,
+): void {
+  app.get<{ Params: { queue: string; token: string; file: string } }>(
+    "/add/:queue/:token/:file",
+    async (request, reply) => {
+      const { queue, token, file } = request.params;
+      const hash = deps.secrets.tokenHash(token);
+      const user = deps.accounting.ask({ name: "user-by-token", hash });
+      const offered = Object.hasOwn(personal, file) ? personal[file] : undefined;
+      if (!user || !offered) return reply.callNotFound();
+      const uri = reachedBy(request, await personalUri(deps, queue as QueueName, token));
+      const hex = Buffer.from(hash, "base64url").toString("hex");
+      const name = personalName(queue, user.login);
+      const defaults = deps.accounting.ask({ name: "queue", queue: queue as QueueName })?.defaults;
+      const text = offered.of({
+        name,
+        uri,
+        hex,
+        defaults,
+        authority: authorityOf(deps),
+        language: languageFor(request),
+      });
+      return reply.type(offered.type).headers(kept(file)).send(text);
+    },
+  );
 
   app.get<{ Params: { queue: string; file: string } }>("/add/:queue/:file", async (request, reply) => {
     const { queue: name, file } = request.params;
@@ -92,12 +115,22 @@ export function addInstallers(app: FastifyInstance, deps: Deps, languageFor: (re
     const { ipp, ipps } = await deps.status();
     const uri = reachedBy(request, printAddress(ipps ?? ipp, name), deps.certificates.publicName);
     const hex = createHash("sha256").update(`${deps.box} ${name}`).digest("hex");
-    const text = offered.of({ name, uri, hex, defaults: queue.defaults, authority: authorityOf(deps), language: languageFor(request) });
+    const text = offered.of({
+      name,
+      uri,
+      hex,
+      defaults: queue.defaults,
+      authority: authorityOf(deps),
+      language: languageFor(request),
+    });
     return reply.type(offered.type).headers(kept(file)).send(text);
   });
 }
 
-const kept = (file: string) => ({ "content-disposition": `attachment; filename="${file}"`, "cache-control": "no-store" });
+const kept = (file: string) => ({
+  "content-disposition": `attachment; filename="${file}"`,
+  "cache-control": "no-store",
+});
 
 /** The box by its public name, else by the name that this very device reached it by. */
 function reachedBy({ hostname }: FastifyRequest, uri: string, name?: string): string {

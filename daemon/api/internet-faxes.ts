@@ -32,6 +32,12 @@ async function takeFax(deps: Deps, raw: Buffer, address: string, faxTo: string):
   const document = async function* (): AsyncGenerator<Uint8Array> {
     yield fax.content;
   };
-  const taken = await scans.take({ scanner: scanner.name, name: fax.title || "Fax", document: document(), owner, faxTo });
+  const taken = await scans.take({
+    scanner: scanner.name,
+    name: fax.title || "Fax",
+    document: document(),
+    owner,
+    faxTo,
+  });
   return !isRefusal(taken) ? "done" : taken.refused === "document-too-large" ? "too-large" : "later";
 }

@@ -6,7 +6,9 @@ import type { jobFieldRoutes, JobFieldView } from "./contract/job-fields.ts";
 import type { Handlers } from "./handler.ts";
 
 export const jobFieldHandlers: Handlers<typeof jobFieldRoutes> = {
-  "GET /api/v1/job-fields": ({ accounting }) => ({ fields: accounting.ask({ name: "job-fields" }).map(fieldView) }),
+  "GET /api/v1/job-fields": ({ accounting }) => ({
+    fields: accounting.ask({ name: "job-fields" }).map(fieldView),
+  }),
 
   "PUT /api/v1/job-fields": async ({ accounting }, { body, by }) => {
     const set = await accounting.propose({ name: "set-job-fields", by, fields: body.fields });
@@ -16,6 +18,8 @@ export const jobFieldHandlers: Handlers<typeof jobFieldRoutes> = {
 
 /** An extra field of jobs as the API shows it. */
 export const fieldView = ({ name, title, required = false, choices }: JobField): JobFieldView => ({
-  ...{ name, title, required },
+  name,
+  title,
+  required,
   ...defined({ choices: choices && [...choices] }),
 });

@@ -15,7 +15,12 @@ import type { Deps } from "./deps.ts";
 import type { PrinterCondition } from "../printing/printers/printer-monitor.ts";
 
 /** The cheapest first, of those that print it now and as it is; where it cannot come out last, each with why. */
-export function printersForJob(deps: Deps, job: Job, language: Language, conditions: readonly PrinterCondition[]): JobPlace[] {
+export function printersForJob(
+  deps: Deps,
+  job: Job,
+  language: Language,
+  conditions: readonly PrinterCondition[],
+): JobPlace[] {
   const printers = deps.accounting.ask({ name: "queue", queue: job.queue })?.printers ?? [];
   return printers
     .map((printer): JobPlace => {
@@ -23,7 +28,12 @@ export function printersForJob(deps: Deps, job: Job, language: Language, conditi
       const state = stateOf(conditions, printer);
       const named = { printer, ...titleOf(deps, printer) };
       return isRefusal(quote)
-        ? { ...named, state, sentence: sentence(language, quote, deps.currency), ...inBlack(deps, job, printer, quote) }
+        ? {
+            ...named,
+            state,
+            sentence: sentence(language, quote, deps.currency),
+            ...inBlack(deps, job, printer, quote),
+          }
         : {
             ...named,
             state,
@@ -38,9 +48,15 @@ export function printersForJob(deps: Deps, job: Job, language: Language, conditi
 }
 
 /** Price in black at a printer that refuses only the colours. */
-function inBlack({ accounting }: Deps, job: Job, printer: PrinterName, refusal: Refusal): Pick<JobPlace, "inBlack"> {
+function inBlack(
+  { accounting }: Deps,
+  job: Job,
+  printer: PrinterName,
+  refusal: Refusal,
+): Pick<JobPlace, "inBlack"> {
   const black =
-    isOnlyColor(refusal) && accounting.ask({ name: "quote", job: job.id, printer, ticket: { ...job.ticket, color: "monochrome" } });
+    isOnlyColor(refusal) &&
+    accounting.ask({ name: "quote", job: job.id, printer, ticket: { ...job.ticket, color: "monochrome" } });
   return !black || isRefusal(black) ? {} : { inBlack: black.total };
 }
 
@@ -57,7 +73,9 @@ function ruledAt(
   return {
     ...(becomes.length === 0 ? {} : { ruled: [...becomes] }),
     ...(activity === undefined ? {} : { ruledActivity: activity }),
-    ...(becomes.includes("black") && mayKeepColor(accounting, job, printer) ? { keepsColor: true as const } : {}),
+    ...(becomes.includes("black") && mayKeepColor(accounting, job, printer)
+      ? { keepsColor: true as const }
+      : {}),
     ...(there && !isRefusal(there) && there.total < total
       ? { cheaper: { printer: suggested, price: there.total, ...effectField(there) } }
       : {}),
@@ -71,11 +89,16 @@ export function titleOf({ accounting }: Pick<Deps, "accounting">, printer: Print
 }
 
 /** Name of a printer in sentences. */
-export const printerName = (deps: Pick<Deps, "accounting">, printer: PrinterName): string => titleOf(deps, printer).title ?? printer;
+export const printerName = (deps: Pick<Deps, "accounting">, printer: PrinterName): string =>
+  titleOf(deps, printer).title ?? printer;
 
 /** Names of printers that people read, by those of their addresses; without those that have no other. */
 export const printerTitles = ({ accounting }: Pick<Deps, "accounting">): Record<string, string> =>
-  Object.fromEntries(accounting.ask({ name: "printers" }).flatMap(({ name, title }) => (title === undefined ? [] : [[name, title]])));
+  Object.fromEntries(
+    accounting
+      .ask({ name: "printers" })
+      .flatMap(({ name, title }) => (title === undefined ? [] : [[name, title]])),
+  );
 
 /** Order of the printers: a user who only presses the button gets the document's colours and paper. */
 function hindrance({ price, state, missing, otherwise }: JobPlace): number {
@@ -87,13 +110,23 @@ function hindrance({ price, state, missing, otherwise }: JobPlace): number {
 export const standsStill = (state: string): boolean => state === "stopped" || state === "unreachable";
 
 /** Differences in the print, with the words of the screen beside that printer. */
-function otherwise({ accounting }: Deps, job: Job, printer: PrinterName, quote: Quote, language: Language): Pick<JobPlace, "otherwise"> {
+function otherwise(
+  { accounting }: Deps,
+  job: Job,
+  printer: PrinterName,
+  quote: Quote,
+  language: Language,
+): Pick<JobPlace, "otherwise"> {
   const facts = job.document?.facts;
   const able = accounting.ask({ name: "printer", printer })?.capabilities;
   const left = facts ? omissionsOf(quote, facts, leftOut(job.ticket, facts, able, job.document?.format)) : [];
   return left.length === 0
     ? {}
-    : { otherwise: left.map((what) => say(language, `screen.leaves-out.${what}`, { printer: printerName({ accounting }, printer) })) };
+    : {
+        otherwise: left.map((what) =>
+          say(language, `screen.leaves-out.${what}`, { printer: printerName({ accounting }, printer) }),
+        ),
+      };
 }
 
 /** State of one printer among the conditions; `unknown` where it has none. */

@@ -11,9 +11,11 @@ import type { Deps } from "./deps.ts";
 export type JobRef = { readonly id: JobId } | { readonly number: number; readonly box?: string };
 
 /** Refusal for a job that neither waits nor is in the ledger: a slip of the keyboard. */
-export const unknownJob = (ref: JobRef): Refusal => refuse("no-such-thing", { kind: "job", name: nameOf(ref) });
+export const unknownJob = (ref: JobRef): Refusal =>
+  refuse("no-such-thing", { kind: "job", name: nameOf(ref) });
 
-const nameOf = (ref: JobRef): string => ("id" in ref ? ref.id : [ref.number, ref.box].filter(Boolean).join("@"));
+const nameOf = (ref: JobRef): string =>
+  "id" in ref ? ref.id : [ref.number, ref.box].filter(Boolean).join("@");
 
 /** Name of another box, beside a number that is that box's. */
 export function boxOf({ accounting, box }: Deps, spoolBox: BoxId): { box?: string } {
@@ -25,7 +27,9 @@ export function boxOf({ accounting, box }: Deps, spoolBox: BoxId): { box?: strin
 
 /** Name of a box; where others share it, with the end of its id. A removed box leaves its name to the next. */
 function labelOf({ id, name, removed }: BoxRecord, boxes: readonly BoxRecord[]): string {
-  const isShared = boxes.some((other) => other.id !== id && other.name === name && (removed || !other.removed));
+  const isShared = boxes.some(
+    (other) => other.id !== id && other.name === name && (removed || !other.removed),
+  );
   return isShared || name === "" ? endOf(id) : name;
 }
 
@@ -35,7 +39,9 @@ export function liveJob(deps: Deps, ref: JobRef): Job | undefined {
   if ("id" in ref) return accounting.ask({ name: "job", id: ref.id });
   const box = countingBox(deps, ref.box);
   if (box === deps.box) return accounting.ask({ name: "job-by-number", number: ref.number });
-  return accounting.ask({ name: "jobs" }).find(({ number, spoolBox }) => number === ref.number && spoolBox === box);
+  return accounting
+    .ask({ name: "jobs" })
+    .find(({ number, spoolBox }) => number === ref.number && spoolBox === box);
 }
 
 function countingBox({ accounting, box }: Deps, label: string | undefined): BoxId | undefined {
@@ -53,6 +59,9 @@ export function endedByNumber(deps: Deps, ref: JobRef): readonly JobRow[] {
 /** Also finds jobs that ended: a client that lost the answer to a release asks again. */
 export function jobId(deps: Deps, ref: JobRef): JobId | undefined {
   if ("id" in ref) return ref.id;
-  const just = countingBox(deps, ref.box) === deps.box ? deps.accounting.ask({ name: "ended-job", number: ref.number }) : undefined;
+  const just =
+    countingBox(deps, ref.box) === deps.box
+      ? deps.accounting.ask({ name: "ended-job", number: ref.number })
+      : undefined;
   return liveJob(deps, ref)?.id ?? just?.job.id ?? endedByNumber(deps, ref)[0]?.job;
 }

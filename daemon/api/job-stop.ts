@@ -13,13 +13,21 @@ import type { Deps } from "./deps.ts";
 import { printerName } from "./job-printers.ts";
 
 /** Stops a job that is being printed, and answers what came out, what was charged, and a sentence about it. */
-export async function stopJob(deps: Deps, request: StopRequest, language: Language): Promise<StoppedView | Refusal> {
+export async function stopJob(
+  deps: Deps,
+  request: StopRequest,
+  language: Language,
+): Promise<StoppedView | Refusal> {
   // Outside the scope of who asks.
   if (!deps.accounting.ask({ name: "job", id: request.job })) return refuse("job-not-found");
   const stopped = await deps.stops.stop(request);
   if (isRefusal(stopped)) return stopped;
   const { printer, settled, deleted = false } = stopped;
-  const sentence = stoppedSentence(language, { ...stopped, printer: printerName(deps, printer) }, deps.currency);
+  const sentence = stoppedSentence(
+    language,
+    { ...stopped, printer: printerName(deps, printer) },
+    deps.currency,
+  );
   if (!settled) return { done: true, printer, sentence };
   const { impressions, charged, refunded, heldAgain } = settled;
   return { done: true, printer, impressions, charged, refunded, held: heldAgain && !deleted, sentence };
@@ -45,17 +53,23 @@ export async function deleteSoon(
   const { job: id, by } = deletion;
   const job = deps.accounting.ask({ name: "job", id });
   // Deleting an unclaimed job may be refused, and the caller must hear that at once.
-  const isAtOnce = undoS === undefined || job?.sender.user === undefined || deps.stops.isPrinting(id) || deps.away(job) !== undefined;
+  const isAtOnce =
+    undoS === undefined ||
+    job?.sender.user === undefined ||
+    deps.stops.isPrinting(id) ||
+    deps.away(job) !== undefined;
   if (isAtOnce) return deleteJob(deps, deletion, language);
   const ms = undoS * 1000;
   const marking = markDeletion(deps, { job: id, by }, ms + decidingMs);
   deps.deletions.begin(id, {
-    ...{ by, ms },
+    by,
+    ms,
     act: async () => (isMarked(await marking) && isKept(deps, id)) || deleteNow(deps, deletion, language),
   });
   const marked = await marking;
   // Another box was faster: it is stopped there.
-  if (marked && isRefusal(marked) && deps.stops.isPrinting(id) && deps.deletions.undo(id, by)) return deleteJob(deps, deletion, language);
+  if (marked && isRefusal(marked) && deps.stops.isPrinting(id) && deps.deletions.undo(id, by))
+    return deleteJob(deps, deletion, language);
   return { done: true, pending: true };
 }
 
@@ -126,7 +140,11 @@ export async function keepJob(deps: Deps, id: JobId, by: Actor): Promise<Job | R
 }
 
 /** Deletes a job; one that is being printed is stopped first. */
-export async function deleteJob(deps: Deps, { reason, ...request }: Deletion, language: Language): Promise<StoppedView | Refusal> {
+export async function deleteJob(
+  deps: Deps,
+  { reason, ...request }: Deletion,
+  language: Language,
+): Promise<StoppedView | Refusal> {
   const { job, by } = request;
   if (deps.stops.isPrinting(job)) {
     const stopped = await stopJob(deps, { job, by, delete: reason }, language);

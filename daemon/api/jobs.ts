@@ -46,7 +46,10 @@ export const jobHandlers: Handlers<typeof jobRoutes> = {
   "GET /api/v1/jobs/{job}": async (deps, { params, query, language }) => {
     const job = liveJob(deps, params.job);
     if (job) {
-      const places = isHeld(job) && job.document?.facts ? printersForJob(deps, job, language, (await deps.status()).printers) : undefined;
+      const places =
+        isHeld(job) && job.document?.facts
+          ? printersForJob(deps, job, language, (await deps.status()).printers)
+          : undefined;
       return { ...jobView(deps, job, language, query.printer), ...(places ? { places } : {}) };
     }
     const id = jobId(deps, params.job);
@@ -80,9 +83,17 @@ export const jobHandlers: Handlers<typeof jobRoutes> = {
     const job = jobId(deps, params.job);
     if (job === undefined) return unknownJob(params.job);
     const shown = body.shown === undefined ? {} : { shown: money(body.shown) };
-    const unknown = body.activity === undefined ? undefined : await chooseActivity(deps, job, body.activity, by);
+    const unknown =
+      body.activity === undefined ? undefined : await chooseActivity(deps, job, body.activity, by);
     if (unknown) return unknown;
-    const reservation = await deps.release({ id, job, printer: body.printer, by, ...shown, ...defined({ effect: body.effect }) });
+    const reservation = await deps.release({
+      id,
+      job,
+      printer: body.printer,
+      by,
+      ...shown,
+      ...defined({ effect: body.effect }),
+    });
     if (isRefusal(reservation)) return reservation;
     return {
       reservation: reservation.id,
@@ -92,7 +103,9 @@ export const jobHandlers: Handlers<typeof jobRoutes> = {
   },
 
   "DELETE /api/v1/jobs/{job}": (deps, { params, query, by, language }) =>
-    withJob(deps, params.job, (job) => deleteSoon(deps, { job: job.id, by, reason: query.reason ?? unexplained }, query.undo, language)),
+    withJob(deps, params.job, (job) =>
+      deleteSoon(deps, { job: job.id, by, reason: query.reason ?? unexplained }, query.undo, language),
+    ),
 
   "POST /api/v1/jobs/{job}/keep": (deps, { params, by, language }) =>
     withJob(deps, params.job, async ({ id }) => {
@@ -106,7 +119,13 @@ export const jobHandlers: Handlers<typeof jobRoutes> = {
   "POST /api/v1/jobs/{job}/assignment": (deps, { params, body, by, language }) =>
     withJob(deps, params.job, (job) =>
       withUser(deps, body.login, async (user) => {
-        const outcome = await deps.accounting.propose({ name: "assign-job", by, job: job.id, user: user.id, reason: body.reason });
+        const outcome = await deps.accounting.propose({
+          name: "assign-job",
+          by,
+          job: job.id,
+          user: user.id,
+          reason: body.reason,
+        });
         return isRefusal(outcome) ? outcome : jobView(deps, outcome, language);
       }),
     ),
@@ -123,8 +142,11 @@ export const jobHandlers: Handlers<typeof jobRoutes> = {
 /** Finds the queue for a printer: the current one if it has it, else the first that holds jobs. */
 function queueOf({ accounting }: Deps, job: Job, printer?: PrinterName): QueueName | Refusal {
   if (printer === undefined) return refuse("bad-input", { field: "queue", detail: "too-short", n: 1 });
-  const queues = accounting.ask({ name: "queues" }).filter(({ mode, printers }) => mode !== "tracked" && printers.includes(printer));
-  const queue = queues.find(({ name }) => name === job.queue) ?? queues.find(({ mode }) => mode === "pull") ?? queues[0];
+  const queues = accounting
+    .ask({ name: "queues" })
+    .filter(({ mode, printers }) => mode !== "tracked" && printers.includes(printer));
+  const queue =
+    queues.find(({ name }) => name === job.queue) ?? queues.find(({ mode }) => mode === "pull") ?? queues[0];
   return queue?.name ?? refuse("no-such-thing", { kind: "printer", name: printer });
 }
 
@@ -139,7 +161,8 @@ type JobColumn = "number" | "title" | "user" | "state" | "queue" | "since";
 
 function liveColumns(deps: Deps): ListSource<Job, JobColumn> {
   const login = ({ sender }: Job): string =>
-    (sender.user === undefined ? undefined : deps.accounting.ask({ name: "user", id: sender.user })?.login) ?? sender.named;
+    (sender.user === undefined ? undefined : deps.accounting.ask({ name: "user", id: sender.user })?.login) ??
+    sender.named;
   const title = (job: Job): string => (isUnowned(job) ? "" : job.title);
   return {
     id: ({ id }) => id,
@@ -181,7 +204,8 @@ async function endedJobs(
 
 /** Finds exactly one ended job: with a number that several jobs had, another user would be paid. */
 function endedId(deps: Deps, ref: JobRef): JobId | Refusal {
-  if ("number" in ref && endedByNumber(deps, ref).length > 1) return refuse("job-not-possible", { number: ref.number });
+  if ("number" in ref && endedByNumber(deps, ref).length > 1)
+    return refuse("job-not-possible", { number: ref.number });
   return jobId(deps, ref) ?? unknownJob(ref);
 }
 
@@ -196,7 +220,8 @@ function withJob<A>(deps: Deps, ref: JobRef, act: (job: Job) => A): A | Refusal 
 export function jobView(deps: Deps, job: Job, language: Language, printer?: PrinterName): JobView {
   const held = isHeld(job);
   const at = printer === undefined ? {} : { printer };
-  const quote = held && job.document?.facts ? deps.accounting.ask({ name: "quote", job: job.id, ...at }) : undefined;
+  const quote =
+    held && job.document?.facts ? deps.accounting.ask({ name: "quote", job: job.id, ...at }) : undefined;
   const away = deps.away(held ? job : atSettler(deps, job));
   const refusal = job.document?.problem ? refuse(job.document.problem) : isRefusal(quote) ? quote : undefined;
   return {
@@ -206,7 +231,12 @@ export function jobView(deps: Deps, job: Job, language: Language, printer?: Prin
     ...counted(job),
     ...(away ? { away } : {}),
     ...(quote && !isRefusal(quote)
-      ? { price: quote.total, impressions: quote.impressions, impressionsColor: quote.impressionsColor, sheets: quote.sheets }
+      ? {
+          price: quote.total,
+          impressions: quote.impressions,
+          impressionsColor: quote.impressionsColor,
+          sheets: quote.sheets,
+        }
       : {}),
     ...(refusal ? { problem: refusal.refused, sentence: sentence(language, refusal, deps.currency) } : {}),
     ...standstill(deps, job, language),
@@ -214,7 +244,11 @@ export function jobView(deps: Deps, job: Job, language: Language, printer?: Prin
 }
 
 /** Reasons of a stopped printer: they explain why its job does not print. */
-function standstill({ printers }: Deps, { state, printer }: Job, language: Language): Pick<JobView, "state" | "sentence"> | undefined {
+function standstill(
+  { printers }: Deps,
+  { state, printer }: Job,
+  language: Language,
+): Pick<JobView, "state" | "sentence"> | undefined {
   const seen = state === "processing" && printer !== undefined ? printers.condition(printer) : undefined;
   if (seen?.state !== "stopped") return undefined;
   const reasons = standstillSentence(language, seen.reasons);
@@ -231,16 +265,28 @@ function counted({ document, ticket }: Job): Pick<JobView, "impressions" | "impr
 }
 
 /** A job that has just ended, before the ledger has it. Only its row knows the activity that was charged. */
-const justEndedView = (deps: Deps, { job: { activity: _named, ...job }, review, ...how }: EndedJob): JobView => ({
-  ...{ ...described(deps, job), held: false, ...how },
+const justEndedView = (
+  deps: Deps,
+  { job: { activity: _named, ...job }, review, ...how }: EndedJob,
+): JobView => ({
+  ...described(deps, job),
+  held: false,
+  ...how,
   ...toReview(deps, job.id, job.reservation, review),
 });
 
-const toReview = ({ books }: Deps, job: JobId, reservation?: ReservationId, review?: string): Pick<JobView, "review"> =>
-  review === undefined || books.isLookedAt(job, reservation) ? {} : { review };
+const toReview = (
+  { books }: Deps,
+  job: JobId,
+  reservation?: ReservationId,
+  review?: string,
+): Pick<JobView, "review"> => (review === undefined || books.isLookedAt(job, reservation) ? {} : { review });
 
 /** An ended job as the API shows it, from its row in the ledger. */
-export const endedView = (deps: Deps, { job, ended, at, queue, title, named, strength, ...row }: JobRow): JobView => ({
+export const endedView = (
+  deps: Deps,
+  { job, ended, at, queue, title, named, strength, ...row }: JobRow,
+): JobView => ({
   id: job,
   number: row.number,
   ...boxOf(deps, row.spoolBox),
@@ -277,7 +323,9 @@ const amountsOf = (saved: Savings): NonNullable<JobView["saved"]> =>
   Object.fromEntries(Object.entries(saved).map(([cause, { amount }]) => [cause, amount]));
 
 /** Name of the actor who deleted or stopped it, or who printed it for its owner. */
-function endedBy(row: Pick<JobRow, "ended" | "impressions" | "by" | "evidence" | "stopper" | "login">): Pick<JobView, "by"> {
+function endedBy(
+  row: Pick<JobRow, "ended" | "impressions" | "by" | "evidence" | "stopper" | "login">,
+): Pick<JobView, "by"> {
   const { ended, impressions, by, login } = row;
   const releaser = by.kind === "user" && by.name !== login ? by : undefined;
   const who = ended === "canceled" && impressions === 0 ? by : (stopperOf(row) ?? releaser);
@@ -285,7 +333,8 @@ function endedBy(row: Pick<JobRow, "ended" | "impressions" | "by" | "evidence" |
 }
 
 function described(deps: Deps, job: Job): Omit<JobView, "held"> {
-  const owner = job.sender.user === undefined ? undefined : deps.accounting.ask({ name: "user", id: job.sender.user });
+  const owner =
+    job.sender.user === undefined ? undefined : deps.accounting.ask({ name: "user", id: job.sender.user });
   const { document } = job;
   const copyOn = job.copy && deps.accounting.ask({ name: "box", id: job.copy })?.name;
   return {
@@ -309,13 +358,24 @@ function described(deps: Deps, job: Job): Omit<JobView, "held"> {
 }
 
 /** Notes what a job is for. One that is printing or over keeps what it has: a repeated request finds it so. */
-async function chooseActivity({ accounting }: Deps, id: JobId, activity: string, by: Actor): Promise<Refusal | undefined> {
+async function chooseActivity(
+  { accounting }: Deps,
+  id: JobId,
+  activity: string,
+  by: Actor,
+): Promise<Refusal | undefined> {
   const job = accounting.ask({ name: "job", id });
   const owner = job?.sender.user && accounting.ask({ name: "user", id: job.sender.user });
   if (owner?.activities?.length) {
-    const [found] = accounting.ask({ name: "activities-of", user: owner.id, search: activity, limit: 1 }).activities;
+    const [found] = accounting.ask({
+      name: "activities-of",
+      user: owner.id,
+      search: activity,
+      limit: 1,
+    }).activities;
     if (found?.name !== activity) return refuse("no-such-thing", { kind: "activity", name: activity });
   }
-  if (job && isHeld(job) && job.activity !== activity) await accounting.propose({ name: "change-job", by, job: id, activity });
+  if (job && isHeld(job) && job.activity !== activity)
+    await accounting.propose({ name: "change-job", by, job: id, activity });
   return undefined;
 }

@@ -11,7 +11,9 @@ import { presenceCode } from "./presence-code.ts";
 
 export const kioskHandlers: Handlers<typeof kioskRoutes> = {
   "GET /api/v1/terminals/{terminal}/screens": (deps, { params }) => ({
-    screens: deps.accounting.ask({ name: "screens", terminal: params.terminal }).map(({ id, createdAt }) => ({ id, createdAt })),
+    screens: deps.accounting
+      .ask({ name: "screens", terminal: params.terminal })
+      .map(({ id, createdAt }) => ({ id, createdAt })),
   }),
 
   "POST /api/v1/terminals/{terminal}/screens": async (deps, { params, by, browser }) => {
@@ -31,7 +33,8 @@ export const kioskHandlers: Handlers<typeof kioskRoutes> = {
 
   "DELETE /api/v1/terminals/{terminal}/screens/{screen}": (deps, { params, by }) => {
     const screen = deps.accounting.ask({ name: "screen", id: params.screen });
-    if (screen?.terminal !== params.terminal) return refuse("no-such-thing", { kind: "screen", name: params.screen });
+    if (screen?.terminal !== params.terminal)
+      return refuse("no-such-thing", { kind: "screen", name: params.screen });
     return deps.accounting.propose({ name: "remove-screen", by, hash: screen.id });
   },
 
@@ -47,7 +50,10 @@ export const kioskHandlers: Handlers<typeof kioskRoutes> = {
   "GET /api/v1/kiosk/live": (deps, { terminal, signal }) => {
     const draw = (): string | undefined => {
       const screen = deps.terminals.view(terminal) as KioskScreen | undefined;
-      return screen && JSON.stringify({ screen, printers: besideOf(deps, terminal), cards: deps.terminals.cards(terminal) });
+      return (
+        screen &&
+        JSON.stringify({ screen, printers: besideOf(deps, terminal), cards: deps.terminals.cards(terminal) })
+      );
     };
     return follow(deps, terminal, draw, signal) ?? noTerminal(terminal);
   },
@@ -58,17 +64,21 @@ export const kioskHandlers: Handlers<typeof kioskRoutes> = {
   "POST /api/v1/kiosk/sign-in": async (deps, { terminal, body }) =>
     (await deps.terminals.signIn(terminal, body.login, body.secret)) ?? { done: true },
 
-  "POST /api/v1/kiosk/unlock": async (deps, { terminal, body }) => (await deps.terminals.unlock(terminal, body.secret)) ?? { done: true },
+  "POST /api/v1/kiosk/unlock": async (deps, { terminal, body }) =>
+    (await deps.terminals.unlock(terminal, body.secret)) ?? { done: true },
 
   "POST /api/v1/kiosk/activity": async (deps, { terminal, body }) =>
     (await deps.terminals.searchActivity(terminal, body.search)) ?? { done: true },
 
-  "POST /api/v1/kiosk/read": async (deps, { terminal, body }) => (await deps.terminals.read(terminal, body.message)) ?? { done: true },
+  "POST /api/v1/kiosk/read": async (deps, { terminal, body }) =>
+    (await deps.terminals.read(terminal, body.message)) ?? { done: true },
 
-  "POST /api/v1/kiosk/card": async (deps, { terminal, body }) => (await deps.terminals.card(terminal, body.number)) ?? { done: true },
+  "POST /api/v1/kiosk/card": async (deps, { terminal, body }) =>
+    (await deps.terminals.card(terminal, body.number)) ?? { done: true },
 };
 
-const noTerminal = (terminal: TerminalName): Refusal => refuse("no-such-thing", { kind: "terminal", name: terminal });
+const noTerminal = (terminal: TerminalName): Refusal =>
+  refuse("no-such-thing", { kind: "terminal", name: terminal });
 
 async function kioskView(deps: Deps, name: TerminalName): Promise<KioskView | Refusal> {
   const terminal = deps.accounting.ask({ name: "terminal", terminal: name });
@@ -76,7 +86,9 @@ async function kioskView(deps: Deps, name: TerminalName): Promise<KioskView | Re
   const { ipp, ipps, http, https } = await deps.status();
   const queues = deps.accounting.ask({ name: "queues" });
   const usual = deps.accounting.ask({ name: "default-queue" });
-  const here = [usual, ...queues].find((queue) => queue?.printers.some((printer) => terminal.printers.includes(printer)));
+  const here = [usual, ...queues].find((queue) =>
+    queue?.printers.some((printer) => terminal.printers.includes(printer)),
+  );
   return {
     terminal: name,
     currency: deps.currency,

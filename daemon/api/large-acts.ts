@@ -21,9 +21,18 @@ import type { Call } from "./handler.ts";
 import { yearChoices } from "./school-year.ts";
 
 type Size = Pick<LargeAct, "kind" | "people" | "amount" | "user" | "rule">;
-type Measures = { readonly [N in RouteName]?: (deps: Deps, call: Call<Contract[N]>) => Size | undefined | Promise<Size | undefined> };
+type Measures = {
+  readonly [N in RouteName]?: (
+    deps: Deps,
+    call: Call<Contract[N]>,
+  ) => Size | undefined | Promise<Size | undefined>;
+};
 
-const credit = (amount: Money, people = 1): Size => ({ kind: "credit", people, amount: money(Math.max(0, amount * people)) });
+const credit = (amount: Money, people = 1): Size => ({
+  kind: "credit",
+  people,
+  amount: money(Math.max(0, amount * people)),
+});
 
 /** Money for one person. */
 const creditOf = ({ accounting }: Deps, login: string, amount: Money): Size => ({
@@ -32,20 +41,34 @@ const creditOf = ({ accounting }: Deps, login: string, amount: Money): Size => (
 });
 
 /** A regular grant for a group, by what it gives in a year. One that gives no more than before is never held back. */
-function raising({ accounting }: Deps, group: string, plan: Pick<GrantPlan, "amount" | "span">): Size | undefined {
-  if (yearlyAmount(plan) <= yearlyAmount(planFor(accounting.ask({ name: "grant-plans" }), [group]))) return undefined;
-  const named = accounting.ask({ name: "units", kind: "group" }).filter(({ unit }) => plain(unit.name) === plain(group));
+function raising(
+  { accounting }: Deps,
+  group: string,
+  plan: Pick<GrantPlan, "amount" | "span">,
+): Size | undefined {
+  if (yearlyAmount(plan) <= yearlyAmount(planFor(accounting.ask({ name: "grant-plans" }), [group])))
+    return undefined;
+  const named = accounting
+    .ask({ name: "units", kind: "group" })
+    .filter(({ unit }) => plain(unit.name) === plain(group));
   const people = named.reduce((sum, { members }) => sum + members, 0);
   // A group without members is filled later, perhaps one by one.
   return { kind: "grant", people, amount: money(yearlyAmount(plan) * Math.max(1, people)) };
 }
 
 /** People who join groups, by how much more their regular grants give in a year. */
-function joining({ accounting }: Deps, users: readonly string[], groups: readonly string[]): Size | undefined {
+function joining(
+  { accounting }: Deps,
+  users: readonly string[],
+  groups: readonly string[],
+): Size | undefined {
   const plans = accounting.ask({ name: "grant-plans" });
   const after = yearlyAmount(planFor(plans, groups));
   const raises = users
-    .map((id) => after - yearlyAmount(planFor(plans, accounting.ask({ name: "user", id: id as UserId })?.groups)))
+    .map(
+      (id) =>
+        after - yearlyAmount(planFor(plans, accounting.ask({ name: "user", id: id as UserId })?.groups)),
+    )
     .filter((raise) => raise > 0);
   return raises.length === 0 ? undefined : { kind: "grant", people: raises.length, amount: sumOf(raises) };
 }
@@ -66,10 +89,12 @@ const sumOf = (amounts: readonly number[]): Money => money(amounts.reduce((sum, 
 /** Routes that can be large acts, and how large a request is. undefined: never held back. */
 const measures: Measures = {
   "POST /api/v1/users/{login}/top-ups": (deps, { params, body }) => creditOf(deps, params.login, body.amount),
-  "POST /api/v1/users/{login}/adjustments": (deps, { params, body }) => creditOf(deps, params.login, body.amount),
+  "POST /api/v1/users/{login}/adjustments": (deps, { params, body }) =>
+    creditOf(deps, params.login, body.amount),
   "POST /api/v1/users/{login}/grants": (deps, { params, body }) => creditOf(deps, params.login, body.amount),
   "POST /api/v1/payment-findings/{finding}/settlement": (deps, { params, body }) => {
-    const amount = body.amount ?? deps.accounting.ask({ name: "payment-finding", id: params.finding })?.amount;
+    const amount =
+      body.amount ?? deps.accounting.ask({ name: "payment-finding", id: params.finding })?.amount;
     return body.login === undefined || amount === undefined ? undefined : creditOf(deps, body.login, amount);
   },
   "POST /api/v1/debts/settlements": (_, { body: { people } }) => ({
@@ -91,14 +116,23 @@ const measures: Measures = {
     return listedCredit(deps, source, options ?? { file: source }, document);
   },
   // Other columns, or another file, may make credit of a list that is there already.
-  "PUT /api/v1/sources/{source}": (deps, { params, body }) => body.list && listedCredit(deps, params.source, body.list),
+  "PUT /api/v1/sources/{source}": (deps, { params, body }) =>
+    body.list && listedCredit(deps, params.source, body.list),
   "POST /api/v1/vouchers": (_, { body }) => credit(money(body.amount * body.count)),
   "POST /api/v1/vouchers/file": async (deps, { document, query, language }) => {
-    const plan = await planVouchers(deps, document, { ...query, fields: query.columns, isFrench: language === "fr" });
+    const plan = await planVouchers(deps, document, {
+      ...query,
+      fields: query.columns,
+      isFrench: language === "fr",
+    });
     return isRefusal(plan) ? undefined : credit(plan.total);
   },
   "POST /api/v1/imports/accounts": async ({ accountImporter }, { document, query }) => {
-    const read = await accountImporter.preview(document, { fields: query.columns, kind: query.kind, span: query.span });
+    const read = await accountImporter.preview(document, {
+      fields: query.columns,
+      kind: query.kind,
+      span: query.span,
+    });
     return isRefusal(read) ? undefined : { kind: "import", people: read.members, ...given(read.credit) };
   },
   "POST /api/v1/imports": async ({ importer }, { document, query }) => {
@@ -117,8 +151,9 @@ const measures: Measures = {
   },
 };
 
-const given = (sums: { readonly before: number; readonly after: number } | undefined): Pick<Size, "amount"> =>
-  sums ? { amount: money(Math.max(0, sums.after - sums.before)) } : {};
+const given = (
+  sums: { readonly before: number; readonly after: number } | undefined,
+): Pick<Size, "amount"> => (sums ? { amount: money(Math.max(0, sums.after - sums.before)) } : {});
 
 /** Request of an act that waits, as this box keeps it. */
 export interface KeptAct {
@@ -135,7 +170,11 @@ const beingAsked = new Set<string>();
 export const isBeingAsked = (act: string): boolean => beingAsked.has(act);
 
 /** Answers the request as it can be carried out now, or the refusal that says that it waits. */
-export async function heldBack<R extends Route>(deps: Deps, name: RouteName, call: Call<R>): Promise<Call<R> | Refusal> {
+export async function heldBack<R extends Route>(
+  deps: Deps,
+  name: RouteName,
+  call: Call<R>,
+): Promise<Call<R> | Refusal> {
   const rule = deps.accounting.ask({ name: "approval-rule" });
   if (rule.amount === undefined && rule.people === undefined) return call;
   if (name === "PUT /api/v1/approvals") {
@@ -143,7 +182,9 @@ export async function heldBack<R extends Route>(deps: Deps, name: RouteName, cal
     const next = { ...(amount > 0 ? { amount } : {}), ...(people > 0 ? { people } : {}) };
     return isLooser(rule, next) ? keep(deps, { name, call }, { kind: "rule", people: 0, rule: next }) : call;
   }
-  const measure = measures[name] as ((deps: Deps, call: Call<Route>) => Size | undefined | Promise<Size | undefined>) | undefined;
+  const measure = measures[name] as
+    | ((deps: Deps, call: Call<Route>) => Size | undefined | Promise<Size | undefined>)
+    | undefined;
   if (!measure) return call;
   const list = "document" in call ? await listBytes(call.document as AsyncIterable<Uint8Array>) : undefined;
   if (list === "too-large") return refuse("bad-input", { field: "file", detail: "list-too-large" });
@@ -152,7 +193,9 @@ export async function heldBack<R extends Route>(deps: Deps, name: RouteName, cal
   if (!size || !isOverLimit(rule, size)) return again();
   // Approved and carried out: the handler repeats its answer.
   const id = idOf({ name, call });
-  const isDone = deps.accounting.ask({ name: "large-acts" }).some((act) => act.id === id && act.state === "done");
+  const isDone = deps.accounting
+    .ask({ name: "large-acts" })
+    .some((act) => act.id === id && act.state === "done");
   return isDone ? again() : keep(deps, { name, call, list }, size);
 }
 
@@ -165,7 +208,9 @@ interface Request {
 /** A repeated request is the same act; another one under its key is not: who approves has seen the first. undefined: it has no key. */
 function idOf({ name, call }: Request): string | undefined {
   const { by, id, params, query, body } = call as Call<Route> & { readonly id?: string };
-  return id === undefined ? undefined : hash("sha256", JSON.stringify([name, by, id, params, query, body]), "hex").slice(0, 32);
+  return id === undefined
+    ? undefined
+    : hash("sha256", JSON.stringify([name, by, id, params, query, body]), "hex").slice(0, 32);
 }
 
 async function keep(deps: Deps, request: Request, size: Size): Promise<Refusal> {
@@ -179,7 +224,11 @@ async function keep(deps: Deps, request: Request, size: Size): Promise<Refusal> 
   try {
     await makeDirectory(directoryOf(deps));
     await replaceFile(fileOf(deps, id), deps.secrets.seal(text));
-    const asked = await deps.accounting.propose({ name: "ask-approval", by, act: { id, box: deps.box, ...size } });
+    const asked = await deps.accounting.propose({
+      name: "ask-approval",
+      by,
+      act: { id, box: deps.box, ...size },
+    });
     return isRefusal(asked) ? asked : refuse("approval-needed");
   } finally {
     beingAsked.delete(id);
@@ -191,12 +240,18 @@ async function* once(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
 }
 
 /** undefined: its file is gone. */
-export async function keptAct(deps: Pick<Deps, "data" | "secrets">, act: string): Promise<KeptAct | undefined> {
+export async function keptAct(
+  deps: Pick<Deps, "data" | "secrets">,
+  act: string,
+): Promise<KeptAct | undefined> {
   const sealed = await readFile(fileOf(deps, act), "utf8").catch(() => "");
   const text = deps.secrets.unseal(sealed);
   if (text === undefined) return undefined;
   const { name, call, list } = JSON.parse(text) as KeptAct & { readonly list?: string };
-  return { name, call: list === undefined ? call : Object.assign(call, { document: once(Buffer.from(list, "base64")) }) };
+  return {
+    name,
+    call: list === undefined ? call : Object.assign(call, { document: once(Buffer.from(list, "base64")) }),
+  };
 }
 
 /** Durable when it resolves. */

@@ -18,7 +18,9 @@ export const ledgerHandlers: Handlers<typeof ledgerRoutes> = {
   "GET /api/v1/ledger/verification": async (deps) => await deps.books.verify(),
 
   "POST /api/v1/ledger/verification": ({ books, log }) => {
-    void (async () => books.verify())().catch((error: unknown) => log.error("the books could not be verified", { error }));
+    void (async () => books.verify())().catch((error: unknown) =>
+      log.error("the books could not be verified", { error }),
+    );
     return books.verification();
   },
 
@@ -33,13 +35,21 @@ export const ledgerHandlers: Handlers<typeof ledgerRoutes> = {
       const rows = deps.books.statement(account, { limit: limit + 1, ...before }); // one more than asked tells of a next page
       const page = rows.slice(0, limit);
       const last = page.at(-1);
-      const named = statementRows(language, page, account).map((row) => ({ ...row, by: actorName(deps, row.by), ...ofJob(deps, row) }));
+      const named = statementRows(language, page, account).map((row) => ({
+        ...row,
+        by: actorName(deps, row.by),
+        ...ofJob(deps, row),
+      }));
       return { login: user.login, rows: named, ...(rows.length > limit && last ? { next: last.id } : {}) };
     }),
 };
 
 /** Movements of one account, from whole rows. */
-export const statementRows = (language: Language, rows: readonly MoneyRow[], account: AccountId): StatementRow[] =>
+export const statementRows = (
+  language: Language,
+  rows: readonly MoneyRow[],
+  account: AccountId,
+): StatementRow[] =>
   rows.flatMap((row) =>
     row.legs
       .filter((leg) => leg.account === account && leg.currency === "money")

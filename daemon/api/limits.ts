@@ -16,19 +16,37 @@ import { withUser } from "./users.ts";
 const triedMs = 30 * 24 * 60 * 60_000;
 
 export const limitHandlers: Handlers<typeof limitRoutes> = {
-  "GET /api/v1/quotas": (deps) => ({ quotas: deps.accounting.ask({ name: "quotas" }).map((quota) => quotaView(deps, quota)) }),
+  "GET /api/v1/quotas": (deps) => ({
+    quotas: deps.accounting.ask({ name: "quotas" }).map((quota) => quotaView(deps, quota)),
+  }),
 
   "GET /api/v1/quotas/{kind}/{name}": (deps, { params, language }) =>
     withOwner(deps, params, async (owner) => {
       const lines = linesOf(deps, deps.accounting.ask({ name: "quota-lines", owner }));
-      return { lines: lines.some(({ aside }) => aside.length > 0) ? await withSilentBoxes(deps, lines, language) : lines };
+      return {
+        lines: lines.some(({ aside }) => aside.length > 0)
+          ? await withSilentBoxes(deps, lines, language)
+          : lines,
+      };
     }),
 
   "PUT /api/v1/quotas/{kind}/{name}": (deps, { params, body, by }) =>
     withOwner(deps, params, async (owner) => {
       const { version, sheets, now, span, ...limits } = body;
-      const quota = { owner, limits, span, zone: zoneOf(deps, owner), ...(sheets ? { sheets } : {}), ...(now ? { now } : {}) };
-      const outcome = await deps.accounting.propose({ name: "set-quota", by, quota, ...defined({ version }) });
+      const quota = {
+        owner,
+        limits,
+        span,
+        zone: zoneOf(deps, owner),
+        ...(sheets ? { sheets } : {}),
+        ...(now ? { now } : {}),
+      };
+      const outcome = await deps.accounting.propose({
+        name: "set-quota",
+        by,
+        quota,
+        ...defined({ version }),
+      });
       return isRefusal(outcome) ? outcome : quotaView(deps, outcome);
     }),
 
@@ -56,7 +74,9 @@ export const limitHandlers: Handlers<typeof limitRoutes> = {
   },
 
   "GET /api/v1/rights": (deps) => ({
-    rights: Object.entries(deps.accounting.ask({ name: "rights" })).map(([group, row]) => rightsRow(group, row)),
+    rights: Object.entries(deps.accounting.ask({ name: "rights" })).map(([group, row]) =>
+      rightsRow(group, row),
+    ),
   }),
 
   "GET /api/v1/users/{login}/rights": (deps, { params, query }) =>
@@ -70,9 +90,16 @@ export const limitHandlers: Handlers<typeof limitRoutes> = {
   "PUT /api/v1/rights/{group}": async (deps, { params, body, by }) => {
     const { printer, printerGroup: typed, ...rest } = body;
     const printerGroup = typed === undefined ? undefined : knownPrinterGroup(deps, typed);
-    if (typed !== undefined && printerGroup === undefined) return refuse("no-such-thing", { kind: "printer-group", name: typed });
+    if (typed !== undefined && printerGroup === undefined)
+      return refuse("no-such-thing", { kind: "printer-group", name: typed });
     const where = defined({ printer, printerGroup });
-    const outcome = await deps.accounting.propose({ name: "set-right", by, group: params.group, ...rest, ...where });
+    const outcome = await deps.accounting.propose({
+      name: "set-right",
+      by,
+      group: params.group,
+      ...rest,
+      ...where,
+    });
     return isRefusal(outcome) ? outcome : rightsRow(params.group, outcome);
   },
 
@@ -87,8 +114,16 @@ export const limitHandlers: Handlers<typeof limitRoutes> = {
       return profile ? [[name, profile] as const] : [];
     });
     await books.caughtUp();
-    const trial = await books.ruleTrial({ rule: body.rule, zone, prices: Object.fromEntries(prices) }, clock.now() - triedMs);
-    const jobs = trial.jobs.map(({ number, title, at, login }) => ({ number, title, at, ...defined({ login }) }));
+    const trial = await books.ruleTrial(
+      { rule: body.rule, zone, prices: Object.fromEntries(prices) },
+      clock.now() - triedMs,
+    );
+    const jobs = trial.jobs.map(({ number, title, at, login }) => ({
+      number,
+      title,
+      at,
+      ...defined({ login }),
+    }));
     return { ...trial, saved: { ...trial.saved }, jobs };
   },
 
@@ -106,7 +141,11 @@ function withOwner<A>(deps: Deps, { kind, name }: QuotaOwner, act: (owner: Quota
 /** A site's own midnight counts for its people. */
 function zoneOf({ accounting, zone }: Deps, { kind, name }: QuotaOwner): string {
   const site = kind === "user" ? accounting.ask({ name: "user", id: name as UserId })?.site : undefined;
-  return (site === undefined ? undefined : accounting.ask({ name: "unit", kind: "site", unit: site })?.unit.zone) ?? zone;
+  return (
+    (site === undefined
+      ? undefined
+      : accounting.ask({ name: "unit", kind: "site", unit: site })?.unit.zone) ?? zone
+  );
 }
 
 const shownOwner = ({ accounting }: Deps, { kind, name }: QuotaOwner): QuotaOwner => ({
@@ -117,7 +156,9 @@ const shownOwner = ({ accounting }: Deps, { kind, name }: QuotaOwner): QuotaOwne
 const quotaView = (deps: Deps, { owner, limits, sheets, span, version = 1 }: Quota): QuotaView => ({
   ...shownOwner(deps, owner),
   ...limits,
-  ...{ sheets: sheets ?? false, span, version },
+  sheets: sheets ?? false,
+  span,
+  version,
 });
 
 /** Rests of quotas as the API shows them, with the names of their owners and of the boxes that hold a part. */
@@ -125,12 +166,21 @@ export const linesOf = (deps: Deps, lines: readonly QuotaLine[]): QuotaLineView[
   lines.map(({ owner, aside, ...line }) => ({
     ...shownOwner(deps, owner),
     ...line,
-    aside: aside.map(({ box, amount }) => ({ box: deps.accounting.ask({ name: "box", id: box })?.name ?? box, amount })),
+    aside: aside.map(({ box, amount }) => ({
+      box: deps.accounting.ask({ name: "box", id: box })?.name ?? box,
+      amount,
+    })),
   }));
 
 /** Names the boxes that are cut off: what is set aside there may be printed already. */
-async function withSilentBoxes({ cluster }: Deps, lines: readonly QuotaLineView[], language: Language): Promise<QuotaLineView[]> {
-  const silent = new Set((await cluster.view(language)).boxes.flatMap(({ name, state }) => (state === "silent" ? [name] : [])));
+async function withSilentBoxes(
+  { cluster }: Deps,
+  lines: readonly QuotaLineView[],
+  language: Language,
+): Promise<QuotaLineView[]> {
+  const silent = new Set(
+    (await cluster.view(language)).boxes.flatMap(({ name, state }) => (state === "silent" ? [name] : [])),
+  );
   return lines.map((line) => ({
     ...line,
     aside: line.aside.map((part) => (silent.has(part.box) ? { ...part, cutOff: true as const } : part)),
@@ -138,11 +188,15 @@ async function withSilentBoxes({ cluster }: Deps, lines: readonly QuotaLineView[
 }
 
 const rightsRow = (group: string, { all, printers = {}, printerGroups }: GroupRights) => ({
-  ...{ group, all: { ...all }, printers: { ...printers } },
+  group,
+  all: { ...all },
+  printers: { ...printers },
   ...(printerGroups ? { printerGroups: { ...printerGroups } } : {}),
 });
 
-const rulesView = ({ rules, version = 1, at, by }: RuleBook = { rules: [], zone: "", version: 0 }): RulesView => ({
+const rulesView = (
+  { rules, version = 1, at, by }: RuleBook = { rules: [], zone: "", version: 0 },
+): RulesView => ({
   rules: structuredClone(rules) as unknown as RulesView["rules"],
   version,
   ...defined({ at, by }),

@@ -37,7 +37,9 @@ export function lateServer(build: () => FastifyInstance): Server {
 export function serverOverTls(web: FastifyInstance, { follow, ...tls }: Tls): FastifyInstance {
   // Called once for each address that a name such as `localhost` resolves to.
   const serverFactory = (): Server => {
-    const server = createSafeServer({ ...tls, ...times }, (request, response) => web.routing(request, response));
+    const server = createSafeServer({ ...tls, ...times }, (request, response) =>
+      web.routing(request, response),
+    );
     follow?.(server);
     return server.on("upgrade", (...connection) => web.server.emit("upgrade", ...connection));
   };
@@ -56,7 +58,9 @@ export async function listen(app: FastifyInstance, { host, port }: WebAddress): 
 /** Opens the box's own socket, for its owner alone. The data directory belongs to one box at a time, so a socket left there is a dead one's. */
 export async function listenLocally(server: Server, path: string): Promise<void> {
   if (Buffer.byteLength(path) > longestSocketPath) {
-    throw new Fault("config-invalid", `the path of the data directory is too long for a socket: ${path}`, { retry: "never" });
+    throw new Fault("config-invalid", `the path of the data directory is too long for a socket: ${path}`, {
+      retry: "never",
+    });
   }
   await rm(path, { force: true });
   server.listen({ path });

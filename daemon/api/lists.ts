@@ -24,7 +24,12 @@ interface ListOrder<C extends string> {
 }
 
 /** Reads the parameters of a list; refuses a cursor of another one. */
-export function asked<C extends string>({ sort, search = "", after, limit }: ListQuery<C>): ListOrder<C> | Refusal {
+export function asked<C extends string>({
+  sort,
+  search = "",
+  after,
+  limit,
+}: ListQuery<C>): ListOrder<C> | Refusal {
   const place = after === undefined ? undefined : placeIn(after, sort);
   if (place && isRefusal(place)) return place;
   return {
@@ -37,12 +42,14 @@ export function asked<C extends string>({ sort, search = "", after, limit }: Lis
 }
 
 /** Cursor for the next page: the sort and the end of this page, in base64url. */
-export const cursorOf = (sort: string, { at, id }: PageEnd): string => Buffer.from(JSON.stringify([sort, at, id])).toString("base64url");
+export const cursorOf = (sort: string, { at, id }: PageEnd): string =>
+  Buffer.from(JSON.stringify([sort, at, id])).toString("base64url");
 
 function placeIn(cursor: string, sort: string): PageEnd | Refusal {
   try {
     const [of, at, id] = JSON.parse(Buffer.from(cursor, "base64url").toString()) as unknown[];
-    if (of === sort && (typeof at === "string" || typeof at === "number") && typeof id === "string") return { at, id };
+    if (of === sort && (typeof at === "string" || typeof at === "number") && typeof id === "string")
+      return { at, id };
   } catch {
     // A cursor from elsewhere.
   }
@@ -75,7 +82,11 @@ export function pageOf<Row, C extends string>(
   const page = start < 0 ? [] : found.slice(start, start + limit);
   const last = page.at(-1);
   const more = last !== undefined && start + limit < found.length;
-  return { rows: page.map(({ row }) => row), total: found.length, ...(more ? { next: cursorOf(query.sort, last) } : {}) };
+  return {
+    rows: page.map(({ row }) => row),
+    total: found.length,
+    ...(more ? { next: cursorOf(query.sort, last) } : {}),
+  };
 }
 
 const isIn = (text: string, words: readonly string[]): boolean => words.every((word) => text.includes(word));

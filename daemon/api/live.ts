@@ -36,7 +36,11 @@ interface Connection extends AdmittedListener {
  * `admit` says who asks for it, or with which HTTP status they are sent away. The first message is `{revision}`: a page that saw that revision
  * has missed nothing (every answer of the API names it in a header). Each later one is `{revision}` too, after a change.
  */
-export function addLive(app: FastifyInstance, deps: Deps, admit: (request: IncomingMessage) => AdmittedListener | number): void {
+export function addLive(
+  app: FastifyInstance,
+  deps: Deps,
+  admit: (request: IncomingMessage) => AdmittedListener | number,
+): void {
   const server = new WebSocketServer({ noServer: true, maxPayload, perMessageDeflate: false });
   const connections = new Set<Connection>();
   const waiting = new Set<Connection>();
@@ -64,7 +68,9 @@ export function addLive(app: FastifyInstance, deps: Deps, admit: (request: Incom
         return isTold;
       }),
     ),
-    deps.books.follow((revision) => moved((_, connection) => (ahead.get(connection) ?? Infinity) <= revision && ahead.delete(connection))),
+    deps.books.follow((revision) =>
+      moved((_, connection) => (ahead.get(connection) ?? Infinity) <= revision && ahead.delete(connection)),
+    ),
     // Printers and their stops concern all users.
     deps.printers.follow(() => moved(() => true)),
     deps.cutOff.follow(() => moved(() => true)),
@@ -86,7 +92,10 @@ export function addLive(app: FastifyInstance, deps: Deps, admit: (request: Incom
     const admitted = closing ? 503 : request.url === livePath ? admit(request) : 404;
     if (typeof admitted === "number" || connections.size >= mostListeners) {
       const status = typeof admitted === "number" ? admitted : 503;
-      socket.end(`HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`, () => socket.destroy());
+      socket.end(
+        `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`,
+        () => socket.destroy(),
+      );
       return;
     }
     server.handleUpgrade(request, socket, head, (opened) => {

@@ -52,7 +52,10 @@ export const logHandlers: Handlers<typeof logRoutes> = {
   },
 };
 
-type LogFilter = Pick<z.output<(typeof logRoutes)["GET /api/v1/log"]["query"]>, "level" | "part" | "text" | "since" | "before">;
+type LogFilter = Pick<
+  z.output<(typeof logRoutes)["GET /api/v1/log"]["query"]>,
+  "level" | "part" | "text" | "since" | "before"
+>;
 
 /** Newest first. */
 async function* fitting({ kept }: Pick<Deps, "kept">, wanted: LogFilter): AsyncGenerator<LogLine> {
@@ -62,7 +65,8 @@ async function* fitting({ kept }: Pick<Deps, "kept">, wanted: LogFilter): AsyncG
     const line = writtenLine(raw);
     if (line === undefined || line.at >= before) continue;
     if (line.at < since) return;
-    if (order.indexOf(line.level) < order.indexOf(level) || (part !== undefined && line.part !== part)) continue;
+    if (order.indexOf(line.level) < order.indexOf(level) || (part !== undefined && line.part !== part))
+      continue;
     const whole = plain(raw);
     if (words.every((word) => whole.includes(word))) yield line;
   }
@@ -71,9 +75,10 @@ async function* fitting({ kept }: Pick<Deps, "kept">, wanted: LogFilter): AsyncG
 const json = (value: unknown): string => withoutLogins(`${JSON.stringify(value, undefined, 2)}\n`);
 
 const printersOf = ({ accounting }: Deps, conditions: readonly { readonly name: string }[]): object[] =>
-  accounting
-    .ask({ name: "printers" })
-    .map(({ snmp: _, ...printer }) => ({ ...printer, condition: conditions.find(({ name }) => name === printer.name) }));
+  accounting.ask({ name: "printers" }).map(({ snmp: _, ...printer }) => ({
+    ...printer,
+    condition: conditions.find(({ name }) => name === printer.name),
+  }));
 
 async function newestLog({ kept }: Deps): Promise<string> {
   const lines: string[] = [];

@@ -15,13 +15,17 @@ import { push, type PushSender, senderWith } from "./push.ts";
 import { publicOrigin } from "./public-origin.ts";
 
 /** A mail leaves within ten seconds of its cause: it is seen, seen again after a moment, and claimed. */
-const [claimEveryMs, lookEveryMs, settleMs] = [2_000, 30_000, 4_000];
+const claimEveryMs = 2_000;
+const lookEveryMs = 30_000;
+const settleMs = 4_000;
 
 /** Says whether a finding is a step of setting up a box: the administrator reads those on the first page. */
-const isSetUp = (code: string): boolean => /^(no-|price-missing|queue-|printer-(never-asked|uncalibrated)|codes-|settings-)/.test(code);
+const isSetUp = (code: string): boolean =>
+  /^(no-|price-missing|queue-|printer-(never-asked|uncalibrated)|codes-|settings-)/.test(code);
 
 /** Starts the task that regularly sends waiting mails and push messages. */
-export const sendMailOrders = (deps: Deps): ScheduledTask => every(claimEveryMs, "mail orders", () => sendOrdered(deps), deps);
+export const sendMailOrders = (deps: Deps): ScheduledTask =>
+  every(claimEveryMs, "mail orders", () => sendOrdered(deps), deps);
 
 /** Claims the waiting orders and sends those that this box got. Without a mail server it claims push messages only. */
 export async function sendOrdered(deps: Deps, send = senderWith(deps)): Promise<void> {
@@ -52,7 +56,11 @@ type MessageOrder = MailOrder & { readonly kind: "message" | "push" };
 async function pushOrdered(deps: Deps, { user: id, message }: MessageOrder, send: PushSender): Promise<void> {
   const language = languageFor(deps, deps.accounting.ask({ name: "user", id }));
   const page = pageOf(message);
-  const shown = { title: say(language, `portal.notice.${message.event}`), text: sentenceOf(deps, language, message), page };
+  const shown = {
+    title: say(language, `portal.notice.${message.event}`),
+    text: sentenceOf(deps, language, message),
+    page,
+  };
   const by = { kind: "box", name: deps.box } as const;
   for (const address of deps.accounting.ask({ name: "push-addresses", user: id }))
     if ((await push(deps, address, shown, send)) === "gone")
@@ -74,33 +82,53 @@ async function mailsOf(deps: Deps, order: MailOrder): Promise<readonly Mail[]> {
   const origin = await publicOrigin(deps);
   return [
     {
-      ...{ to: user.email, language, subject: say(language, `portal.notice.${order.message.event}`) },
-      text: [text, ...(origin === undefined ? [] : [new URL(pageOf(order.message), origin).href]), say(language, "mail.message.why")].join(
-        "\n\n",
-      ),
+      to: user.email,
+      language,
+      subject: say(language, `portal.notice.${order.message.event}`),
+      text: [
+        text,
+        ...(origin === undefined ? [] : [new URL(pageOf(order.message), origin).href]),
+        say(language, "mail.message.why"),
+      ].join("\n\n"),
     },
   ];
 }
 
-async function incidentMails(deps: Deps, { texts, since, isOver }: MailOrder & { readonly kind: "incident" }): Promise<readonly Mail[]> {
+async function incidentMails(
+  deps: Deps,
+  { texts, since, isOver }: MailOrder & { readonly kind: "incident" },
+): Promise<readonly Mail[]> {
   const { name: site } = await deps.status();
   const origin = await publicOrigin(deps);
   return (await watchers(deps)).flatMap(({ to, language }) => {
     const found = texts[language];
     if (!found) return [];
     const at = formatWhen(language, since, deps.zone);
-    const subject = isOver ? say(language, "mail.incident.over", { sentence: found.sentence }) : found.sentence;
-    const text = isOver ? [say(language, "mail.incident.since", { at })] : [found.remedy, say(language, "mail.incident.since", { at })];
+    const subject = isOver
+      ? say(language, "mail.incident.over", { sentence: found.sentence })
+      : found.sentence;
+    const text = isOver
+      ? [say(language, "mail.incident.since", { at })]
+      : [found.remedy, say(language, "mail.incident.since", { at })];
     return [
-      { to, language, subject: `${site}: ${subject}`, text: [subject, ...text, ...(origin ? [`${origin}/admin`] : [])].join("\n\n") },
+      {
+        to,
+        language,
+        subject: `${site}: ${subject}`,
+        text: [subject, ...text, ...(origin ? [`${origin}/admin`] : [])].join("\n\n"),
+      },
     ];
   });
 }
 
 /** Addresses of the setting, and people with the roles that it names. */
-async function watchers(deps: Deps): Promise<readonly { readonly to: string; readonly language: Language }[]> {
+async function watchers(
+  deps: Deps,
+): Promise<readonly { readonly to: string; readonly language: Language }[]> {
   const wanted = deps.settings.config.mail.anomalies;
-  const found = new Map(wanted.filter((each) => each.includes("@")).map((to) => [to.toLowerCase(), deps.language]));
+  const found = new Map(
+    wanted.filter((each) => each.includes("@")).map((to) => [to.toLowerCase(), deps.language]),
+  );
   const people = await peopleWith(
     deps,
     roles.filter((role) => wanted.includes(role)),
@@ -112,7 +140,12 @@ async function watchers(deps: Deps): Promise<readonly { readonly to: string; rea
 /** Reports what this box finds wrong, and what is right again. */
 export function watchIncidents(deps: Deps): { stop(): Promise<void> } {
   const seen = new Map<string, number>();
-  const task = every(lookEveryMs, "incidents", async () => void ((await reportIncidents(deps, seen)) && again()), deps);
+  const task = every(
+    lookEveryMs,
+    "incidents",
+    async () => void ((await reportIncidents(deps, seen)) && again()),
+    deps,
+  );
   let cancel = (): void => undefined;
   const again = (): void => {
     cancel();
@@ -137,7 +170,9 @@ export async function reportIncidents(deps: Deps, seen: Map<string, number>): Pr
   const known = accounting.ask({ name: "incidents" });
   const isMine = (incident: Incident | undefined): boolean => incident?.boxes?.includes(box) ?? false;
   const changed = [
-    ...[...now].filter(([id]) => !isMine(known[id]) || isDue(known[id] as Incident, clock.now())).map(([id, texts]) => ({ id, texts })),
+    ...[...now]
+      .filter(([id]) => !isMine(known[id]) || isDue(known[id] as Incident, clock.now()))
+      .map(([id, texts]) => ({ id, texts })),
     ...Object.keys(known).flatMap((id) => (isMine(known[id]) && !now.has(id) ? [{ id }] : [])),
   ];
   for (const id of seen.keys()) if (!changed.some((each) => each.id === id)) seen.delete(id);
@@ -145,7 +180,13 @@ export async function reportIncidents(deps: Deps, seen: Map<string, number>): Pr
     const since = seen.get(id) ?? clock.monotonic();
     seen.set(id, since);
     if (clock.monotonic() - since < settleMs) continue;
-    await accounting.propose({ name: "report-incident", by: { kind: "box", name: box }, box, incident: id, ...texts });
+    await accounting.propose({
+      name: "report-incident",
+      by: { kind: "box", name: box },
+      box,
+      incident: id,
+      ...texts,
+    });
     seen.delete(id);
   }
   return seen.size > 0;
@@ -163,7 +204,10 @@ async function incidentsOf(deps: Deps): Promise<ReadonlyMap<string, IncidentText
     for (const { name, state } of (await deps.cluster.view(language)).boxes) {
       if (state !== "silent") continue;
       const id = `box-silent ${name}`;
-      const texts = { sentence: say(language, "mail.incident.silent", { name }), remedy: say(language, "mail.incident.silent.remedy") };
+      const texts = {
+        sentence: say(language, "mail.incident.silent", { name }),
+        remedy: say(language, "mail.incident.silent.remedy"),
+      };
       found.set(id, { ...found.get(id), [language]: texts });
     }
   }

@@ -6,7 +6,12 @@ import { money } from "../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { User } from "../domain/user.ts";
 import { fetchMail } from "../mail/received/mailbox.ts";
-import { type MailOrigin, readMail, type ReceivedDocument, type ReceivedMail } from "../mail/received/received-mail.ts";
+import {
+  type MailOrigin,
+  readMail,
+  type ReceivedDocument,
+  type ReceivedMail,
+} from "../mail/received/received-mail.ts";
 import { type MailResolver, proofOf } from "../mail/received/sender-proof.ts";
 import type { MailOutcome } from "../mail/received/smtp-listener.ts";
 import { isFault } from "../runtime/faults.ts";
@@ -23,7 +28,8 @@ import { publicOrigin } from "./public-origin.ts";
 const mostDocuments = 20;
 const fetchEveryMs = 30_000;
 /** Time for counting pages before the answer goes without a price. */
-const [countedMs, lookEveryMs] = [60_000, 250];
+const countedMs = 60_000;
+const lookEveryMs = 250;
 
 interface TakenDocument {
   readonly title: string;
@@ -31,7 +37,12 @@ interface TakenDocument {
 }
 
 /** Resolves once its documents are durable; the answer to the sender follows. `done` also for a mail that another box has. */
-export async function printMail(deps: Deps, raw: Buffer, origin: MailOrigin | undefined, resolver: MailResolver): Promise<MailOutcome> {
+export async function printMail(
+  deps: Deps,
+  raw: Buffer,
+  origin: MailOrigin | undefined,
+  resolver: MailResolver,
+): Promise<MailOutcome> {
   const mail = await readMail(raw);
   const proved = () => proofOf(raw, mail, origin, { resolver, clock: deps.clock });
   const scanner = await scannerOf(deps, mail, origin, proved);
@@ -48,16 +59,20 @@ export async function printMail(deps: Deps, raw: Buffer, origin: MailOrigin | un
   if (claimed.state !== "mine") return claimed.state === "over" ? "done" : "later";
   if (scanner) {
     const outcome = await takeMailedScans(deps, mail, scanner);
-    if (outcome === "done") await deps.accounting.propose({ name: "claim-received-mail", by, mail: mail.id, isOver: true });
+    if (outcome === "done")
+      await deps.accounting.propose({ name: "claim-received-mail", by, mail: mail.id, isOver: true });
     return outcome;
   }
   const user = deps.accounting.ask({ name: "user-by-email", email: mail.from });
   const strength = proof === "proven" ? "proven" : "named";
-  const taken = user && !user.closed ? await take(deps, mail, { user, strength, address: origin?.address ?? "" }) : [];
+  const taken =
+    user && !user.closed ? await take(deps, mail, { user, strength, address: origin?.address ?? "" }) : [];
   await deps.accounting.propose({ name: "claim-received-mail", by, mail: mail.id, isOver: true });
   // An answer to a forged address would reach a person who sent nothing.
   if (user || strength === "proven")
-    void answer(deps, mail, { user, strength, taken }).catch((error: unknown) => deps.log.error("a mail was not answered", { error }));
+    void answer(deps, mail, { user, strength, taken }).catch((error: unknown) =>
+      deps.log.error("a mail was not answered", { error }),
+    );
   return "done";
 }
 
@@ -67,7 +82,11 @@ interface MailSender {
   readonly address: string;
 }
 
-async function take(deps: Deps, { documents, subject }: ReceivedMail, { user, strength, address }: MailSender): Promise<TakenDocument[]> {
+async function take(
+  deps: Deps,
+  { documents, subject }: ReceivedMail,
+  { user, strength, address }: MailSender,
+): Promise<TakenDocument[]> {
   const queue = deps.accounting.ask({ name: "default-queue" });
   const taken: TakenDocument[] = [];
   for (const { title: named, declared, content } of documents.slice(0, mostDocuments)) {
@@ -75,7 +94,15 @@ async function take(deps: Deps, { documents, subject }: ReceivedMail, { user, st
     const submit = async (): Promise<JobId | Refusal> => {
       if (!queue) return refuse("no-such-thing", { kind: "queue", name: "" });
       if (!atLeast(strength, queue.leastStrength)) return refuse("strength-too-low");
-      const job = await deps.upload({ user, queue, title, address, document: once(content), declared, mailed: strength });
+      const job = await deps.upload({
+        user,
+        queue,
+        title,
+        address,
+        document: once(content),
+        declared,
+        mailed: strength,
+      });
       return isRefusal(job) ? job : job.id;
     };
     taken.push({ title, outcome: await submit().catch(faultAsRefusal) });
@@ -100,35 +127,60 @@ async function answer(
     user,
     strength,
     taken,
-  }: { readonly user: User | undefined; readonly strength: IdentityStrength; readonly taken: readonly TakenDocument[] },
+  }: {
+    readonly user: User | undefined;
+    readonly strength: IdentityStrength;
+    readonly taken: readonly TakenDocument[];
+  },
 ): Promise<void> {
   const language = user?.language === undefined ? deps.language : languageOf(user.language);
   const lines: string[] = [];
   for (const { title, outcome } of taken) lines.push(await lineOf(deps, language, title, outcome));
   if (user === undefined || user.closed) lines.push(say(language, "mail.print.unknown"));
   else if (documents.length === 0) lines.push(say(language, "mail.print.nothing"));
-  if (documents.length > mostDocuments) lines.push(say(language, "mail.print.too-many", { n: mostDocuments }));
-  if (strength === "named" && taken.some(({ outcome }) => !isRefusal(outcome))) lines.push(say(language, "mail.print.confirm"));
+  if (documents.length > mostDocuments)
+    lines.push(say(language, "mail.print.too-many", { n: mostDocuments }));
+  if (strength === "named" && taken.some(({ outcome }) => !isRefusal(outcome)))
+    lines.push(say(language, "mail.print.confirm"));
   const address = await publicOrigin(deps);
   await deps.mailer.send({
-    ...{ to: from, language, subject: subject === "" ? say(language, "mail.print.subject") : `Re: ${subject.slice(0, 200)}` },
+    to: from,
+    language,
+    subject: subject === "" ? say(language, "mail.print.subject") : `Re: ${subject.slice(0, 200)}`,
     text: [...lines, ...(address === undefined ? [] : [address])].join("\n\n"),
   });
 }
 
-async function lineOf(deps: Deps, language: Language, title: string, outcome: JobId | Refusal): Promise<string> {
-  if (isRefusal(outcome)) return say(language, "mail.print.refused", { title, sentence: sentence(language, outcome, deps.currency) });
+async function lineOf(
+  deps: Deps,
+  language: Language,
+  title: string,
+  outcome: JobId | Refusal,
+): Promise<string> {
+  if (isRefusal(outcome))
+    return say(language, "mail.print.refused", {
+      title,
+      sentence: sentence(language, outcome, deps.currency),
+    });
   const until = deps.clock.monotonic() + countedMs;
   const jobNow = () => deps.accounting.ask({ name: "job", id: outcome });
   for (let job = jobNow(); job; job = jobNow()) {
     const { facts, problem } = job.document ?? {};
     if (problem !== undefined)
-      return say(language, "mail.print.refused", { title, sentence: sentence(language, refuse(problem), deps.currency) });
+      return say(language, "mail.print.refused", {
+        title,
+        sentence: sentence(language, refuse(problem), deps.currency),
+      });
     if (facts) {
       const [place] = printersForJob(deps, job, language, (await deps.status()).printers);
       if (place?.price === undefined) break;
       const price = formatMoney(language, money(place.price), deps.currency);
-      return say(language, "mail.print.ready", { title, n: facts.pages.length, price, printer: place.title ?? place.printer });
+      return say(language, "mail.print.ready", {
+        title,
+        n: facts.pages.length,
+        price,
+        printer: place.title ?? place.printer,
+      });
     }
     if (deps.clock.monotonic() > until) break;
     await deps.clock.sleep(lookEveryMs);

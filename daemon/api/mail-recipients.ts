@@ -13,7 +13,10 @@ export const languageFor = ({ language }: Pick<Deps, "language">, user: User | u
 type Reachable = User & { readonly email: string };
 
 /** Everybody with one of these roles who has a mail address. */
-export async function peopleWith({ accounting, clock }: Deps, roles: readonly Role[]): Promise<readonly Reachable[]> {
+export async function peopleWith(
+  { accounting, clock }: Deps,
+  roles: readonly Role[],
+): Promise<readonly Reachable[]> {
   const found: Reachable[] = [];
   for (let after: User["id"] | undefined; roles.length > 0; ) {
     const people = accounting.ask({ name: "users-after", limit: peopleAtOnce, ...defined({ after }) });

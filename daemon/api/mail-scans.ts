@@ -16,20 +16,30 @@ export async function scannerOf(
 ): Promise<Scanner | "forged" | "unknown" | undefined> {
   const near = origin && (await scans.scannerAt(origin.address.replace(/^::ffff:/, "")));
   if (near) return near;
-  const named = accounting.ask({ name: "scanning" }).scanners.find(({ mail }) => mail !== undefined && mail.toLowerCase() === from);
+  const named = accounting
+    .ask({ name: "scanning" })
+    .scanners.find(({ mail }) => mail !== undefined && mail.toLowerCase() === from);
   if (!named) return undefined;
   const proven = await proof();
   return proven === "proven" ? named : proven === "unknown" ? "unknown" : "forged";
 }
 
 /** Takes each attachment as a scan. `later`: one of them did not fit, and all come once more: none is kept, or it would be here twice. */
-export async function takeMailedScans({ scans, log }: Deps, { documents }: ReceivedMail, scanner: Scanner): Promise<MailOutcome> {
+export async function takeMailedScans(
+  { scans, log }: Deps,
+  { documents }: ReceivedMail,
+  scanner: Scanner,
+): Promise<MailOutcome> {
   const kept: ScanId[] = [];
   for (const { title, content } of documents) {
     const document = async function* (): AsyncGenerator<Uint8Array> {
       yield content;
     };
-    const taken = await scans.take({ scanner: scanner.name, ...(title === "" ? {} : { name: title }), document: document() });
+    const taken = await scans.take({
+      scanner: scanner.name,
+      ...(title === "" ? {} : { name: title }),
+      document: document(),
+    });
     if (!isRefusal(taken)) kept.push(taken.id);
     else if (taken.refused !== "document-empty") {
       log.warn("a mailed scan was not taken", { scanner: scanner.name, refused: taken.refused });

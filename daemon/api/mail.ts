@@ -8,23 +8,36 @@ import type { Handlers } from "./handler.ts";
 export const mailHandlers: Handlers<typeof mailRoutes> = {
   "GET /api/v1/mail": ({ mailer }, { language }) => ({
     ready: mailer.isSetUp,
-    servers: mailer
-      .servers()
-      .map(({ number, server, failure }) => ({ number, server, ...(failure ? { sentence: failureSentence(language, failure) } : {}) })),
+    servers: mailer.servers().map(({ number, server, failure }) => ({
+      number,
+      server,
+      ...(failure ? { sentence: failureSentence(language, failure) } : {}),
+    })),
     mails: mailer
       .pending()
       .toReversed()
       .map(({ id, mail: { to, subject }, at, tries, nextAt, failedAt, failure }) => ({
-        ...{ id, to, subject, at, tries },
+        id,
+        to,
+        subject,
+        at,
+        tries,
         ...(failedAt === undefined ? { nextAt } : {}),
         ...(failure ? { sentence: failureSentence(language, failure) } : {}),
       })),
   }),
 
   "POST /api/v1/mail/trial": async (deps, { body, language }) => {
-    const mail = { to: body.to, language, subject: say(language, "mail.trial.subject"), text: say(language, "mail.trial.text") };
+    const mail = {
+      to: body.to,
+      language,
+      subject: say(language, "mail.trial.subject"),
+      text: say(language, "mail.trial.text"),
+    };
     const failure = await deps.mailer.attempt(mail, body.server);
-    return failure ? refuse("mail-failed", { detail: `mail-${failure.problem}`, told: failure.told }) : { done: true };
+    return failure
+      ? refuse("mail-failed", { detail: `mail-${failure.problem}`, told: failure.told })
+      : { done: true };
   },
 
   "POST /api/v1/mail/retry": async ({ mailer }) => {

@@ -24,12 +24,18 @@ export const myHandlers: Handlers<typeof myRoutes> = {
 
   "PUT /api/v1/me/password": async (deps, { me, session, body, by, browser }) => {
     const directory = directoryOf(deps, me);
-    if (directory) return refuse("field-synced", { field: "password", name: directory.title ?? directory.name });
+    if (directory)
+      return refuse("field-synced", { field: "password", name: directory.title ?? directory.name });
     // Counted like a sign-in: a browser left open must not be a place to guess at leisure.
     const proved = await deps.signIn.byPassword(me.login, body.before, browser.address);
     if (isRefusal(proved)) return proved;
     const password = await deps.secrets.hashSecret(body.password);
-    const user = await deps.accounting.propose({ name: "change-user", by, user: me.id, change: { password } });
+    const user = await deps.accounting.propose({
+      name: "change-user",
+      by,
+      user: me.id,
+      change: { password },
+    });
     if (isRefusal(user)) return user;
     await endSessions(deps, me, by, session.id);
     return { done: true };
@@ -64,9 +70,15 @@ export const myHandlers: Handlers<typeof myRoutes> = {
     // Printers that are only counted take no documents.
     const used = deps.accounting
       .ask({ name: "printers" })
-      .filter(({ name, uri }) => !uri.startsWith("counted:") && queues.some((queue) => queue.printers.includes(name)));
+      .filter(
+        ({ name, uri }) =>
+          !uri.startsWith("counted:") && queues.some((queue) => queue.printers.includes(name)),
+      );
     return {
-      printers: used.map((printer) => ({ ...myPrinterView(printer, queues, printers), ...ownPrices(deps, me, printer) })),
+      printers: used.map((printer) => ({
+        ...myPrinterView(printer, queues, printers),
+        ...ownPrices(deps, me, printer),
+      })),
       queues: await queueAddresses(deps),
     };
   },
@@ -76,7 +88,9 @@ export const myHandlers: Handlers<typeof myRoutes> = {
 const directoryOf = ({ accounting }: Deps, { password, sources = [] }: User): Source | undefined =>
   password !== undefined
     ? undefined
-    : sources.map(({ name }) => accounting.ask({ name: "source", source: name })).find((source) => source?.kind === "directory");
+    : sources
+        .map(({ name }) => accounting.ask({ name: "source", source: name }))
+        .find((source) => source?.kind === "directory");
 
 function meView(deps: Deps, user: User): MeView {
   const userCredit = deps.accounting.ask({ name: "user-credit", user: user.id });
@@ -101,20 +115,30 @@ function meView(deps: Deps, user: User): MeView {
   };
 }
 
-function ownPrices({ accounting, clock }: Deps, me: User, printer: Printer): Pick<MyPrinterView, "mono" | "colorPrice" | "sheet"> {
+function ownPrices(
+  { accounting, clock }: Deps,
+  me: User,
+  printer: Printer,
+): Pick<MyPrinterView, "mono" | "colorPrice" | "sheet"> {
   const profile = accounting.ask({ name: "price", price: printer.price });
   if (!profile) return {};
   const { mono, color, sheet } = sidePrices(pricesFor(profile, clock.now(), me.groups));
   return { mono, colorPrice: color, ...(sheet > 0 ? { sheet } : {}) };
 }
 
-function myPrinterView(printer: Printer, queues: readonly Queue[], conditions: readonly PrinterCondition[]): MyPrinterView {
+function myPrinterView(
+  printer: Printer,
+  queues: readonly Queue[],
+  conditions: readonly PrinterCondition[],
+): MyPrinterView {
   const { name, title, capabilities } = printer;
   const condition = conditions.find((one) => one.name === name);
   return {
     name,
     ...defined({ title }),
-    ...(capabilities ? { makeModel: capabilities.makeModel, color: capabilities.color, duplex: capabilities.duplex } : {}),
+    ...(capabilities
+      ? { makeModel: capabilities.makeModel, color: capabilities.color, duplex: capabilities.duplex }
+      : {}),
     state: condition?.state ?? "unknown",
     reasons: [...(condition?.reasons ?? [])],
     queues: queues.filter(({ printers }) => printers.includes(name)).map((queue) => queue.name),

@@ -5,8 +5,16 @@ const printerStates = ["idle", "processing", "stopped", "unreachable", "unknown"
 
 export function metrics(status: StatusView): string {
   const gauges: [name: string, help: string, samples: [labels: string, value: number][]][] = [
-    ["quoin_info", "The running version.", [[`{version="${escaped(status.version)}",box="${escaped(status.box)}"}`, 1]]],
-    ["quoin_uptime_seconds", "Since the daemon started.", [["", Math.max(0, Math.round((status.now - status.startedAt) / 1000))]]],
+    [
+      "quoin_info",
+      "The running version.",
+      [[`{version="${escaped(status.version)}",box="${escaped(status.box)}"}`, 1]],
+    ],
+    [
+      "quoin_uptime_seconds",
+      "Since the daemon started.",
+      [["", Math.max(0, Math.round((status.now - status.startedAt) / 1000))]],
+    ],
     ["quoin_jobs_held", "Jobs that wait for their owner.", [["", status.jobs.held]]],
     ["quoin_jobs_unclaimed", "Waiting jobs nobody owns yet.", [["", status.jobs.unclaimed]]],
     ["quoin_jobs_printing", "Jobs with an open reservation.", [["", status.jobs.printing]]],
@@ -18,7 +26,11 @@ export function metrics(status: StatusView): string {
     ["quoin_store_bytes", "Size of the store.", [["", status.store.bytes]]],
     ["quoin_books_rows", "Rows in the books.", [["", status.books.rows]]],
     ["quoin_books_behind_rows", "Rows not yet in the books.", [["", status.books.behind]]],
-    ["quoin_books_sound", "0 when the last verification of the books failed.", [["", status.books.verified?.ok === false ? 0 : 1]]],
+    [
+      "quoin_books_sound",
+      "0 when the last verification of the books failed.",
+      [["", status.books.verified?.ok === false ? 0 : 1]],
+    ],
     [
       "quoin_printer_state",
       "1 for the state a printer is in.",
@@ -38,14 +50,28 @@ export function metrics(status: StatusView): string {
       ]),
     ],
     ["quoin_resident_bytes", "Resident memory of the daemon.", [["", status.memoryBytes]]],
-    ["quoin_loop_longest_seconds", "Longest time since the start that the daemon answered nobody.", [["", status.loop.longestMs / 1000]]],
-    ["quoin_loop_long_count", "Times since the start that this was more than 50 ms.", [["", status.loop.long]]],
+    [
+      "quoin_loop_longest_seconds",
+      "Longest time since the start that the daemon answered nobody.",
+      [["", status.loop.longestMs / 1000]],
+    ],
+    [
+      "quoin_loop_long_count",
+      "Times since the start that this was more than 50 ms.",
+      [["", status.loop.long]],
+    ],
   ];
   return gauges
     .map(([name, help, samples]) =>
-      [`# HELP ${name} ${help}`, `# TYPE ${name} gauge`, ...samples.map(([labels, value]) => `${name}${labels} ${value}`), ""].join("\n"),
+      [
+        `# HELP ${name} ${help}`,
+        `# TYPE ${name} gauge`,
+        ...samples.map(([labels, value]) => `${name}${labels} ${value}`),
+        "",
+      ].join("\n"),
     )
     .join("");
 }
 
-const escaped = (text: string): string => text.replaceAll("\\", "\\\\").replaceAll('"', '\\"').replaceAll("\n", "\\n");
+const escaped = (text: string): string =>
+  text.replaceAll("\\", "\\\\").replaceAll('"', '\\"').replaceAll("\n", "\\n");

@@ -12,7 +12,9 @@ const mostAddresses = 20;
 
 export const myAddressHandlers: Handlers<typeof myAddressRoutes> = {
   "GET /api/v1/me/addresses": ({ accounting }, { me }) => ({
-    addresses: accounting.ask({ name: "queue-tokens", user: me.id }).map(({ user: _user, ...address }) => address),
+    addresses: accounting
+      .ask({ name: "queue-tokens", user: me.id })
+      .map(({ user: _user, ...address }) => address),
   }),
 
   "POST /api/v1/me/addresses": async (deps, { me, body: { queue, device }, by }) => {
@@ -21,9 +23,21 @@ export const myAddressHandlers: Handlers<typeof myAddressRoutes> = {
       return refuse("too-many-addresses", { most: mostAddresses });
     const token = secrets.newToken();
     const id = secrets.tokenHash(token);
-    const made = await accounting.propose({ name: "add-queue-token", by, user: me.id, hash: id, queue, device });
+    const made = await accounting.propose({
+      name: "add-queue-token",
+      by,
+      user: me.id,
+      hash: id,
+      queue,
+      device,
+    });
     if (isRefusal(made)) return made;
-    return { id, uri: await personalUri(deps, queue, token), name: personalName(queue, me.login), ...filesAt(queue, token) };
+    return {
+      id,
+      uri: await personalUri(deps, queue, token),
+      name: personalName(queue, me.login),
+      ...filesAt(queue, token),
+    };
   },
 
   "DELETE /api/v1/me/addresses/{address}": ({ accounting }, { me, params, by }) =>
@@ -31,12 +45,19 @@ export const myAddressHandlers: Handlers<typeof myAddressRoutes> = {
 };
 
 /** Over TLS where the box has it: the token is all there is to it. */
-export async function personalUri(deps: Pick<Deps, "status">, queue: QueueName, token: string): Promise<string> {
+export async function personalUri(
+  deps: Pick<Deps, "status">,
+  queue: QueueName,
+  token: string,
+): Promise<string> {
   const { ipp, ipps } = await deps.status();
   return printAddress(ipps ?? ipp, queue, token);
 }
 
-function filesAt(queue: string, token: string): { profile: string; scripts: { shell: string; powershell: string } } {
+function filesAt(
+  queue: string,
+  token: string,
+): { profile: string; scripts: { shell: string; powershell: string } } {
   const folder = `/add/${encodeURIComponent(queue)}/${token}`;
   return {
     profile: `${folder}/quoin.mobileconfig`,

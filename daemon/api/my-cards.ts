@@ -31,8 +31,11 @@ export const myCardHandlers: Handlers<typeof myCardRoutes> = {
 
   "POST /api/v1/me/cards/reading": (deps, { me, body }) => {
     const { terminal } = body;
-    if (!deps.accounting.ask({ name: "terminal", terminal })) return refuse("no-such-thing", { kind: "terminal", name: terminal });
-    return deps.cardReading.begin(me.id, terminal) ? { done: true } : refuse("still-in-use", { kind: "terminal", name: terminal });
+    if (!deps.accounting.ask({ name: "terminal", terminal }))
+      return refuse("no-such-thing", { kind: "terminal", name: terminal });
+    return deps.cardReading.begin(me.id, terminal)
+      ? { done: true }
+      : refuse("still-in-use", { kind: "terminal", name: terminal });
   },
 
   "DELETE /api/v1/me/cards/reading": (deps, { me }) => {

@@ -7,9 +7,11 @@ import { myJobView, queueFor } from "./my-jobs.ts";
 
 export const myCloudHandlers: Handlers<typeof myCloudRoutes> = {
   "GET /api/v1/me/clouds": ({ clouds }, { me }) => ({
-    clouds: clouds
-      .of(me.id)
-      .map(({ kind, address, access }) => ({ kind, address, ...defined({ login: access?.login, since: access?.since }) })),
+    clouds: clouds.of(me.id).map(({ kind, address, access }) => ({
+      kind,
+      address,
+      ...defined({ login: access?.login, since: access?.since }),
+    })),
   }),
 
   "POST /api/v1/me/clouds/{cloud}/sign-in": ({ clouds }, { me, params }) => clouds.begin(me.id, params.cloud),
@@ -40,7 +42,14 @@ export const myCloudHandlers: Handlers<typeof myCloudRoutes> = {
     if (isRefusal(file)) return file;
     try {
       const title = (body.path.at(-1) ?? "").replace(/(?<=.)\.[^.]{1,8}$/, "");
-      const job = await deps.upload({ user: me, queue, title, address: browser.address, document: file.document, declared: file.type });
+      const job = await deps.upload({
+        user: me,
+        queue,
+        title,
+        address: browser.address,
+        document: file.document,
+        declared: file.type,
+      });
       return isRefusal(job) ? job : myJobView(deps, job, language, (await deps.status()).printers);
     } finally {
       file.close();

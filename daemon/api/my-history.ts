@@ -17,7 +17,11 @@ const services: readonly Service[] = ["copy", "print", "scan", "fax"];
 export const myHistoryHandlers: Handlers<typeof myHistoryRoutes> = {
   "GET /api/v1/me/history": async (deps, { me, query: { before, ...asked } }) => {
     const seen = before === undefined ? undefined : deps.books.endedJob(before);
-    const { jobs, total } = await deps.books.endedJobs({ user: me.id, ...asked, ...(seen ? { before: seen.id } : {}) });
+    const { jobs, total } = await deps.books.endedJobs({
+      user: me.id,
+      ...asked,
+      ...(seen ? { before: seen.id } : {}),
+    });
     return {
       jobs: jobs.map((job) => ({
         ...endedView(deps, job),
@@ -44,7 +48,10 @@ export const myHistoryHandlers: Handlers<typeof myHistoryRoutes> = {
     const since = begin(query.period, deps.clock.now());
     const { services: used, ...use } = await deps.books.use(me.id, since);
     const percents = percentages(services.map((service) => used[service]));
-    const share = (service: Service) => ({ impressions: used[service], percent: percents[services.indexOf(service)] ?? 0 });
+    const share = (service: Service) => ({
+      impressions: used[service],
+      percent: percents[services.indexOf(service)] ?? 0,
+    });
     const { sheetsPerTree, source } = deps.paper;
     return {
       since,

@@ -46,13 +46,22 @@ export const myJobHandlers: Handlers<typeof myJobRoutes> = {
     jobs: accounting
       .ask({ name: "jobs" })
       .filter((job) => isHeld(job) && isUnowned(job) && job.sender.address === browser.address)
-      .map(({ id, createdAt, document }) => ({ id, createdAt, ...(document?.facts ? { impressions: document.facts.pages.length } : {}) })),
+      .map(({ id, createdAt, document }) => ({
+        id,
+        createdAt,
+        ...(document?.facts ? { impressions: document.facts.pages.length } : {}),
+      })),
   }),
 
   "POST /api/v1/me/unclaimed/{job}": async (deps, { me, params, by, browser, language }) => {
     const job = liveJob(deps, params.job);
     if (!job || job.sender.address !== browser.address) return unknownJob(params.job);
-    const sender = { strength: "bound", user: me.id, named: job.sender.named, address: browser.address } as const;
+    const sender = {
+      strength: "bound",
+      user: me.id,
+      named: job.sender.named,
+      address: browser.address,
+    } as const;
     const claimed = await deps.accounting.propose({ name: "claim-job", by, job: job.id, sender });
     return isRefusal(claimed) ? claimed : myJobView(deps, claimed, language, (await deps.status()).printers);
   },
@@ -64,7 +73,9 @@ export const myJobHandlers: Handlers<typeof myJobRoutes> = {
       // Jobs print in the order in which they were sent.
       .sort((a, b) => (a.id < b.id ? -1 : 1));
     const conditions = (await deps.status()).printers;
-    const names = new Set(jobs.flatMap((job) => deps.accounting.ask({ name: "queue", queue: job.queue })?.printers ?? []));
+    const names = new Set(
+      jobs.flatMap((job) => deps.accounting.ask({ name: "queue", queue: job.queue })?.printers ?? []),
+    );
     const places = [...names].map((printer) => {
       const quotes = jobs.flatMap((job) => {
         const quote = deps.accounting.ask({ name: "quote", job: job.id, printer });
@@ -81,12 +92,23 @@ export const myJobHandlers: Handlers<typeof myJobRoutes> = {
             ];
       });
       const total = money(quotes.reduce((sum, { price }) => sum + price, 0));
-      return { printer, state: stateOf(conditions, printer), total, ...missingOf(deps, me.id, total), jobs: quotes };
+      return {
+        printer,
+        state: stateOf(conditions, printer),
+        total,
+        ...missingOf(deps, me.id, total),
+        jobs: quotes,
+      };
     });
     return {
       places: places
         .filter(({ jobs: some }) => some.length > 0)
-        .sort((a, b) => b.jobs.length - a.jobs.length || Number(standsStill(a.state)) - Number(standsStill(b.state)) || a.total - b.total),
+        .sort(
+          (a, b) =>
+            b.jobs.length - a.jobs.length ||
+            Number(standsStill(a.state)) - Number(standsStill(b.state)) ||
+            a.total - b.total,
+        ),
     };
   },
 
@@ -100,25 +122,43 @@ export const myJobHandlers: Handlers<typeof myJobRoutes> = {
     withMine(deps, me, params.job, async (job) => {
       const { activity, agreed, confidential, asSent, fields, options = {}, ...choices } = body;
       const withOptions = changeJobOptions(deps, job, options);
-      const changed = isRefusal(withOptions) ? withOptions : ticketOf({ ...job, ticket: withOptions }, choices);
+      const changed = isRefusal(withOptions)
+        ? withOptions
+        : ticketOf({ ...job, ticket: withOptions }, choices);
       if (isRefusal(changed)) return changed;
       const { asSent: before, ...plain } = changed;
       const ticket: Ticket = (asSent ?? before) ? { ...plain, asSent: true } : plain;
       const asked = confidential === undefined ? {} : { confidential };
       const answers = { ...asked, ...defined({ fields, activity }), ...(agreed ? { agreed } : {}) };
-      const outcome = await deps.accounting.propose({ name: "change-job", by, job: job.id, ticket, ...answers });
-      return isRefusal(outcome) ? outcome : myJobView(deps, outcome, language, (await deps.status()).printers);
+      const outcome = await deps.accounting.propose({
+        name: "change-job",
+        by,
+        job: job.id,
+        ticket,
+        ...answers,
+      });
+      return isRefusal(outcome)
+        ? outcome
+        : myJobView(deps, outcome, language, (await deps.status()).printers);
     }),
 
   "POST /api/v1/me/jobs/{job}/release": async (deps, { me, params, body, by, id, browser }) => {
-    if (!isNear(deps, browser.address, body)) return refuse("not-at-printer", { name: printerName(deps, body.printer) });
+    if (!isNear(deps, browser.address, body))
+      return refuse("not-at-printer", { name: printerName(deps, body.printer) });
     // The key of a request still finds a job that has ended since; only those of others are unknown here.
     const live = liveJob(deps, params.job);
     const over = live ? undefined : jobId(deps, params.job);
     const job = live ?? (over && deps.accounting.ask({ name: "ended-job", id: over })?.job);
     if (!job || (job.sender.user !== me.id && !isShared(deps, me, job))) return unknownJob(params.job);
     const { printer, instead, effect } = body;
-    const reserved = await deps.release({ id, job: job.id, printer, by, shown: money(body.shown), ...defined({ instead, effect }) });
+    const reserved = await deps.release({
+      id,
+      job: job.id,
+      printer,
+      by,
+      shown: money(body.shown),
+      ...defined({ instead, effect }),
+    });
     if (isRefusal(reserved)) return reserved;
     const amount = reserved.holds.reduce((sum, hold) => sum + hold.amount, 0);
     return { reservation: reserved.id, reserved: amount, impressions: reserved.quote.impressions };
@@ -126,11 +166,18 @@ export const myJobHandlers: Handlers<typeof myJobRoutes> = {
 
   "POST /api/v1/me/jobs/{job}/unlock": (deps, { me, params, body, by, session }) =>
     withMine(deps, me, params.job, (job) =>
-      deps.locks.unlock(job.id, body.secret, by, () => deps.accounting.ask({ name: "session", id: session.id }) !== undefined),
+      deps.locks.unlock(
+        job.id,
+        body.secret,
+        by,
+        () => deps.accounting.ask({ name: "session", id: session.id }) !== undefined,
+      ),
     ),
 
   "DELETE /api/v1/me/jobs/{job}": (deps, { me, params, query, by, language }) =>
-    withMine(deps, me, params.job, ({ id }) => deleteSoon(deps, { job: id, by, reason: "deleted by its owner" }, query.undo, language)),
+    withMine(deps, me, params.job, ({ id }) =>
+      deleteSoon(deps, { job: id, by, reason: "deleted by its owner" }, query.undo, language),
+    ),
 
   "POST /api/v1/me/jobs/{job}/stop": (deps, { me, params, by, language }) =>
     withMine(deps, me, params.job, (job) => stopJob(deps, { job: job.id, by }, language)),
@@ -144,26 +191,49 @@ export const myJobHandlers: Handlers<typeof myJobRoutes> = {
   "POST /api/v1/me/documents": async (deps, { me, query, document, declared, language, browser }) => {
     const queue = queueFor(deps, me, query.queue);
     if (!queue) return refuse("no-such-thing", { kind: "queue", name: query.queue ?? "" });
-    if (me.visit !== undefined && deps.accounting.ask({ name: "jobs", user: me.id }).length >= mostVisitDocuments)
+    if (
+      me.visit !== undefined &&
+      deps.accounting.ask({ name: "jobs", user: me.id }).length >= mostVisitDocuments
+    )
       return refuse("spool-quota-reached");
-    const job = await deps.upload({ user: me, queue, title: query.title, address: browser.address, document, declared });
+    const job = await deps.upload({
+      user: me,
+      queue,
+      title: query.title,
+      address: browser.address,
+      document,
+      declared,
+    });
     return isRefusal(job) ? job : myJobView(deps, job, language, (await deps.status()).printers);
   },
 };
 
 /** Queue that the sender names, or else the usual one. People without an account have one of their own. */
-export function queueFor({ accounting, visits }: Deps, me: User, name: QueueName | undefined): Queue | undefined {
+export function queueFor(
+  { accounting, visits }: Deps,
+  me: User,
+  name: QueueName | undefined,
+): Queue | undefined {
   if (me.visit !== undefined) return visits.queue;
   return accounting.ask(name === undefined ? { name: "default-queue" } : { name: "queue", queue: name });
 }
 
 /** Says whether a release comes from the site's network, or from someone who sees the printer's screen. */
-const isNear = (deps: Deps, address: string, { printer, code }: { readonly printer: PrinterName; readonly code?: string }): boolean =>
-  isOnSite(address) || deps.settings.config.people.printFromAnywhere || (code !== undefined && isShownNow(deps, printer, code));
+const isNear = (
+  deps: Deps,
+  address: string,
+  { printer, code }: { readonly printer: PrinterName; readonly code?: string },
+): boolean =>
+  isOnSite(address) ||
+  deps.settings.config.people.printFromAnywhere ||
+  (code !== undefined && isShownNow(deps, printer, code));
 
 /** Says whether its owner lets this user release the job. */
 const isShared = ({ accounting }: Deps, me: User, job: Job): boolean =>
-  isShareable(job) && accounting.ask({ name: "delegations", user: me.id }).some(({ from, to }) => from === job.sender.user && to === me.id);
+  isShareable(job) &&
+  accounting
+    .ask({ name: "delegations", user: me.id })
+    .some(({ from, to }) => from === job.sender.user && to === me.id);
 
 /** Hides jobs of other users as if they did not exist. */
 function withMine<A>(deps: Deps, me: User, ref: JobRef, act: (job: Job) => A): A | Refusal {
@@ -172,7 +242,12 @@ function withMine<A>(deps: Deps, me: User, ref: JobRef, act: (job: Job) => A): A
 }
 
 /** A job as its owner sees it in the portal: its options and, while it is held, its printers with their prices. */
-export function myJobView(deps: Deps, job: Job, language: Language, conditions: readonly PrinterCondition[]): MyJobView {
+export function myJobView(
+  deps: Deps,
+  job: Job,
+  language: Language,
+  conditions: readonly PrinterCondition[],
+): MyJobView {
   const facts = job.document?.facts;
   const lock = deps.locks.of(job);
   const inks = facts ? tallyOfCopy(facts, { ...job.ticket, color: "auto" }) : [];
@@ -211,13 +286,18 @@ function extrasOf({ accounting }: Deps): Pick<MyJobView, "extras"> {
 function askedOf({ accounting }: Deps, job: Job): Pick<MyJobView, "asked"> {
   const user = job.sender.user && accounting.ask({ name: "user", id: job.sender.user });
   const isAsked = user && user.asksActivity === true && hasChoice(user);
-  const own = isAsked ? accounting.ask({ name: "activities-of", user: user.id, search: job.activity ?? "", limit: 1 }).activities : [];
+  const own = isAsked
+    ? accounting.ask({ name: "activities-of", user: user.id, search: job.activity ?? "", limit: 1 })
+        .activities
+    : [];
   const isOpen = isAsked && (job.activity === undefined || own[0]?.name !== job.activity);
   const quote = job.agreed ? undefined : accounting.ask({ name: "quote", job: job.id });
   const agree = quote && !isRefusal(quote) ? quote.ruled?.asks : undefined;
   const lacks = lacking(accounting.ask({ name: "job-fields" }), job.fields) !== undefined;
   if (!isOpen && !lacks && agree === undefined) return {};
-  const activities = isOpen ? accounting.ask({ name: "activities-of", user: user.id, limit: mostChoices }).activities : [];
+  const activities = isOpen
+    ? accounting.ask({ name: "activities-of", user: user.id, limit: mostChoices }).activities
+    : [];
   return {
     asked: {
       ...(isOpen ? { activities: activities.map(({ name }) => name) } : {}),
@@ -232,13 +312,23 @@ function goesAlone({ accounting }: Deps, job: Job): boolean {
   const mode = accounting.ask({ name: "queue", queue: job.queue })?.mode;
   const owner = job.sender.user && accounting.ask({ name: "user", id: job.sender.user });
   const isAutomatic = mode === "tracked" || (mode === "direct" && owner?.release !== "manual");
-  return isAutomatic && atLeast(job.sender.strength, "bound") && !isSentTwice(job) && job.document?.problem === undefined;
+  return (
+    isAutomatic &&
+    atLeast(job.sender.strength, "bound") &&
+    !isSentTwice(job) &&
+    job.document?.problem === undefined
+  );
 }
 
-function finishingIn({ accounting }: Deps, { queue, ticket }: Job): Pick<MyJobView, "finishing" | "finishings"> {
+function finishingIn(
+  { accounting }: Deps,
+  { queue, ticket }: Job,
+): Pick<MyJobView, "finishing" | "finishings"> {
   const { finishing = "none" } = ticket;
   const printers = accounting.ask({ name: "queue", queue })?.printers ?? [];
-  const able = finishingsOf(printers.map((printer) => accounting.ask({ name: "printer", printer })?.capabilities));
+  const able = finishingsOf(
+    printers.map((printer) => accounting.ask({ name: "printer", printer })?.capabilities),
+  );
   return { finishing, finishings: finishings.filter((each) => each === finishing || able.includes(each)) };
 }
 
@@ -247,9 +337,13 @@ function paperIn({ accounting }: Deps, { queue, ticket }: Job): Pick<MyJobView, 
   const paper = size === undefined ? "own" : size in chosenPapers ? (size as ChosenPaper) : "other";
   const printers = accounting.ask({ name: "queue", queue })?.printers ?? [];
   const there = new Set(
-    printers.flatMap((printer) => accounting.ask({ name: "printer", printer })?.capabilities?.media ?? []).map((media) => mediaSize(media)),
+    printers
+      .flatMap((printer) => accounting.ask({ name: "printer", printer })?.capabilities?.media ?? [])
+      .map((media) => mediaSize(media)),
   );
-  const able = (Object.keys(chosenPapers) as ChosenPaper[]).filter((each) => there.has(each) || each === paper);
+  const able = (Object.keys(chosenPapers) as ChosenPaper[]).filter(
+    (each) => there.has(each) || each === paper,
+  );
   return { paper, papers: ["own", ...able, ...(paper === "other" ? (["other"] as const) : [])] };
 }
 

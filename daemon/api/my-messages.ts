@@ -11,7 +11,9 @@ import type { Handlers } from "./handler.ts";
 
 export const myMessageHandlers: Handlers<typeof myMessageRoutes> = {
   "GET /api/v1/me/messages": (deps, { me, language }) => {
-    const messages = deps.accounting.ask({ name: "messages", user: me.id }).filter((message) => isFresh(message, deps.clock.now()));
+    const messages = deps.accounting
+      .ask({ name: "messages", user: me.id })
+      .filter((message) => isFresh(message, deps.clock.now()));
     return { messages: messages.map((message) => ({ ...message, sentence: told(deps, language, message) })) };
   },
 
@@ -48,7 +50,14 @@ function noticesOf({ accounting, mailer }: Deps, { notices = {}, mailed = [], em
 }
 
 /** A name that was written from right to left leaves the sentence its direction. */
-const isolated = (title: string): string => `\u2068${title.replace(/[\u200e\u200f\u202a-\u202e\u2066-\u2069]/g, "")}\u2069`;
+const isolated = (title: string): string =>
+  `\u2068${title.replace(/[\u200e\u200f\u202a-\u202e\u2066-\u2069]/g, "")}\u2069`;
 
 const told = ({ currency, zone }: Deps, language: Language, message: Message): string =>
-  messageSentence(language, message, currency, isolated(message.title || say(language, "portal.untitled")), zone);
+  messageSentence(
+    language,
+    message,
+    currency,
+    isolated(message.title || say(language, "portal.untitled")),
+    zone,
+  );

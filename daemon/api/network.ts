@@ -14,7 +14,11 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
   "GET /api/v1/network": async (deps) => {
     const { interfaces, nameServers, timeServers, ...facts } = await deps.network.facts();
     const saved = await deps.network.plan();
-    const plan = saved && { ...saved, nameServers: [...saved.nameServers], timeServers: [...saved.timeServers] };
+    const plan = saved && {
+      ...saved,
+      nameServers: [...saved.nameServers],
+      timeServers: [...saved.timeServers],
+    };
     return {
       ...facts,
       interfaces: interfaces.map((one) => ({ ...one, addresses: [...one.addresses] })),
@@ -22,10 +26,12 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
       timeServers: [...timeServers],
       ...defined({
         proxy: deps.network.proxy(),
-        authorities: parseCertificates(deps.settings.config.network.authority ?? "")?.map(({ subject, validToDate }) => ({
-          name: nameIn(subject),
-          until: validToDate.getTime(),
-        })),
+        authorities: parseCertificates(deps.settings.config.network.authority ?? "")?.map(
+          ({ subject, validToDate }) => ({
+            name: nameIn(subject),
+            until: validToDate.getTime(),
+          }),
+        ),
         plan,
         unconfirmed: deps.network.pending(),
         syslog: deps.settings.config.log.syslog,
@@ -39,7 +45,10 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
   },
 
   "PUT /api/v1/network": async (deps, { body, browser }) => {
-    const applied = await deps.network.apply({ ...body, ...defined({ vlan: body.vlan ?? body.fixed?.vlan }) });
+    const applied = await deps.network.apply({
+      ...body,
+      ...defined({ vlan: body.vlan ?? body.fixed?.vlan }),
+    });
     if (isRefusal(applied)) return applied;
     const { confirm } = applied;
     if (confirm === undefined) return { done: true };
@@ -50,7 +59,8 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
     return { done: true, confirm: { page, withinMs: confirm.withinMs } };
   },
 
-  "POST /api/v1/network/confirmation": async (deps, { body }) => (await deps.network.confirm(body.token)) ?? { done: true },
+  "POST /api/v1/network/confirmation": async (deps, { body }) =>
+    (await deps.network.confirm(body.token)) ?? { done: true },
 
   "POST /api/v1/network/trial": async (deps, { body, language }) => {
     const { network, accounting } = deps;
@@ -66,7 +76,8 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
     return { ok: tried.ok, sentence: sentenceOf(language, tried) };
   },
 
-  "POST /api/v1/clock/confirmation": async (deps, { body }) => (await deps.time.confirm(body.now)) ?? clockView(deps.time.trust()),
+  "POST /api/v1/clock/confirmation": async (deps, { body }) =>
+    (await deps.time.confirm(body.now)) ?? clockView(deps.time.trust()),
 };
 
 function sentenceOf(language: Language, { said, facts = {} }: NetworkTestResult): string {

@@ -3,7 +3,13 @@ import { resolve, sep } from "node:path";
 import { recoveryKey } from "../backup/index.ts";
 import { isOnOtherDisk, localFolder } from "../backup/folders.ts";
 import { defined } from "../domain/defined.ts";
-import { type BackupFailure, type BackupPlan, type BackupSecrets, isRunning, type NightlyBackup } from "../domain/nightly-backup.ts";
+import {
+  type BackupFailure,
+  type BackupPlan,
+  type BackupSecrets,
+  isRunning,
+  type NightlyBackup,
+} from "../domain/nightly-backup.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import { serverOf, typedFolder } from "../domain/scan.ts";
 import { backupFailureFacts } from "../words/backup-failure.ts";
@@ -30,18 +36,25 @@ export const nightlyBackupHandlers: Handlers<typeof nightlyBackupRoutes> = {
       password: body.password === undefined ? undefined : secrets.seal(body.password),
     });
     const set = await accounting.propose({
-      ...{ name: "set-nightly-backup", by, plan, secrets: sealed },
+      name: "set-nightly-backup",
+      by,
+      plan,
+      secrets: sealed,
       ...defined({ version: body.version }),
     });
     if (isRefusal(set)) return set;
     // A first backup is due at once: a mistake shows while its author is there.
-    void nightlyBackups.runDue().catch((error: unknown) => log.error("the nightly backup did not begin", { error }));
+    void nightlyBackups
+      .runDue()
+      .catch((error: unknown) => log.error("the nightly backup did not begin", { error }));
     return { ...viewOf(deps, language), ...defined({ key }) };
   },
 
-  "DELETE /api/v1/nightly-backup": ({ accounting }, { by }) => accounting.propose({ name: "remove-nightly-backup", by }),
+  "DELETE /api/v1/nightly-backup": ({ accounting }, { by }) =>
+    accounting.propose({ name: "remove-nightly-backup", by }),
 
-  "POST /api/v1/nightly-backup/run": async (deps, { language }) => (await deps.nightlyBackups.run()) ?? viewOf(deps, language),
+  "POST /api/v1/nightly-backup/run": async (deps, { language }) =>
+    (await deps.nightlyBackups.run()) ?? viewOf(deps, language),
 };
 
 interface TypedPlan extends Partial<Pick<BackupPlan, "at" | "folder" | "user" | "keep">> {
@@ -49,18 +62,24 @@ interface TypedPlan extends Partial<Pick<BackupPlan, "at" | "folder" | "user" | 
 }
 
 /** Refused where nothing could be written, or where the password of one server would go to another. */
-async function planOf(deps: Deps, before: NightlyBackup | undefined, typed: TypedPlan): Promise<BackupPlan | Refusal> {
+async function planOf(
+  deps: Deps,
+  before: NightlyBackup | undefined,
+  typed: TypedPlan,
+): Promise<BackupPlan | Refusal> {
   const folder = typed.folder === undefined ? before?.folder : folderTyped(typed.folder);
   if (folder === undefined) return refuse("bad-input", { field: "folder", detail: "missing" });
   const { at = before?.at ?? usual.at, keep = before?.keep ?? usual.keep } = typed;
   const plan = { at, keep, folder, zone: deps.zone };
   if (folder.startsWith("//")) {
     const isElsewhere = before?.folder.startsWith("//") && serverOf(before.folder) !== serverOf(folder);
-    if (isElsewhere && typed.password === undefined) return refuse("bad-input", { field: "password", detail: "missing" });
+    if (isElsewhere && typed.password === undefined)
+      return refuse("bad-input", { field: "password", detail: "missing" });
     return { ...plan, ...defined({ user: typed.user ?? before?.user }) };
   }
   if (!folder.startsWith("/")) return refuse("bad-input", { field: "folder", detail: "backup-folder" });
-  if (`${folder}${sep}`.startsWith(`${resolve(deps.data)}${sep}`)) return refuse("bad-input", { field: "folder", detail: "own-data" });
+  if (`${folder}${sep}`.startsWith(`${resolve(deps.data)}${sep}`))
+    return refuse("bad-input", { field: "folder", detail: "own-data" });
   // An observer makes none: what its own disks hold says nothing.
   if (deps.accounting.ask({ name: "box", id: deps.box })?.role === "observer") return refuse("box-observes");
   if (folder === before?.folder) return { ...plan, ...defined({ otherDisk: before.otherDisk }) };
@@ -82,7 +101,14 @@ function viewOf({ accounting, clock }: Deps, language: Language): NightlyBackupV
   const { at, folder, user, keep, otherDisk = false, paused = false, version = 1, files, failure } = backup;
   const [last] = files;
   return {
-    plan: { at, folder, keep, paused, sameDisk: !otherDisk && !folder.startsWith("//"), ...defined({ user }) },
+    plan: {
+      at,
+      folder,
+      keep,
+      paused,
+      sameDisk: !otherDisk && !folder.startsWith("//"),
+      ...defined({ user }),
+    },
     version,
     running: isRunning(backup, clock.now()),
     ...defined({
@@ -92,7 +118,10 @@ function viewOf({ accounting, clock }: Deps, language: Language): NightlyBackupV
   };
 }
 
-function failureView({ at, problem }: BackupFailure, language: Language): NonNullable<NightlyBackupView["failure"]> {
+function failureView(
+  { at, problem }: BackupFailure,
+  language: Language,
+): NonNullable<NightlyBackupView["failure"]> {
   const facts = backupFailureFacts(language, problem);
   return { at, problem, sentence: say(language, "doctor.backup-failed", facts), remedy: facts.remedy };
 }

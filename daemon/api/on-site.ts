@@ -2,7 +2,11 @@
 import { BlockList, isIPv6 } from "node:net";
 import { networkInterfaces } from "node:os";
 
-type OwnAddresses = readonly { readonly address: string; readonly family: string; readonly internal?: boolean }[];
+type OwnAddresses = readonly {
+  readonly address: string;
+  readonly family: string;
+  readonly internal?: boolean;
+}[];
 
 const privateNetworks = [
   ["10.0.0.0", 8],
@@ -19,10 +23,14 @@ const privateNetworks = [
 const siteBits = { IPv4: 16, IPv6: 48 } as const;
 
 /** "" is the box's own socket. */
-export function isOnSite(address: string, own: OwnAddresses = Object.values(networkInterfaces()).flatMap((all) => all ?? [])): boolean {
+export function isOnSite(
+  address: string,
+  own: OwnAddresses = Object.values(networkInterfaces()).flatMap((all) => all ?? []),
+): boolean {
   if (address === "") return true;
   const site = new BlockList();
-  for (const [network, bits] of privateNetworks) site.addSubnet(network, bits, isIPv6(network) ? "ipv6" : "ipv4");
+  for (const [network, bits] of privateNetworks)
+    site.addSubnet(network, bits, isIPv6(network) ? "ipv6" : "ipv4");
   for (const each of own) {
     // A network around ::1 would hold every IPv4 address, which are compared in their IPv6 form.
     if (each.internal) continue;

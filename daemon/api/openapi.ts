@@ -3,7 +3,16 @@ import { z } from "zod";
 import { say } from "../words/index.ts";
 import { contract, type RouteName } from "./contract/index.ts";
 import { described } from "./contract/described.ts";
-import type { ApiDocument, Content, Method, Operation, Parameter, Schema, Response, SecurityScheme } from "./contract/document.ts";
+import type {
+  ApiDocument,
+  Content,
+  Method,
+  Operation,
+  Parameter,
+  Schema,
+  Response,
+  SecurityScheme,
+} from "./contract/document.ts";
 import type { Route, RouteAudience } from "./contract/route.ts";
 import { subjectOf, subjects } from "./contract/subjects.ts";
 import { problemType, type AccessProblemCode, doorStatus } from "./problems.ts";
@@ -55,9 +64,15 @@ function operation(name: RouteName, route: Route, components: Components): Opera
     ],
     ...bodyOf(route, components),
     responses: {
-      200: { description: route.lines ? "One JSON value a line" : "Done", content: answerOf(route, components) },
+      200: {
+        description: route.lines ? "One JSON value a line" : "Done",
+        content: answerOf(route, components),
+      },
       ...refusedBefore(route, !name.startsWith("GET ")),
-      default: { description: "Whatever else it says no with (RFC 9457)", content: { [problemType]: { schema: referTo("Problem") } } },
+      default: {
+        description: "Whatever else it says no with (RFC 9457)",
+        content: { [problemType]: { schema: referTo("Problem") } },
+      },
     },
   };
 }
@@ -79,14 +94,27 @@ const passphrase: Parameter = {
 };
 
 function bodyOf({ body, document }: Route, components: Components): Pick<Operation, "requestBody"> {
-  if (document) return { requestBody: { required: true, content: Object.fromEntries(document.map((type) => [type, { schema: bytes }])) } };
+  if (document)
+    return {
+      requestBody: {
+        required: true,
+        content: Object.fromEntries(document.map((type) => [type, { schema: bytes }])),
+      },
+    };
   if (!body) return {};
-  return { requestBody: { required: true, content: { "application/json": { schema: schemaOf(body, "input", components) } } } };
+  return {
+    requestBody: {
+      required: true,
+      content: { "application/json": { schema: schemaOf(body, "input", components) } },
+    },
+  };
 }
 
 function answerOf({ answer, file, lines }: Route, components: Components): Content {
   if (file) return { "application/octet-stream": { schema: bytes } };
-  return { [lines ? "application/x-ndjson" : "application/json"]: { schema: schemaOf(answer, "output", components) } };
+  return {
+    [lines ? "application/x-ndjson" : "application/json"]: { schema: schemaOf(answer, "output", components) },
+  };
 }
 
 /** A file as it is. OpenAPI 3.1 would leave its schema empty; generators of clients still go by this form of 3.0. */
@@ -100,7 +128,11 @@ const operationId = (name: string): string =>
     .replaceAll(/[^a-z0-9]+/g, "-")
     .replace(/-$/, "");
 
-function parameters(shape: z.ZodObject | undefined, place: "path" | "query", components: Components): Parameter[] {
+function parameters(
+  shape: z.ZodObject | undefined,
+  place: "path" | "query",
+  components: Components,
+): Parameter[] {
   if (!shape) return [];
   const schema = schemaOf(shape, "input", components);
   return Object.entries(schema.properties ?? {}).map(([name, property]) => ({
@@ -117,7 +149,10 @@ function schemaOf(shape: z.ZodType, io: "input" | "output", components: Componen
     $schema: _version,
     $defs,
     ...schema
-  } = z.toJSONSchema(shape, { io, unrepresentable: "any" }) as Schema & { $schema?: string; $defs?: Components };
+  } = z.toJSONSchema(shape, { io, unrepresentable: "any" }) as Schema & {
+    $schema?: string;
+    $defs?: Components;
+  };
   for (const [id, definition] of Object.entries($defs ?? {})) components[id] = referring(definition);
   const id = z.globalRegistry.get(shape)?.id;
   if (id === undefined) return referring(schema);
@@ -128,7 +163,8 @@ function schemaOf(shape: z.ZodType, io: "input" | "output", components: Componen
 
 const referTo = (id: string): Schema => ({ $ref: `#/components/schemas/${id}` });
 
-const referring = (schema: Schema): Schema => JSON.parse(JSON.stringify(schema).replaceAll("#/$defs/", "#/components/schemas/")) as Schema;
+const referring = (schema: Schema): Schema =>
+  JSON.parse(JSON.stringify(schema).replaceAll("#/$defs/", "#/components/schemas/")) as Schema;
 
 const problemSchema: Schema = {
   type: "object",
@@ -140,14 +176,20 @@ const problemSchema: Schema = {
     detail: { type: "string", description: "A sentence for people, in the caller's language" },
     code: {
       type: "string",
-      enum: [...new Set([...Object.keys(refusals), ...Object.keys(faults), ...Object.keys(doorStatus)])].sort(),
+      enum: [
+        ...new Set([...Object.keys(refusals), ...Object.keys(faults), ...Object.keys(doorStatus)]),
+      ].sort(),
     },
     kind: { type: "string", enum: ["refusal", "fault"] },
     retry: { type: "string", enum: ["now", "later", "never"] },
     with: { type: "object", additionalProperties: { type: ["string", "number"] } },
     errors: {
       type: "array",
-      items: { type: "object", required: ["field", "detail"], properties: { field: { type: "string" }, detail: { type: "string" } } },
+      items: {
+        type: "object",
+        required: ["field", "detail"],
+        properties: { field: { type: "string" }, detail: { type: "string" } },
+      },
     },
   },
 };
@@ -169,9 +211,13 @@ function refusedBefore(route: Route, changes: boolean): Record<string, Response>
   );
 }
 
-function codesBefore({ who, params, query, body, once }: Route, changes: boolean): (AccessProblemCode | RefusalCode)[] {
+function codesBefore(
+  { who, params, query, body, once }: Route,
+  changes: boolean,
+): (AccessProblemCode | RefusalCode)[] {
   const isKnown = who === "person" || who === "kiosk" || who === "operator";
-  const isShut: AccessProblemCode[] = who === "person" || who === "kiosk" ? ["not-a-person"] : ["not-allowed", "not-authorized"];
+  const isShut: AccessProblemCode[] =
+    who === "person" || who === "kiosk" ? ["not-a-person"] : ["not-allowed", "not-authorized"];
   return [
     ...(params || query || body || once ? (["bad-input"] as const) : []),
     ...(who === "anyone" ? [] : (["not-authenticated", ...isShut] as const)),
@@ -184,10 +230,19 @@ function codesBefore({ who, params, query, body, once }: Route, changes: boolean
   ];
 }
 
-const cookie = (name: string, description: string): SecurityScheme => ({ type: "apiKey", in: "cookie", name, description });
+const cookie = (name: string, description: string): SecurityScheme => ({
+  type: "apiKey",
+  in: "cookie",
+  name,
+  description,
+});
 
 const securitySchemes = {
-  token: { type: "http", scheme: "bearer", description: "What stands in secrets/api-token in the box's data directory" },
+  token: {
+    type: "http",
+    scheme: "bearer",
+    description: "What stands in secrets/api-token in the box's data directory",
+  },
   session: cookie(cookieName("session", false), "Set by POST /api/v1/session over HTTP"),
   sessionOverTls: cookie(cookieName("session", true), "Set by POST /api/v1/session over HTTPS"),
   kiosk: cookie(cookieName("kiosk", false), "Set by POST /api/v1/kiosk over HTTP"),
@@ -196,7 +251,8 @@ const securitySchemes = {
     type: "apiKey",
     in: "header",
     name: pageHeader,
-    description: "Beside a cookie, with whatever changes something: `csrf` of GET /api/v1/session; for a screen any word",
+    description:
+      "Beside a cookie, with whatever changes something: `csrf` of GET /api/v1/session; for a screen any word",
   },
 } as const satisfies Record<string, SecurityScheme>;
 

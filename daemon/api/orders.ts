@@ -26,10 +26,14 @@ export const orderHandlers: Handlers<typeof orderRoutes> = {
   }),
 
   "PUT /api/v1/orders/{order}/quote": (deps, { params, body, by }) =>
-    withOrder(deps, params.order, ({ user }) => deps.accounting.propose({ name: "quote-order", by, user, order: params.order, ...body })),
+    withOrder(deps, params.order, ({ user }) =>
+      deps.accounting.propose({ name: "quote-order", by, user, order: params.order, ...body }),
+    ),
 
   "PUT /api/v1/orders/{order}/state": (deps, { params, body, by }) =>
-    withOrder(deps, params.order, ({ user }) => deps.accounting.propose({ name: "finish-order", by, user, order: params.order, ...body })),
+    withOrder(deps, params.order, ({ user }) =>
+      deps.accounting.propose({ name: "finish-order", by, user, order: params.order, ...body }),
+    ),
 
   "GET /api/v1/me/orders": ({ accounting }, { me }) => {
     const { open, papers, bindings } = accounting.ask({ name: "print-room" }) ?? noPrintRoom;
@@ -43,23 +47,43 @@ export const orderHandlers: Handlers<typeof orderRoutes> = {
     const job = liveJob(deps, ref);
     if (job?.sender.user !== me.id) return unknownJob(ref);
     const order = uuidv7(deps.clock.now(), deps.random) as OrderId;
-    const placed = await deps.accounting.propose({ name: "place-order", by, user: me.id, order, job: job.id, wish });
+    const placed = await deps.accounting.propose({
+      name: "place-order",
+      by,
+      user: me.id,
+      order,
+      job: job.id,
+      wish,
+    });
     return isRefusal(placed) ? placed : myView(placed);
   },
 
   "PUT /api/v1/me/orders/{order}": async ({ accounting }, { me, params, body, by }) => {
-    const answered = await accounting.propose({ name: "answer-order", by, user: me.id, order: params.order, ...body });
+    const answered = await accounting.propose({
+      name: "answer-order",
+      by,
+      user: me.id,
+      order: params.order,
+      ...body,
+    });
     return isRefusal(answered) ? answered : myView(answered);
   },
 };
 
 const roomView = ({ open, papers, bindings, version = 0 } = noPrintRoom) => ({
-  ...{ open, version },
+  open,
+  version,
   papers: [...papers],
   bindings: [...bindings],
 });
 
-const myView = ({ user: _user, attribution: _attribution, pages: _pages, quotas: _quotas, ...order }: PrintRoomOrder): MyOrderView => order;
+const myView = ({
+  user: _user,
+  attribution: _attribution,
+  pages: _pages,
+  quotas: _quotas,
+  ...order
+}: PrintRoomOrder): MyOrderView => order;
 
 /** Orders of people whom the operator may not see do not exist. */
 async function withOrder(
@@ -68,7 +92,8 @@ async function withOrder(
   act: (order: PrintRoomOrder) => Promise<PrintRoomOrder | Refusal>,
 ): Promise<MyOrderView | Refusal> {
   const order = deps.accounting.ask({ name: "orders" }).find((each) => each.id === id);
-  if (!order || !deps.accounting.ask({ name: "user", id: order.user })) return refuse("no-such-thing", { kind: "order", name: id });
+  if (!order || !deps.accounting.ask({ name: "user", id: order.user }))
+    return refuse("no-such-thing", { kind: "order", name: id });
   const after = await act(order);
   return isRefusal(after) ? after : myView(after);
 }
@@ -83,8 +108,11 @@ function orderView({ accounting }: Deps, order: PrintRoomOrder): OrderView | und
   const room = accounting.ask({ name: "print-room" }) ?? noPrintRoom;
   return {
     ...myView(order),
-    ...{ login: user.login, name: user.name },
+    login: user.login,
+    name: user.name,
     ...(known ? { estimate: estimateOf(known, order, room), impressions: known.impressions } : {}),
-    printers: able.filter((printer) => !isRefusal(accounting.ask({ name: "quote", job: order.job, printer }))),
+    printers: able.filter(
+      (printer) => !isRefusal(accounting.ask({ name: "quote", job: order.job, printer })),
+    ),
   };
 }

@@ -72,7 +72,9 @@ export function addPages(app: FastifyInstance, isNew: () => boolean): void {
   addBuiltFiles(app, "/pages/assets/", join(built, "assets"), { isKept: true });
   for (const [address, face] of Object.entries(faces)) {
     const show = async (_request: unknown, reply: FastifyReply): Promise<FastifyReply> =>
-      isNew() && !shownBefore.has(address) ? reply.redirect(firstSteps) : showPage(reply, await readFile(join(built, face, "index.html")));
+      isNew() && !shownBefore.has(address)
+        ? reply.redirect(firstSteps)
+        : showPage(reply, await readFile(join(built, face, "index.html")));
     app.get(address, show);
     // Below /add are files (`daemon/api/installers.ts`).
     if (address !== "/" && address !== "/add") app.get(`${address}/*`, show);
@@ -89,8 +91,11 @@ export function addPages(app: FastifyInstance, isNew: () => boolean): void {
 
 /** The manual needs no sign-in: it also explains how to sign in. */
 function addManual(app: FastifyInstance): void {
-  for (const language of languages) addBuiltFiles(app, `/help/pictures/${language}/`, join(built, "help/pictures", language));
-  app.get("/help", async (request, reply) => reply.redirect(`/help/${languageOf(request.headers["accept-language"])}/`));
+  for (const language of languages)
+    addBuiltFiles(app, `/help/pictures/${language}/`, join(built, "help/pictures", language));
+  app.get("/help", async (request, reply) =>
+    reply.redirect(`/help/${languageOf(request.headers["accept-language"])}/`),
+  );
   for (const language of languages) {
     const folder = join(built, "help", language);
     app.get(`/help/${language}`, async (_request, reply) => reply.redirect(`/help/${language}/`));
@@ -99,7 +104,9 @@ function addManual(app: FastifyInstance): void {
     );
     app.get<{ Params: { "*": string } }>(`/help/${language}/*`, async (request, reply) => {
       const name = request.params["*"] || "index";
-      const page = /^[a-z-]+$/.test(name) ? await readFile(join(folder, `${name}.html`)).catch(() => undefined) : undefined;
+      const page = /^[a-z-]+$/.test(name)
+        ? await readFile(join(folder, `${name}.html`)).catch(() => undefined)
+        : undefined;
       return showPage(reply.code(page ? 200 : 404), page ?? (await readFile(join(folder, "nowhere.html"))));
     });
   }

@@ -14,8 +14,17 @@ export const paperHandlers: Handlers<typeof paperRoutes> = {
   "GET /api/v1/papers/{paper}": async (deps, { params: { paper: name }, query }) => {
     const paper = name === "accessibility" ? await statementOf(deps) : privacyRegister(registerFacts(deps));
     if (query.as === "pdf")
-      return { name: `${name}.pdf`, type: "application/pdf", body: await paperFile({ paper, day: common(deps).day }) };
-    return { name: `${name}.html`, type: "text/html; charset=utf-8", body: Buffer.from(paperPage(paper)), isShown: true };
+      return {
+        name: `${name}.pdf`,
+        type: "application/pdf",
+        body: await paperFile({ paper, day: common(deps).day }),
+      };
+    return {
+      name: `${name}.html`,
+      type: "text/html; charset=utf-8",
+      body: Buffer.from(paperPage(paper)),
+      isShown: true,
+    };
   },
 };
 
@@ -34,7 +43,8 @@ async function statementOf(deps: Deps) {
 }
 
 const hostOf = (address: string): string => URL.parse(address)?.host ?? address;
-const named = (name: string, address: string | undefined): string => (address === undefined ? name : `${name} (${hostOf(address)})`);
+const named = (name: string, address: string | undefined): string =>
+  address === undefined ? name : `${name} (${hostOf(address)})`;
 
 function registerFacts(deps: Deps): RegisterFacts {
   const { accounting, settings } = deps;
@@ -58,7 +68,15 @@ function registerFacts(deps: Deps): RegisterFacts {
   };
 }
 
-type Exchanges = "directories" | "signInServices" | "paymentProviders" | "mailServers" | "webhooks" | "programs" | "mailsReports" | "scans";
+type Exchanges =
+  | "directories"
+  | "signInServices"
+  | "paymentProviders"
+  | "mailServers"
+  | "webhooks"
+  | "programs"
+  | "mailsReports"
+  | "scans";
 
 /** Senders and receivers of personal data. */
 function exchangesOf({ accounting, settings, clock }: Deps): Pick<RegisterFacts, Exchanges> {
@@ -77,10 +95,17 @@ function exchangesOf({ accounting, settings, clock }: Deps): Pick<RegisterFacts,
       .map(({ provider }) => provider),
     mailServers: [mail, mail.second, mail.third].flatMap(({ server: name }) => name ?? []),
     webhooks: [...new Set(accounting.ask({ name: "webhooks" }).map(({ url }) => hostOf(url)))],
-    programs: accounting.ask({ name: "api-keys" }).flatMap(({ name, endsAt = Infinity }) => (endsAt > clock.now() ? [name] : [])),
+    programs: accounting
+      .ask({ name: "api-keys" })
+      .flatMap(({ name, endsAt = Infinity }) => (endsAt > clock.now() ? [name] : [])),
     mailsReports: accounting.ask({ name: "report-mails" }).length > 0,
     ...(scanners.length > 0
-      ? { scans: { days: scans.keepDays, ...defined({ folder: server, faxes: scanners.find(({ ifax }) => ifax)?.ifax }) } }
+      ? {
+          scans: {
+            days: scans.keepDays,
+            ...defined({ folder: server, faxes: scanners.find(({ ifax }) => ifax)?.ifax }),
+          },
+        }
       : {}),
   };
 }
@@ -90,9 +115,15 @@ function openWaysOf({ settings }: Deps): readonly string[] {
   const ways: readonly (readonly [boolean, string])[] = [
     [listen.lpd !== undefined, "Envoi par LPD activé"],
     [listen.raw !== undefined, "Envoi direct (port 9100) activé"],
-    [mailToPrint.listen !== undefined && !mailToPrint.onlyEncrypted, "Documents acceptés par e-mail sans chiffrement"],
+    [
+      mailToPrint.listen !== undefined && !mailToPrint.onlyEncrypted,
+      "Documents acceptés par e-mail sans chiffrement",
+    ],
     [scans.ftp !== undefined, "Numérisations reçues par FTP"],
-    [[mail, mail.second, mail.third].some(({ server, encryption }) => server && encryption === "none"), "E-mails envoyés sans chiffrement"],
+    [
+      [mail, mail.second, mail.third].some(({ server, encryption }) => server && encryption === "none"),
+      "E-mails envoyés sans chiffrement",
+    ],
   ];
   return ways.flatMap(([isOpen, way]) => (isOpen ? [way] : []));
 }

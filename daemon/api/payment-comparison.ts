@@ -25,7 +25,9 @@ export async function compareWithPayments(
   await deps.books.caughtUp();
   const named = await findNamed(deps, contract, lines);
   const credited = [...named.values()].filter(isCredited);
-  const others = (await creditedOnSameDays(deps, credited)).filter((payment) => payment.contract === contract && !named.has(payment.id));
+  const others = (await creditedOnSameDays(deps, credited)).filter(
+    (payment) => payment.contract === contract && !named.has(payment.id),
+  );
   const users = new Map([...named.values(), ...others].map(({ id, user }) => [id as string, user]));
   return compareStatement(lines, [...credited, ...others], deps.zone).map((difference) => {
     const user = users.get(difference.payment);
@@ -35,7 +37,11 @@ export async function compareWithPayments(
 }
 
 /** Finds the payments that the lines name. For one that is paid there and not here, the provider is asked first. */
-async function findNamed(deps: Deps, contract: ContractName, lines: readonly StatementLine[]): Promise<ReadonlyMap<string, Payment>> {
+async function findNamed(
+  deps: Deps,
+  contract: ContractName,
+  lines: readonly StatementLine[],
+): Promise<ReadonlyMap<string, Payment>> {
   const { accounting, payments, clock } = deps;
   // Older rows name no contract, and a contract may have been entered again under another name.
   const isOurs = ({ contract: own }: Payment): boolean =>
@@ -55,7 +61,10 @@ async function findNamed(deps: Deps, contract: ContractName, lines: readonly Sta
 }
 
 /** Returns all credited payments that began on a day on which one of these did. */
-async function creditedOnSameDays({ payments, clock, zone }: Deps, credited: readonly Payment[]): Promise<readonly Payment[]> {
+async function creditedOnSameDays(
+  { payments, clock, zone }: Deps,
+  credited: readonly Payment[],
+): Promise<readonly Payment[]> {
   const days = new Map(credited.map(({ at }) => [dateAt(at, zone), at]));
   const found = new Map<PaymentId, Payment>();
   let searchedUntil = 0;

@@ -14,7 +14,13 @@ import { paymentProviders, providerNamed } from "../payments/registry.ts";
 import { readStatement } from "../payments/statement-file.ts";
 import { type Language, say } from "../words/index.ts";
 import { runContractTrial } from "./contract-trial.ts";
-import type { MyPaymentView, PaymentContractView, PaymentProviderView, paymentRoutes, PaymentView } from "./contract/payments.ts";
+import type {
+  MyPaymentView,
+  PaymentContractView,
+  PaymentProviderView,
+  paymentRoutes,
+  PaymentView,
+} from "./contract/payments.ts";
 import type { Deps } from "./deps.ts";
 import type { Handlers } from "./handler.ts";
 import { compareWithPayments } from "./payment-comparison.ts";
@@ -26,8 +32,12 @@ export const paymentHandlers: Handlers<typeof paymentRoutes> = {
   "GET /api/v1/payment-contracts": async (deps, { language }) => {
     const origin = await publicOrigin(deps);
     return {
-      contracts: deps.accounting.ask({ name: "payment-contracts" }).map((contract) => contractView(deps, contract, origin)),
-      providers: Object.entries(paymentProviders).map(([name, provider]) => providerView(deps, name, provider, language)),
+      contracts: deps.accounting
+        .ask({ name: "payment-contracts" })
+        .map((contract) => contractView(deps, contract, origin)),
+      providers: Object.entries(paymentProviders).map(([name, provider]) =>
+        providerView(deps, name, provider, language),
+      ),
     };
   },
 
@@ -36,7 +46,12 @@ export const paymentHandlers: Handlers<typeof paymentRoutes> = {
     const before = deps.accounting.ask({ name: "payment-contract", contract: name });
     const of = chosen ?? before?.provider ?? "";
     const provider = providerNamed(of);
-    if (!provider) return refuse("bad-input", { field: "provider", detail: "options", options: Object.keys(paymentProviders).join(", ") });
+    if (!provider)
+      return refuse("bad-input", {
+        field: "provider",
+        detail: "options",
+        options: Object.keys(paymentProviders).join(", "),
+      });
     const account = accountOf(deps, name, provider, { ...before?.fields, ...typed });
     const refused = misfit(provider, account, typed, before !== undefined);
     if (refused) return refused;
@@ -46,7 +61,9 @@ export const paymentHandlers: Handlers<typeof paymentRoutes> = {
       by,
       contract: {
         ...rest,
-        ...{ name, provider: of, fields: plainFields(provider, account) },
+        name,
+        provider: of,
+        fields: plainFields(provider, account),
         // A secret that only voters know says nothing here: the mode stays.
         mode: isKnown(provider, account) ? provider.modeOf(account) : (before?.mode ?? "test"),
       },
@@ -57,11 +74,15 @@ export const paymentHandlers: Handlers<typeof paymentRoutes> = {
   },
 
   "DELETE /api/v1/payment-contracts/{contract}": ({ accounting }, { params: { contract }, by }) => {
-    if (!accounting.ask({ name: "payment-contract", contract })) return refuse("no-such-thing", { kind: "contract", name: contract });
+    if (!accounting.ask({ name: "payment-contract", contract }))
+      return refuse("no-such-thing", { kind: "contract", name: contract });
     // Payments that are open there are asked for with its secrets.
     const isUsed = accounting
       .ask({ name: "payments-open" })
-      .some((payment) => payment.contract === contract && (payment.state === "open" || payment.state === "pending"));
+      .some(
+        (payment) =>
+          payment.contract === contract && (payment.state === "open" || payment.state === "pending"),
+      );
     if (isUsed) return refuse("still-in-use", { kind: "contract", name: contract });
     return accounting.propose({ name: "remove-payment-contract", by, contract });
   },
@@ -72,12 +93,16 @@ export const paymentHandlers: Handlers<typeof paymentRoutes> = {
   "GET /api/v1/payments": async (deps, { query: { state, search, after, limit } }) => {
     if (search !== undefined) {
       const found = await paymentNamed(deps, search);
-      const payments = isRefusal(found) || (state ?? found.state) !== found.state ? [] : [paymentView(deps, found)];
+      const payments =
+        isRefusal(found) || (state ?? found.state) !== found.state ? [] : [paymentView(deps, found)];
       return { payments, total: payments.length };
     }
     await deps.books.caughtUp();
     // One more than asked for tells of a next page.
-    const { payments, total } = deps.payments.records.list({ limit: limit + 1, ...defined({ state, before: after }) });
+    const { payments, total } = deps.payments.records.list({
+      limit: limit + 1,
+      ...defined({ state, before: after }),
+    });
     const page = payments.slice(0, limit);
     const next = payments.length > limit ? page.at(-1)?.id : undefined;
     return { payments: page.map((payment) => paymentView(deps, payment)), total, ...defined({ next }) };
@@ -101,20 +126,36 @@ export const paymentHandlers: Handlers<typeof paymentRoutes> = {
     if (isRefusal(payment)) return payment;
     const { id, user, state, reversed = 0, reinstatements } = payment;
     if (state !== "paid") return refuse("no-such-thing", { kind: "payment", name: id });
-    if (total <= reversed) return { balance: deps.accounting.ask({ name: "user-credit", user })?.balance ?? 0 };
+    if (total <= reversed)
+      return { balance: deps.accounting.ask({ name: "user-credit", user })?.balance ?? 0 };
     const act = reversalOf(id, total, reinstatements);
-    return deps.accounting.propose({ name: "reverse-payment", by, id: act, payment: id, user, total, reason });
+    return deps.accounting.propose({
+      name: "reverse-payment",
+      by,
+      id: act,
+      payment: id,
+      user,
+      total,
+      reason,
+    });
   },
 
   ...paymentFindingHandlers,
 
-  "POST /api/v1/payment-contracts/{contract}/statement": async (deps, { params: { contract }, document, language }) => {
+  "POST /api/v1/payment-contracts/{contract}/statement": async (
+    deps,
+    { params: { contract }, document, language },
+  ) => {
     const { accounting, clock, currency, payments } = deps;
-    if (!accounting.ask({ name: "payment-contract", contract })) return refuse("no-such-thing", { kind: "contract", name: contract });
+    if (!accounting.ask({ name: "payment-contract", contract }))
+      return refuse("no-such-thing", { kind: "contract", name: contract });
     const rows = await readSheetApart(document, clock);
     if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
     await deps.books.caughtUp();
-    const file = readStatement(rows, { currency, amountHere: (id) => payments.records.find(id as PaymentId)?.amount });
+    const file = readStatement(rows, {
+      currency,
+      amountHere: (id) => payments.records.find(id as PaymentId)?.amount,
+    });
     if (!file) return refuse("bad-input", { field: "file", detail: "no-statement" });
     const { lines, refused, others, inCents } = file;
     return {
@@ -128,20 +169,34 @@ export const paymentHandlers: Handlers<typeof paymentRoutes> = {
   },
 
   "GET /api/v1/me/payments": (deps, { me }) => ({
-    ways: deps.payments.offers(me, hasPermission(me, "settings.change")).flatMap(({ name, title, provider, amounts, mode }) => {
-      const known = providerNamed(provider);
-      const least = known?.least(deps.currency) ?? 0;
-      return known
-        ? [{ contract: name, title: title ?? known.title, least, amounts: offeredAmounts(amounts, least), trial: mode !== "live" }]
-        : [];
-    }),
-    payments: deps.payments.records.listOf(me.id, mostMine).map((payment) => myPaymentView(deps, payment, deps.clock.now())),
+    ways: deps.payments
+      .offers(me, hasPermission(me, "settings.change"))
+      .flatMap(({ name, title, provider, amounts, mode }) => {
+        const known = providerNamed(provider);
+        const least = known?.least(deps.currency) ?? 0;
+        return known
+          ? [
+              {
+                contract: name,
+                title: title ?? known.title,
+                least,
+                amounts: offeredAmounts(amounts, least),
+                trial: mode !== "live",
+              },
+            ]
+          : [];
+      }),
+    payments: deps.payments.records
+      .listOf(me.id, mostMine)
+      .map((payment) => myPaymentView(deps, payment, deps.clock.now())),
     coins: deps.accounting.ask({ name: "tills" }).some(({ till }) => till.automatic),
     transfers: deps.accounting.ask({ name: "transfers" }),
   }),
 
   "POST /api/v1/me/payments": async (deps, { me, body: { contract, amount }, browser, language }) => {
-    const isOffered = deps.payments.offers(me, hasPermission(me, "settings.change")).some(({ name }) => name === contract);
+    const isOffered = deps.payments
+      .offers(me, hasPermission(me, "settings.change"))
+      .some(({ name }) => name === contract);
     const origin = browser.origin ?? (await publicOrigin(deps));
     if (!isOffered || origin === undefined) return refuse("payment-off");
     const notified = (await publicOrigin(deps)) ?? origin;
@@ -167,7 +222,12 @@ async function paymentNamed({ books, payments }: Deps, name: string): Promise<Pa
 }
 
 /** Contract as its provider needs it; secrets that were not typed come from the store, where this box has them. */
-function accountOf({ accounting, secrets }: Deps, contract: ContractName, { fields }: PaymentProvider, typed: Account): Account {
+function accountOf(
+  { accounting, secrets }: Deps,
+  contract: ContractName,
+  { fields }: PaymentProvider,
+  typed: Account,
+): Account {
   const sealed = accounting.ask({ name: "payment-secrets", contract });
   return Object.fromEntries(
     fields.map(({ name, secret, options }) => {
@@ -181,48 +241,89 @@ const isKnown = ({ fields }: PaymentProvider, account: Account): boolean =>
   fields.every(({ name, secret, optional }) => !secret || optional || account[name] !== undefined);
 
 /** Reason why a provider would not know such a contract. */
-function misfit({ fields }: PaymentProvider, account: Account, typed: Account, isKept: boolean): Refusal | undefined {
+function misfit(
+  { fields }: PaymentProvider,
+  account: Account,
+  typed: Account,
+  isKept: boolean,
+): Refusal | undefined {
   const unknown = Object.keys(typed).find((name) => !fields.some((field) => field.name === name));
   if (unknown !== undefined) return refuse("bad-input", { field: unknown, detail: "unknown" });
   for (const { name, pattern, optional, secret } of fields) {
     const value = account[name];
     // An observer cannot see a secret that is there.
-    if (value === undefined && !optional && !(secret && isKept)) return refuse("bad-input", { field: name, detail: "missing" });
-    if (value !== undefined && !pattern.test(value)) return refuse("bad-input", { field: name, detail: "characters" });
-    if (name === "address" && value !== undefined && !isSafeAddress(value)) return refuse("bad-input", { field: name, detail: "https" });
+    if (value === undefined && !optional && !(secret && isKept))
+      return refuse("bad-input", { field: name, detail: "missing" });
+    if (value !== undefined && !pattern.test(value))
+      return refuse("bad-input", { field: name, detail: "characters" });
+    if (name === "address" && value !== undefined && !isSafeAddress(value))
+      return refuse("bad-input", { field: name, detail: "https" });
   }
   return undefined;
 }
 
 const plainFields = ({ fields }: PaymentProvider, account: Account): Record<string, string> =>
-  Object.fromEntries(fields.flatMap(({ name, secret }) => (secret || !account[name] ? [] : [[name, account[name]]])));
+  Object.fromEntries(
+    fields.flatMap(({ name, secret }) => (secret || !account[name] ? [] : [[name, account[name]]])),
+  );
 
 const secretsIn = ({ secrets }: Deps, { fields }: PaymentProvider, typed: Account): Record<string, string> =>
-  Object.fromEntries(fields.flatMap(({ name, secret }) => (secret && typed[name] ? [[name, secrets.seal(typed[name])]] : [])));
+  Object.fromEntries(
+    fields.flatMap(({ name, secret }) => (secret && typed[name] ? [[name, secrets.seal(typed[name])]] : [])),
+  );
 
-function contractView(deps: Deps, contract: PaymentContract, origin: string | undefined): PaymentContractView {
+function contractView(
+  deps: Deps,
+  contract: PaymentContract,
+  origin: string | undefined,
+): PaymentContractView {
   const { name, offered = false, version = 1, fields, amounts, ...rest } = contract;
   const problem = deps.payments.failure(name);
   return {
     ...rest,
-    ...{ name, offered, version, fields: { ...fields }, amounts: [...amounts] },
+    name,
+    offered,
+    version,
+    fields: { ...fields },
+    amounts: [...amounts],
     secrets: Object.keys(deps.accounting.ask({ name: "payment-secrets", contract: name })),
-    ...(origin === undefined ? {} : { notification: `${origin}/payments/${name}/notification`, back: `${origin}/payments/${name}/return` }),
+    ...(origin === undefined
+      ? {}
+      : {
+          notification: `${origin}/payments/${name}/notification`,
+          back: `${origin}/payments/${name}/return`,
+        }),
     ...defined({ problem }),
   };
 }
 
-const providerView = ({ currency }: Deps, name: string, provider: PaymentProvider, language: Language): PaymentProviderView => ({
-  ...{ name, title: provider.title, least: provider.least(currency), registersAddress: provider.registersAddress },
+const providerView = (
+  { currency }: Deps,
+  name: string,
+  provider: PaymentProvider,
+  language: Language,
+): PaymentProviderView => ({
+  name,
+  title: provider.title,
+  least: provider.least(currency),
+  registersAddress: provider.registersAddress,
   fields: provider.fields.map(({ name: field, label, secret, optional, options = [] }: ContractField) => ({
-    ...{ name: field, label: label[language], secret: secret === true, optional: optional === true },
+    name: field,
+    label: label[language],
+    secret: secret === true,
+    optional: optional === true,
     options: options.map((option) => ({ value: option.value, label: option.label[language] })),
   })),
 });
 
 const briefOf = ({ accounting }: Deps, { id, at, amount, state, mode, reversed, contract }: Payment) => ({
-  ...{ id, at, amount, state, trial: mode !== "live" },
-  provider: providerNamed(accounting.ask({ name: "payment-contract", contract })?.provider ?? "")?.title ?? contract,
+  id,
+  at,
+  amount,
+  state,
+  trial: mode !== "live",
+  provider:
+    providerNamed(accounting.ask({ name: "payment-contract", contract })?.provider ?? "")?.title ?? contract,
   ...defined({ reversed }),
 });
 
@@ -232,14 +333,18 @@ function paymentView(deps: Deps, payment: Payment): PaymentView {
   const user = accounting.ask({ name: "user", id });
   return {
     ...briefOf(deps, payment),
-    ...{ contract, login: user?.login ?? "", name: user?.name ?? "" },
+    contract,
+    login: user?.login ?? "",
+    name: user?.name ?? "",
     ...defined({ reference, doubt, reported }),
   };
 }
 
 const myPaymentView = (deps: Deps, payment: Payment, now: number): MyPaymentView => ({
   ...briefOf(deps, payment),
-  ...(payment.state === "open" && payment.page !== undefined && now < payment.until ? { page: payment.page } : {}),
+  ...(payment.state === "open" && payment.page !== undefined && now < payment.until
+    ? { page: payment.page }
+    : {}),
   ...(payment.state === "paid" && payment.mode === "live" ? { receipt: rowId(creditOf(payment.id), 0) } : {}),
 });
 
@@ -272,13 +377,18 @@ export function addPayments(app: FastifyInstance, deps: Deps): void {
       scope.route({
         method,
         url: "/payments/:contract/return",
-        handler: ({ url }, reply) => reply.redirect(`/my/account?paid=${url.endsWith("?canceled=1") ? "not" : "back"}`, 303),
+        handler: ({ url }, reply) =>
+          reply.redirect(`/my/account?paid=${url.endsWith("?canceled=1") ? "not" : "back"}`, 303),
       });
     }
   });
 }
 
-async function hear({ payments }: Deps, request: ContractRequest, reply: FastifyReply): Promise<FastifyReply> {
+async function hear(
+  { payments }: Deps,
+  request: ContractRequest,
+  reply: FastifyReply,
+): Promise<FastifyReply> {
   const signature = request.headers["stripe-signature"];
   const heard = await payments.receive(request.params.contract, {
     query: request.url.split("?").slice(1).join("?"),

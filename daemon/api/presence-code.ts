@@ -18,12 +18,13 @@ const codeAt = ({ secrets }: Parts, printer: PrinterName, turn: number): string 
 const turnOf = ({ clock }: Parts): number => Math.floor(clock.now() / changesEveryMs);
 
 /** Code that the screen of a printer shows now. */
-export const presenceCode = (parts: Parts, printer: PrinterName): string => codeAt(parts, printer, turnOf(parts));
+export const presenceCode = (parts: Parts, printer: PrinterName): string =>
+  codeAt(parts, printer, turnOf(parts));
 
 /** Says whether a code is the printer's present one or one of its last few; each is compared in constant time. */
 export function isShownNow(parts: Parts, printer: PrinterName, code: string): boolean {
   const given = Buffer.from(code);
-  return Array.from({ length: lastsFor }, (_, ago) => Buffer.from(codeAt(parts, printer, turnOf(parts) - ago))).some(
-    (shown) => shown.length === given.length && timingSafeEqual(shown, given),
-  );
+  return Array.from({ length: lastsFor }, (_, ago) =>
+    Buffer.from(codeAt(parts, printer, turnOf(parts) - ago)),
+  ).some((shown) => shown.length === given.length && timingSafeEqual(shown, given));
 }

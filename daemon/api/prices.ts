@@ -8,19 +8,32 @@ import type { Deps } from "./deps.ts";
 import type { Handlers } from "./handler.ts";
 
 export const priceHandlers: Handlers<typeof priceRoutes> = {
-  "GET /api/v1/prices": (deps) => ({ prices: deps.accounting.ask({ name: "prices" }).map((profile) => priceView(deps, profile)) }),
+  "GET /api/v1/prices": (deps) => ({
+    prices: deps.accounting.ask({ name: "prices" }).map((profile) => priceView(deps, profile)),
+  }),
 
   "PUT /api/v1/prices/{price}": async (deps, { params, body, by }) => {
     const { version, from: day, ...prices } = body;
     const seen = version === undefined ? {} : { version };
-    const from = day === undefined ? {} : ({ from: day === "never" ? "never" : beginningOf(day, deps.zone) } as const);
-    const outcome = await deps.accounting.propose({ name: "set-price", by, profile: { name: params.price, ...prices, ...from }, ...seen });
+    const from =
+      day === undefined ? {} : ({ from: day === "never" ? "never" : beginningOf(day, deps.zone) } as const);
+    const outcome = await deps.accounting.propose({
+      name: "set-price",
+      by,
+      profile: { name: params.price, ...prices, ...from },
+      ...seen,
+    });
     return isRefusal(outcome) ? outcome : priceView(deps, outcome);
   },
 
   "DELETE /api/v1/prices/{price}": (deps, { params, by }) => {
     const printers = deps.accounting.ask({ name: "printers" }).filter(({ price }) => price === params.price);
-    return deps.accounting.propose({ name: "remove-price", by, price: params.price, usedBy: printers.map(({ name }) => name) });
+    return deps.accounting.propose({
+      name: "remove-price",
+      by,
+      price: params.price,
+      usedBy: printers.map(({ name }) => name),
+    });
   },
 };
 
@@ -28,7 +41,8 @@ function priceView({ clock, zone }: Pick<Deps, "clock" | "zone">, profile: Price
   const now = clock.now();
   const { name, version = 1, ...prices } = pricesAt(profile, now);
   const { next } = profile;
-  const coming = next && next.from > now ? { next: { day: dayAt(next.from, zone), ...pricesView(next) } } : {};
+  const coming =
+    next && next.from > now ? { next: { day: dayAt(next.from, zone), ...pricesView(next) } } : {};
   return { name, version, ...pricesView(prices), ...coming };
 }
 

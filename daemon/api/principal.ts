@@ -6,7 +6,15 @@ import { actorOfKey, type ApiKey, keyPrefix } from "../domain/api-key.ts";
 import type { TerminalName } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { hasPermission, type Permission, scopesHave } from "../domain/permissions.ts";
-import { afterWrongTry, type BrowserSession, isAdministrator, type Lock, lockedUntil, type TryLimit, type User } from "../domain/user.ts";
+import {
+  afterWrongTry,
+  type BrowserSession,
+  isAdministrator,
+  type Lock,
+  lockedUntil,
+  type TryLimit,
+  type User,
+} from "../domain/user.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Random } from "../runtime/random.ts";
 import type { RouteAudience } from "./contract/route.ts";
@@ -24,7 +32,8 @@ const actorNames = { owner: "cli", operator: "api", kiosk: "kiosk", anonymous: "
 
 /** Author of an act: users act for themselves as users, and for others as operators. */
 export function actorOf(principal: Principal, who: RouteAudience): Actor {
-  if (principal.kind === "person") return { kind: who === "person" ? "user" : "operator", name: principal.user.login };
+  if (principal.kind === "person")
+    return { kind: who === "person" ? "user" : "operator", name: principal.user.login };
   if (principal.kind === "key") return { kind: "operator", name: actorOfKey(principal.key.name) };
   return { kind: "operator", name: actorNames[principal.kind] };
 }
@@ -42,10 +51,14 @@ export function may(principal: Principal, who: RouteAudience, permission?: Permi
       return principal.kind === who;
     case "operator":
       if (principal.kind === "person")
-        return permission === undefined ? isAdministrator(principal.user) : hasPermission(principal.user, permission);
+        return permission === undefined
+          ? isAdministrator(principal.user)
+          : hasPermission(principal.user, permission);
       if (principal.kind === "key") {
         const { key, reads } = principal;
-        return permission === undefined ? key.scopes.includes("administrator") : scopesHave(key.scopes, permission, reads);
+        return permission === undefined
+          ? key.scopes.includes("administrator")
+          : scopesHave(key.scopes, permission, reads);
       }
       return principal.kind === "owner" || principal.kind === "operator";
     case "owner":
@@ -96,7 +109,11 @@ export class TokenVerifier {
   }
 
   /** `until`: this address has been wrong too often and must wait. */
-  enter(authorization: string | undefined, address: string, reads = true): Principal | { readonly until: number } {
+  enter(
+    authorization: string | undefined,
+    address: string,
+    reads = true,
+  ): Principal | { readonly until: number } {
     const until = lockedUntil(this.#wrong.get(address), wrongTokens, this.#clock.now());
     if (until !== undefined) return { until };
     const shown = /^Bearer +([\x21-\x7e]{1,256})$/i.exec(authorization ?? "")?.[1];

@@ -23,13 +23,30 @@ export const printOfferHandlers: Handlers<typeof printOfferRoutes> = {
     const { accounting } = deps;
     const printers = accounting.ask({ name: "printers" });
     const desk = printers.find(({ uri }) => uri === countedUri(query.server, query.printer));
-    const queue = desk && accounting.ask({ name: "queues" }).find((one) => one.mode === "pull" && one.printers.includes(desk.name));
-    const other = printers.find(({ name, uri }) => queue?.printers.includes(name) && !uri.startsWith("counted:"));
+    const queue =
+      desk &&
+      accounting
+        .ask({ name: "queues" })
+        .find((one) => one.mode === "pull" && one.printers.includes(desk.name));
+    const other = printers.find(
+      ({ name, uri }) => queue?.printers.includes(name) && !uri.startsWith("counted:"),
+    );
     const user = accounting.ask({ name: "user-by-name", typed: query.login, present: true });
-    const ticket = withCupsOptions({ ...plainTicket, copies: query.copies, sides: query.sides }, query.options);
+    const ticket = withCupsOptions(
+      { ...plainTicket, copies: query.copies, sides: query.sides },
+      query.options,
+    );
     if (!desk || !queue || !other || !user || !ticket) return {};
     const source = { mailed: "named", source: "ipp" } as const;
-    const sent = await deps.upload({ user, queue, title: query.title, address: browser.address, document, declared, ...source });
+    const sent = await deps.upload({
+      user,
+      queue,
+      title: query.title,
+      address: browser.address,
+      document,
+      declared,
+      ...source,
+    });
     if (isRefusal(sent)) return {};
     const saved = await savedAt(deps, { sent, desk, other, user, ticket }).catch(async (error: unknown) => {
       await withdraw(deps, sent.id);
@@ -69,20 +86,37 @@ interface OfferedPrint {
 }
 
 /** Difference of the prices; undefined where the document cannot be printed there. */
-async function savedAt({ accounting, clock, box }: Deps, { sent, desk, other, user, ticket }: OfferedPrint): Promise<Money | undefined> {
+async function savedAt(
+  { accounting, clock, box }: Deps,
+  { sent, desk, other, user, ticket }: OfferedPrint,
+): Promise<Money | undefined> {
   const document = await described({ accounting, clock }, sent.id);
   if (!document?.facts) return undefined;
   // The box is the author of the change: the key of a print server changes no jobs.
-  const changed = await accounting.propose({ name: "change-job", by: { kind: "box", name: box }, job: sent.id, ticket });
+  const changed = await accounting.propose({
+    name: "change-job",
+    by: { kind: "box", name: box },
+    job: sent.id,
+    ticket,
+  });
   if (isRefusal(changed)) return undefined;
   const there = accounting.ask({ name: "quote", job: sent.id, printer: other.name });
   const profile = accounting.ask({ name: "price", price: desk.price });
   if (isRefusal(there) || !profile) return undefined;
-  return money(quote(document.facts, ticket, pricesFor(profile, clock.now(), user.groups)).total - there.total);
+  return money(
+    quote(document.facts, ticket, pricesFor(profile, clock.now(), user.groups)).total - there.total,
+  );
 }
 
-async function described({ accounting, clock }: Pick<Deps, "accounting" | "clock">, id: JobId): Promise<Job["document"]> {
-  for (const until = clock.monotonic() + readWithinMs; clock.monotonic() < until; await clock.sleep(lookEveryMs)) {
+async function described(
+  { accounting, clock }: Pick<Deps, "accounting" | "clock">,
+  id: JobId,
+): Promise<Job["document"]> {
+  for (
+    const until = clock.monotonic() + readWithinMs;
+    clock.monotonic() < until;
+    await clock.sleep(lookEveryMs)
+  ) {
     const document = accounting.ask({ name: "job", id })?.document;
     if (document?.facts || document?.problem) return document;
   }
@@ -101,14 +135,33 @@ interface Offer {
 async function offer({ accounting, box }: Deps, { job, desk, other, user, saved }: Offer): Promise<void> {
   const by = { kind: "box", name: box } as const;
   const refusal = refuse("rule-redirects", { name: displayName(other), saved });
-  await accounting.propose({ name: "record-refusal", by, job: job.id, printer: desk.name as PrinterName, refusal });
-  await accounting.propose({ name: "tell-refusal", by, user: user.id, title: job.title, refusal, job: job.id, strength: "named" });
+  await accounting.propose({
+    name: "record-refusal",
+    by,
+    job: job.id,
+    printer: desk.name as PrinterName,
+    refusal,
+  });
+  await accounting.propose({
+    name: "tell-refusal",
+    by,
+    user: user.id,
+    title: job.title,
+    refusal,
+    job: job.id,
+    strength: "named",
+  });
 }
 
 async function withdraw({ accounting, box }: Deps, job: JobId): Promise<void> {
   const waits = accounting.ask({ name: "job", id: job });
   if (waits && isHeld(waits))
-    await accounting.propose({ name: "cancel-job", by: { kind: "box", name: box }, job, reason: "printed elsewhere" });
+    await accounting.propose({
+      name: "cancel-job",
+      by: { kind: "box", name: box },
+      job,
+      reason: "printed elsewhere",
+    });
 }
 
 /** `taken`: it prints, or printed, at the other printer. */

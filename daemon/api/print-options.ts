@@ -25,12 +25,20 @@ export const listJobOptions = (deps: Pick<Deps, "accounting">, job: Job): Option
   optionChoices(job.ticket, printersOf(deps, job));
 
 /** Returns the ticket with these values, or refuses one that no printer of the job's queue has. */
-export const changeJobOptions = (deps: Pick<Deps, "accounting">, job: Job, values: OptionValues): Ticket | Refusal =>
+export const changeJobOptions = (
+  deps: Pick<Deps, "accounting">,
+  job: Job,
+  values: OptionValues,
+): Ticket | Refusal =>
   checkOptionValues(values, printersOf(deps, job)) ?? withOptionValues(job.ticket, values);
 
 /** Describes the options of a printer, and the paper in its trays. */
-export function printerOptionsView(printer: Capabilities): Pick<PrinterView, "finishes" | "options" | "loaded"> {
-  const entries = optionNames.map((name) => [name, [...valuesOffered([printer], name)]] as const).filter(([, values]) => values.length > 0);
+export function printerOptionsView(
+  printer: Capabilities,
+): Pick<PrinterView, "finishes" | "options" | "loaded"> {
+  const entries = optionNames
+    .map((name) => [name, [...valuesOffered([printer], name)]] as const)
+    .filter(([, values]) => values.length > 0);
   const options: PrinterView["options"] = Object.fromEntries(entries);
   return {
     ...(options.staple || options.punch ? { finishes: true } : {}),

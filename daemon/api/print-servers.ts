@@ -27,7 +27,9 @@ export const printServerHandlers: Handlers<typeof printServerRoutes> = {
     const found = windowsQueues(listed);
     if (found.length === 0) return refuse("bad-input", { field: "file", detail: "no-print-server" });
     const printers = deps.accounting.ask({ name: "printers" });
-    const taken = new Set<string>([...printers, ...deps.accounting.ask({ name: "queues" })].map(({ name }) => name));
+    const taken = new Set<string>(
+      [...printers, ...deps.accounting.ask({ name: "queues" })].map(({ name }) => name),
+    );
     const lpdPort = deps.settings.config.listen.lpd?.port;
     return {
       queues: found.map(({ why, ...queue }) => {
@@ -65,7 +67,9 @@ export const printServerHandlers: Handlers<typeof printServerRoutes> = {
 
 async function sheetRows({ clock }: Deps, bytes: Uint8Array) {
   const rows = await readSheetApart(once(bytes), clock);
-  return typeof rows === "string" ? refuse("bad-input", { field: "file", detail: `list-${rows}` }) : rowsOfSheet(rows);
+  return typeof rows === "string"
+    ? refuse("bad-input", { field: "file", detail: `list-${rows}` })
+    : rowsOfSheet(rows);
 }
 
 async function* once(bytes: Uint8Array): AsyncGenerator<Uint8Array> {

@@ -1,5 +1,10 @@
 // The accounting code of a printer, between the API and its record. No answer tells a code.
-import { type CodeMake, type CodeSecret, fitsMake, type PrinterAccounting } from "../domain/accounting-code.ts";
+import {
+  type CodeMake,
+  type CodeSecret,
+  fitsMake,
+  type PrinterAccounting,
+} from "../domain/accounting-code.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
 import type { Secrets } from "../people/secrets.ts";
 import { unsealCode } from "../printing/printers/accounting-codes.ts";
@@ -19,13 +24,19 @@ export function readAccounting(
 ): PrinterAccounting | "none" | Refusal {
   const { make } = input;
   if (make === "none") return "none";
-  if (make === "other" && !/^ipps?:/.test(uri)) return refuse("bad-input", { field: "accounting.make", detail: "code-needs-ipp" });
+  if (make === "other" && !/^ipps?:/.test(uri))
+    return refuse("bad-input", { field: "accounting.make", detail: "code-needs-ipp" });
   const kept = before && unsealCode(secrets, before);
   const code = input.code ?? kept?.code ?? "";
   const account = input.account ?? kept?.account ?? "";
-  if (!fitsMake(make, code)) return refuse("bad-input", { field: "accounting.code", detail: "accounting-code" });
+  if (!fitsMake(make, code))
+    return refuse("bad-input", { field: "accounting.code", detail: "accounting-code" });
   const secret: CodeSecret = account === "" ? { code } : { code, account };
   const isSame = before !== undefined && JSON.stringify(kept) === JSON.stringify(secret);
   const payers = input.payers ?? before?.payers;
-  return { make, ...(payers ? { payers: true } : {}), sealed: isSame ? before.sealed : secrets.seal(JSON.stringify(secret)) };
+  return {
+    make,
+    ...(payers ? { payers: true } : {}),
+    sealed: isSame ? before.sealed : secrets.seal(JSON.stringify(secret)),
+  };
 }

@@ -22,7 +22,9 @@ import { unexplained } from "./unexplained.ts";
 export const printerHandlers: Handlers<typeof printerRoutes> = {
   "GET /api/v1/printers": async (deps) => {
     const conditions = (await deps.status()).printers;
-    return { printers: deps.accounting.ask({ name: "printers" }).map((printer) => printerView(printer, conditions)) };
+    return {
+      printers: deps.accounting.ask({ name: "printers" }).map((printer) => printerView(printer, conditions)),
+    };
   },
 
   "GET /api/v1/printers/{printer}": async (deps, { params }) => {
@@ -52,14 +54,22 @@ export const printerHandlers: Handlers<typeof printerRoutes> = {
     const uri = addressFrom(deps.box, body.uri);
     const { snmp: who, kept, hours, groups: typed, accounting: coded, ...rest } = body;
     // SNMP knows no privacy without authentication.
-    if (who?.encryption && who.password === "") return refuse("bad-input", { field: "snmp.password", detail: "too-short", n: 8 });
-    const snmp: SnmpReader | "none" | undefined = who && (who.user === "" ? "none" : readerOf(snmpUser(who), deps.secrets.seal));
+    if (who?.encryption && who.password === "")
+      return refuse("bad-input", { field: "snmp.password", detail: "too-short", n: 8 });
+    const snmp: SnmpReader | "none" | undefined =
+      who && (who.user === "" ? "none" : readerOf(snmpUser(who), deps.secrets.seal));
     const open = hours === undefined ? {} : { open: { hours, zone: deps.zone } };
     const groups = typed && [...new Set(typed.map((group) => knownPrinterGroup(deps, group) ?? group))];
     const before = deps.accounting.ask({ name: "printer", printer: params.printer })?.accounting;
     const accounting = coded && readAccounting(deps.secrets, coded, { uri, before });
     if (isRefusal(accounting)) return accounting;
-    const changed = { ...rest, ...open, uri, ...hadBefore(deps, uri, kept), ...defined({ groups, accounting }) };
+    const changed = {
+      ...rest,
+      ...open,
+      uri,
+      ...hadBefore(deps, uri, kept),
+      ...defined({ groups, accounting }),
+    };
     const set = { name: "set-printer", by, printer: params.printer, ...changed } as const;
     const outcome = await deps.accounting.propose(snmp ? { ...set, snmp } : set);
     if (isRefusal(outcome)) return outcome;
@@ -78,15 +88,24 @@ export const printerHandlers: Handlers<typeof printerRoutes> = {
   },
 
   "DELETE /api/v1/printers/{printer}": async (deps, { params, by }) => {
-    const { uri, snmp, accounting, evidence, countsNothing } = deps.accounting.ask({ name: "printer", printer: params.printer }) ?? {};
+    const { uri, snmp, accounting, evidence, countsNothing } =
+      deps.accounting.ask({ name: "printer", printer: params.printer }) ?? {};
     const usedBy = deps.accounting
       .ask({ name: "queues" })
       .filter((queue) => queue.printers.includes(params.printer))
       .map((queue) => queue.name);
-    const outcome = await deps.accounting.propose({ name: "remove-printer", by, printer: params.printer, usedBy });
+    const outcome = await deps.accounting.propose({
+      name: "remove-printer",
+      by,
+      printer: params.printer,
+      usedBy,
+    });
     return isRefusal(outcome)
       ? outcome
-      : { ...outcome, kept: deps.secrets.seal(JSON.stringify({ uri, snmp, accounting, evidence, countsNothing })) };
+      : {
+          ...outcome,
+          kept: deps.secrets.seal(JSON.stringify({ uri, snmp, accounting, evidence, countsNothing })),
+        };
   },
 
   "POST /api/v1/printers/{printer}/test-page": (deps, { params, by }) =>
@@ -107,7 +126,10 @@ export const printerHandlers: Handlers<typeof printerRoutes> = {
 };
 
 /** Group of printers with this name, as it was written first: without regard to capitals and accents. */
-export const knownPrinterGroup = ({ accounting }: Pick<Deps, "accounting">, name: string): string | undefined =>
+export const knownPrinterGroup = (
+  { accounting }: Pick<Deps, "accounting">,
+  name: string,
+): string | undefined =>
   accounting
     .ask({ name: "printers" })
     .flatMap(({ groups = [] }) => groups)
@@ -120,7 +142,11 @@ const unreadable = (language: Language, { name, snmp }: PrinterCondition): strin
  * Restores the measurements of a printer that was removed and comes back to the same address: neither its passwords nor its calibration are
  * needed again.
  */
-function hadBefore({ secrets }: Deps, uri: string, kept = ""): Pick<Printer, "snmp" | "accounting" | "evidence" | "countsNothing"> {
+function hadBefore(
+  { secrets }: Deps,
+  uri: string,
+  kept = "",
+): Pick<Printer, "snmp" | "accounting" | "evidence" | "countsNothing"> {
   const text = secrets.unseal(kept) ?? "";
   const { uri: at, ...had }: Partial<Printer> = text.startsWith("{") ? JSON.parse(text) : {};
   return at === uri ? had : {};
@@ -137,12 +163,19 @@ function printerView(printer: Printer, conditions: readonly PrinterCondition[]):
     price: printer.price,
     ...defined({ title: printer.title, comment: printer.comment, site: printer.site }),
     ...(printer.open
-      ? { hours: printer.open.hours.map(({ days, ...hours }) => ({ ...hours, ...(days ? { days: [...days] } : {}) })) }
+      ? {
+          hours: printer.open.hours.map(({ days, ...hours }) => ({
+            ...hours,
+            ...(days ? { days: [...days] } : {}),
+          })),
+        }
       : {}),
     ...(printer.cleared ? { cleared: true as const } : {}),
     ...(printer.groups ? { groups: [...printer.groups] } : {}),
     ...(printer.pinNeeded ? { pinNeeded: true as const } : {}),
-    ...(printer.accounting ? { accounting: { make: printer.accounting.make, ...defined({ payers: printer.accounting.payers }) } } : {}),
+    ...(printer.accounting
+      ? { accounting: { make: printer.accounting.make, ...defined({ payers: printer.accounting.payers }) } }
+      : {}),
     version: printer.version ?? 1,
     ...(capabilities
       ? {

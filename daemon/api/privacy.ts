@@ -17,7 +17,8 @@ export const privacyHandlers: Handlers<typeof privacyRoutes> = {
     return view(deps);
   },
 
-  "GET /api/v1/users/{login}/data": (deps, { params, language }) => withFormer(deps, params.login, (user) => fileOf(deps, user, language)),
+  "GET /api/v1/users/{login}/data": (deps, { params, language }) =>
+    withFormer(deps, params.login, (user) => fileOf(deps, user, language)),
 
   // Takes only the exact login or id: what cannot be undone must not hit a guessed person.
   "DELETE /api/v1/users/{login}/data": (deps, { params, by }) =>

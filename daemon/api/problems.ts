@@ -109,11 +109,15 @@ function misfitOf(issue: z.core.$ZodIssue): { detail: string; n?: number; option
 }
 
 /** Field of an issue; all entries of a list are one field. */
-const placeOf = ({ path }: z.core.$ZodIssue): string => path.filter((part) => typeof part === "string").join(".");
+const placeOf = ({ path }: z.core.$ZodIssue): string =>
+  path.filter((part) => typeof part === "string").join(".");
 
 /** Fields that say better what they want than a pattern does. */
 const expected: Readonly<Record<string, string>> = {
-  ...{ job: "job", code: "digits", pin: "digits", keys: "keys" },
+  job: "job",
+  code: "digits",
+  pin: "digits",
+  keys: "keys",
   trustedComputers: "network",
 };
 

@@ -2,7 +2,10 @@
 import type { Deps } from "./deps.ts";
 
 /** `https://print.school.example`; undefined: the settings name none. */
-export async function publicOrigin({ certificates, status }: Pick<Deps, "certificates" | "status">): Promise<string | undefined> {
+export async function publicOrigin({
+  certificates,
+  status,
+}: Pick<Deps, "certificates" | "status">): Promise<string | undefined> {
   if (certificates.publicName === undefined) return undefined;
   const { http, https = http } = await status();
   const url = new URL(https);

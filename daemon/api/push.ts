@@ -6,7 +6,8 @@ import type { pushRoutes } from "./contract/push.ts";
 import type { Deps } from "./deps.ts";
 import type { Handlers } from "./handler.ts";
 
-const keyOf = ({ secrets }: Pick<Deps, "secrets">): PushKey => new PushKey(Buffer.from(secrets.mac("web push"), "base64url"));
+const keyOf = ({ secrets }: Pick<Deps, "secrets">): PushKey =>
+  new PushKey(Buffer.from(secrets.mac("web push"), "base64url"));
 
 export const pushHandlers: Handlers<typeof pushRoutes> = {
   "GET /api/v1/me/push": (deps, { me }) => ({
@@ -25,7 +26,11 @@ export const pushHandlers: Handlers<typeof pushRoutes> = {
 };
 
 /** Sends a request to a push service; answers its HTTP status. */
-export type PushSender = (endpoint: string, headers: Readonly<Record<string, string>>, body: Uint8Array) => Promise<number>;
+export type PushSender = (
+  endpoint: string,
+  headers: Readonly<Record<string, string>>,
+  body: Uint8Array,
+) => Promise<number>;
 
 /** A message that a device did not get within an hour is on the page. */
 const livesS = 3_600;
@@ -44,12 +49,19 @@ export interface PushMessage {
 }
 
 /** Answers `gone` where the browser wants no more. */
-export async function push(deps: Deps, to: PushAddress, message: PushMessage, send: PushSender): Promise<"sent" | "gone" | "failed"> {
+export async function push(
+  deps: Deps,
+  to: PushAddress,
+  message: PushMessage,
+  send: PushSender,
+): Promise<"sent" | "gone" | "failed"> {
   const { random, clock, settings, log } = deps;
   const body = encrypted(JSON.stringify(message), to, { secret: random.bytes(32), salt: random.bytes(16) });
   const contact = settings.config.mail.sender ?? "quoin@localhost";
   const headers = {
-    ...{ "content-type": "application/octet-stream", "content-encoding": "aes128gcm", ttl: String(livesS) },
+    "content-type": "application/octet-stream",
+    "content-encoding": "aes128gcm",
+    ttl: String(livesS),
     authorization: keyOf(deps).authorization(to.endpoint, contact, clock.now()),
   };
   try {

@@ -16,7 +16,19 @@ export const queueHandlers: Handlers<typeof queueRoutes> = {
   },
 
   "PUT /api/v1/queues/{queue}": async (deps, { params, body, by }) => {
-    const { mode, printers, title, trustedComputers, least, release, tell, closed, paused, makeDefault, version } = body;
+    const {
+      mode,
+      printers,
+      title,
+      trustedComputers,
+      least,
+      release,
+      tell,
+      closed,
+      paused,
+      makeDefault,
+      version,
+    } = body;
     const queue = {
       name: params.queue,
       mode,
@@ -24,7 +36,9 @@ export const queueHandlers: Handlers<typeof queueRoutes> = {
       ...defined({ title, trustedComputers, leastStrength: least, release, tell, closed }),
       ...defined({ defaults: body.defaults }),
       ...defined({ driver: body.driver && driverOfRequest(body.driver, printers), raw: body.raw }),
-      ...(paused === undefined ? {} : pausing(paused, deps.accounting.ask({ name: "queue", queue: params.queue }))),
+      ...(paused === undefined
+        ? {}
+        : pausing(paused, deps.accounting.ask({ name: "queue", queue: params.queue }))),
     };
     const outcome = await deps.accounting.propose({
       name: "set-queue",
@@ -41,8 +55,15 @@ export const queueHandlers: Handlers<typeof queueRoutes> = {
   "POST /api/v1/queues/zone/check": async ({ checkZone }, { body: { domain }, language }) => {
     const findings = await checkZone(domain);
     const lines = findings.map(({ service, problem, host = "" }) => {
-      const facts = { domain, host, queue: service?.name ?? "", type: service?.type ?? "", port: String(service?.port ?? "") };
-      const key = problem === undefined ? (service ? "zone.found" : "zone.browse.found") : (`zone.${problem}` as const);
+      const facts = {
+        domain,
+        host,
+        queue: service?.name ?? "",
+        type: service?.type ?? "",
+        port: String(service?.port ?? ""),
+      };
+      const key =
+        problem === undefined ? (service ? "zone.found" : "zone.browse.found") : (`zone.${problem}` as const);
       return { ok: problem === undefined, sentence: fill(language, key, facts) };
     });
     return { found: lines.every(({ ok }) => ok), lines };
@@ -60,7 +81,9 @@ export const queueHandlers: Handlers<typeof queueRoutes> = {
 export async function queueAddresses({ accounting, status }: Pick<Deps, "accounting" | "status">) {
   const { ipp, ipps } = await status();
   const usual = accounting.ask({ name: "default-queue" })?.name;
-  return accounting.ask({ name: "queues" }).map(({ name }) => ({ name, uri: printAddress(ipps ?? ipp, name), default: name === usual }));
+  return accounting
+    .ask({ name: "queues" })
+    .map(({ name }) => ({ name, uri: printAddress(ipps ?? ipp, name), default: name === usual }));
 }
 
 /** One that holds only what is new stays so when the rest of it is changed. */

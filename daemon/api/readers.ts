@@ -20,24 +20,39 @@ const againMs = 700;
 
 export const readerHandlers: Handlers<typeof readerRoutes> = {
   "GET /api/v1/reader-profiles": ({ accounting }, { language }) => ({
-    profiles: Object.values(accounting.ask({ name: "reader-profiles" })).map((profile) => viewed(profile, language)),
+    profiles: Object.values(accounting.ask({ name: "reader-profiles" })).map((profile) =>
+      viewed(profile, language),
+    ),
   }),
 
-  "PUT /api/v1/reader-profiles/{profile}": async ({ accounting, terminals }, { params, body: { form }, by, language }) => {
+  "PUT /api/v1/reader-profiles/{profile}": async (
+    { accounting, terminals },
+    { params, body: { form }, by, language },
+  ) => {
     const problem = terminals.formProblem(form);
     if (problem !== undefined) return refuseFields([{ field: "form", detail: problem }]);
-    const outcome = await accounting.propose({ name: "set-reader-profile", by, profile: params.profile, form });
+    const outcome = await accounting.propose({
+      name: "set-reader-profile",
+      by,
+      profile: params.profile,
+      form,
+    });
     return isRefusal(outcome) ? outcome : viewed({ name: params.profile, form }, language);
   },
 
   "DELETE /api/v1/reader-profiles/{profile}": async (deps, { params: { profile }, by }) => {
-    const used = settingsOf(deps).find(({ devices = [] }) => devices.some((device) => device.profile === profile));
+    const used = settingsOf(deps).find(({ devices = [] }) =>
+      devices.some((device) => device.profile === profile),
+    );
     if (used) return refuse("still-in-use", { kind: "terminal", name: used.name });
     const outcome = await deps.accounting.propose({ name: "set-reader-profile", by, profile });
     return isRefusal(outcome) ? outcome : { done: true };
   },
 
-  "POST /api/v1/terminals/{terminal}/forms": async (deps, { params: { terminal }, body, signal, language }) => {
+  "POST /api/v1/terminals/{terminal}/forms": async (
+    deps,
+    { params: { terminal }, body, signal, language },
+  ) => {
     if (!isKnown(deps, terminal)) return noTerminal(terminal);
     const texts = await readTwice(deps, terminal, AbortSignal.any([signal, deps.clock.timeout(showMs)]));
     const [first, second] = texts;
@@ -50,7 +65,10 @@ export const readerHandlers: Handlers<typeof readerRoutes> = {
     if (second === undefined) return told("reader.once");
     if (first !== second) return told("reader.differs");
     const forms = deps.terminals.formsOf(first, meant(deps, body.number));
-    return told(forms.length === 0 ? "reader.no-form" : forms.length === 1 ? "reader.learnt" : "reader.learnt.several", forms);
+    return told(
+      forms.length === 0 ? "reader.no-form" : forms.length === 1 ? "reader.learnt" : "reader.learnt.several",
+      forms,
+    );
   },
 
   "POST /api/v1/terminals/{terminal}/devices": (deps, { params, body, by, language }) => {
@@ -61,7 +79,10 @@ export const readerHandlers: Handlers<typeof readerRoutes> = {
     return giveDevice(deps, { ...params, by: by.name, language }, { ...defined(body), driver });
   },
 
-  "PATCH /api/v1/terminals/{terminal}/devices/{device}": (deps, { params, body: { profile }, by, language }) => {
+  "PATCH /api/v1/terminals/{terminal}/devices/{device}": (
+    deps,
+    { params, body: { profile }, by, language },
+  ) => {
     if (profile !== null && !Object.hasOwn(deps.accounting.ask({ name: "reader-profiles" }), profile))
       return refuse("no-such-thing", { kind: "reader-profile", name: profile });
     return changeDevice(deps, { ...params, by: by.name, language }, ({ profile: _before, ...device }) => [
@@ -81,12 +102,18 @@ const viewed = ({ name, form }: ReaderProfile, language: Language): ReaderProfil
 
 /** A card is known by the number that was typed, else by belonging to a user. */
 function meant({ accounting, secrets }: Deps, typed: string | undefined): (number: string) => boolean {
-  if (typed === undefined) return (number) => accounting.ask({ name: "user-by-card", indexes: secrets.cardIndexes(number) }) !== undefined;
+  if (typed === undefined)
+    return (number) =>
+      accounting.ask({ name: "user-by-card", indexes: secrets.cardIndexes(number) }) !== undefined;
   const index = secrets.cardIndex(typed);
   return (number) => secrets.cardIndex(number) === index;
 }
 
-async function readTwice({ terminals, clock }: Deps, terminal: TerminalName, signal: AbortSignal): Promise<readonly string[]> {
+async function readTwice(
+  { terminals, clock }: Deps,
+  terminal: TerminalName,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
   const first = await terminals.nextText(terminal, signal);
   if (first === undefined) return [];
   const at = clock.monotonic();
@@ -122,7 +149,11 @@ interface DeviceChange {
 }
 
 /** Lets a terminal use a device that is plugged in. */
-export const giveDevice = (deps: Deps, asked: DeviceChange, device: DeviceSetting): Promise<{ readonly done: true } | Refusal> =>
+export const giveDevice = (
+  deps: Deps,
+  asked: DeviceChange,
+  device: DeviceSetting,
+): Promise<{ readonly done: true } | Refusal> =>
   changeDevices(deps, asked, (devices) => [...devices, device]);
 
 async function changeDevices(
@@ -148,8 +179,12 @@ function changeDevice(
   const devices = settingsOf(deps).find(({ name }) => name === asked.terminal)?.devices ?? [];
   const at = deviceNames(devices).indexOf(asked.device);
   if (at === -1) return refuse("no-such-thing", { kind: "device", name: asked.device });
-  return changeDevices(deps, asked, (before) => before.flatMap((device, place) => (place === at ? change(device) : [device])));
+  return changeDevices(deps, asked, (before) =>
+    before.flatMap((device, place) => (place === at ? change(device) : [device])),
+  );
 }
 
-const isKnown = ({ accounting }: Deps, terminal: TerminalName): boolean => accounting.ask({ name: "terminal", terminal }) !== undefined;
-const noTerminal = (terminal: TerminalName): Refusal => refuse("no-such-thing", { kind: "terminal", name: terminal });
+const isKnown = ({ accounting }: Deps, terminal: TerminalName): boolean =>
+  accounting.ask({ name: "terminal", terminal }) !== undefined;
+const noTerminal = (terminal: TerminalName): Refusal =>
+  refuse("no-such-thing", { kind: "terminal", name: terminal });

@@ -29,7 +29,11 @@ export const receiptHandlers: Handlers<typeof receiptRoutes> = {
     return {
       number: found.seq,
       ...defined({ till: found.row.till?.receipt }),
-      ...{ at, kind: found.row.kind, by: by.name, name: me.name, login },
+      at,
+      kind: found.row.kind,
+      by: by.name,
+      name: me.name,
+      login,
       ...defined({ issuer, reason }),
       ...ofJob(deps, found.row),
       total: Math.abs(own.amount),
@@ -42,12 +46,15 @@ export const receiptHandlers: Handlers<typeof receiptRoutes> = {
   },
 
   "GET /api/v1/ledger/vat": async ({ books, clock, zone }, { query: { year }, signal }) => {
-    const begins = Array.from({ length: 13 }, (_, i) => beginningOf(`${year + Math.floor(i / 12)}-${twoDigits((i % 12) + 1)}-01`, zone));
+    const begins = Array.from({ length: 13 }, (_, i) =>
+      beginningOf(`${year + Math.floor(i / 12)}-${twoDigits((i % 12) + 1)}-01`, zone),
+    );
     const months = Array.from({ length: 12 }, () => new Map<number, VatTotal>());
     for (const entry of books.entries({ from: begins[0] ?? 0, to: begins[12] ?? 0 })) {
       if (signal.aborted) break;
       if (entry === undefined) await clock.sleep(0);
-      else addRow(months[begins.findLastIndex((begin) => begin <= entry.row.at)] ?? new Map(), entry.row, books);
+      else
+        addRow(months[begins.findLastIndex((begin) => begin <= entry.row.at)] ?? new Map(), entry.row, books);
     }
     return {
       months: months.flatMap((totals, i): VatMonthView[] =>

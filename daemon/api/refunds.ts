@@ -33,8 +33,11 @@ export function refundRowOf({ books }: Pick<Deps, "books">, id: ReservationId): 
 /** Charges of a job, that of its own row first. It has several where a cut-off box printed it, too; one without money where it was free. */
 export function chargesOfJob(deps: Pick<Deps, "books">, ending: JobRow): readonly JobCharge[] {
   const own = chargeIdOf(ending);
-  const charges = deps.books.chargesOfJob(ending.job).map((charge) => ({ id: chargeIdOf({ ...charge, job: ending.job }), charge }));
-  const all: readonly { id: ReservationId; charge?: MoneyRow }[] = charges.length > 0 ? charges : [{ id: own }];
+  const charges = deps.books
+    .chargesOfJob(ending.job)
+    .map((charge) => ({ id: chargeIdOf({ ...charge, job: ending.job }), charge }));
+  const all: readonly { id: ReservationId; charge?: MoneyRow }[] =
+    charges.length > 0 ? charges : [{ id: own }];
   return all
     .toSorted((a, b) => Number(b.id === own) - Number(a.id === own))
     .flatMap(({ id, charge }) => {
@@ -59,7 +62,8 @@ export function moneyOf(deps: Pick<Deps, "books">, ending: JobRow | undefined): 
   const charges = ending ? chargesOfJob(deps, ending) : [];
   const lines = charges[0]?.charge?.lines;
   const refunds = charges.flatMap(({ refund }) => refund ?? []);
-  const sum = (partOf: (refund: MoneyRow) => number | undefined): number => refunds.reduce((total, each) => total + (partOf(each) ?? 0), 0);
+  const sum = (partOf: (refund: MoneyRow) => number | undefined): number =>
+    refunds.reduce((total, each) => total + (partOf(each) ?? 0), 0);
   const pagesGivenBack = sum(({ pages }) => pages);
   const open = charges.find(({ refund }) => !refund);
   return {
@@ -71,22 +75,43 @@ export function moneyOf(deps: Pick<Deps, "books">, ending: JobRow | undefined): 
   };
 }
 
-type RefundCall = Pick<Call<(typeof jobRoutes)["PUT /api/v1/jobs/{job}/refund"]>, "body" | "session"> & { readonly by: Actor };
+type RefundCall = Pick<Call<(typeof jobRoutes)["PUT /api/v1/jobs/{job}/refund"]>, "body" | "session"> & {
+  readonly by: Actor;
+};
 
 /** Refunds a job for an operator. `name`: the job as the request named it. */
-export async function refundJob(deps: Deps, id: JobId, name: string | number, { body, by, session }: RefundCall) {
+export async function refundJob(
+  deps: Deps,
+  id: JobId,
+  name: string | number,
+  { body, by, session }: RefundCall,
+) {
   const ending = deps.books.endedJob(id);
-  const found = (ending ? chargesOfJob(deps, ending) : []).find((each) => (body.charge ?? each.id) === each.id);
+  const found = (ending ? chargesOfJob(deps, ending) : []).find(
+    (each) => (body.charge ?? each.id) === each.id,
+  );
   if (!found) return refuse("job-not-possible", { uncharged: name });
   const { whole, charge } = found;
   const { colorPages, reason } = body;
   const pages = body.pages ?? colorPages;
-  const amount = money(body.amount ?? (pages === undefined ? whole.paid : priceOfPages(found, whole, pages, colorPages)));
+  const amount = money(
+    body.amount ?? (pages === undefined ? whole.paid : priceOfPages(found, whole, pages, colorPages)),
+  );
   const unproven = asksProof(deps, session, amount);
   if (unproven) return unproven;
   const size = defined({ pages, colorPages, order: orderOfCharge(charge) });
-  const command = { name: "refund", by, id: refundOf(found.id), user: whole.user, reservation: found.id, amount, reason, ...size } as const;
+  const command = {
+    name: "refund",
+    by,
+    id: refundOf(found.id),
+    user: whole.user,
+    reservation: found.id,
+    amount,
+    reason,
+    ...size,
+  } as const;
   const outcome = await deps.accounting.propose(command);
-  if (isRefusal(outcome)) return outcome.refused === "command-conflict" ? refuse("refunded-before") : (outcome as Refusal);
+  if (isRefusal(outcome))
+    return outcome.refused === "command-conflict" ? refuse("refunded-before") : (outcome as Refusal);
   return { givenBack: amount, pages: refundedPages(whole, command).pages, ...outcome };
 }

@@ -5,9 +5,13 @@ import type { Handlers } from "./handler.ts";
 import { openSession } from "./session.ts";
 
 export const registrationHandlers: Handlers<typeof registrationRoutes> = {
-  "GET /api/v1/registration": ({ registration }) => ({ open: registration.isOpen, domains: [...registration.domains] }),
+  "GET /api/v1/registration": ({ registration }) => ({
+    open: registration.isOpen,
+    domains: [...registration.domains],
+  }),
 
-  "POST /api/v1/registration": ({ registration }, { body, browser, language }) => registration.begin(body, browser.address, language),
+  "POST /api/v1/registration": ({ registration }, { body, browser, language }) =>
+    registration.begin(body, browser.address, language),
 
   "POST /api/v1/registration/confirmation": async (deps, { body, browser, language }) => {
     const { token, code, password } = body;

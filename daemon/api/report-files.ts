@@ -47,8 +47,17 @@ export const reportFileHandlers: Handlers<typeof reportFileRoutes> = {
     const files = filesIn(deps);
     const at = deps.clock.now();
     const name = `${report}-${table.from}-${table.to}.${as}`;
-    const begun: KeptFile = { id: uuidv7(at, deps.random), name, title: table.title, at, part: 0, isReady: false, by: by.name };
-    const put = (change: Partial<KeptFile>): void => void files.set(begun.id, { ...(files.get(begun.id) ?? begun), ...change });
+    const begun: KeptFile = {
+      id: uuidv7(at, deps.random),
+      name,
+      title: table.title,
+      at,
+      part: 0,
+      isReady: false,
+      by: by.name,
+    };
+    const put = (change: Partial<KeptFile>): void =>
+      void files.set(begun.id, { ...(files.get(begun.id) ?? begun), ...change });
     put({});
     for (const id of [...files.keys()].slice(0, -mostFiles)) files.delete(id);
     const site = await siteName(deps);
@@ -64,6 +73,8 @@ export const reportFileHandlers: Handlers<typeof reportFileRoutes> = {
 
   "GET /api/v1/report-files/{file}": (deps, { params, by }) => {
     const found = filesIn(deps).get(params.file);
-    return found?.by === by.name && found.file ? found.file : refuse("no-such-thing", { kind: "report", name: params.file });
+    return found?.by === by.name && found.file
+      ? found.file
+      : refuse("no-such-thing", { kind: "report", name: params.file });
   },
 };

@@ -26,8 +26,17 @@ export const reportMailHandlers: Handlers<typeof reportMailRoutes> = {
   }),
 
   "POST /api/v1/report-mails": async (deps, { body, by, language }) => {
-    const recipients = { to: body.to.filter((each) => !isRole(each)), roles: mailedRoles.filter((role) => body.to.includes(role)) };
-    const mail = { id: uuidv7(deps.clock.now(), deps.random), language, zone: deps.zone, ...body, ...recipients };
+    const recipients = {
+      to: body.to.filter((each) => !isRole(each)),
+      roles: mailedRoles.filter((role) => body.to.includes(role)),
+    };
+    const mail = {
+      id: uuidv7(deps.clock.now(), deps.random),
+      language,
+      zone: deps.zone,
+      ...body,
+      ...recipients,
+    };
     const outcome = await deps.accounting.propose({ name: "set-report-mail", by, mail });
     return isRefusal(outcome) ? outcome : viewOf(outcome);
   },
@@ -46,12 +55,28 @@ export const reportMailHandlers: Handlers<typeof reportMailRoutes> = {
 
 const isRole = (recipient: string): boolean => mailedRoles.some((role) => role === recipient);
 
-const viewOf = ({ id, report, span, as, to, roles: wanted = [], heads = false, sent }: ReportMail): ReportMailView => ({
-  ...{ id, report, span, as, to: [...to, ...wanted], heads, sent },
+const viewOf = ({
+  id,
+  report,
+  span,
+  as,
+  to,
+  roles: wanted = [],
+  heads = false,
+  sent,
+}: ReportMail): ReportMailView => ({
+  id,
+  report,
+  span,
+  as,
+  to: [...to, ...wanted],
+  heads,
+  sent,
 });
 
 /** Mails reports whose period has ended: one box of a cluster does, whichever comes first. */
-export const mailReports = (deps: Deps): ScheduledTask => every(lookEveryMs, "mail reports", () => mailDue(deps), deps);
+export const mailReports = (deps: Deps): ScheduledTask =>
+  every(lookEveryMs, "mail reports", () => mailDue(deps), deps);
 
 /** Mails the reports whose period is over and that this box can claim. Needs a mail server, and a clock that has not jumped. */
 export async function mailDue(deps: Deps): Promise<void> {
@@ -64,8 +89,17 @@ export async function mailDue(deps: Deps): Promise<void> {
     if (!isToSend(mail, first, clock.now())) continue;
     try {
       // Made before it is claimed: a box that ends while making it leaves it to the others.
-      const { mails, upTo } = await mailsOf(deps, mail, { first, isOnce: true, after: mail.sending ? mail.sending.after : mail.upTo });
-      const claim = { name: "claim-report-mail", by: { kind: "box", name: box }, mail: mail.id, first } as const;
+      const { mails, upTo } = await mailsOf(deps, mail, {
+        first,
+        isOnce: true,
+        after: mail.sending ? mail.sending.after : mail.upTo,
+      });
+      const claim = {
+        name: "claim-report-mail",
+        by: { kind: "box", name: box },
+        mail: mail.id,
+        first,
+      } as const;
       const claimed = await accounting.propose({ ...claim, ...defined({ upTo }) });
       if (isRefusal(claimed) || !claimed.mine) continue;
       await sendAll(deps, mails);
@@ -86,7 +120,8 @@ interface ReadyMail extends Mail {
 async function sendAll({ mailer, log }: Deps, mails: readonly ReadyMail[]): Promise<number> {
   let sent = 0;
   for (const { id, ...mail } of mails) if (await mailer.send(mail, id)) sent++;
-  if (sent < mails.length) log.error("reports were not mailed: too many mails wait", { mails: mails.length - sent });
+  if (sent < mails.length)
+    log.error("reports were not mailed: too many mails wait", { mails: mails.length - sent });
   return sent;
 }
 
@@ -117,13 +152,16 @@ async function mailsOf(
   const made = new Map<string, ReturnType<typeof contentOf>>();
   let upTo: number | undefined;
   for (const { to, department, language } of await recipientsOf(deps, mail)) {
-    const content = made.get(`${language} ${department}`) ?? contentOf(deps, mail, { ...period, department, language, site });
+    const content =
+      made.get(`${language} ${department}`) ??
+      contentOf(deps, mail, { ...period, department, language, site });
     made.set(`${language} ${department}`, content);
     const ready = await content;
     if (isRefusal(ready)) continue;
     // Rows that came while the first of them was made are late in the next mail, and in none twice.
     upTo = Math.min(upTo ?? ready.upTo, ready.upTo);
-    const id = period.isOnce && hash("sha256", [mail.id, period.first, department, to].join("\n"), "base64url");
+    const id =
+      period.isOnce && hash("sha256", [mail.id, period.first, department, to].join("\n"), "base64url");
     mails.push({ ...ready.content, to, ...defined({ id }) });
   }
   return { mails, ...defined({ upTo }) };
@@ -136,7 +174,11 @@ async function mailsOf(
 async function recipientsOf(deps: Deps, mail: ReportMail): Promise<readonly Recipient[]> {
   const people = (await peopleWith(deps, mail.roles ?? [])).flatMap((user) => {
     const departments = user.scope === undefined ? [""] : (user.scope.departments ?? []);
-    return departments.map((department) => ({ to: user.email, language: languageFor(deps, user), department }));
+    return departments.map((department) => ({
+      to: user.email,
+      language: languageFor(deps, user),
+      department,
+    }));
   });
   const addresses = mail.to.map((to) => ({ to, language: languageOf(mail.language), department: "" }));
   const all = [...addresses, ...people, ...(mail.heads ? headsOf(deps) : [])];
@@ -145,7 +187,8 @@ async function recipientsOf(deps: Deps, mail: ReportMail): Promise<readonly Reci
 
 function headsOf(deps: Deps): Recipient[] {
   return deps.accounting.ask({ name: "units", kind: "department" }).flatMap(({ unit }) => {
-    const head = unit.manager === undefined ? undefined : deps.accounting.ask({ name: "user", id: unit.manager });
+    const head =
+      unit.manager === undefined ? undefined : deps.accounting.ask({ name: "user", id: unit.manager });
     if (head?.email === undefined || head.closed) return [];
     return [{ to: head.email, language: languageFor(deps, head), department: unit.name }];
   });
@@ -163,15 +206,27 @@ async function contentOf(
   { first, after, department, language, site }: ContentQuery,
 ): Promise<{ readonly content: Omit<Mail, "to">; readonly upTo: number } | Refusal> {
   const period = { from: first, to: lastDay(span, first) };
-  const found = await longReport(deps, report, { ...period, ...(department === "" ? {} : { department }) }, language, after);
+  const found = await longReport(
+    deps,
+    report,
+    { ...period, ...(department === "" ? {} : { department }) },
+    language,
+    after,
+  );
   if (isRefusal(found)) return found;
   const { table, more } = found;
   // A PDF of so many lines would be refused on the page, too.
   const format = as === "pdf" && rowsOf(table) > mostPdfRows ? "xlsx" : as;
-  const data = Buffer.from(await reportFile({ table, as: format, language, site }, { more })).toString("base64");
+  const data = Buffer.from(await reportFile({ table, as: format, language, site }, { more })).toString(
+    "base64",
+  );
   const name = `${report}-${period.from}-${period.to}.${format}`;
   return {
-    content: { ...reportTexts(table, language, site), language, attachments: [{ name, type: mediaTypes[format], data }] },
+    content: {
+      ...reportTexts(table, language, site),
+      language,
+      attachments: [{ name, type: mediaTypes[format], data }],
+    },
     upTo: table.upTo,
   };
 }

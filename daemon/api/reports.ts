@@ -41,7 +41,9 @@ const dayMs = 24 * 60 * 60_000;
 export const reportHandlers: Handlers<typeof reportRoutes> = {
   "GET /api/v1/reports/{report}": async (deps, { params, query, language }) => {
     const table = await reportTable(deps, params.report, query, language);
-    return isRefusal(table) ? table : ({ ...structuredClone(table), site: await siteName(deps) } as unknown as ReportView);
+    return isRefusal(table)
+      ? table
+      : ({ ...structuredClone(table), site: await siteName(deps) } as unknown as ReportView);
   },
 
   "GET /api/v1/reports/{report}/file": async (deps, { params, query: { as, ...query }, language }) => {
@@ -76,11 +78,25 @@ export async function reportTable(
   language: Language,
   after?: number,
 ): Promise<ReportTable | Refusal> {
-  const { user, by: _by, below: _below, limit: _limit, skip: _skip, upTo, from: _from, to: _to, box, cause, ...only } = query;
+  const {
+    user,
+    by: _by,
+    below: _below,
+    limit: _limit,
+    skip: _skip,
+    upTo,
+    from: _from,
+    to: _to,
+    box,
+    cause,
+    ...only
+  } = query;
   const period = periodOf(deps, name, query);
   if (period.from > period.to) return refuse("bad-input", { field: "to", detail: "period" });
-  if (isDeviceReport(name)) return aboutDevices(deps, { name, language, currency: deps.currency, period }, query);
-  if (box !== undefined || cause !== undefined) return refuse("bad-input", { field: box === undefined ? "cause" : "box" });
+  if (isDeviceReport(name))
+    return aboutDevices(deps, { name, language, currency: deps.currency, period }, query);
+  if (box !== undefined || cause !== undefined)
+    return refuse("bad-input", { field: box === undefined ? "cause" : "box" });
   const found = user === undefined ? undefined : await withFormer(deps, user, (one) => one);
   if (isRefusal(found)) return found;
   const { from, to } = momentsOf(deps, period);
@@ -93,7 +109,9 @@ export async function reportTable(
       : refuse("bad-input", { field: "user", detail: "too-short", n: 1 });
   const asked = { from, to, ...defined({ upTo }) };
   const lateOf = (last: number): LateRowsQuery | undefined =>
-    after === undefined ? undefined : { before: from, after, upTo: last, ...defined({ department: only.department }) };
+    after === undefined
+      ? undefined
+      : { before: from, after, upTo: last, ...defined({ department: only.department }) };
   if (name === "transactions") {
     const { department, ...others } = only;
     const [field] = Object.keys(others);
@@ -103,10 +121,17 @@ export async function reportTable(
     const late = lateOf(result.upTo);
     return transactionsTable(parts, result, late && (await deps.books.lateMovements(late)));
   }
-  return jobTable(deps, { ...parts, name, lateOf }, query, { ...asked, only: { ...only, ...(found ? { user: found.id } : {}) } });
+  return jobTable(deps, { ...parts, name, lateOf }, query, {
+    ...asked,
+    only: { ...only, ...(found ? { user: found.id } : {}) },
+  });
 }
 
-async function aboutDevices(deps: Deps, parts: TableParts, query: ReportQuery): Promise<ReportTable | Refusal> {
+async function aboutDevices(
+  deps: Deps,
+  parts: TableParts,
+  query: ReportQuery,
+): Promise<ReportTable | Refusal> {
   const { from: _from, to: _to, limit, upTo, printer, box, cause, skip: _skip, ...others } = query;
   const [field] = Object.keys(others);
   if (field !== undefined) return refuse("bad-input", { field });
@@ -118,7 +143,8 @@ async function aboutDevices(deps: Deps, parts: TableParts, query: ReportQuery): 
 /** Lines that the box has in hand at once while it makes a file. */
 const rowsAtOnce = 1_000;
 
-const isPaged = (name: ReportName): boolean => isJobReport(name) && !reports[name].compares && reports[name].fewerThan === undefined;
+const isPaged = (name: ReportName): boolean =>
+  isJobReport(name) && !reports[name].compares && reports[name].fewerThan === undefined;
 
 /** A report for a file. `more`: rows after those of the table, since fifty thousand at once would hold up everybody else. */
 interface LongReport {
@@ -138,7 +164,13 @@ export async function longReport(
   after?: number,
 ): Promise<LongReport | Refusal> {
   const isCut = isPaged(name) && query.limit === undefined;
-  const table = await reportTable(deps, name, isCut ? { ...query, limit: rowsAtOnce } : query, language, after);
+  const table = await reportTable(
+    deps,
+    name,
+    isCut ? { ...query, limit: rowsAtOnce } : query,
+    language,
+    after,
+  );
   if (isRefusal(table)) return table;
   const { left } = table;
   if (!isCut || left === undefined) return { table };
@@ -172,7 +204,10 @@ async function missingBoxes(deps: Deps, to: number, language: Language): Promise
 function periodOf(deps: Deps, name: ReportName, { from, to }: ReportQuery): Period {
   const last = to ?? dayAt(deps.clock.now(), deps.zone);
   const { days } = isJobReport(name) ? reports[name] : {};
-  return { from: from ?? (days === undefined ? `${last.slice(0, 7)}-01` : addDays(last, 1 - days)), to: last };
+  return {
+    from: from ?? (days === undefined ? `${last.slice(0, 7)}-01` : addDays(last, 1 - days)),
+    to: last,
+  };
 }
 
 const momentsOf = ({ zone }: Deps, { from, to }: Period): Pick<SumsQuery, "from" | "to"> => ({
@@ -189,14 +224,21 @@ const dayIn =
 
 async function jobTable(
   deps: Deps,
-  { lateOf, ...parts }: TableParts & { readonly name: JobReportName; readonly lateOf: (last: number) => LateRowsQuery | undefined },
+  {
+    lateOf,
+    ...parts
+  }: TableParts & {
+    readonly name: JobReportName;
+    readonly lateOf: (last: number) => LateRowsQuery | undefined;
+  },
   { by: asked, below, limit = Number.MAX_SAFE_INTEGER, skip }: ReportQuery,
   wanted: Omit<SumsQuery, "by">,
 ): Promise<ReportTable | Refusal> {
   const usual = reports[parts.name];
   if (asked !== undefined && asked !== usual.by && !usual.byAny) return refuse("bad-input", { field: "by" });
   const by = asked ?? usual.by;
-  const definition = below === undefined || usual.fewerThan === undefined ? usual : { ...usual, fewerThan: below };
+  const definition =
+    below === undefined || usual.fewerThan === undefined ? usual : { ...usual, fewerThan: below };
   // Lines that are compared, or that are listed without a job, are chosen when all are known.
   const isCut = isPaged(parts.name);
   const most = Math.min(limit, definition.most ?? limit);
@@ -205,14 +247,24 @@ async function jobTable(
     by,
     ...(isCut && most < Number.MAX_SAFE_INTEGER ? { most, ...defined({ skip }) } : {}),
   });
-  const before = definition.compares && (await deps.books.report({ ...wanted, ...momentsOf(deps, periodBefore(parts.period)), by }));
+  const before =
+    definition.compares &&
+    (await deps.books.report({ ...wanted, ...momentsOf(deps, periodBefore(parts.period)), by }));
   const lateAsked = definition.fewerThan === undefined ? lateOf(result.upTo) : undefined;
   const late = lateAsked && (await deps.books.lateJobs(lateAsked));
   const complete = definition.fewerThan === undefined ? undefined : await printersOf(deps);
   const table = tableOf({
-    ...{ ...parts, definition, by, result, paper: deps.paper, dayOf: dayIn(deps), nameOf: namesOf(deps, by, parts.language) },
+    ...parts,
+    definition,
+    by,
+    result,
+    paper: deps.paper,
+    dayOf: dayIn(deps),
+    nameOf: namesOf(deps, by, parts.language),
     // People are known by their login; those who left, by their id.
-    ...(by === "user" ? { keyOf: (id) => deps.accounting.ask({ name: "user", id: id as UserId })?.login ?? id } : {}),
+    ...(by === "user"
+      ? { keyOf: (id) => deps.accounting.ask({ name: "user", id: id as UserId })?.login ?? id }
+      : {}),
     ...(before ? { before } : {}),
     ...(late ? { late } : {}),
     ...(complete ? { complete } : {}),
@@ -236,7 +288,8 @@ function statementOf(deps: Deps, parts: TableParts, user: User): ReportTable | R
   const account = userAccount(user.id);
   const { from, to } = momentsOf(deps, parts.period);
   const rows = deps.books.statement(account, { from, to: to - 1, limit: mostEntries + 1 });
-  if (rows.length > mostEntries) return refuse("bad-input", { field: "from", detail: "too-big", n: mostEntries });
+  if (rows.length > mostEntries)
+    return refuse("bad-input", { field: "from", detail: "too-big", n: mostEntries });
   const lines = statementRows(parts.language, rows, account).map((row) => ({
     ...row,
     id: row.id as RowId,
@@ -253,13 +306,16 @@ function namesOf({ accounting }: Deps, by: ReportKey, language: Language): (key:
       const user = accounting.ask({ name: "user", id: id as UserId });
       return user ? (user.name === user.login ? user.login : `${user.name} (${user.login})`) : "–";
     };
-  if (by === "printer") return (name) => accounting.ask({ name: "printer", printer: name as PrinterName })?.title ?? name;
+  if (by === "printer")
+    return (name) => accounting.ask({ name: "printer", printer: name as PrinterName })?.title ?? name;
   if (by === "format" || by === "source")
     return (key) => {
       const word = `report.${by}.${key}`;
       return isKey(word) ? fill(language, word, {}) : key;
     };
   const kind: UnitKind = by;
-  const titles = new Map(accounting.ask({ name: "units", kind }).map(({ unit }) => [unit.name, unit.title ?? unit.name]));
+  const titles = new Map(
+    accounting.ask({ name: "units", kind }).map(({ unit }) => [unit.name, unit.title ?? unit.name]),
+  );
   return (key) => titles.get(key) ?? key;
 }

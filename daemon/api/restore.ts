@@ -15,7 +15,10 @@ export const restoreHandlers: Handlers<typeof restoreRoutes> = {
   "POST /api/v1/restore": async ({ restores, log }, { document, passphrase, by }) => {
     const taken = await restores.take(document, passphrase);
     if (isRefusal(taken))
-      log.warn("a backup that was brought cannot be restored", { by: by.name, why: taken.with?.["detail"] ?? taken.refused });
+      log.warn("a backup that was brought cannot be restored", {
+        by: by.name,
+        why: taken.with?.["detail"] ?? taken.refused,
+      });
     else log.info("a backup was brought", { by: by.name, madeAt: taken.madeAt, bytes: taken.bytes });
     return taken;
   },

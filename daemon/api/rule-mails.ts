@@ -16,13 +16,21 @@ export function mailRules(deps: Deps): () => void {
   const { accounting, box, mailer, log } = deps;
   const told = new Set<string>();
   return accounting.follow((fact) => {
-    if (fact.kind !== "job" || fact.ended || fact.job.reservation === undefined || told.has(fact.job.reservation)) return;
+    if (
+      fact.kind !== "job" ||
+      fact.ended ||
+      fact.job.reservation === undefined ||
+      told.has(fact.job.reservation)
+    )
+      return;
     const reservation = accounting.ask({ name: "reservation", id: fact.job.reservation });
     if (reservation?.settler !== box || !reservation.quote.ruled) return;
     told.add(reservation.id);
     for (const oldest of [...told].slice(0, -mostRemembered)) told.delete(oldest);
     for (const mail of mailsFor(deps, fact.job, reservation))
-      void mailer.send(mail).catch((error: unknown) => log.error("a mail of a rule was not sent", { error, job: fact.job.id }));
+      void mailer
+        .send(mail)
+        .catch((error: unknown) => log.error("a mail of a rule was not sent", { error, job: fact.job.id }));
   });
 }
 
@@ -33,7 +41,10 @@ function mailsFor(deps: Deps, job: Job, { quote, printer }: Reservation): Mail[]
   const language = languageOf(deps.settings.config.language);
   const owner = job.sender.user && accounting.ask({ name: "user", id: job.sender.user });
   const facts = {
-    ...{ n: quote.impressions, name: owner ? owner.name : job.sender.named, title: job.title, printer: printerName(deps, printer) },
+    n: quote.impressions,
+    name: owner ? owner.name : job.sender.named,
+    title: job.title,
+    printer: printerName(deps, printer),
     price: formatMoney(language, quote.total, currency),
   };
   return rules.flatMap((rule: Rule) =>

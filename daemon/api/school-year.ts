@@ -30,9 +30,13 @@ export const schoolYearHandlers: Handlers<typeof schoolYearRoutes> = {
 /** Refuses credit without its last day. */
 export function yearChoices(query: SchoolYearQuery, language: Language): YearChoices | Refusal {
   const { columns: fields, from, group, leave: leaveAt, amount, until, pages, span } = query;
-  if (amount !== undefined && until === undefined) return refuse("bad-input", { field: "until", detail: "credit-end" });
+  if (amount !== undefined && until === undefined)
+    return refuse("bad-input", { field: "until", detail: "credit-end" });
   return {
-    ...{ fields, from, group, reason: say(language, "year.reason") },
+    fields,
+    from,
+    group,
+    reason: say(language, "year.reason"),
     ...defined({ leaveAt }),
     ...(amount === undefined || until === undefined ? {} : { grant: { amount: money(amount), until } }),
     ...(pages === undefined ? {} : { quota: { pages, span } }),

@@ -3,7 +3,14 @@ import type { Accounting } from "../accounting.ts";
 import type { AlertDevice } from "../domain/alert.ts";
 import type { PrinterName, UserId } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
-import { isPrinterSeen, isWithin, mayChangePrinter, type Reach, reachOf, type Permission } from "../domain/permissions.ts";
+import {
+  isPrinterSeen,
+  isWithin,
+  mayChangePrinter,
+  type Reach,
+  reachOf,
+  type Permission,
+} from "../domain/permissions.ts";
 import type { Printer } from "../domain/printing.ts";
 import type { User } from "../domain/user.ts";
 import type { Answer, Query, QueryName } from "../state/queries.ts";
@@ -15,12 +22,17 @@ export function narrowed(deps: Deps, user: User, permission: Permission): Deps {
   const headed = departments.flatMap(({ unit }) => (unit.manager === user.id ? [unit.name] : []));
   const reach = reachOf(user, permission, headed);
   if (reach === "everywhere") return deps;
-  return { ...deps, accounting: accountingWithin(deps.accounting, reach, permission), books: booksWithin(deps, reach) };
+  return {
+    ...deps,
+    accounting: accountingWithin(deps.accounting, reach, permission),
+    books: booksWithin(deps, reach),
+  };
 }
 
 const accountingWithin = (accounting: Accounting, reach: Reach, permission: Permission): Accounting => ({
   propose: (command, shown) => accounting.propose(command, shown),
-  ask: <N extends QueryName>(query: Query<N>) => seen(accounting, reach, query as Query, permission) as Answer<N>,
+  ask: <N extends QueryName>(query: Query<N>) =>
+    seen(accounting, reach, query as Query, permission) as Answer<N>,
   follow: (tell) => accounting.follow(tell),
   rows: (limit) => accounting.rows(limit),
   get revision() {
@@ -34,7 +46,8 @@ const isSeenIn = (accounting: Accounting, reach: Reach, id: UserId | undefined):
 };
 
 function seen(accounting: Accounting, reach: Reach, query: Query, permission: Permission): Answer<QueryName> {
-  const isTheirs = (printer: Printer): boolean => (permission === "printers.change" ? mayChangePrinter : isPrinterSeen)(reach, printer);
+  const isTheirs = (printer: Printer): boolean =>
+    (permission === "printers.change" ? mayChangePrinter : isPrinterSeen)(reach, printer);
   const isSeen = (job: Job): boolean => isSeenIn(accounting, reach, job.sender.user);
   switch (query.name) {
     case "user":
@@ -50,15 +63,30 @@ function seen(accounting: Accounting, reach: Reach, query: Query, permission: Pe
     case "debtors":
       return accounting.ask({ ...query, within: reach });
     case "user-count":
-      return accounting.ask({ name: "people", sort: "login", down: false, words: [], closed: false, within: reach, limit: 1 }).total;
+      return accounting.ask({
+        name: "people",
+        sort: "login",
+        down: false,
+        words: [],
+        closed: false,
+        within: reach,
+        limit: 1,
+      }).total;
     case "closed-users":
     case "short-codes":
       return accounting.ask(query).filter((user) => isWithin(reach, user));
     case "units":
-      return accounting.ask(query).filter(({ unit }) => unit.kind !== "site" || reach === "everywhere" || reach.sites.includes(unit.name));
+      return accounting
+        .ask(query)
+        .filter(
+          ({ unit }) => unit.kind !== "site" || reach === "everywhere" || reach.sites.includes(unit.name),
+        );
     case "quota-lines": {
       const { kind, name } = query.owner;
-      const isOwn = kind === "user" || reach === "everywhere" || (kind === "department" && reach.departments.includes(name));
+      const isOwn =
+        kind === "user" ||
+        reach === "everywhere" ||
+        (kind === "department" && reach.departments.includes(name));
       return isOwn ? accounting.ask(query) : [];
     }
     case "printers":
@@ -90,11 +118,15 @@ function booksWithin({ accounting, books }: Deps, reach: Exclude<Reach, "everywh
   const users = (): readonly UserId[] => accounting.ask({ name: "people-within", reach });
   // A department's past is its own: it keeps the pages of those who left, and has none that others brought along.
   const isSeenDevice = ({ device: { kind, name } }: { readonly device: AlertDevice }): boolean => {
-    const printer = kind === "printer" ? accounting.ask({ name: "printer", printer: name as PrinterName }) : undefined;
+    const printer =
+      kind === "printer" ? accounting.ask({ name: "printer", printer: name as PrinterName }) : undefined;
     return kind === "box" || (printer !== undefined && isPrinterSeen(reach, printer));
   };
   const { sites, departments } = reach;
-  const reported = () => ({ users: accounting.ask({ name: "people-within", reach: { sites, departments: [] } }), departments });
+  const reported = () => ({
+    users: accounting.ask({ name: "people-within", reach: { sites, departments: [] } }),
+    departments,
+  });
   return {
     ...books,
     endedJobs: (asked) => books.endedJobs(asked.user === undefined ? { ...asked, users: users() } : asked),

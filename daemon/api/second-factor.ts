@@ -10,7 +10,11 @@ export const secondFactorHandlers: Handlers<typeof secondFactorRoutes> = {
   "GET /api/v1/me/second-factor": ({ accounting, asksSecondFactor }, { me }) => {
     const factor = accounting.ask({ name: "second-factor", user: me.id });
     const roles = accounting.ask({ name: "user", id: me.id })?.roles ?? [];
-    return { on: factor !== undefined, recovery: factor?.recovery.length ?? 0, needed: asksSecondFactor && roles.length > 0 };
+    return {
+      on: factor !== undefined,
+      recovery: factor?.recovery.length ?? 0,
+      needed: asksSecondFactor && roles.length > 0,
+    };
   },
 
   "POST /api/v1/me/second-factor": async (deps, { me, session }) =>
@@ -27,14 +31,18 @@ export const secondFactorHandlers: Handlers<typeof secondFactorRoutes> = {
   },
 
   "POST /api/v1/me/second-factor/remove": async (deps, { me, body, by }) =>
-    (await deps.secondFactors.check(me, body.code)) ?? deps.accounting.propose({ name: "remove-second-factor", by, user: me.id }),
+    (await deps.secondFactors.check(me, body.code)) ??
+    deps.accounting.propose({ name: "remove-second-factor", by, user: me.id }),
 
   "DELETE /api/v1/users/{login}/second-factor": (deps, { params, me, session, by }) => {
     const user = deps.accounting.ask({ name: "user-by-name", typed: params.login });
     if (!user) return refuse("no-such-thing", { kind: "user", name: params.login });
     // One's own goes with one of its codes.
     if (user.id === me?.id) return refuse("second-factor-needed");
-    return asksRecentProof(deps, session) ?? deps.accounting.propose({ name: "remove-second-factor", by, user: user.id });
+    return (
+      asksRecentProof(deps, session) ??
+      deps.accounting.propose({ name: "remove-second-factor", by, user: user.id })
+    );
   },
 };
 

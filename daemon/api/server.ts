@@ -70,7 +70,14 @@ import { firstSteps, isNew } from "./pages.ts";
 import { privacyHandlers } from "./privacy.ts";
 import { paperHandlers } from "./papers.ts";
 import { printerHandlers } from "./printers.ts";
-import { doorProblem, faultProblem, invalidProblem, type Problem, problemType, refusalProblem } from "./problems.ts";
+import {
+  doorProblem,
+  faultProblem,
+  invalidProblem,
+  type Problem,
+  problemType,
+  refusalProblem,
+} from "./problems.ts";
 import { queueHandlers } from "./queues.ts";
 import { narrowed } from "./scope.ts";
 import { registrationHandlers } from "./registration.ts";
@@ -189,14 +196,20 @@ const chunkBytes = 32 * 1024;
 const silenceMs = 30_000;
 
 /** Identifies the caller for a route of this kind, or answers the refusal. */
-export type Authorize = (request: FastifyRequest, reply: FastifyReply, who: RouteAudience) => Principal | Problem;
+export type Authorize = (
+  request: FastifyRequest,
+  reply: FastifyReply,
+  who: RouteAudience,
+) => Principal | Problem;
 export type LanguageOfRequest = (request: FastifyRequest) => Language;
 
 /** The contract's schemas check input and write answers. Without these, fastify loads compilers of its own, a hundred modules, at each start. */
 const noCompiler = (): never => {
   throw new Error("routes have no schema of fastify's");
 };
-const schemaController = { compilersFactory: { buildValidator: () => noCompiler, buildSerializer: () => noCompiler } };
+const schemaController = {
+  compilersFactory: { buildValidator: () => noCompiler, buildSerializer: () => noCompiler },
+};
 
 /** Builds the fastify instance with the routes of the contract. Errors and unknown routes are answered as problem documents. */
 export function buildServer(deps: Deps, admit: Authorize, languageOf: LanguageOfRequest): FastifyInstance {
@@ -216,18 +229,30 @@ export function buildServer(deps: Deps, admit: Authorize, languageOf: LanguageOf
   });
   app.setErrorHandler((error: Error & { statusCode?: number; code?: string }, request, reply) => {
     if (error.statusCode !== undefined && error.statusCode < 500) {
-      const problem = refusalProblem(languageOf(request), refuse("bad-input", { field: "request", detail: error.message }), deps);
+      const problem = refusalProblem(
+        languageOf(request),
+        refuse("bad-input", { field: "request", detail: error.message }),
+        deps,
+      );
       return tell(reply, { ...problem, status: error.statusCode });
     }
     const problem = faultProblem(languageOf(request), error);
-    if (problem.code === "bug") deps.log.error("a request met a bug", { error, route: request.routeOptions.url });
+    if (problem.code === "bug")
+      deps.log.error("a request met a bug", { error, route: request.routeOptions.url });
     else deps.log.warn("a request met a fault", { fault: problem.code, route: request.routeOptions.url });
     return tell(reply, problem);
   });
   // Amounts are bare numbers and times count from 1970, in answers to programs as in answers to people.
-  app.addHook("onRequest", async (_request, reply) => void reply.headers({ "quoin-currency": deps.currency, "quoin-zone": deps.zone }));
+  app.addHook(
+    "onRequest",
+    async (_request, reply) =>
+      void reply.headers({ "quoin-currency": deps.currency, "quoin-zone": deps.zone }),
+  );
   // Revision from before the answer was made: a page that hears a later one from the live socket asks again.
-  app.addHook("onRequest", async (_request, reply) => void reply.header("quoin-revision", deps.accounting.revision));
+  app.addHook(
+    "onRequest",
+    async (_request, reply) => void reply.header("quoin-revision", deps.accounting.revision),
+  );
   app.addHook("onSend", async (_request, reply) => {
     reply.headers({
       ...(reply.hasHeader("cache-control") ? {} : { "cache-control": "no-store" }),
@@ -236,7 +261,10 @@ export function buildServer(deps: Deps, admit: Authorize, languageOf: LanguageOf
       "x-frame-options": "DENY",
     });
   });
-  const all = (Object.keys(contract) as RouteName[]).map((name): [RouteName, Route] => [name, contract[name]]);
+  const all = (Object.keys(contract) as RouteName[]).map((name): [RouteName, Route] => [
+    name,
+    contract[name],
+  ]);
   for (const [name, route] of all) if (!route.document) mount(app, name, deps, admit, languageOf);
   app.register(async (scope) => {
     // The client's media type is ignored: the box looks for itself.
@@ -247,11 +275,18 @@ export function buildServer(deps: Deps, admit: Authorize, languageOf: LanguageOf
   return app;
 }
 
-function mount(app: FastifyInstance, name: RouteName, deps: Deps, admit: Authorize, languageOf: LanguageOfRequest): void {
+function mount(
+  app: FastifyInstance,
+  name: RouteName,
+  deps: Deps,
+  admit: Authorize,
+  languageOf: LanguageOfRequest,
+): void {
   const [method = "", path = ""] = name.split(" ");
   // The one place where the types of all routes meet: the handler of a route takes what that route's schemas gave.
   const route: Route = contract[name];
-  const permissionOf = ({ params }: FastifyRequest) => permissionFor(name, (params as { readonly report?: string }).report);
+  const permissionOf = ({ params }: FastifyRequest) =>
+    permissionFor(name, (params as { readonly report?: string }).report);
   const handle = handlers[name] as unknown as Handler<Route>;
   const callers = new WeakMap<FastifyRequest, Principal>();
   app.route({
@@ -273,17 +308,30 @@ function mount(app: FastifyInstance, name: RouteName, deps: Deps, admit: Authori
       const gone = new AbortController();
       reply.raw.once("close", () => gone.abort());
       const principal = callers.get(request) ?? { kind: "anonymous" };
-      const caller = { by: actorOf(principal, route.who), language, signal: gone.signal, browser: browserOf(request, reply) };
+      const caller = {
+        by: actorOf(principal, route.who),
+        language,
+        signal: gone.signal,
+        browser: browserOf(request, reply),
+      };
       const call = accepted(route, request, { ...caller, ...themselves(principal) });
       if (call instanceof ZodError) return tell(reply, invalidProblem(language, call, deps));
       if (route.once && call.id === undefined) {
-        return tell(reply, refusalProblem(language, refuse("bad-input", { field: "Idempotency-Key", detail: "key" }), deps));
+        return tell(
+          reply,
+          refusalProblem(language, refuse("bad-input", { field: "Idempotency-Key", detail: "key" }), deps),
+        );
       }
-      const document = route.document ? { document: documentOf(deps, request), declared: request.headers["content-type"] } : {};
+      const document = route.document
+        ? { document: documentOf(deps, request), declared: request.headers["content-type"] }
+        : {};
       const passphrase = route.sealed ? passphraseOf(request) : {};
       const showing = method === "GET" ? deps : shownBy(deps, principal, request);
       const permission = permissionOf(request);
-      const asked = principal.kind === "person" && permission !== undefined ? narrowed(showing, principal.user, permission) : showing;
+      const asked =
+        principal.kind === "person" && permission !== undefined
+          ? narrowed(showing, principal.user, permission)
+          : showing;
       const given = { ...call, ...document, ...passphrase } as unknown as Call<Route>;
       const held = await heldBack(asked, name, given);
       const answer = isRefusal(held) ? held : await handle(asked, held);
@@ -313,7 +361,10 @@ function passphraseOf({ headers }: FastifyRequest): { readonly passphrase?: stri
 
 /** Keeps people without an account to the few routes that they need. */
 const isShutToVisit = (principal: Principal, name: RouteName, { who }: Route): boolean =>
-  principal.kind === "person" && principal.user.visit !== undefined && who !== "anyone" && !routesOfVisits.has(name);
+  principal.kind === "person" &&
+  principal.user.visit !== undefined &&
+  who !== "anyone" &&
+  !routesOfVisits.has(name);
 
 function shutTo({ kind }: Principal, who: RouteAudience) {
   if (kind === "anonymous") return "not-authenticated";
@@ -362,7 +413,10 @@ function accepted(
   }
   if (issues.length > 0) return new ZodError(issues);
   const key = request.headers["idempotency-key"];
-  const id = typeof key === "string" && idempotencyKey.test(key) ? (`http.${caller.by.name}.${key}` as CommandId) : undefined;
+  const id =
+    typeof key === "string" && idempotencyKey.test(key)
+      ? (`http.${caller.by.name}.${key}` as CommandId)
+      : undefined;
   return { ...parsed, ...caller, ...defined({ id }) } as Call<Route> & { id?: CommandId };
 }
 
@@ -379,7 +433,11 @@ function keep(reply: FastifyReply, { name, type, body, isShown }: FileAnswer): F
 }
 
 /** Lines as they come; each is already JSON. Short waits gather several in one chunk, a slow source is passed on at once. */
-function stream(reply: FastifyReply, lines: Iterable<string> | AsyncIterable<string>, signal: AbortSignal): FastifyReply {
+function stream(
+  reply: FastifyReply,
+  lines: Iterable<string> | AsyncIterable<string>,
+  signal: AbortSignal,
+): FastifyReply {
   const body = Symbol.iterator in lines ? chunked(lines) : eachLine(lines);
   const readable = Readable.from(body, { objectMode: false });
   signal.addEventListener("abort", () => readable.destroy(), { once: true });

@@ -34,7 +34,9 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
 
   "POST /api/v1/session/proof": async (deps, { me, session, body: { secret }, browser }) => {
     const isCode = deps.secondFactors.isOn(me.id) && /^[\d ]{6,7}$/.test(secret.trim());
-    const proved = isCode ? await deps.secondFactors.check(me, secret) : await deps.signIn.byPassword(me.login, secret, browser.address);
+    const proved = isCode
+      ? await deps.secondFactors.check(me, secret)
+      : await deps.signIn.byPassword(me.login, secret, browser.address);
     if (isRefusal(proved)) return proved;
     deps.proofs.prove(session);
     return { done: true };
@@ -57,7 +59,8 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
     deps.present.left(browser.address, me.id);
     const ended = await deps.accounting.propose({ name: "end-session", by, hash: session.id });
     const origin = session.provider === undefined || isRefusal(ended) ? undefined : await publicOrigin(deps);
-    const next = session.provider && origin && (await deps.providers.signOutAddress(session.provider, origin));
+    const next =
+      session.provider && origin && (await deps.providers.signOutAddress(session.provider, origin));
     return next ? { ...ended, next } : ended;
   },
 };
@@ -74,14 +77,25 @@ interface Proof {
 }
 
 /** Opens a session for a user. `proof` absent: they have just been made, and proved to be the box's owner. */
-export async function openSession(deps: Deps, user: User, browser: Browser, proof?: Proof): Promise<SessionView | Refusal> {
+export async function openSession(
+  deps: Deps,
+  user: User,
+  browser: Browser,
+  proof?: Proof,
+): Promise<SessionView | Refusal> {
   const token = deps.secrets.newToken();
   const id = deps.secrets.tokenHash(token);
   const now = deps.clock.now();
   const open = deps.accounting.ask({ name: "sessions", user: user.id });
-  const oldest = open.find((session) => isOver(session, now)) ?? (open.length >= mostBrowsers ? open[0] : undefined);
+  const oldest =
+    open.find((session) => isOver(session, now)) ?? (open.length >= mostBrowsers ? open[0] : undefined);
   const by: Actor = { kind: "user", name: user.login };
-  const session = { hash: id, address: browser.address, agent: browser.agent, ...(oldest ? { oldest: oldest.id } : {}) };
+  const session = {
+    hash: id,
+    address: browser.address,
+    agent: browser.agent,
+    ...(oldest ? { oldest: oldest.id } : {}),
+  };
   const { signIn, ...shown } = proof ?? {};
   const there = proof && (await deps.cluster.signIn({ login: user.login, ...shown, session }));
   // The box that opens the session checks the code: it counts once.
@@ -91,7 +105,9 @@ export async function openSession(deps: Deps, user: User, browser: Browser, proo
   const outcome = isRefusal(there)
     ? there
     : await deps.accounting.propose(
-        there ? { name: "see-session", by, hash: id } : { name: "open-session", by, user: user.id, ...session, ...defined({ signIn }) },
+        there
+          ? { name: "see-session", by, hash: id }
+          : { name: "open-session", by, user: user.id, ...session, ...defined({ signIn }) },
       );
   if (isRefusal(outcome)) return outcome;
   browser.remember("session", token);
@@ -102,14 +118,20 @@ export async function openSession(deps: Deps, user: User, browser: Browser, proo
 const mostWithoutProof = 50 * 10_000;
 
 /** undefined: the amount is small, its author proved themselves lately, or it comes from a program. */
-export const asksProof = ({ proofs }: Deps, session: BrowserSession | undefined, amount: number): Refusal | undefined =>
+export const asksProof = (
+  { proofs }: Deps,
+  session: BrowserSession | undefined,
+  amount: number,
+): Refusal | undefined =>
   session && Math.abs(amount) > mostWithoutProof && !proofs.isRecent(session)
     ? refuse("proof-needed", { most: mostWithoutProof })
     : undefined;
 
 /** Asks for a new proof of who sits at the page. undefined: the user gave one lately, or the act comes from a program. */
-export const asksRecentProof = ({ proofs }: Deps, session: BrowserSession | undefined): Refusal | undefined =>
-  session && !proofs.isRecent(session) ? refuse("proof-needed") : undefined;
+export const asksRecentProof = (
+  { proofs }: Deps,
+  session: BrowserSession | undefined,
+): Refusal | undefined => (session && !proofs.isRecent(session) ? refuse("proof-needed") : undefined);
 
 /** Ends the sessions of a user, except for the browser that asks. */
 export async function endSessions(deps: Deps, user: User, by: Actor, except?: string): Promise<void> {

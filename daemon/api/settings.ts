@@ -28,14 +28,25 @@ export const settingsHandlers: Handlers<typeof settingsRoutes> = {
 };
 
 /** Says no in words, beside the field it is about. */
-export async function changeSettings(deps: Deps, asked: Omit<SettingsChange, "at">, language: Language): Promise<Refusal | undefined> {
+export async function changeSettings(
+  deps: Deps,
+  asked: Omit<SettingsChange, "at">,
+  language: Language,
+): Promise<Refusal | undefined> {
   const { settings, clock, log } = deps;
   const shared = observes(deps) ? Object.keys(asked.values).filter(isShared) : [];
-  if (shared.length > 0) return refuseFields(shared.map((field) => ({ field, detail: say(language, "settings.fixed.cluster") })));
+  if (shared.length > 0)
+    return refuseFields(shared.map((field) => ({ field, detail: say(language, "settings.fixed.cluster") })));
   const refused = await settings.change({ ...asked, at: clock.now() });
-  if (refused?.misfits) return refuseFields(refused.misfits.map((misfit) => told(language, settings.list(), misfit)));
-  if (refused) return { ...refused, with: { ...refused.with, setting: labelOf(settings.list(), refused, language) } };
-  log.info("settings changed", { settings: Object.keys(asked.values), by: asked.by, revision: settings.revision });
+  if (refused?.misfits)
+    return refuseFields(refused.misfits.map((misfit) => told(language, settings.list(), misfit)));
+  if (refused)
+    return { ...refused, with: { ...refused.with, setting: labelOf(settings.list(), refused, language) } };
+  log.info("settings changed", {
+    settings: Object.keys(asked.values),
+    by: asked.by,
+    revision: settings.revision,
+  });
   return undefined;
 }
 
@@ -47,10 +58,16 @@ const labelOf = (all: readonly SettingState[], refused: Refusal, language: Langu
 async function settingsView(deps: Deps, language: Language): Promise<SettingsView> {
   const { revision, waits } = deps.settings;
   const { startedAt } = await deps.status();
-  return { revision, waits, startedAt, settings: deps.settings.list().map((state) => settingView(inForce(deps, state), language)) };
+  return {
+    revision,
+    waits,
+    startedAt,
+    settings: deps.settings.list().map((state) => settingView(inForce(deps, state), language)),
+  };
 }
 
-const observes = ({ accounting, box }: Deps): boolean => accounting.ask({ name: "box", id: box })?.role === "observer";
+const observes = ({ accounting, box }: Deps): boolean =>
+  accounting.ask({ name: "box", id: box })?.role === "observer";
 
 /** Notifications are the same at all boxes: the ledger holds them. */
 const isShared = (name: string): boolean => name.startsWith("messages.");
@@ -61,9 +78,14 @@ function inForce(deps: Deps, state: SettingState): SettingState {
   if (!notices) return state;
   const name = state.name.replace("messages.", "");
   const event = name === "creditLow" ? "credit-low" : (name as NoticeEvent);
-  const text = name === "lowCreditHundredths" ? String(notices.lowCredit / (unit / 100)) : (notices.events[event] ?? state.text);
+  const text =
+    name === "lowCreditHundredths"
+      ? String(notices.lowCredit / (unit / 100))
+      : (notices.events[event] ?? state.text);
   if (observes(deps)) return { ...state, text, source: "cluster" };
-  return text === state.text || state.source === "file" ? { ...state, text } : { ...state, text, source: "box" };
+  return text === state.text || state.source === "file"
+    ? { ...state, text }
+    : { ...state, text, source: "box" };
 }
 
 /** A setting as the API shows it: its texts in the reader's language, its value, its default, and where the value comes from. */
@@ -75,7 +97,10 @@ export function settingView(state: SettingState, language: Language): SettingVie
     example: valueText(language, entry.kind, state.example),
     kind: entry.kind,
     ...(entry.kind === "choice"
-      ? { options: [...entry.options], optionLabels: entry.options.map((option) => optionText(language, name, option)) }
+      ? {
+          options: [...entry.options],
+          optionLabels: entry.options.map((option) => optionText(language, name, option)),
+        }
       : {}),
     ...(usualSettings.includes(name) ? { usual: usualSettings.indexOf(name) } : {}),
     default: valueText(language, entry.kind, standard),
@@ -104,13 +129,23 @@ function told(
   all: readonly SettingState[],
   { setting: path, sentence, why }: SettingProblem,
 ): { field: string; detail: string } {
-  const setting = all.find(({ name }) => path === name || path.startsWith(`${name}[`) || path.startsWith(`${name}.`));
+  const setting = all.find(
+    ({ name }) => path === name || path.startsWith(`${name}[`) || path.startsWith(`${name}.`),
+  );
   if (setting === undefined || why === undefined)
-    return { field: setting?.name ?? path, detail: why ? settingProblem(language, why.code, why.with ?? {}) : sentence };
+    return {
+      field: setting?.name ?? path,
+      detail: why ? settingProblem(language, why.code, why.with ?? {}) : sentence,
+    };
   // Values inside a list have only the schema's own sentence.
   if (why.code === "value" && path !== setting.name) return { field: setting.name, detail: sentence };
   const { mustBe } = said(setting, language);
   const least = valueText(language, setting.entry.kind, why.with?.["least"] ?? "");
-  const facts = { ...why.with, mustBe, least, example: valueText(language, setting.entry.kind, setting.example) };
+  const facts = {
+    ...why.with,
+    mustBe,
+    least,
+    example: valueText(language, setting.entry.kind, setting.example),
+  };
   return { field: setting.name, detail: settingProblem(language, why.code, facts) };
 }

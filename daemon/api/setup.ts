@@ -34,7 +34,9 @@ export function setupNotice(
   const sentences = [
     say(language, "setup.console", { page: `${page}/admin`, code }),
     ...byName.map((each) => say(language, "setup.console.local", { page: `${each}/admin` })),
-    ...(authority === undefined ? [] : [say(language, "setup.console.fingerprint", { fingerprint: authority.fingerprint })]),
+    ...(authority === undefined
+      ? []
+      : [say(language, "setup.console.fingerprint", { fingerprint: authority.fingerprint })]),
   ];
   // A fragment is sent to no server, and so is in no log.
   return { pages, text: sentences.join("\n"), link: `${page}/admin#code=${code}` };

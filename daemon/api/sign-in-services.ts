@@ -19,7 +19,9 @@ import { publicOrigin } from "./public-origin.ts";
 export const signInServiceHandlers: Handlers<typeof signInServiceRoutes> = {
   "GET /api/v1/sign-in-services": async (deps) => {
     const origin = await publicOrigin(deps);
-    return { services: deps.accounting.ask({ name: "providers" }).map((provider) => serviceView(provider, origin)) };
+    return {
+      services: deps.accounting.ask({ name: "providers" }).map((provider) => serviceView(provider, origin)),
+    };
   },
 
   "PUT /api/v1/sign-in-services/{service}": async (deps, { params, body, by }) => {
@@ -31,15 +33,24 @@ export const signInServiceHandlers: Handlers<typeof signInServiceRoutes> = {
     const kind = typedKind ?? before?.kind;
     if (kind === undefined) return refuse("bad-input", { field: "kind", detail: "missing" });
     const origin = await publicOrigin(deps);
-    const wanted = { ...before, ...given, kind, name: params.service, address: given.address ?? before?.address ?? "" };
-    const refused = misfit(wanted) ?? (given.offered && origin === undefined ? refuse("public-name-needed") : undefined);
+    const wanted = {
+      ...before,
+      ...given,
+      kind,
+      name: params.service,
+      address: given.address ?? before?.address ?? "",
+    };
+    const refused =
+      misfit(wanted) ?? (given.offered && origin === undefined ? refuse("public-name-needed") : undefined);
     if (refused) return refused;
     const provider = await deps.accounting.propose({
       name: "set-provider",
       by,
       provider: {
         ...given,
-        ...{ kind, name: params.service, address: wanted.address },
+        kind,
+        name: params.service,
+        address: wanted.address,
         ...(secret === undefined ? {} : { secret: deps.secrets.seal(secret) }),
       },
       ...defined({ version }),
@@ -47,8 +58,12 @@ export const signInServiceHandlers: Handlers<typeof signInServiceRoutes> = {
     return isRefusal(provider) ? provider : serviceView(provider, origin);
   },
 
-  "DELETE /api/v1/sign-in-services/{service}": async ({ accounting }, { params: { service: provider }, by }) => {
-    if (!accounting.ask({ name: "provider", provider })) return refuse("no-such-thing", { kind: "provider", name: provider });
+  "DELETE /api/v1/sign-in-services/{service}": async (
+    { accounting },
+    { params: { service: provider }, by },
+  ) => {
+    if (!accounting.ask({ name: "provider", provider }))
+      return refuse("no-such-thing", { kind: "provider", name: provider });
     const removed = await accounting.propose({ name: "remove-provider", by, provider });
     if (isRefusal(removed)) return removed;
     for (const { id } of accounting.ask({ name: "sessions-of-ticket", provider }))
@@ -78,10 +93,15 @@ function misfit({
   if (!isSafeAddress(address)) return refuse("bad-input", { field: "address", detail: "https" });
   if (kind === "oidc" && client === "") return refuse("bad-input", { field: "client", detail: "missing" });
   const isCertificate = certificatesIn(certificate).some((text) => /^[\w+/]{100,}=*$/.test(text));
-  return kind === "saml" && !isCertificate ? refuse("bad-input", { field: "certificate", detail: "certificate" }) : undefined;
+  return kind === "saml" && !isCertificate
+    ? refuse("bad-input", { field: "certificate", detail: "certificate" })
+    : undefined;
 }
 
-const serviceView = ({ secret, version = 1, ...provider }: IdentityProvider, origin: string | undefined): SignInServiceView => ({
+const serviceView = (
+  { secret, version = 1, ...provider }: IdentityProvider,
+  origin: string | undefined,
+): SignInServiceView => ({
   ...provider,
   addsPeople: provider.addsPeople ?? false,
   offered: provider.offered ?? false,
@@ -97,7 +117,10 @@ export const bringsAnswer = ({ method, url }: Pick<FastifyRequest, "method" | "u
 /** A signed answer with its certificates and attributes. */
 const longestAnswer = 256 * 1024;
 
-type ServiceRequest = FastifyRequest<{ Params: { service: ProviderName }; Querystring: Record<string, string | undefined> }>;
+type ServiceRequest = FastifyRequest<{
+  Params: { service: ProviderName };
+  Querystring: Record<string, string | undefined>;
+}>;
 
 /** Pages to which browsers are led, outside the contract: no program has a use for them. */
 export function addSignInServices(app: FastifyInstance, deps: Deps): void {
@@ -106,7 +129,8 @@ export function addSignInServices(app: FastifyInstance, deps: Deps): void {
     scope.addContentTypeParser(
       "application/x-www-form-urlencoded",
       { parseAs: "string", bodyLimit: longestAnswer },
-      async (_request: unknown, body: string | Buffer) => Object.fromEntries(new URLSearchParams(String(body))),
+      async (_request: unknown, body: string | Buffer) =>
+        Object.fromEntries(new URLSearchParams(String(body))),
     );
     // Messages between servers, as SAML sends them.
     scope.addContentTypeParser(
@@ -131,12 +155,15 @@ export function addSignInServices(app: FastifyInstance, deps: Deps): void {
       const { service } = (request as ServiceRequest).params;
       const origin = await publicOrigin(deps);
       if (!isName(service) || origin === undefined) return reply.callNotFound();
-      return reply.type("application/samlmetadata+xml").send(await describeBox(ownAddresses(origin, service)));
+      return reply
+        .type("application/samlmetadata+xml")
+        .send(await describeBox(ownAddresses(origin, service)));
     });
   });
 }
 
-const purposeOf = (typed: string | undefined): SignInPurpose => (typed === "admin" || typed === "trial" ? typed : "portal");
+const purposeOf = (typed: string | undefined): SignInPurpose =>
+  typed === "admin" || typed === "trial" ? typed : "portal";
 
 async function leadThere(deps: Deps, request: ServiceRequest, reply: FastifyReply): Promise<FastifyReply> {
   const { service } = request.params;
@@ -160,10 +187,17 @@ async function leadThere(deps: Deps, request: ServiceRequest, reply: FastifyRepl
 async function endSessions(deps: Deps, request: ServiceRequest, reply: FastifyReply): Promise<FastifyReply> {
   const { body } = request;
   const message = {
-    ...{ query: queryOf(request), at: deps.clock.now() },
-    ...(typeof body === "string" ? { form: {}, document: body } : { form: (body ?? {}) as Record<string, string> }),
+    query: queryOf(request),
+    at: deps.clock.now(),
+    ...(typeof body === "string"
+      ? { form: {}, document: body }
+      : { form: (body ?? {}) as Record<string, string> }),
   };
-  const ended = await deps.providers.endByProvider(request.params.service, message, (await publicOrigin(deps)) ?? "");
+  const ended = await deps.providers.endByProvider(
+    request.params.service,
+    message,
+    (await publicOrigin(deps)) ?? "",
+  );
   reply.header("cache-control", "no-store");
   if (ended && isRefusal(ended)) return reply.code(400).type("text/plain").send("");
   if (ended?.back !== undefined) return reply.redirect(ended.back, 303);
@@ -181,14 +215,33 @@ async function takeAnswer(deps: Deps, request: ServiceRequest, reply: FastifyRep
   const query = queryOf(request);
   // The service's page may have been sent to another person by the one who asked: only the browser that brings the answer gets the proof.
   const proof = deps.secrets.newToken();
-  const answer: ReceivedAnswer = { provider: service, origin: origin ?? "", proof: deps.secrets.tokenHash(proof), query, form };
+  const answer: ReceivedAnswer = {
+    provider: service,
+    origin: origin ?? "",
+    proof: deps.secrets.tokenHash(proof),
+    query,
+    form,
+  };
   const purpose = deps.providers.stateOf(answer)?.purpose ?? "portal";
   const outcome = (await deps.cluster.checkAnswer(answer)) ?? (await deps.providers.check(answer));
   return back(reply, purpose, service, isRefusal(outcome) ? outcome : { proof });
 }
 
 /** Leads to the page that asked. The fragment says what it has to do: sign in, or say why not. */
-function back(reply: FastifyReply, purpose: SignInPurpose, service: string, outcome: Refusal | { readonly proof: string }): FastifyReply {
-  const page = purpose === "trial" ? `/admin/sign-in?trial=${encodeURIComponent(service)}` : purpose === "admin" ? "/admin" : "/";
-  return reply.redirect(`${page}#sign-in=${isRefusal(outcome) ? outcome.refused : `done&proof=${outcome.proof}`}`, 303);
+function back(
+  reply: FastifyReply,
+  purpose: SignInPurpose,
+  service: string,
+  outcome: Refusal | { readonly proof: string },
+): FastifyReply {
+  const page =
+    purpose === "trial"
+      ? `/admin/sign-in?trial=${encodeURIComponent(service)}`
+      : purpose === "admin"
+        ? "/admin"
+        : "/";
+  return reply.redirect(
+    `${page}#sign-in=${isRefusal(outcome) ? outcome.refused : `done&proof=${outcome.proof}`}`,
+    303,
+  );
 }

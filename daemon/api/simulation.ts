@@ -14,7 +14,9 @@ export const simulationHandlers: Handlers<Routes> = {
       coins: deps.terminals.simulated(call.terminal, "cash"),
       copier: deps.copiers.panel(call.terminal) !== undefined,
       cards: simulation.cards.map(({ name, number }) => ({ name, number })),
-      printers: simulation.printers(beside(deps, call)).map(({ sides, ...printer }) => ({ ...printer, sides: [...sides] })),
+      printers: simulation
+        .printers(beside(deps, call))
+        .map(({ sides, ...printer }) => ({ ...printer, sides: [...sides] })),
     };
   },
 
@@ -22,7 +24,8 @@ export const simulationHandlers: Handlers<Routes> = {
     const simulation = played(deps);
     if ("refused" in simulation) return simulation;
     const { printer } = call.params;
-    if (!beside(deps, call).includes(printer)) return refuse("no-such-thing", { kind: "printer", name: printer });
+    if (!beside(deps, call).includes(printer))
+      return refuse("no-such-thing", { kind: "printer", name: printer });
     return (await simulation.hinder(printer, call.body.trouble)) ?? { done: true };
   },
 
@@ -30,12 +33,16 @@ export const simulationHandlers: Handlers<Routes> = {
     const simulation = played(deps);
     if ("refused" in simulation) return simulation;
     const { side } = call.params;
-    return (await simulation.picture(beside(deps, call), side)) ?? refuse("no-such-thing", { kind: "side", name: side });
+    return (
+      (await simulation.picture(beside(deps, call), side)) ??
+      refuse("no-such-thing", { kind: "side", name: side })
+    );
   },
 };
 
 const played = (deps: Deps): Simulation | Refusal =>
-  deps.simulation ?? refuse("no-such-thing", { kind: "device", name: "simulation", settings: "devices: { simulated: true }" });
+  deps.simulation ??
+  refuse("no-such-thing", { kind: "device", name: "simulation", settings: "devices: { simulated: true }" });
 
 const beside = (deps: Deps, { terminal }: Pick<Call<Routes["GET /api/v1/kiosk/simulation"]>, "terminal">) =>
   deps.accounting.ask({ name: "terminal", terminal })?.printers ?? [];

@@ -12,7 +12,9 @@ import type { Handlers } from "./handler.ts";
 export const boxHandlers: Handlers<typeof boxRoutes> = {
   "GET /api/v1/status": async (deps) => statusView(deps, await deps.status()),
 
-  "GET /api/v1/findings": async (deps, { language }) => ({ findings: await findings(deps, await deps.status(), language) }),
+  "GET /api/v1/findings": async (deps, { language }) => ({
+    findings: await findings(deps, await deps.status(), language),
+  }),
 
   "POST /api/v1/backups": async (deps, { body }) => {
     const written = await deps.backup(body.file, body.passphrase);
@@ -22,7 +24,16 @@ export const boxHandlers: Handlers<typeof boxRoutes> = {
 
 /** Status of the box as the API shows it, with the counts of jobs and users. */
 export function statusView(deps: Deps, status: BoxStatus): StatusView {
-  const { ready: _ready, sandbox: _sandbox, damagedKeys: _keys, unreadable: _unreadable, engines, devices, printers, ...box } = status;
+  const {
+    ready: _ready,
+    sandbox: _sandbox,
+    damagedKeys: _keys,
+    unreadable: _unreadable,
+    engines,
+    devices,
+    printers,
+    ...box
+  } = status;
   return {
     ...box,
     store: { ...box.store, breaches: [...box.store.breaches] },
@@ -42,7 +53,9 @@ export function statusView(deps: Deps, status: BoxStatus): StatusView {
 
 /** Counts the jobs that are held, unclaimed or printing, and the orders that wait for the print room. */
 export function jobCounts(deps: Deps): StatusView["jobs"] {
-  const waiting = deps.accounting.ask({ name: "orders" }).filter(({ state }) => state === "asked" || state === "accepted");
+  const waiting = deps.accounting
+    .ask({ name: "orders" })
+    .filter(({ state }) => state === "asked" || state === "accepted");
   const counts = { held: 0, unclaimed: 0, printing: 0, orders: waiting.length };
   for (const job of deps.accounting.ask({ name: "jobs" })) {
     if (isHeld(job)) counts.held++;

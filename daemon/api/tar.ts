@@ -3,7 +3,8 @@
 const blockBytes = 512;
 
 /** Fills the last block of a file of `size` bytes. */
-export const tarFill = (size: number): Buffer => Buffer.alloc((blockBytes - (size % blockBytes)) % blockBytes);
+export const tarFill = (size: number): Buffer =>
+  Buffer.alloc((blockBytes - (size % blockBytes)) % blockBytes);
 export const tarEnd: Buffer = Buffer.alloc(2 * blockBytes);
 
 /** `at`: seconds since 1970. Names of at most 100 bytes. */

@@ -12,7 +12,9 @@ import type { Handlers } from "./handler.ts";
 
 export const terminalHandlers: Handlers<typeof terminalRoutes> = {
   "GET /api/v1/terminals": (deps, { language }) => ({
-    terminals: deps.accounting.ask({ name: "terminals" }).map((terminal) => terminalView(deps, terminal, language)),
+    terminals: deps.accounting
+      .ask({ name: "terminals" })
+      .map((terminal) => terminalView(deps, terminal, language)),
   }),
 
   "PUT /api/v1/terminals/{terminal}": async (deps, { params, body, by, language }) => {
@@ -27,7 +29,8 @@ export const terminalHandlers: Handlers<typeof terminalRoutes> = {
     return deps.accounting.propose({ name: "remove-terminal", by, terminal, screens });
   },
 
-  "GET /api/v1/terminals/{terminal}/screen": (deps, { params, language }) => shown(deps, params.terminal, language),
+  "GET /api/v1/terminals/{terminal}/screen": (deps, { params, language }) =>
+    shown(deps, params.terminal, language),
 
   "GET /api/v1/terminals/{terminal}/live": (deps, { params, language, signal }) => {
     const first = shown(deps, params.terminal, language);
@@ -46,7 +49,11 @@ export const terminalHandlers: Handlers<typeof terminalRoutes> = {
     (await deps.terminals.keys(params.terminal, body.keys)) ?? shown(deps, params.terminal, language),
 };
 
-const terminalView = (deps: Deps, { name, printers, version = 1 }: Terminal, language: Language): TerminalView => ({
+const terminalView = (
+  deps: Deps,
+  { name, printers, version = 1 }: Terminal,
+  language: Language,
+): TerminalView => ({
   name,
   printers: [...printers],
   version,
@@ -57,15 +64,23 @@ const terminalView = (deps: Deps, { name, printers, version = 1 }: Terminal, lan
       name: device,
       kind,
       state,
-      ...(state === "ready" ? {} : { sentence: deviceSentence({ name: device, kind, state, ...rest }, language) }),
+      ...(state === "ready"
+        ? {}
+        : { sentence: deviceSentence({ name: device, kind, state, ...rest }, language) }),
       ...defined({ profile, changedAt, heardAt, droppedAt, droppedAs }),
     })),
 });
 
-const noTerminal = (terminal: TerminalName): Refusal => refuse("no-such-thing", { kind: "terminal", name: terminal });
+const noTerminal = (terminal: TerminalName): Refusal =>
+  refuse("no-such-thing", { kind: "terminal", name: terminal });
 
 function shown(deps: Deps, terminal: TerminalName, language: Language): ScreenView | Refusal {
   const screen = deps.terminals.screen(terminal, language);
   if (!screen) return noTerminal(terminal);
-  return { terminal, state: screen.state, lines: [...screen.lines], twoLines: [screen.twoLines[0], screen.twoLines[1]] };
+  return {
+    terminal,
+    state: screen.state,
+    lines: [...screen.lines],
+    twoLines: [screen.twoLines[0], screen.twoLines[1]],
+  };
 }

@@ -2,7 +2,14 @@
 import { defined } from "../domain/defined.ts";
 import { type JobId, userAccount } from "../domain/ids.ts";
 import { isHeld, type Job, unexplained } from "../domain/job.ts";
-import { type Actor, type AttemptRow, endOfJob, type JobRow, type MoneyRow, stopperOf } from "../domain/ledger.ts";
+import {
+  type Actor,
+  type AttemptRow,
+  endOfJob,
+  type JobRow,
+  type MoneyRow,
+  stopperOf,
+} from "../domain/ledger.ts";
 import type { User } from "../domain/user.ts";
 import { type Language, say } from "../words/index.ts";
 import { formatMoney } from "../words/format.ts";
@@ -30,7 +37,8 @@ export const timelineHandlers: Handlers<typeof timelineRoutes> = {
       const live = query.before === undefined ? liveEntries(deps, user, query, language) : [];
       const told = page.map((row) => entryOf(deps, user, row, language));
       return {
-        ...{ login: user.login, name: user.name },
+        login: user.login,
+        name: user.name,
         entries: [...live, ...told].sort((a, b) => b.at - a.at),
         ...(rows.length > limit && last ? { next: last.seq } : {}),
       };
@@ -48,7 +56,12 @@ function liveEntries(
   return deps.accounting
     .ask({ name: "jobs", user: user.id })
     .filter(({ createdAt }) => createdAt >= from && createdAt < to)
-    .filter((job) => printer === undefined || job.printer === printer || (isHeld(job) && printersOf(deps, job).includes(printer)))
+    .filter(
+      (job) =>
+        printer === undefined ||
+        job.printer === printer ||
+        (isHeld(job) && printersOf(deps, job).includes(printer)),
+    )
     .map((job) => liveEntry(deps, user, job, language))
     .filter((entry) => state === undefined || entry.state === state);
 }
@@ -63,7 +76,8 @@ const settingBehind: Readonly<Record<string, TimelineEntry["remedy"]>> = {
   "queue-paused": "queue",
 };
 
-const printersOf = ({ accounting }: Deps, { queue }: Job): readonly string[] => accounting.ask({ name: "queue", queue })?.printers ?? [];
+const printersOf = ({ accounting }: Deps, { queue }: Job): readonly string[] =>
+  accounting.ask({ name: "queue", queue })?.printers ?? [];
 
 const numbered = (deps: Deps, { number, spoolBox }: Pick<Job, "number" | "spoolBox">): string =>
   [number, boxOf(deps, spoolBox).box].filter((part) => part !== undefined).join("@");
@@ -75,12 +89,23 @@ function liveEntry(deps: Deps, user: User, job: Job, language: Language): Timeli
   const told = why === undefined ? {} : { sentence: why };
   if (!isHeld(job)) {
     const at = job.printer === undefined ? {} : { printer: job.printer };
-    return { ...about, ...at, ...costs, ...told, state: state === "processing-stopped" ? "stopped" : "printing", remedy: "stop" };
+    return {
+      ...about,
+      ...at,
+      ...costs,
+      ...told,
+      state: state === "processing-stopped" ? "stopped" : "printing",
+      remedy: "stop",
+    };
   }
   if (isToBeDeleted(deps, job)) return { ...about, ...costs, state: "deleted", remedy: "keep" };
-  const helps = problem !== undefined ? settingBehind[problem] : price === undefined ? undefined : ("release" as const);
+  const helps =
+    problem !== undefined ? settingBehind[problem] : price === undefined ? undefined : ("release" as const);
   const lacks = missing(deps, user, price);
-  const lacking = lacks > 0 ? { missing: lacks, sentence: lackSentence(deps, language, lacks), remedy: "credit" as const } : told;
+  const lacking =
+    lacks > 0
+      ? { missing: lacks, sentence: lackSentence(deps, language, lacks), remedy: "credit" as const }
+      : told;
   return {
     ...about,
     ...costs,
@@ -115,11 +140,23 @@ function endedEntry(deps: Deps, user: User, row: JobRow, language: Language): Ti
   const releaser = row.by.kind === "user" ? row.by : undefined;
   const by = state === "deleted" ? row.by : (stopperOf(row) ?? releaser);
   const isOver = impressions > 0;
-  const spared = !isOver && expected !== undefined ? say(language, "timeline.spared", { n: expected }) : undefined;
-  const given = state === "deleted" && reason !== unexplained && by?.kind === "operator" ? reason : stoppedSentence(language, reason);
-  const why = [review && reviewSentence(language, review), given, state === "expired" ? spared : undefined].filter(Boolean).join(" · ");
+  const spared =
+    !isOver && expected !== undefined ? say(language, "timeline.spared", { n: expected }) : undefined;
+  const given =
+    state === "deleted" && reason !== unexplained && by?.kind === "operator"
+      ? reason
+      : stoppedSentence(language, reason);
+  const why = [review && reviewSentence(language, review), given, state === "expired" ? spared : undefined]
+    .filter(Boolean)
+    .join(" · ");
   return {
-    ...{ id, at, state, job, number: numbered(deps, row), title, ...(by ? others(user, by) : {}) },
+    id,
+    at,
+    state,
+    job,
+    number: numbered(deps, row),
+    title,
+    ...(by ? others(user, by) : {}),
     ...defined({ printer, service: service === "print" ? undefined : service }),
     ...(isOver ? { impressions, price: charged } : {}),
     ...(why === "" ? {} : { sentence: why }),
@@ -144,7 +181,10 @@ function attemptEntry(deps: Deps, user: User, row: AttemptRow, language: Languag
   const setting = refusal && (now || about === undefined) ? settingBehind[refusal.refused] : undefined;
   const remedy = now?.missing === undefined ? (setting ?? now?.remedy) : now.remedy;
   return {
-    ...{ id, at, state: refusal ? "refused" : "stopped", ...others(user, row.by) },
+    id,
+    at,
+    state: refusal ? "refused" : "stopped",
+    ...others(user, row.by),
     ...(of && about ? { job: about, number: numbered(deps, of), title: of.title } : {}),
     ...defined({ printer }),
     ...(why === "" ? {} : { sentence: why }),
@@ -156,7 +196,11 @@ function moneyEntry(user: User, row: MoneyRow, language: Language): TimelineEntr
   const { id, at, kind, legs, by, job } = row;
   const amount = legs.find(({ account }) => account === userAccount(user.id))?.amount ?? 0;
   return {
-    ...{ id, at, state: kind === "charge" || (kind === "top-up" && amount < 0) ? "adjustment" : kind, amount, ...others(user, by) },
+    id,
+    at,
+    state: kind === "charge" || (kind === "top-up" && amount < 0) ? "adjustment" : kind,
+    amount,
+    ...others(user, by),
     ...defined({ job, sentence: reasonOf(language, row) }),
   };
 }

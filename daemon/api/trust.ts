@@ -6,7 +6,11 @@ import type { Deps } from "./deps.ts";
 type Authority = NonNullable<ReturnType<Deps["certificates"]["authority"]>>;
 
 /** Each as the devices it is for know it. */
-const files: readonly { readonly name: string; readonly type: string; readonly of: (authority: Authority) => string | Buffer }[] = [
+const files: readonly {
+  readonly name: string;
+  readonly type: string;
+  readonly of: (authority: Authority) => string | Buffer;
+}[] = [
   { name: "quoin.pem", type: "application/x-pem-file", of: ({ pem }) => pem },
   { name: "quoin.crt", type: "application/x-x509-ca-cert", of: ({ der }) => der },
   { name: "quoin.mobileconfig", type: "application/x-apple-aspen-config", of: ({ profile }) => profile },
@@ -18,7 +22,10 @@ export function addTrust(app: FastifyInstance, { certificates }: Deps): void {
     app.get(`/trust/${name}`, async (_request, reply) => {
       const authority = certificates.authority();
       if (!authority) return reply.callNotFound();
-      return reply.type(type).header("content-disposition", `attachment; filename="${name}"`).send(of(authority));
+      return reply
+        .type(type)
+        .header("content-disposition", `attachment; filename="${name}"`)
+        .send(of(authority));
     });
   }
   app.get<{ Params: { token: string } }>("/.well-known/acme-challenge/:token", async (request, reply) => {

@@ -18,7 +18,10 @@ export interface UnexplainedDay {
 const shownDays = 7;
 
 /** Newest first. undefined: the printer does not tell its count. */
-export async function unexplained(deps: Deps, printer: Printer): Promise<readonly UnexplainedDay[] | undefined> {
+export async function unexplained(
+  deps: Deps,
+  printer: Printer,
+): Promise<readonly UnexplainedDay[] | undefined> {
   const device = deviceOf(printer);
   const counted = deps.printers.counted(device);
   if (counted === undefined) return undefined;
@@ -26,7 +29,10 @@ export async function unexplained(deps: Deps, printer: Printer): Promise<readonl
   if (first === undefined) return [];
   const days = lastDays(deps.clock.now(), shownDays, deps.zone);
   // A locked print may have been sent days before the first page came out.
-  const papers = await deps.books.printed(namesAt(deps, device), Math.min(first.since, days[0]?.from ?? 0) - maxCounterLagMs);
+  const papers = await deps.books.printed(
+    namesAt(deps, device),
+    Math.min(first.since, days[0]?.from ?? 0) - maxCounterLagMs,
+  );
   const found = unexplainedByDay(counted, papers, { days: days.map(({ from }) => from), box: deps.box });
   const profile = deps.accounting.ask({ name: "price", price: printer.price });
   return days
@@ -40,7 +46,9 @@ export async function unexplained(deps: Deps, printer: Printer): Promise<readonl
 
 /** Names under which the ledger has a machine's pages: a copier that is tied to no printer has its own. */
 const namesAt = ({ accounting }: Deps, device: string): string[] => [
-  ...accounting.ask({ name: "printers" }).flatMap((printer) => (deviceOf(printer) === device ? printer.name : [])),
+  ...accounting
+    .ask({ name: "printers" })
+    .flatMap((printer) => (deviceOf(printer) === device ? printer.name : [])),
   ...accounting
     .ask({ name: "copiers" })
     .flatMap(({ name, address, printer }) => (address.toLowerCase() === device ? (printer ?? name) : [])),
@@ -65,12 +73,19 @@ export async function unexplainedAnywhere(deps: Deps): Promise<readonly Unexplai
 }
 
 async function lookedFor(deps: Deps): Promise<readonly UnexplainedAt[]> {
-  const devices = new Map(deps.accounting.ask({ name: "printers" }).map((printer) => [deviceOf(printer), printer] as const));
+  const devices = new Map(
+    deps.accounting.ask({ name: "printers" }).map((printer) => [deviceOf(printer), printer] as const),
+  );
   const found: UnexplainedAt[] = [];
   for (const printer of devices.values()) {
     const days = (await unexplained(deps, printer)) ?? [];
     const pages = days.reduce((sum, day) => sum + day.pages, 0);
-    if (pages > 0) found.push({ printer: printer.name, pages, amount: money(days.reduce((sum, day) => sum + day.amount, 0)) });
+    if (pages > 0)
+      found.push({
+        printer: printer.name,
+        pages,
+        amount: money(days.reduce((sum, day) => sum + day.amount, 0)),
+      });
   }
   return found.sort((a, b) => b.pages - a.pages);
 }

@@ -35,14 +35,19 @@ const handlersOf = (kind: UnitKind) => ({
     return found ? details(deps, found) : refuse("no-such-thing", { kind, name: params.name });
   },
 
-  set: async (deps: Deps, { params, body, by }: NamedUnit & { readonly body: UnitChange } & Pick<Caller, "by">) => {
+  set: async (
+    deps: Deps,
+    { params, body, by }: NamedUnit & { readonly body: UnitChange } & Pick<Caller, "by">,
+  ) => {
     const { version, manager: typed, boxes, zone, ...rest } = body;
     const manager = typed === undefined || typed === "" ? typed : withUser(deps, typed, ({ id }) => id);
     if (isRefusal(manager)) return manager;
     const wrong = wrongZone(zone);
     if (wrong) return wrong;
     const unit = {
-      ...{ kind, name: params.name, ...rest },
+      kind,
+      name: params.name,
+      ...rest,
       ...(manager === undefined ? {} : { manager: manager as NonNullable<Unit["manager"]> }),
       ...defined({ zone }),
       ...(boxes === undefined ? {} : { boxes: boxes as BoxId[] }),
@@ -54,7 +59,12 @@ const handlersOf = (kind: UnitKind) => ({
       (field) => rest[field] !== undefined && rest[field] !== (before?.[field] ?? absent[field]),
     );
     const own = before?.source !== undefined && isOwn ? { source: "" as SourceName } : {};
-    const outcome = await deps.accounting.propose({ name: "set-unit", by, unit: { ...unit, ...own }, ...seen });
+    const outcome = await deps.accounting.propose({
+      name: "set-unit",
+      by,
+      unit: { ...unit, ...own },
+      ...seen,
+    });
     if (isRefusal(outcome)) return outcome;
     const members = deps.accounting.ask({ name: "unit", kind, unit: params.name })?.members ?? 0;
     return details(deps, { unit: outcome, members });
@@ -63,19 +73,20 @@ const handlersOf = (kind: UnitKind) => ({
   remove: async (deps: Deps, { params, by }: NamedUnit & Pick<Caller, "by">) => {
     const found = deps.accounting.ask({ name: "unit", kind, unit: params.name });
     if (!found) return refuse("no-such-thing", { kind, name: params.name });
-    const printer = kind === "site" ? deps.accounting.ask({ name: "printers" }).find(({ site }) => site === params.name) : undefined;
+    const printer =
+      kind === "site"
+        ? deps.accounting.ask({ name: "printers" }).find(({ site }) => site === params.name)
+        : undefined;
     if (printer) return refuse("still-in-use", { kind: "printer", name: displayName(printer) });
     if (found.members > 0) return refuse("still-in-use", { kind, name: found.unit.title ?? found.unit.name });
     return deps.accounting.propose({ name: "remove-unit", by, kind, unit: params.name });
   },
 });
 
-const [groups, departments, activities, sites] = [
-  handlersOf("group"),
-  handlersOf("department"),
-  handlersOf("activity"),
-  handlersOf("site"),
-];
+const groups = handlersOf("group");
+const departments = handlersOf("department");
+const activities = handlersOf("activity");
+const sites = handlersOf("site");
 
 export const unitHandlers: Handlers<typeof unitRoutes> = {
   "GET /api/v1/groups": groups.list,
@@ -104,8 +115,15 @@ function unitsOf({ accounting }: Deps, kind: UnitKind): readonly Found[] {
   const named =
     kind === "site"
       ? accounting.ask({ name: "printers" }).flatMap(({ site = [] }) => site)
-      : accounting.ask({ name: "prices" }).flatMap(({ groups = {}, next }) => Object.keys({ ...groups, ...next?.groups }));
-  return [...found, ...[...new Set(named)].flatMap((name) => (known.has(plain(name)) ? [] : [{ unit: { kind, name }, members: 0 }]))];
+      : accounting
+          .ask({ name: "prices" })
+          .flatMap(({ groups = {}, next }) => Object.keys({ ...groups, ...next?.groups }));
+  return [
+    ...found,
+    ...[...new Set(named)].flatMap((name) =>
+      known.has(plain(name)) ? [] : [{ unit: { kind, name }, members: 0 }],
+    ),
+  ];
 }
 
 function wrongZone(zone: string | undefined): Refusal | undefined {
@@ -121,7 +139,9 @@ function wrongZone(zone: string | undefined): Refusal | undefined {
 function details(deps: Deps, found: Found): UnitDetails {
   const prices = deps.accounting.ask({ name: "prices" }).flatMap(({ name, groups = {} }) => {
     // Prices know groups without regard to accents and capitals.
-    const share = Object.entries(groups).find(([group]) => found.unit.kind === "group" && plain(group) === plain(found.unit.name));
+    const share = Object.entries(groups).find(
+      ([group]) => found.unit.kind === "group" && plain(group) === plain(found.unit.name),
+    );
     return share ? [{ price: name, permille: share[1] }] : [];
   });
   return { ...unitView(deps, found), prices };
@@ -131,7 +151,11 @@ function unitView({ accounting }: Deps, { unit, members }: Found): UnitView {
   const { kind, name, title, comment, source, zone, boxes, closed = false, version = 0 } = unit;
   const manager = unit.manager === undefined ? undefined : accounting.ask({ name: "user", id: unit.manager });
   return {
-    ...{ kind, name, closed, members, version },
+    kind,
+    name,
+    closed,
+    members,
+    version,
     ...defined({ title, comment }),
     ...(manager ? { manager: { login: manager.login, name: manager.name } } : {}),
     ...defined({ source, zone }),

@@ -16,7 +16,8 @@ export const updateHandlers: Handlers<typeof updateRoutes> = {
 
   "POST /api/v1/update": async ({ updates, log }, { document, by }) => {
     const taken = await updates.take(document);
-    if (isRefusal(taken)) log.warn("an update was refused", { by: by.name, why: taken.with?.["detail"] ?? taken.refused });
+    if (isRefusal(taken))
+      log.warn("an update was refused", { by: by.name, why: taken.with?.["detail"] ?? taken.refused });
     else log.info("an update is installed", { by: by.name, version: taken.version });
     return isRefusal(taken) ? taken : releaseView(taken);
   },
@@ -34,8 +35,13 @@ function stateView(update: UpdateState, language: Language) {
 function sentenceOf({ state, version = "", lacks = [], refused }: UpdateState, language: Language): string {
   if (state === "refused") return say(language, `detail.update-${refused ?? "no-bundle"}`);
   if (state !== "went-back") return say(language, `update.${state}`, { version });
-  return say(language, "update.went-back", { version, why: lacks.map((lack) => lackOf(lack, language)).join(", ") });
+  return say(language, "update.went-back", {
+    version,
+    why: lacks.map((lack) => lackOf(lack, language)).join(", "),
+  });
 }
 
 const lackOf = (lack: Lack, language: Language): string =>
-  lack.is === "printer" ? say(language, "update.lacks.printer", { name: lack.name }) : say(language, `update.lacks.${lack.is}`);
+  lack.is === "printer"
+    ? say(language, "update.lacks.printer", { name: lack.name })
+    : say(language, `update.lacks.${lack.is}`);

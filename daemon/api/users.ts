@@ -41,58 +41,104 @@ export const userHandlers: Handlers<typeof userRoutes> = {
     if (isRefusal(wanted)) return wanted;
     const unit = unitAsked(query);
     if (isRefusal(unit)) return unit;
-    const { users, total, next } = deps.accounting.ask({ name: "people", ...wanted, ...unit, closed: query.closed, guests: query.guests });
-    return { users: users.map((user) => userView(deps, user)), total, ...(next ? { next: cursorOf(query.sort, next) } : {}) };
+    const { users, total, next } = deps.accounting.ask({
+      name: "people",
+      ...wanted,
+      ...unit,
+      closed: query.closed,
+      guests: query.guests,
+    });
+    return {
+      users: users.map((user) => userView(deps, user)),
+      total,
+      ...(next ? { next: cursorOf(query.sort, next) } : {}),
+    };
   },
 
-  "GET /api/v1/users/{login}": (deps, { params }) => withAnybody(deps, params.login, (user) => userView(deps, user)),
+  "GET /api/v1/users/{login}": (deps, { params }) =>
+    withAnybody(deps, params.login, (user) => userView(deps, user)),
 
   "PATCH /api/v1/users/{login}": (deps, { params, body, by }) =>
     withUser(deps, params.login, async (user) => {
       const { version, ...fields } = body;
       const seen = version === undefined ? {} : { version };
       const change = { ...fields, ...defined({ enteredEmail: fields.email }) };
-      return viewed(deps, await deps.accounting.propose({ name: "change-user", by, user: user.id, change, ...seen }));
+      return viewed(
+        deps,
+        await deps.accounting.propose({ name: "change-user", by, user: user.id, change, ...seen }),
+      );
     }),
 
   // Closes a user by their exact login: an act that cannot be undone must not hit a guessed one.
   "DELETE /api/v1/users/{login}": async (deps, { params, query, by }) => {
     const user = deps.accounting.ask({ name: "user-by-login", login: params.login });
-    return user ? viewed(deps, await closePerson(deps.accounting, user, by, query.reason)) : noSuchUser(params.login);
+    return user
+      ? viewed(deps, await closePerson(deps.accounting, user, by, query.reason))
+      : noSuchUser(params.login);
   },
 
   "POST /api/v1/users/{login}/cards": (deps, { params, body, by }) =>
     withUser(deps, params.login, async (user) => viewed(deps, await addCard(deps, user, by, body))),
 
   "GET /api/v1/users/{login}/cards": (deps, { params }) =>
-    withUser(deps, params.login, (user) => ({ cards: [...deps.accounting.ask({ name: "cards", user: user.id })] })),
+    withUser(deps, params.login, (user) => ({
+      cards: [...deps.accounting.ask({ name: "cards", user: user.id })],
+    })),
 
   "DELETE /api/v1/users/{login}/cards/{card}": (deps, { params, by }) =>
     withUser(deps, params.login, async (user) =>
-      viewed(deps, await deps.accounting.propose({ name: "remove-card", by, user: user.id, index: params.card })),
+      viewed(
+        deps,
+        await deps.accounting.propose({ name: "remove-card", by, user: user.id, index: params.card }),
+      ),
     ),
 
   "POST /api/v1/users/{login}/cards/remove": (deps, { params, body, by }) =>
     withUser(deps, params.login, async (user) =>
-      viewed(deps, await deps.accounting.propose({ name: "remove-card", by, user: user.id, index: deps.secrets.cardIndex(body.number) })),
+      viewed(
+        deps,
+        await deps.accounting.propose({
+          name: "remove-card",
+          by,
+          user: user.id,
+          index: deps.secrets.cardIndex(body.number),
+        }),
+      ),
     ),
 
   "PUT /api/v1/users/{login}/code": (deps, { params, body, by }) =>
     withUser(deps, params.login, async (user) => {
       const index = deps.secrets.codeIndex(body.code);
-      return viewed(deps, await deps.accounting.propose({ name: "set-code", by, user: user.id, index, digits: body.code.length }));
+      return viewed(
+        deps,
+        await deps.accounting.propose({
+          name: "set-code",
+          by,
+          user: user.id,
+          index,
+          digits: body.code.length,
+        }),
+      );
     }),
 
   "PUT /api/v1/users/{login}/pin": (deps, { params, body, by }) =>
     withUser(deps, params.login, async (user) => {
       const pin = await deps.secrets.hashSecret(body.pin);
-      return viewed(deps, await deps.accounting.propose({ name: "change-user", by, user: user.id, change: { pin } }));
+      return viewed(
+        deps,
+        await deps.accounting.propose({ name: "change-user", by, user: user.id, change: { pin } }),
+      );
     }),
 
   "PUT /api/v1/users/{login}/password": (deps, { params, body, by }) =>
     withUser(deps, params.login, async (user) => {
       const password = await deps.secrets.hashSecret(body.password);
-      const outcome = await deps.accounting.propose({ name: "change-user", by, user: user.id, change: { password } });
+      const outcome = await deps.accounting.propose({
+        name: "change-user",
+        by,
+        user: user.id,
+        change: { password },
+      });
       // A new password signs out every browser that used the old one.
       if (!isRefusal(outcome)) await endSessions(deps, user, by);
       return viewed(deps, outcome);
@@ -101,20 +147,40 @@ export const userHandlers: Handlers<typeof userRoutes> = {
   "POST /api/v1/users/{login}/top-ups": (deps, { params, body, by, id, session }) =>
     asksProof(deps, session, body.amount) ??
     withUser(deps, params.login, (user) =>
-      deps.accounting.propose({ name: "top-up", by, id, user: user.id, amount: body.amount, reason: body.reason }),
+      deps.accounting.propose({
+        name: "top-up",
+        by,
+        id,
+        user: user.id,
+        amount: body.amount,
+        reason: body.reason,
+      }),
     ),
 
   "POST /api/v1/users/{login}/adjustments": (deps, { params, body, by, id, session }) =>
     asksProof(deps, session, body.amount) ??
     withAnybody(deps, params.login, (user) =>
-      deps.accounting.propose({ name: "adjust", by, id, user: user.id, amount: body.amount, reason: body.reason }),
+      deps.accounting.propose({
+        name: "adjust",
+        by,
+        id,
+        user: user.id,
+        amount: body.amount,
+        reason: body.reason,
+      }),
     ),
 
   "POST /api/v1/users/{login}/queue-tokens": (deps, { params, body, by }) =>
     withUser(deps, params.login, async (user) => {
       const token = deps.secrets.newToken();
       const hash = deps.secrets.tokenHash(token);
-      const outcome = await deps.accounting.propose({ name: "add-queue-token", by, user: user.id, hash, queue: body.queue });
+      const outcome = await deps.accounting.propose({
+        name: "add-queue-token",
+        by,
+        user: user.id,
+        hash,
+        queue: body.queue,
+      });
       return isRefusal(outcome) ? outcome : { token, uri: await personalUri(deps, body.queue, token) };
     }),
 
@@ -127,8 +193,12 @@ export const userHandlers: Handlers<typeof userRoutes> = {
 };
 
 /** Unit that a list is narrowed to. */
-export function unitAsked(query: Partial<Record<UnitKind, string>>): { readonly unit?: { kind: UnitKind; name: string } } | Refusal {
-  const [unit, another] = unitKinds.flatMap((kind) => (query[kind] === undefined ? [] : [{ kind, name: query[kind] }]));
+export function unitAsked(
+  query: Partial<Record<UnitKind, string>>,
+): { readonly unit?: { kind: UnitKind; name: string } } | Refusal {
+  const [unit, another] = unitKinds.flatMap((kind) =>
+    query[kind] === undefined ? [] : [{ kind, name: query[kind] }],
+  );
   if (another) return refuse("bad-input", { field: another.kind, detail: "one-unit" });
   return unit ? { unit } : {};
 }
@@ -174,25 +244,42 @@ function presentUser({ accounting }: Deps, login: string): User | undefined {
  * theirs is reached.
  */
 export function withAnybody<A>(deps: Deps, login: string, act: (user: User) => A): A | Refusal {
-  const present = presentUser(deps, login) ?? deps.accounting.ask({ name: "user", id: login.toLowerCase() as UserId });
+  const present =
+    presentUser(deps, login) ?? deps.accounting.ask({ name: "user", id: login.toLowerCase() as UserId });
   if (present) return act(present);
   const left = deps.accounting.ask({ name: "closed-users", login });
-  const [one, another] = left.length > 1 ? deps.accounting.ask({ name: "closed-users", login, owed: true }) : left;
+  const [one, another] =
+    left.length > 1 ? deps.accounting.ask({ name: "closed-users", login, owed: true }) : left;
   if (another) return refuse("bad-input", { field: "login", detail: "several-left" });
   return one ? act(one) : noSuchUser(login);
 }
 
 /** Finds also who was removed since they left, by the login under which the ledger still names them. */
-export async function withFormer<A>(deps: Deps, typed: string, act: (user: User) => A): Promise<Awaited<A> | Refusal> {
+export async function withFormer<A>(
+  deps: Deps,
+  typed: string,
+  act: (user: User) => A,
+): Promise<Awaited<A> | Refusal> {
   const found = withAnybody(deps, typed, (user) => ({ user }));
   if (!isRefusal(found)) return await act(found.user);
-  const former = found.refused === "no-such-thing" ? await deps.books.formerPerson(loginOf(typed)) : undefined;
+  const former =
+    found.refused === "no-such-thing" ? await deps.books.formerPerson(loginOf(typed)) : undefined;
   if (!former || deps.accounting.ask({ name: "user", id: former.id })) return found;
   const { id, login } = former;
-  return await act({ id, realm: "local", login, name: login, limited: true, release: "default", cards: [], closed: true });
+  return await act({
+    id,
+    realm: "local",
+    login,
+    name: login,
+    limited: true,
+    release: "default",
+    cards: [],
+    closed: true,
+  });
 }
 
-const viewed = (deps: Deps, outcome: Outcome<"add-user">): UserView | Refusal => (isRefusal(outcome) ? outcome : userView(deps, outcome));
+const viewed = (deps: Deps, outcome: Outcome<"add-user">): UserView | Refusal =>
+  isRefusal(outcome) ? outcome : userView(deps, outcome);
 
 const scopeView = ({ sites, departments }: RoleScope): NonNullable<UserView["scope"]> => ({
   ...(sites ? { sites: [...sites] } : {}),
@@ -201,7 +288,8 @@ const scopeView = ({ sites, departments }: RoleScope): NonNullable<UserView["sco
 
 /** Fields beside the name and the groups, those that the person has. */
 function profileView({ accounting }: Deps, user: User): Partial<UserView> {
-  const { comment, homeFolder, logins, activities, asksActivity, site, kind, endsAt, leavingSince, sources } = user;
+  const { comment, homeFolder, logins, activities, asksActivity, site, kind, endsAt, leavingSince, sources } =
+    user;
   const sourceOf = ({ name, fields }: PersonSource) => {
     const source = accounting.ask({ name: "source", source: name });
     return source ? [{ name, title: source.title ?? name, fields: [...fields] }] : [];

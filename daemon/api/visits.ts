@@ -9,7 +9,10 @@ import type { Handlers } from "./handler.ts";
 import { sessionView } from "./session.ts";
 
 export const visitHandlers: Handlers<typeof visitRoutes> = {
-  "GET /api/v1/visits": ({ visits, documentFormats }) => ({ open: visits.isOpen, documentFormats: [...documentFormats] }),
+  "GET /api/v1/visits": ({ visits, documentFormats }) => ({
+    open: visits.isOpen,
+    documentFormats: [...documentFormats],
+  }),
 
   "POST /api/v1/visits": async (deps, { browser, language }) => {
     const token = deps.secrets.newToken();
@@ -22,7 +25,8 @@ export const visitHandlers: Handlers<typeof visitRoutes> = {
 
   "GET /api/v1/me/visit": ({ visits }, { me }) => {
     const code = me.visit === undefined ? undefined : visits.codeOf(me);
-    if (code === undefined || me.endsAt === undefined) return refuse("no-such-thing", { kind: "visit", name: me.login });
+    if (code === undefined || me.endsAt === undefined)
+      return refuse("no-such-thing", { kind: "visit", name: me.login });
     return { endsAt: me.endsAt, code };
   },
 
@@ -31,7 +35,14 @@ export const visitHandlers: Handlers<typeof visitRoutes> = {
     const batch = { id: `visits-${month}`, title: say(language, "visit.left.batch", { month: month ?? "" }) };
     // A repeated request under the same key gets the same code.
     const code = restCode(secrets, id);
-    const given = await accounting.propose({ name: "give-voucher", by, id, user: me.id, batch, voucher: voucherIndex(secrets, code) });
+    const given = await accounting.propose({
+      name: "give-voucher",
+      by,
+      id,
+      user: me.id,
+      batch,
+      voucher: voucherIndex(secrets, code),
+    });
     return isRefusal(given) ? given : { code: shownCode(code), amount: given.amount };
   },
 };

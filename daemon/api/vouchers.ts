@@ -30,12 +30,15 @@ interface NewCard {
 
 export const voucherHandlers: Handlers<typeof voucherRoutes> = {
   "GET /api/v1/vouchers": ({ accounting }) => ({
-    batches: accounting.ask({ name: "voucher-batches" }).map(({ batch, used, open }) => batchView(batch, used, open)),
+    batches: accounting
+      .ask({ name: "voucher-batches" })
+      .map(({ batch, used, open }) => batchView(batch, used, open)),
   }),
 
   "POST /api/v1/vouchers": async (deps, { body, by }) => {
     const { title, amount, count, endsAt } = body;
-    if (endsAt !== undefined && endsAt <= deps.clock.now()) return refuse("bad-input", { field: "endsAt", detail: "past" });
+    if (endsAt !== undefined && endsAt <= deps.clock.now())
+      return refuse("bad-input", { field: "endsAt", detail: "past" });
     const id = uuidv7(deps.clock.now(), deps.random);
     const codes = codesOf(deps.secrets, id, count);
     const made = await addAll(
@@ -48,10 +51,17 @@ export const voucherHandlers: Handlers<typeof voucherRoutes> = {
   },
 
   "POST /api/v1/vouchers/preview": async (deps, { query, document, language }) => {
-    const plan = await planVouchers(deps, document, { ...query, fields: query.columns, isFrench: language === "fr" });
+    const plan = await planVouchers(deps, document, {
+      ...query,
+      fields: query.columns,
+      isFrench: language === "fr",
+    });
     if (isRefusal(plan)) return plan;
     const { table, cards, total } = plan;
-    const kinds = [...Map.groupBy(cards, ({ amount, ends }) => `${amount} ${ends}`).values()].slice(0, maxKindsShown);
+    const kinds = [...Map.groupBy(cards, ({ amount, ends }) => `${amount} ${ends}`).values()].slice(
+      0,
+      maxKindsShown,
+    );
     return {
       columns: [...table.columns],
       count: cards.length,
@@ -64,15 +74,28 @@ export const voucherHandlers: Handlers<typeof voucherRoutes> = {
   },
 
   "POST /api/v1/vouchers/file": async (deps, { query, by, document, language }) => {
-    const plan = await planVouchers(deps, document, { ...query, fields: query.columns, isFrench: language === "fr" });
+    const plan = await planVouchers(deps, document, {
+      ...query,
+      fields: query.columns,
+      isFrench: language === "fr",
+    });
     if (isRefusal(plan)) return plan;
     const isRepeated = plan.refused.some(({ why }) => why === "known");
     if (plan.cards.length === 0 && !isRepeated) return noCards(plan, language);
     const { cards, ...common } = commonEnd(plan, deps.zone);
     const title = query.title ?? say(language, "voucher.imported");
-    const made = await addAll(deps, by, { id: uuidv7(deps.clock.now(), deps.random), title, imported: true, ...common }, cards);
+    const made = await addAll(
+      deps,
+      by,
+      { id: uuidv7(deps.clock.now(), deps.random), title, imported: true, ...common },
+      cards,
+    );
     if (isRefusal(made)) return made;
-    return { batch: viewOf(deps, made), refused: plan.refused.map(({ row }) => row), ...leftOut(plan, language) };
+    return {
+      batch: viewOf(deps, made),
+      refused: plan.refused.map(({ row }) => row),
+      ...leftOut(plan, language),
+    };
   },
 
   "GET /api/v1/vouchers/{batch}/sheets": async (deps, { params, language }) => {
@@ -81,8 +104,22 @@ export const voucherHandlers: Handlers<typeof voucherRoutes> = {
     const { id, title, amount, count, endsAt } = batch;
     const codes = codesOf(deps.secrets, id, count).map(shownCode);
     const { name: site, http, https = http } = await deps.status();
-    const order = { codes, title, amount, site, language, currency: deps.currency, zone: deps.zone, page: https, ...defined({ endsAt }) };
-    return { name: `${title.replaceAll(/[^\p{L}\p{N}]+/gu, "-")}.pdf`, type: "application/pdf", body: await voucherSheets(order) };
+    const order = {
+      codes,
+      title,
+      amount,
+      site,
+      language,
+      currency: deps.currency,
+      zone: deps.zone,
+      page: https,
+      ...defined({ endsAt }),
+    };
+    return {
+      name: `${title.replaceAll(/[^\p{L}\p{N}]+/gu, "-")}.pdf`,
+      type: "application/pdf",
+      body: await voucherSheets(order),
+    };
   },
 
   "DELETE /api/v1/vouchers/{batch}": async (deps, { params, by }) => {
@@ -93,14 +130,20 @@ export const voucherHandlers: Handlers<typeof voucherRoutes> = {
   "POST /api/v1/users/{login}/vouchers": (deps, { params, body, by, id }) =>
     withUser(deps, params.login, (user) => redeem(deps, { user: user.id, code: body.code, by, id })),
 
-  "POST /api/v1/me/vouchers": (deps, { me, body, by, id }) => redeem(deps, { user: me.id, code: body.code, by, id }),
+  "POST /api/v1/me/vouchers": (deps, { me, body, by, id }) =>
+    redeem(deps, { user: me.id, code: body.code, by, id }),
 };
 
 const noSuchBatch = (name: string): Refusal => refuse("no-such-thing", { kind: "vouchers", name });
 
 const redeem = (
   { accounting, secrets }: Deps,
-  { user, code, by, id }: { readonly user: UserId; readonly code: string; readonly by: Actor; readonly id: CommandId },
+  {
+    user,
+    code,
+    by,
+    id,
+  }: { readonly user: UserId; readonly code: string; readonly by: Actor; readonly id: CommandId },
 ) => accounting.propose({ name: "redeem-voucher", by, id, user, voucher: voucherIndex(secrets, code) });
 
 const leftOut = ({ table, refused }: VoucherPlan, language: Language) => ({
@@ -111,11 +154,17 @@ const leftOut = ({ table, refused }: VoucherPlan, language: Language) => ({
 
 function noCards({ refused }: VoucherPlan, language: Language): Refusal {
   const [first] = rowSentences(language, "import.voucher", refused);
-  return refuse("bad-input", { field: "file", ...(first ? { detail: "no-cards-because", ...first } : { detail: "no-cards" }) });
+  return refuse("bad-input", {
+    field: "file",
+    ...(first ? { detail: "no-cards-because", ...first } : { detail: "no-cards" }),
+  });
 }
 
 /** Gives the batch the value and the last end that its cards share; a card that ends earlier keeps an end of its own. */
-function commonEnd({ cards }: VoucherPlan, zone: string): Pick<VoucherBatch, "amount" | "endsAt"> & { readonly cards: readonly NewCard[] } {
+function commonEnd(
+  { cards }: VoucherPlan,
+  zone: string,
+): Pick<VoucherBatch, "amount" | "endsAt"> & { readonly cards: readonly NewCard[] } {
   const days = new Set(cards.map(({ ends }) => ends));
   // The last day counts, also one of 23 or 25 hours.
   const endOf = (day: string): number => beginningOf(dayAt(beginningOf(day, zone) + 1.5 * dayMs, zone), zone);
@@ -141,7 +190,9 @@ async function addAll(
 ): Promise<VoucherBatch | Refusal> {
   const sorted = all.toSorted((a, b) => Number(a.endsAt === undefined) - Number(b.endsAt === undefined));
   for (let i = 0; ; i += mostAddedAtOnce) {
-    const cards = sorted.slice(i, i + mostAddedAtOnce).map(({ code, ...card }) => ({ index: voucherIndex(secrets, code), ...card }));
+    const cards = sorted
+      .slice(i, i + mostAddedAtOnce)
+      .map(({ code, ...card }) => ({ index: voucherIndex(secrets, code), ...card }));
     const made = await accounting.propose({ name: "add-vouchers", by, batch, cards });
     if (isRefusal(made) || i + mostAddedAtOnce >= sorted.length) return made;
   }
@@ -157,6 +208,14 @@ const batchView = (
   used: number,
   open: number,
 ): VoucherBatchView => ({
-  ...{ id, title, count, used, open, madeAt, by, imported: imported === true, ended: ended === true },
+  id,
+  title,
+  count,
+  used,
+  open,
+  madeAt,
+  by,
+  imported: imported === true,
+  ended: ended === true,
   ...defined({ amount, endsAt }),
 });

@@ -13,7 +13,9 @@ import type { Handlers } from "./handler.ts";
 const secretBytes = 32;
 
 export const webhookHandlers: Handlers<typeof webhookRoutes> = {
-  "GET /api/v1/webhooks": ({ accounting }) => ({ webhooks: accounting.ask({ name: "webhooks" }).map(viewOf) }),
+  "GET /api/v1/webhooks": ({ accounting }) => ({
+    webhooks: accounting.ask({ name: "webhooks" }).map(viewOf),
+  }),
 
   "POST /api/v1/webhooks": async (deps, { body, by }) => {
     const { accounting, secrets, clock, random, books } = deps;
@@ -21,7 +23,12 @@ export const webhookHandlers: Handlers<typeof webhookRoutes> = {
     if (why !== undefined) return refuse("bad-input", { field: "address", detail: why });
     const secret = newWebhookSecret(random.bytes(secretBytes));
     await books.caughtUp();
-    const hook = { id: uuidv7(clock.now(), random), ...body, secret: secrets.seal(secret), upTo: books.rowCount };
+    const hook = {
+      id: uuidv7(clock.now(), random),
+      ...body,
+      secret: secrets.seal(secret),
+      upTo: books.rowCount,
+    };
     const made = await accounting.propose({ name: "set-webhook", by, hook });
     return isRefusal(made) ? made : { ...viewOf(made), secret };
   },
@@ -58,7 +65,10 @@ function eventAgain(
 }
 
 const viewOf = ({ id, url, topics, createdAt, failure, last = [] }: Webhook): WebhookView => ({
-  ...{ id, url, topics: [...topics], createdAt },
+  id,
+  url,
+  topics: [...topics],
+  createdAt,
   ...defined({ failure }),
   last: last.map(({ row: _row, ...delivery }) => delivery),
 });

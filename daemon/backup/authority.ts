@@ -21,7 +21,8 @@ export async function authorityOf(data: string, making: ServerCertificateParts):
 /** Fingerprint of the authority that a data directory knows; undefined: none. */
 export async function knownAuthority(data: string): Promise<string | undefined> {
   const certificate =
-    (await readCa(data))?.certificate ?? (await new CertificateFiles(data).bundle("authority").catch(() => undefined))?.chain;
+    (await readCa(data))?.certificate ??
+    (await new CertificateFiles(data).bundle("authority").catch(() => undefined))?.chain;
   return certificate === undefined ? undefined : fingerprintOf(certificate);
 }
 
@@ -29,11 +30,17 @@ export async function knownAuthority(data: string): Promise<string | undefined> 
 export const fingerprintOf = (certificate: string): string => new X509Certificate(certificate).fingerprint256;
 
 /** Signs the hash of all that was written to a backup. */
-export const signatureOf = (sha256: string, { key }: Authority): string => sign("sha256", told(sha256), key).toString("base64");
+export const signatureOf = (sha256: string, { key }: Authority): string =>
+  sign("sha256", told(sha256), key).toString("base64");
 
 /** Says whether the key of this certificate made the signature over a backup's hash. */
 export const isSigned = (sha256: string, signature: string, certificate: string): boolean =>
-  verify("sha256", told(sha256), new X509Certificate(certificate).publicKey, Buffer.from(signature, "base64"));
+  verify(
+    "sha256",
+    told(sha256),
+    new X509Certificate(certificate).publicKey,
+    Buffer.from(signature, "base64"),
+  );
 
 /** Nothing else that it signs reads alike. */
 const told = (sha256: string): Buffer => createHash("sha256").update(`quoin backup ${sha256}`).digest();

@@ -9,7 +9,12 @@ import { folderOf } from "../domain/scan.ts";
 import { erasedName, type ErasedList } from "../privacy/erasing.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { syncDirectory } from "../runtime/files.ts";
-import { deleteFromFolder, deliverToFolder, type FolderAccount, replaceInFolder } from "../scans/folder-delivery.ts";
+import {
+  deleteFromFolder,
+  deliverToFolder,
+  type FolderAccount,
+  replaceInFolder,
+} from "../scans/folder-delivery.ts";
 
 export interface FolderFailure {
   readonly problem: BackupProblem;
@@ -50,7 +55,8 @@ interface LocalParts {
 }
 
 /** Says whether a folder is on another disk than the data. Throws where there is none. */
-export const isOnOtherDisk = async (folder: string, data: string): Promise<boolean> => (await stat(folder)).dev !== (await stat(data)).dev;
+export const isOnOtherDisk = async (folder: string, data: string): Promise<boolean> =>
+  (await stat(folder)).dev !== (await stat(data)).dev;
 
 /** Files of one name in one folder. */
 const mostAlike = 99;
@@ -146,7 +152,12 @@ interface ShareParts {
 }
 
 /** A folder on a file server, reached with Samba's smbclient as scans are. */
-export function sharedFolder({ plan: { folder, user = "" }, password, box, clock }: ShareParts): BackupFolder {
+export function sharedFolder({
+  plan: { folder, user = "" },
+  password,
+  box,
+  clock,
+}: ShareParts): BackupFolder {
   const place = folderOf({ path: folder }, "");
   const account: FolderAccount | undefined = place && { ...place, user, password };
   return {
@@ -159,7 +170,8 @@ export function sharedFolder({ plan: { folder, user = "" }, password, box, clock
     },
     remove: async ({ name }) => account !== undefined && deleteFromFolder(account, name, clock),
     async keepErased(erased) {
-      if (account && erased.length > 0) await replaceInFolder(account, { name: erasedName, text: JSON.stringify(erased) }, clock);
+      if (account && erased.length > 0)
+        await replaceInFolder(account, { name: erasedName, text: JSON.stringify(erased) }, clock);
     },
   };
 }

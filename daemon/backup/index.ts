@@ -95,7 +95,11 @@ export const isIdentity = (name: string): boolean =>
  * Writes a new file, readable by its owner only, complete or not at all. Without a passphrase a recovery key is drawn, and written to a
  * file beside it.
  */
-export async function backupBox(file: string, parts: BackupParts, passphrase?: string): Promise<BackupResult | Refusal> {
+export async function backupBox(
+  file: string,
+  parts: BackupParts,
+  passphrase?: string,
+): Promise<BackupResult | Refusal> {
   // A file of this name from a crash is half a backup, and replaced. Of two backups at once to one name the second is refused.
   if (underWay.has(file)) return refuse("bad-input", { field: "file", detail: "under-way" });
   underWay.add(file);
@@ -107,7 +111,9 @@ export async function backupBox(file: string, parts: BackupParts, passphrase?: s
     const secret = { text: passphrase ?? drawn ?? "", drawn: drawn !== undefined };
     const text = inLines(sections(parts, moment, authority));
     const written = await write(file, seal(text, secret, parts.random.bytes(saltBytes)), drawn);
-    return "refused" in written ? written : { ...written, authority: fingerprintOf(authority.certificate), journals: moment.journals };
+    return "refused" in written
+      ? written
+      : { ...written, authority: fingerprintOf(authority.certificate), journals: moment.journals };
   } finally {
     underWay.delete(file);
   }
@@ -140,7 +146,11 @@ async function* inLines(lines: AsyncIterable<string>): AsyncGenerator<string> {
 
 const underWay = new Set<string>();
 
-async function write(file: string, pieces: AsyncIterable<Buffer>, key?: string): Promise<Pick<BackupResult, "bytes" | "key"> | Refusal> {
+async function write(
+  file: string,
+  pieces: AsyncIterable<Buffer>,
+  key?: string,
+): Promise<Pick<BackupResult, "bytes" | "key"> | Refusal> {
   const partial = `${file}.partial`;
   // Made anew: a link put there would be followed, and an older file keeps the rights it had.
   await rm(partial, { force: true }).catch(() => undefined);
@@ -171,16 +181,26 @@ async function write(file: string, pieces: AsyncIterable<Buffer>, key?: string):
   }
 }
 
-async function* sections({ data, books, made }: BackupParts, { rows, state }: Moment, authority: Authority): AsyncGenerator<string> {
+async function* sections(
+  { data, books, made }: BackupParts,
+  { rows, state }: Moment,
+  authority: Authority,
+): AsyncGenerator<string> {
   const hash = createHash("sha256");
   const told = (line: string): string => {
     hash.update(`${line}\n`);
     return line;
   };
-  const head: BackupHead = { quoin: "backup", format: backupFormat, ...made(), authority: authority.certificate };
+  const head: BackupHead = {
+    quoin: "backup",
+    format: backupFormat,
+    ...made(),
+    authority: authority.certificate,
+  };
   yield told(JSON.stringify(head));
   yield told(sectionHead("identity"));
-  for (const name of await identityIn(data)) yield told(JSON.stringify({ name, base64: await readFile(join(data, name), "base64") }));
+  for (const name of await identityIn(data))
+    yield told(JSON.stringify({ name, base64: await readFile(join(data, name), "base64") }));
   yield told(sectionHead("state"));
   for await (const line of state) yield told(line);
   yield told(sectionHead("books"));

@@ -69,20 +69,30 @@ export class NightlyBackups {
 
   /** Makes one now, and answers when it is safe in its folder. */
   async run(): Promise<Refusal | undefined> {
-    if (!this.#parts.accounting.ask({ name: "nightly-backup" })) return refuse("bad-input", { field: "folder", detail: "missing" });
+    if (!this.#parts.accounting.ask({ name: "nightly-backup" }))
+      return refuse("bad-input", { field: "folder", detail: "missing" });
     const ended = await this.#begin(true);
-    return ended === undefined || isRefusal(ended) ? ended : refuse("backup-not-made", { detail: ended.problem });
+    return ended === undefined || isRefusal(ended)
+      ? ended
+      : refuse("backup-not-made", { detail: ended.problem });
   }
 
   #hasOthers(): boolean {
     const { accounting, box } = this.#parts;
-    return accounting.ask({ name: "boxes" }).some(({ id, role, removed }) => id !== box && role === "voter" && !removed);
+    return accounting
+      .ask({ name: "boxes" })
+      .some(({ id, role, removed }) => id !== box && role === "voter" && !removed);
   }
 
   async #begin(asked: boolean): Promise<FolderFailure | Refusal | undefined> {
     if (this.#running) return this.#running;
     const { accounting, box } = this.#parts;
-    const begun = await accounting.propose({ name: "begin-nightly-backup", by: this.#by, box, ...(asked ? { asked } : {}) });
+    const begun = await accounting.propose({
+      name: "begin-nightly-backup",
+      by: this.#by,
+      box,
+      ...(asked ? { asked } : {}),
+    });
     const plan = accounting.ask({ name: "nightly-backup" });
     if (isRefusal(begun)) return begun;
     if (!begun.mine || !plan) return refuse("backup-under-way");
@@ -102,7 +112,12 @@ export class NightlyBackups {
       return made;
     }
     await accounting.propose({ ...end, file: made });
-    log.info("the nightly backup is made", { folder: plan.folder, file: made.name, bytes: made.bytes, ms: clock.now() - made.at });
+    log.info("the nightly backup is made", {
+      folder: plan.folder,
+      file: made.name,
+      bytes: made.bytes,
+      ms: clock.now() - made.at,
+    });
     const gone = await this.#removeOld();
     if (gone.length > 0) await accounting.propose({ ...end, gone });
     return undefined;
@@ -164,5 +179,8 @@ const isShared = ({ folder }: Pick<NightlyBackup, "folder">): boolean => folder.
 
 function failureOf(error: unknown): FolderFailure {
   const isFull = (error as NodeJS.ErrnoException).code === "ENOSPC" || isFault(error, "disk-full");
-  return { problem: isFull ? "box-full" : "backup-failed", told: error instanceof Error ? error.message : String(error) };
+  return {
+    problem: isFull ? "box-full" : "backup-failed",
+    told: error instanceof Error ? error.message : String(error),
+  };
 }

@@ -34,7 +34,11 @@ export interface Passphrase {
 }
 
 /** Encrypts a text under a passphrase, piece by piece. `salt` is drawn anew for each text, so that no key is used twice. */
-export async function* seal(text: AsyncIterable<string>, passphrase: Passphrase, salt: Uint8Array): AsyncGenerator<Buffer> {
+export async function* seal(
+  text: AsyncIterable<string>,
+  passphrase: Passphrase,
+  salt: Uint8Array,
+): AsyncGenerator<Buffer> {
   const { key, check } = await derive(passphrase, salt);
   const written: Head = {
     quoin: "sealed",
@@ -56,7 +60,8 @@ export async function* seal(text: AsyncIterable<string>, passphrase: Passphrase,
     // The last is never empty, so that it is known when it is written.
     for (; rest.length > pieceBytes; rest = rest.subarray(pieceBytes))
       yield encrypted(rest.subarray(0, pieceBytes), { key, head, place: place++, last: false });
-    [waiting, length] = [[rest], rest.length];
+    waiting = [rest];
+    length = rest.length;
   }
   yield encrypted(Buffer.concat(waiting), { key, head, place, last: true });
   yield end;
@@ -75,7 +80,8 @@ export async function unseal(
     const head = await headIn(file);
     if (!head) return { sealed: false, text: file.createReadStream({ encoding: "utf8", start: 0 }) };
     const { size } = await file.stat();
-    const flawed = (...[flaw, what]: [UnusableBackup["flaw"], string]): UnusableBackup => new UnusableBackup(flaw, path, what);
+    const flawed = (...[flaw, what]: [UnusableBackup["flaw"], string]): UnusableBackup =>
+      new UnusableBackup(flaw, path, what);
     if (head.format > format) throw flawed("backup-newer", "a newer version of Quoin sealed it");
     const said = await passphrase();
     if (said === undefined) throw flawed("backup-sealed", "it is sealed, and its passphrase is needed");
@@ -86,7 +92,10 @@ export async function unseal(
     await file.read(last, 0, end.length, Math.max(0, size - end.length));
     if (!timingSafeEqual(last, end)) throw flawed("backup-cut", "it is cut off: its end is not there");
     const altered = (): UnusableBackup => flawed("backup-damaged", "it is not as it was written");
-    return { sealed: true, text: decoded(pieces(file, { key, head: head.bytes, until: size - end.length, altered })) };
+    return {
+      sealed: true,
+      text: decoded(pieces(file, { key, head: head.bytes, until: size - end.length, altered })),
+    };
   } catch (error) {
     await file.close();
     throw error;
@@ -136,14 +145,18 @@ async function headIn(file: FileHandle): Promise<(Head & { readonly bytes: Buffe
 }
 
 /** The same word typed on two systems may arrive composed or not. */
-const derive = ({ text, drawn }: Passphrase, salt: Uint8Array): Promise<{ readonly key: Buffer; readonly check: Buffer }> =>
+const derive = (
+  { text, drawn }: Passphrase,
+  salt: Uint8Array,
+): Promise<{ readonly key: Buffer; readonly check: Buffer }> =>
   new Promise((resolve, reject) =>
     scrypt(
       text.normalize("NFC").trim(),
       salt,
       keyBytes + checkBytes,
       { N: drawn ? cost.drawn : cost.chosen, r: 8, p: 1, maxmem: 2 ** 27 },
-      (error, made) => (error ? reject(error) : resolve({ key: made.subarray(0, keyBytes), check: made.subarray(keyBytes) })),
+      (error, made) =>
+        error ? reject(error) : resolve({ key: made.subarray(0, keyBytes), check: made.subarray(keyBytes) }),
     ),
   );
 
@@ -167,7 +180,9 @@ function encrypted(plain: Buffer, at: SealedPosition): Buffer {
 }
 
 function decrypted(piece: Buffer, at: SealedPosition): Buffer | undefined {
-  const decipher = createDecipheriv("aes-256-gcm", at.key, nonceOf(at), { authTagLength: tagBytes }).setAAD(at.head);
+  const decipher = createDecipheriv("aes-256-gcm", at.key, nonceOf(at), { authTagLength: tagBytes }).setAAD(
+    at.head,
+  );
   decipher.setAuthTag(piece.subarray(-tagBytes));
   try {
     return Buffer.concat([decipher.update(piece.subarray(0, -tagBytes)), decipher.final()]);

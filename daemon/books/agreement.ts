@@ -42,11 +42,13 @@ export function disagreement(
   ends: ReadonlyMap<AccountId, AccountPosition>,
 ): string | undefined {
   const moved = new Map<AccountId, AccountPosition>();
-  const endOf = (account: AccountId): AccountPosition => moved.get(account) ?? ends.get(account) ?? { n: 0, balance: 0 };
+  const endOf = (account: AccountId): AccountPosition =>
+    moved.get(account) ?? ends.get(account) ?? { n: 0, balance: 0 };
   for (const row of later) {
     for (const { account, n, balance } of isMoneyRow(row) ? row.legs : []) {
       // A hole stays a hole: only the very next row carries an account on.
-      if (n !== undefined && balance !== undefined && n === endOf(account).n + 1) moved.set(account, { n, balance });
+      if (n !== undefined && balance !== undefined && n === endOf(account).n + 1)
+        moved.set(account, { n, balance });
     }
   }
   for (const { id, n, balance } of accounts) {

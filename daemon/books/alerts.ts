@@ -1,5 +1,12 @@
 // Alerts of printers and boxes in a period: each one, or their sums by device.
-import { type Alert, type AlertCause, type AlertQuery, type AlertCoverage, byDevice, type DeviceAlerts } from "../domain/alert.ts";
+import {
+  type Alert,
+  type AlertCause,
+  type AlertQuery,
+  type AlertCoverage,
+  byDevice,
+  type DeviceAlerts,
+} from "../domain/alert.ts";
 import { defined } from "../domain/defined.ts";
 import type { BooksFile } from "./books.ts";
 
@@ -51,11 +58,18 @@ function chargedAlone(
   );
   return found
     .filter(({ device }) => device.kind === "box" && device.name === box)
-    .reduce((all, { since, until = to }) => all + Number(sum.get(Math.max(since, from), Math.min(until, to), upTo, box)?.["charged"]), 0);
+    .reduce(
+      (all, { since, until = to }) =>
+        all + Number(sum.get(Math.max(since, from), Math.min(until, to), upTo, box)?.["charged"]),
+      0,
+    );
 }
 
 function read(books: BooksFile, { from, to, device, cause }: AlertQuery, upTo: number): Alert[] {
-  const narrowed = [...(device ? ["kind = :kind AND name = :name"] : []), ...(cause === undefined ? [] : ["cause = :cause"])];
+  const narrowed = [
+    ...(device ? ["kind = :kind AND name = :name"] : []),
+    ...(cause === undefined ? [] : ["cause = :cause"]),
+  ];
   const rows = books.guard(() =>
     books.database
       .prepare(
@@ -76,7 +90,8 @@ function read(books: BooksFile, { from, to, device, cause }: AlertQuery, upTo: n
 }
 
 function coveredBy(books: BooksFile, { upTo = Number.MAX_SAFE_INTEGER }: AlertQuery): AlertCoverage {
-  const first = (sql: string): Record<string, unknown> | undefined => books.guard(() => books.database.prepare(sql).get(upTo));
+  const first = (sql: string): Record<string, unknown> | undefined =>
+    books.guard(() => books.database.prepare(sql).get(upTo));
   const last = first("SELECT seq, at FROM row WHERE seq <= ? ORDER BY seq DESC LIMIT 1");
   // Alerts are kept since the facts of jobs are.
   const times = [

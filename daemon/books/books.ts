@@ -6,7 +6,15 @@ import { type AlertRow, isPosted, type JobReport, type JobRow, type Row } from "
 import { plain } from "../domain/plain.ts";
 import { Fault } from "../runtime/faults.ts";
 import { TitleSeal } from "../runtime/title-seal.ts";
-import { comparable, hasForgedWords, isSalted, type KeptRow, type PersonalField, saltedLate, withoutWords } from "./personal-words.ts";
+import {
+  comparable,
+  hasForgedWords,
+  isSalted,
+  type KeptRow,
+  type PersonalField,
+  saltedLate,
+  withoutWords,
+} from "./personal-words.ts";
 import { canonical, chained, noHash, type StoredRow } from "./rows.ts";
 import { openedRow, sealedText, titleIn } from "./sealed-rows.ts";
 import { beginAlert, endAlert, insertReport, prepareReports, prepareSchema } from "./schema.ts";
@@ -50,17 +58,25 @@ export class BooksFile {
         );
         prepareSchema(this.database, file, readOnly);
         if (!readOnly) prepareReports(this.database);
-        this.database.function("has_words", (words, text, sealed) => Number(this.#hasWords(String(words), String(text), sealed)));
+        this.database.function("has_words", (words, text, sealed) =>
+          Number(this.#hasWords(String(words), String(text), sealed)),
+        );
       });
       const prepare = (sql: string): StatementSync => this.guard(() => this.database.prepare(sql));
       this.#insertRow = prepare(
         "INSERT INTO row (seq, id, hash, at, kind, reservation, json) VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO NOTHING",
       );
-      this.#insertLeg = prepare("INSERT INTO leg (account, currency, seq, place, amount) VALUES (?, ?, ?, ?, ?)");
+      this.#insertLeg = prepare(
+        "INSERT INTO leg (account, currency, seq, place, amount) VALUES (?, ?, ?, ?, ?)",
+      );
       this.#find = prepare("SELECT json FROM row WHERE id = ?");
       this.#report = readOnly ? this.#find : prepare(insertReport);
-      this.#alert = readOnly ? { begin: this.#find, end: this.#find } : { begin: prepare(beginAlert), end: prepare(endAlert) };
-      this.byAct = prepare("SELECT json FROM row WHERE id >= ? AND id < ? AND substr(id, ?) NOT GLOB '*[^0-9]*' ORDER BY seq");
+      this.#alert = readOnly
+        ? { begin: this.#find, end: this.#find }
+        : { begin: prepare(beginAlert), end: prepare(endAlert) };
+      this.byAct = prepare(
+        "SELECT json FROM row WHERE id >= ? AND id < ? AND substr(id, ?) NOT GLOB '*[^0-9]*' ORDER BY seq",
+      );
       this.#keep = prepare(
         "INSERT INTO kept (one, incarnation, revision) VALUES (1, ?, ?) ON CONFLICT (one) DO UPDATE SET incarnation = excluded.incarnation, revision = excluded.revision",
       );
@@ -143,8 +159,14 @@ export class BooksFile {
    * Deletes from the rows `first` to `last` the words that `due` names; the rows' hashes stay. Rows from before salts keep theirs, and so do rows
    * that cannot be opened. Answers how many rows it changed. The former text stays in SQLite's log until {@link emptyLog}.
    */
-  deleteDue(first: number, last: number, due: (row: KeptRow, seq: number) => readonly PersonalField[]): number {
-    const found = this.guard(() => this.database.prepare("SELECT seq, json FROM row WHERE seq BETWEEN ? AND ?").all(first, last));
+  deleteDue(
+    first: number,
+    last: number,
+    due: (row: KeptRow, seq: number) => readonly PersonalField[],
+  ): number {
+    const found = this.guard(() =>
+      this.database.prepare("SELECT seq, json FROM row WHERE seq BETWEEN ? AND ?").all(first, last),
+    );
     const changes = found.flatMap(({ seq, json }) => {
       const row = this.row(json);
       const after = row.sealed === undefined ? withoutWords(row, due(row, Number(seq))) : row;
@@ -169,7 +191,9 @@ export class BooksFile {
   emptyLog(): void {
     const emptied = this.guard(() => this.database.prepare("PRAGMA wal_checkpoint(TRUNCATE)").get());
     if (emptied?.busy !== 0)
-      throw new Fault("data-in-use", `somebody reads ${this.#file}, whose log holds deleted words`, { retry: "later" });
+      throw new Fault("data-in-use", `somebody reads ${this.#file}, whose log holds deleted words`, {
+        retry: "later",
+      });
   }
 
   close(): void {
@@ -194,30 +218,64 @@ export class BooksFile {
     const hash = chained(this.#hash, row, json);
     const money = isPosted(row);
     const reservation = "reservation" in row ? row.reservation : undefined;
-    const { changes } = this.#insertRow.run(seq, row.id, hash, row.at, row.kind, reservation ?? null, sealedText(row, this.#titles));
+    const { changes } = this.#insertRow.run(
+      seq,
+      row.id,
+      hash,
+      row.at,
+      row.kind,
+      reservation ?? null,
+      sealedText(row, this.#titles),
+    );
     if (changes === 0) {
-      if (!isSame(this.row(this.#find.get(row.id)?.json), row)) throw this.#damaged(`row ${row.id} is already there with another content`);
+      if (!isSame(this.row(this.#find.get(row.id)?.json), row))
+        throw this.#damaged(`row ${row.id} is already there with another content`);
       return;
     }
     if (row.kind === "job" && row.report) this.#insertReport(seq, row, row.report);
     if (row.kind === "alert") this.#insertAlert(seq, row);
-    if (money) for (const [place, leg] of row.legs.entries()) this.#insertLeg.run(leg.account, leg.currency, seq, place, leg.amount);
+    if (money)
+      for (const [place, leg] of row.legs.entries())
+        this.#insertLeg.run(leg.account, leg.currency, seq, place, leg.amount);
     this.#seq = seq;
     this.#hash = hash;
     this.#isSalted = isSalted(row);
   }
 
-  #insertAlert(seq: number, { device: { kind, name }, cause, supply, keywords, since, until }: AlertRow): void {
-    if (until === undefined) this.#alert.begin.run(seq, kind, name, cause, supply ?? null, keywords ?? null, since);
+  #insertAlert(
+    seq: number,
+    { device: { kind, name }, cause, supply, keywords, since, until }: AlertRow,
+  ): void {
+    if (until === undefined)
+      this.#alert.begin.run(seq, kind, name, cause, supply ?? null, keywords ?? null, since);
     else this.#alert.end.run(seq, until, kind, name, cause, supply ?? null);
   }
 
-  #insertReport(seq: number, row: JobRow, { visit, department, groups, format, source, sides, twoSided, saved = {} }: JobReport): void {
-    const [mono, color] = [row.impressions - row.impressionsColor, row.impressionsColor];
+  #insertReport(
+    seq: number,
+    row: JobRow,
+    { visit, department, groups, format, source, sides, twoSided, saved = {} }: JobReport,
+  ): void {
+    const mono = row.impressions - row.impressionsColor;
+    const color = row.impressionsColor;
     this.#report.run(
-      ...([seq, row.at, (visit ? undefined : row.user) ?? null, row.printer ?? null, department ?? null, row.activity ?? null] as const),
-      ...([format ?? null, source ?? null, mono, color, row.sheets, twoSided, row.charged, JSON.stringify(saved)] as const),
-      ...([JSON.stringify(groups), JSON.stringify(sides), row.service ?? null] as const),
+      seq,
+      row.at,
+      (visit ? undefined : row.user) ?? null,
+      row.printer ?? null,
+      department ?? null,
+      row.activity ?? null,
+      format ?? null,
+      source ?? null,
+      mono,
+      color,
+      row.sheets,
+      twoSided,
+      row.charged,
+      JSON.stringify(saved),
+      JSON.stringify(groups),
+      JSON.stringify(sides),
+      row.service ?? null,
     );
   }
 
@@ -231,7 +289,10 @@ export class BooksFile {
     if (before === undefined && end.seq !== 1) throw this.#damaged(`row ${end.seq} stands alone`);
     const row = this.#parsed(end);
     const isSealed = row.sealed !== undefined;
-    if (!isSealed && (hasForgedWords(row) || !Buffer.from(chained(before?.hash ?? noHash, row, end.json)).equals(end.hash)))
+    if (
+      !isSealed &&
+      (hasForgedWords(row) || !Buffer.from(chained(before?.hash ?? noHash, row, end.json)).equals(end.hash))
+    )
       throw this.#damaged(`row ${end.seq} (${end.id}) does not match its hash`);
     this.#isSalted = isSalted(row);
     this.#seq = end.seq;
@@ -247,10 +308,14 @@ export class BooksFile {
   }
 
   #damaged(what: string, cause?: unknown): Fault {
-    return new Fault("data-damaged", `The books in ${this.#file} are damaged: ${what}. Restore a backup with: quoin restore FILE`, {
-      retry: "never",
-      cause,
-    });
+    return new Fault(
+      "data-damaged",
+      `The books in ${this.#file} are damaged: ${what}. Restore a backup with: quoin restore FILE`,
+      {
+        retry: "never",
+        cause,
+      },
+    );
   }
 
   #explain(error: unknown): unknown {
@@ -265,7 +330,10 @@ export class BooksFile {
         return new Fault("disk-full", "there is no room for the books", { retry: "later", cause: error });
       case sqlite.busy:
       case sqlite.locked:
-        return new Fault("data-in-use", `another program is using ${this.#file}`, { retry: "later", cause: error });
+        return new Fault("data-in-use", `another program is using ${this.#file}`, {
+          retry: "later",
+          cause: error,
+        });
       case sqlite.inputOutput:
       case sqlite.readOnly:
       case sqlite.cannotOpen:
@@ -289,4 +357,13 @@ const isSame = (one: KeptRow, other: KeptRow): boolean => {
 const busyTimeoutMs = 2_000;
 
 /** Primary result codes of sqlite3.h. */
-const sqlite = { busy: 5, locked: 6, readOnly: 8, inputOutput: 10, corrupt: 11, full: 13, cannotOpen: 14, notADatabase: 26 } as const;
+const sqlite = {
+  busy: 5,
+  locked: 6,
+  readOnly: 8,
+  inputOutput: 10,
+  corrupt: 11,
+  full: 13,
+  cannotOpen: 14,
+  notADatabase: 26,
+} as const;

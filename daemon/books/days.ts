@@ -31,7 +31,8 @@ export function printed(books: BooksFile, printers: readonly string[], from: num
 
 /** Sums the period from `from` on, before `to`; ms since 1970. `users`: of these people only. */
 export function takings(books: BooksFile, from: number, to: number, users?: readonly UserId[]): Takings {
-  const sum = (path: string, kind: string): string => `coalesce(sum(json_extract(json, '${path}')) FILTER (WHERE kind = '${kind}'), 0)`;
+  const sum = (path: string, kind: string): string =>
+    `coalesce(sum(json_extract(json, '${path}')) FILTER (WHERE kind = '${kind}'), 0)`;
   const found = books.guard(() =>
     books.database
       .prepare(

@@ -14,7 +14,11 @@ export const clocksDifferMs = 10 * 60_000;
 type MarkKind = "login" | "name";
 
 const markOf = (salt: string, kind: MarkKind, word: string): string =>
-  hash("sha256", JSON.stringify(kind === "login" ? [salt, plain(word)] : [salt, plain(word), kind]), "base64url").slice(0, 22);
+  hash(
+    "sha256",
+    JSON.stringify(kind === "login" ? [salt, plain(word)] : [salt, plain(word), kind]),
+    "base64url",
+  ).slice(0, 22);
 
 interface PersonWords {
   readonly user: UserId;
@@ -25,8 +29,14 @@ interface PersonWords {
 /** Hashes of a person's names, by which rows without their id are found. */
 export function marksOf(salt: string, { user, logins, names }: PersonWords): WordMarks {
   const marked = (kind: MarkKind, words: Iterable<string | undefined>): string[] =>
-    [...new Set(words)].flatMap((word) => (word === undefined || word.trim() === "" ? [] : [markOf(salt, kind, word)]));
-  return { salt, hashes: [...new Set([...marked("login", logins), ...marked("name", names)])], since: madeAt(user) - clocksDifferMs };
+    [...new Set(words)].flatMap((word) =>
+      word === undefined || word.trim() === "" ? [] : [markOf(salt, kind, word)],
+    );
+  return {
+    salt,
+    hashes: [...new Set([...marked("login", logins), ...marked("name", names)])],
+    since: madeAt(user) - clocksDifferMs,
+  };
 }
 
 /** Time in which a word was a name of a user who was erased. */
@@ -52,7 +62,8 @@ export class ErasedPeople {
       this.#byId.set(user, at);
       const marked = this.#marks.get(marks.salt) ?? new Map<string, readonly Span[]>();
       this.#marks.set(marks.salt, marked);
-      for (const each of marks.hashes) marked.set(each, [...(marked.get(each) ?? []), { since: marks.since ?? 0, until: at }]);
+      for (const each of marks.hashes)
+        marked.set(each, [...(marked.get(each) ?? []), { since: marks.since ?? 0, until: at }]);
     }
   }
 
@@ -73,9 +84,9 @@ export class ErasedPeople {
     return words.some(
       (word, first) =>
         this.#isMarked("login", word, at) ||
-        Array.from({ length: longestPhrase }, (_, more) => words.slice(first, first + more + 1).join(" ")).some((phrase) =>
-          this.#isMarked("name", phrase, at),
-        ),
+        Array.from({ length: longestPhrase }, (_, more) =>
+          words.slice(first, first + more + 1).join(" "),
+        ).some((phrase) => this.#isMarked("name", phrase, at)),
     );
   }
 
@@ -118,7 +129,10 @@ export function dueWords(row: Row, { retention, erased, now }: WordDeadlines): r
   if (row.by.name !== own && erased.isLogin(row.by.name, row.at)) add("by");
   if (own === undefined && "login" in row && erased.isLogin(row.login, row.at)) add("login", "named");
   if ("subject" in row && erased.isIn(row.subject, row.at)) add("subject", "detail", "reason");
-  for (const [field, text] of Object.entries({ reason: "reason" in row ? row.reason : "", detail: "detail" in row ? row.detail : "" }))
+  for (const [field, text] of Object.entries({
+    reason: "reason" in row ? row.reason : "",
+    detail: "detail" in row ? row.detail : "",
+  }))
     if (erased.isIn(text, row.at)) add(field as PersonalField);
   return [...due];
 }

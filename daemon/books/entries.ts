@@ -21,7 +21,9 @@ export interface Entry {
 
 /** A row that moved money, by its id. */
 export function entry(books: BooksFile, id: RowId): Entry | undefined {
-  const found = books.guard(() => books.database.prepare(`SELECT seq, json FROM row WHERE id = ? AND kind IN (${kinds})`).get(id));
+  const found = books.guard(() =>
+    books.database.prepare(`SELECT seq, json FROM row WHERE id = ? AND kind IN (${kinds})`).get(id),
+  );
   return found && { seq: Number(found.seq), row: books.row(found.json) as MoneyRow };
 }
 
@@ -40,7 +42,9 @@ export function* entries(
     ),
   );
   for (let end = before; end > 1; end -= slice) {
-    const found = books.guard(() => select.all(end - slice, end, from, to, ...(kind === undefined ? [] : [kind])));
+    const found = books.guard(() =>
+      select.all(end - slice, end, from, to, ...(kind === undefined ? [] : [kind])),
+    );
     for (const { seq, json } of found) yield { seq: Number(seq), row: books.row(json) as MoneyRow };
     yield undefined;
   }

@@ -29,7 +29,13 @@ import {
 } from "./queries.ts";
 import type { TimelineQuery, TimelineRow } from "./timeline.ts";
 import { type NumberedRow, rowsToReview } from "./review.ts";
-import { type PauseBetweenSlices, type Verification, type VerifiedBooks, verify, verifyGently } from "./verify.ts";
+import {
+  type PauseBetweenSlices,
+  type Verification,
+  type VerifiedBooks,
+  verify,
+  verifyGently,
+} from "./verify.ts";
 
 export { Keeper, type Outbox } from "./keeper.ts";
 export { dueWords, ErasedPeople, marksOf } from "./due-words.ts";
@@ -38,7 +44,17 @@ export { Reading, type Searches } from "./reading.ts";
 export { BookReview } from "./review.ts";
 export { Verifier } from "./verifier.ts";
 export { inAccountOrder } from "./waiting-rows.ts";
-export type { AccountSum, ArchiveRow, EndedJobsQuery, Entry, StatementOptions, Takings, TimelineQuery, TimelineRow, Verification };
+export type {
+  AccountSum,
+  ArchiveRow,
+  EndedJobsQuery,
+  Entry,
+  StatementOptions,
+  Takings,
+  TimelineQuery,
+  TimelineRow,
+  Verification,
+};
 
 export interface Books {
   readonly rows: number;
@@ -87,7 +103,10 @@ export interface Books {
  * Opens the ledger. Throws Fault data-damaged with a sentence. `readOnly` looks into the ledger of a stopped box. `salts`: also rows from
  * before salts get one.
  */
-export function openBooks(path: string, options: { readonly readOnly?: boolean; readonly salts?: boolean } = {}): Books {
+export function openBooks(
+  path: string,
+  options: { readonly readOnly?: boolean; readonly salts?: boolean } = {},
+): Books {
   const file = new BooksFile(path, options);
   return {
     get rows() {

@@ -36,7 +36,8 @@ const gatherMs = 50;
  * Gathering time: up to half a second under load, since each time costs a flush and a look through the outbox, however few rows it takes.
  * Rows are already durable in the outbox.
  */
-const [gatherTimes, mostGatherMs] = [4, 500];
+const gatherTimes = 4;
+const mostGatherMs = 500;
 /** Pause after a fault, such as a full disk: the rows wait safely in the outbox. */
 const retryAfterMs = 5_000;
 
@@ -59,7 +60,8 @@ export class Keeper {
   constructor(options: KeeperOptions) {
     this.#options = options;
     this.#unfollow = options.outbox.follow((fact) => {
-      if (fact.kind === "rows") this.#wakeAfter(Math.min(mostGatherMs, Math.max(gatherMs, gatherTimes * this.#tookMs)));
+      if (fact.kind === "rows")
+        this.#wakeAfter(Math.min(mostGatherMs, Math.max(gatherMs, gatherTimes * this.#tookMs)));
     });
     this.wake();
   }

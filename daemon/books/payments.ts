@@ -17,7 +17,10 @@ const afterAll = "~";
 const boundOf = (id: string): string => creditOf(id as PaymentId);
 
 /** Returns the ids of credited payments, newest first. */
-export function paymentIds(books: BooksFile, { from = "", before = afterAll, user, reference, limit }: PaymentIdQuery): PaymentId[] {
+export function paymentIds(
+  books: BooksFile,
+  { from = "", before = afterAll, user, reference, limit }: PaymentIdQuery,
+): PaymentId[] {
   const conditions: string[] = [];
   const values: string[] = [];
   if (user !== undefined) {
@@ -32,7 +35,9 @@ export function paymentIds(books: BooksFile, { from = "", before = afterAll, use
   const id = conditions.length > 0 ? "+id" : "id";
   const select = `SELECT json_extract(json, '$.payment') AS payment FROM row
     WHERE ${[...conditions, `${id} >= ? AND ${id} < ?`].join(" AND ")} ORDER BY ${id} DESC LIMIT ?`;
-  const found = books.guard(() => books.database.prepare(select).all(...values, boundOf(from), boundOf(before), limit));
+  const found = books.guard(() =>
+    books.database.prepare(select).all(...values, boundOf(from), boundOf(before), limit),
+  );
   return found.map(({ payment }) => payment as PaymentId);
 }
 

@@ -13,7 +13,8 @@ const mostRows = 50_000;
  * another user may have had them.
  */
 export function personRows(books: BooksFile, user: UserId, logins: readonly string[]): Row[] {
-  const own = (kind: string): string => `SELECT seq FROM row WHERE kind = '${kind}' AND json_extract(json, '$.user') = ?1`;
+  const own = (kind: string): string =>
+    `SELECT seq FROM row WHERE kind = '${kind}' AND json_extract(json, '$.user') = ?1`;
   const found = books.guard(() =>
     books.database
       .prepare(
@@ -54,9 +55,15 @@ export interface ClearRows {
 
 /** Rows from before feature level 2, from which no word can be deleted: they are the first ones. */
 export function clearRows(books: BooksFile): ClearRows {
-  const isSalted = "coalesce(json_extract(json, '$.salt'), json_extract(json, '$.salts'), json_extract(json, '$.sealed')) IS NOT NULL";
-  const at = books.guard(() => books.database.prepare(`SELECT at, ${isSalted} AS salted FROM row WHERE seq = ?`));
-  let [low, high] = [0, Number(books.guard(() => books.database.prepare("SELECT max(seq) AS last FROM row").get())?.["last"] ?? 0)];
+  const isSalted =
+    "coalesce(json_extract(json, '$.salt'), json_extract(json, '$.salts'), json_extract(json, '$.sealed')) IS NOT NULL";
+  const at = books.guard(() =>
+    books.database.prepare(`SELECT at, ${isSalted} AS salted FROM row WHERE seq = ?`),
+  );
+  let low = 0;
+  let high = Number(
+    books.guard(() => books.database.prepare("SELECT max(seq) AS last FROM row").get())?.["last"] ?? 0,
+  );
   // All rows after the first salted one have a salt.
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);

@@ -64,7 +64,10 @@ export function coveredBy(row: KeptRow): unknown {
 }
 
 /** A word with its salt: who has both can see that the row's hash covers it. undefined: there is none, or it is covered in clear. */
-export function provenWord(row: KeptRow, field: PersonalField): readonly [salt: string, word: string] | undefined {
+export function provenWord(
+  row: KeptRow,
+  field: PersonalField,
+): readonly [salt: string, word: string] | undefined {
   const word = wordIn(row, field);
   const salt = row.salt === undefined ? row.salts?.[field] : saltsOf(row.salt)(field);
   return word === "" || salt === undefined ? undefined : [salt, word];
@@ -80,7 +83,9 @@ export function withoutWords(row: KeptRow, fields: readonly PersonalField[]): Ke
   const left = personalFields.filter((field) => wordIn(row, field) !== "" && !gone.includes(field));
   const hashes = gone.map((field) => [field, hashOf(saltOf(field), wordIn(row, field))]);
   // Empty instead of absent: who reads a row finds the fields that it always has.
-  const emptied = Object.fromEntries(gone.map((field) => [field, field === "by" ? { ...row.by, name: "" } : ""]));
+  const emptied = Object.fromEntries(
+    gone.map((field) => [field, field === "by" ? { ...row.by, name: "" } : ""]),
+  );
   return {
     ...rest,
     ...emptied,
@@ -93,7 +98,10 @@ export function withoutWords(row: KeptRow, fields: readonly PersonalField[]): Ke
  * A row that was decided before salts, and follows one with a salt. Its salt is made of its text, so that it is the same on every box: a deleted
  * word can be tried out with that text.
  */
-export const saltedLate = (row: Row, json: string): Row => ({ ...row, salt: hash("sha256", json, "base64url").slice(0, 22) });
+export const saltedLate = (row: Row, json: string): Row => ({
+  ...row,
+  salt: hash("sha256", json, "base64url").slice(0, 22),
+});
 
 /** Says whether a row brings its own `words` or `sealed`. Hashes and what is sealed go there: such a row could pass for another one. */
 export const hasForgedWords = (row: object): boolean => "words" in row || "sealed" in row;
@@ -105,8 +113,12 @@ export const hasForgedWords = (row: object): boolean => "words" in row || "seale
 export function namelessAct(act: string, row: object): string {
   const at = act.lastIndexOf(".");
   const key = act.slice(at).toLowerCase();
-  const names = (["by", "login", "named", "subject"] as const).map((field) => wordIn(row, field).toLowerCase());
-  return names.some((name) => name !== "" && key.includes(name)) ? hiddenAct(act, act.length) : hiddenAct(act, at);
+  const names = (["by", "login", "named", "subject"] as const).map((field) =>
+    wordIn(row, field).toLowerCase(),
+  );
+  return names.some((name) => name !== "" && key.includes(name))
+    ? hiddenAct(act, act.length)
+    : hiddenAct(act, at);
 }
 
 /** Identities under which the rows of an act may be stored: with its key, without it, and from before feature level 2. */
@@ -121,7 +133,8 @@ const hiddenAct = (act: string, end: number): string =>
 function told(row: KeptRow, deleted: readonly string[]): Fields {
   const { salt: _salt, salts: _salts, deleted: _deleted, ...rest } = row;
   const open: Record<string, unknown> = rest;
-  for (const field of personalFields) if (deleted.includes(field) && open[field] !== undefined) without(open, field);
+  for (const field of personalFields)
+    if (deleted.includes(field) && open[field] !== undefined) without(open, field);
   return open;
 }
 

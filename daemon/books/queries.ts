@@ -51,7 +51,9 @@ const page = 500;
 
 /** All rows in order, from row `first` on. */
 export function* storedRows(books: BooksFile, first = 1): Generator<StoredRow> {
-  const select = books.guard(() => books.database.prepare("SELECT seq, id, hash, json FROM row WHERE seq >= ? ORDER BY seq LIMIT ?"));
+  const select = books.guard(() =>
+    books.database.prepare("SELECT seq, id, hash, json FROM row WHERE seq >= ? ORDER BY seq LIMIT ?"),
+  );
   for (let next = first; ; ) {
     const rows = books.guard(() => select.all(next, page)) as unknown as StoredRow[];
     yield* rows;
@@ -73,9 +75,14 @@ export function archiveSpan(books: BooksFile, from: number, to: number, year: st
   const one = (sql: string, ...given: (string | number)[]): number =>
     Number(books.guard(() => books.database.prepare(sql).get(...given))?.seq ?? 0);
   const first = one("SELECT min(seq) AS seq FROM row WHERE at >= ? AND at < ?", from, to) || books.rows + 1;
-  const closing = "kind = 'till' AND json_extract(json, '$.till.closing.span') = 'year' AND json_extract(json, '$.till.closing.start') = ?";
+  const closing =
+    "kind = 'till' AND json_extract(json, '$.till.closing.span') = 'year' AND json_extract(json, '$.till.closing.start') = ?";
   const closed = one(`SELECT max(seq) AS seq FROM row WHERE at >= ? AND ${closing}`, from, year);
-  let last = Math.max(one("SELECT max(seq) AS seq FROM row WHERE at >= ? AND at < ?", from, to), closed, first - 1);
+  let last = Math.max(
+    one("SELECT max(seq) AS seq FROM row WHERE at >= ? AND at < ?", from, to),
+    closed,
+    first - 1,
+  );
   const explains = `SELECT max(entry.seq) AS seq FROM row AS entry JOIN row AS old ON old.id = json_extract(entry.json, '$.corrects')
     WHERE entry.id >= ? AND entry.id < ? AND +old.seq BETWEEN ? AND ?`;
   const prefix = receiptCorrectionOf("" as RowId);
@@ -102,7 +109,12 @@ export function* archiveRows(books: BooksFile, first: number, last: number): Gen
     if (seq > last) return;
     const row = books.row(json);
     const who = "till" in row ? provenWord(row, "by") : undefined;
-    yield { seq, hash: Buffer.from(hash).toString("hex"), row: coveredText(row, json), ...(who ? { who } : {}) };
+    yield {
+      seq,
+      hash: Buffer.from(hash).toString("hex"),
+      row: coveredText(row, json),
+      ...(who ? { who } : {}),
+    };
   }
 }
 
@@ -146,8 +158,14 @@ export interface TillRowsQuery {
 }
 
 /** Rows of a till, the last first. */
-export function tillRows(books: BooksFile, till: TillName, { closings, before, limit }: TillRowsQuery): (MoneyRow | TillRow)[] {
-  const only = closings ? "AND kind = 'till' AND json_extract(json, '$.till.act') IN ('counted', 'closing')" : "";
+export function tillRows(
+  books: BooksFile,
+  till: TillName,
+  { closings, before, limit }: TillRowsQuery,
+): (MoneyRow | TillRow)[] {
+  const only = closings
+    ? "AND kind = 'till' AND json_extract(json, '$.till.act') IN ('counted', 'closing')"
+    : "";
   const found = books.guard(() =>
     books.database
       .prepare(
@@ -163,7 +181,9 @@ export function tillRows(books: BooksFile, till: TillName, { closings, before, l
 export function receiptRows(books: BooksFile, till: TillName, receipt: string): MoneyRow[] {
   const select = `SELECT row.json FROM leg JOIN row ON row.seq = leg.seq
     WHERE account = ? AND currency = 'money' AND json_extract(json, '$.till.receipt') = ? ORDER BY leg.seq DESC LIMIT 5`;
-  return books.guard(() => books.database.prepare(select).all(tillAccount(till), receipt)).map(({ json }) => books.row(json) as MoneyRow);
+  return books
+    .guard(() => books.database.prepare(select).all(tillAccount(till), receipt))
+    .map(({ json }) => books.row(json) as MoneyRow);
 }
 
 /** Says whether any row of the ledger has a leg. */
@@ -173,7 +193,11 @@ export const hasMoney = (books: BooksFile): boolean =>
 /** Sums the legs of each account and currency, over the whole ledger. */
 export function balances(books: BooksFile): AccountSum[] {
   const found = books.guard(() =>
-    books.database.prepare("SELECT account, currency, sum(amount) AS balance, count(*) AS legs FROM leg GROUP BY account, currency").all(),
+    books.database
+      .prepare(
+        "SELECT account, currency, sum(amount) AS balance, count(*) AS legs FROM leg GROUP BY account, currency",
+      )
+      .all(),
   );
   return found.map((row) => ({
     account: row.account as AccountId,
@@ -184,7 +208,10 @@ export function balances(books: BooksFile): AccountSum[] {
 }
 
 /** Ids of the rows that close a review: a refund, or an approval. */
-const looked = [`'${refundOf("" as ReservationId)}' || row.reservation`, `'${approvalOf("" as JobId)}' || json_extract(row.json, '$.job')`]
+const looked = [
+  `'${refundOf("" as ReservationId)}' || row.reservation`,
+  `'${approvalOf("" as JobId)}' || json_extract(row.json, '$.job')`,
+]
   .map((act) => `${act} || '${rowId("", 0)}'`)
   .join(", ");
 
@@ -224,7 +251,10 @@ export interface EndedJobs {
 }
 
 /** Condition on the facts of jobs for reports, with its values. undefined: any job. */
-function factsAre({ facts = {}, saved }: Pick<EndedJobsQuery, "facts" | "saved">): readonly [string, ...string[]] | undefined {
+function factsAre({
+  facts = {},
+  saved,
+}: Pick<EndedJobsQuery, "facts" | "saved">): readonly [string, ...string[]] | undefined {
   const values: string[] = [];
   const where = Object.entries(facts).map(([fact, value]) => {
     if (value === "") return fact === "group" ? "groups = '[]'" : `${fact} IS NULL`;
@@ -233,7 +263,9 @@ function factsAre({ facts = {}, saved }: Pick<EndedJobsQuery, "facts" | "saved">
   });
   const causes = saved === "any" ? savingCauses : saved === undefined ? [] : [saved];
   if (causes.length > 0) where.push(`(${causes.map((cause) => `saved LIKE '%"${cause}"%'`).join(" OR ")})`);
-  return where.length === 0 ? undefined : [`seq IN (SELECT seq FROM job_report WHERE ${where.join(" AND ")})`, ...values];
+  return where.length === 0
+    ? undefined
+    : [`seq IN (SELECT seq FROM job_report WHERE ${where.join(" AND ")})`, ...values];
 }
 
 /** Finds a page of ended jobs by user, time, printer, end or words. */
@@ -243,7 +275,10 @@ export function endedJobs(books: BooksFile, asked: EndedJobsQuery): EndedJobs {
   const where = ["kind = 'job'", ...(since > 0 ? ["+at >= ?"] : [])];
   const values: (string | number)[] = since > 0 ? [since] : [];
   if (review)
-    where.push("json_extract(json, '$.review') IS NOT NULL", `NOT EXISTS (SELECT 1 FROM row AS found WHERE found.id IN (${looked}))`);
+    where.push(
+      "json_extract(json, '$.review') IS NOT NULL",
+      `NOT EXISTS (SELECT 1 FROM row AS found WHERE found.id IN (${looked}))`,
+    );
   if (printed !== undefined) where.push(`json_extract(json, '$.impressions') ${printed ? ">" : "="} 0`);
   const narrow = (condition: string, ...given: string[]): void => {
     where.push(condition);
@@ -253,7 +288,14 @@ export function endedJobs(books: BooksFile, asked: EndedJobsQuery): EndedJobs {
   if (users) narrow(ofUsers, JSON.stringify(users));
   const known = factsAre(asked);
   if (known) narrow(...known);
-  const searched = ["title", "printer", "activity", "namedActivity", "fields", ...(user === undefined ? ["login", "named", "number"] : [])];
+  const searched = [
+    "title",
+    "printer",
+    "activity",
+    "namedActivity",
+    "fields",
+    ...(user === undefined ? ["login", "named", "number"] : []),
+  ];
   const line = `concat_ws(' ', ${searched.map((field) => `json_extract(json, '$.${field}')`).join(", ")})`;
   if (to !== undefined) {
     where.push("+at < ?");
@@ -263,7 +305,8 @@ export function endedJobs(books: BooksFile, asked: EndedJobsQuery): EndedJobs {
   if (printer !== undefined) narrow("json_extract(json, '$.printer') = ?", printer);
   const words = wordsIn(search ?? "");
   if (words.length > 0) narrow(`has_words(?, ${line}, json_extract(json, '$.sealed'))`, words.join(" "));
-  const select = (what: string, ...more: string[]): string => `SELECT ${what} FROM row WHERE ${[...where, ...more].join(" AND ")}`;
+  const select = (what: string, ...more: string[]): string =>
+    `SELECT ${what} FROM row WHERE ${[...where, ...more].join(" AND ")}`;
   return books.guard(() => ({
     jobs: books.database
       .prepare(`${select("json", `seq < ${place}`)} ORDER BY seq DESC LIMIT ?`)
@@ -305,7 +348,8 @@ export function use(books: BooksFile, user: UserId, since: number): Use {
       )
       .get(userAccount(user), since),
   );
-  const number = (name: string, rows = found): number => rows.reduce((all, row) => all + Number(row[name]), 0);
+  const number = (name: string, rows = found): number =>
+    rows.reduce((all, row) => all + Number(row[name]), 0);
   const of = (service: Service): number =>
     number(
       "impressions",
@@ -325,7 +369,9 @@ export function use(books: BooksFile, user: UserId, since: number): Use {
 export function jobsByNumber(books: BooksFile, box: BoxId, number: number): JobRow[] {
   const select = `SELECT json FROM row WHERE kind = 'job' AND json_extract(json, '$.number') = ? AND json_extract(json, '$.spoolBox') = ?
     ORDER BY seq DESC LIMIT 2`;
-  return books.guard(() => books.database.prepare(select).all(number, box)).map(({ json }) => books.row(json) as JobRow);
+  return books
+    .guard(() => books.database.prepare(select).all(number, box))
+    .map(({ json }) => books.row(json) as JobRow);
 }
 
 /** The rows an act left, in their order; none: it never happened, or is still in the outbox. */
@@ -338,7 +384,9 @@ export function rowsOf(books: BooksFile, act: string): Row[] {
 /** Rows of the act, under each identity they may have. */
 export function findCommand(books: BooksFile, id: CommandId): Row[] {
   if (!isAllReversals(id)) return namesOfAct(id).flatMap((act) => rowsOf(books, act));
-  const found = books.guard(() => books.database.prepare("SELECT json FROM row WHERE id > ? AND id < ? ORDER BY +seq").all(id, `${id}~`));
+  const found = books.guard(() =>
+    books.database.prepare("SELECT json FROM row WHERE id > ? AND id < ? ORDER BY +seq").all(id, `${id}~`),
+  );
   return found.map(({ json }) => books.row(json));
 }
 
@@ -365,6 +413,8 @@ export function chargesOfJob(books: BooksFile, id: JobId): MoneyRow[] {
     UNION ALL SELECT seq, json FROM row WHERE id = 'settle.copy.' || :job || '/0'
     UNION ALL SELECT seq, json FROM row WHERE ${isOrderCharge} AND json_extract(json, '$.job') = :job
     ORDER BY seq`;
-  const rows = books.guard(() => books.database.prepare(select).all({ job: id })).map(({ json }) => books.row(json));
+  const rows = books
+    .guard(() => books.database.prepare(select).all({ job: id }))
+    .map(({ json }) => books.row(json));
   return rows.filter((row): row is MoneyRow => row.kind === "charge");
 }

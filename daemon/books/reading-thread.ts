@@ -9,17 +9,39 @@ import { printed, takings } from "./days.ts";
 import { clearRows, formerPerson, personRows } from "./person-rows.ts";
 import { endedJobs, receiptRows, use } from "./queries.ts";
 import { ReportSumsFile } from "./report-sums.ts";
-import { lastPrints, lateJobs, lateMovements, report as readReport, transactions as readTransactions } from "./reports.ts";
+import {
+  lastPrints,
+  lateJobs,
+  lateMovements,
+  report as readReport,
+  transactions as readTransactions,
+} from "./reports.ts";
 import { ruleTrial } from "./rule-trial.ts";
 import { timeline } from "./timeline.ts";
 
-const report = (books: BooksFile, asked: SumsQuery): ReportResult => fromSums((kept) => kept.report(asked)) ?? readReport(books, asked);
+const report = (books: BooksFile, asked: SumsQuery): ReportResult =>
+  fromSums((kept) => kept.report(asked)) ?? readReport(books, asked);
 const transactions = (books: BooksFile, asked: TransactionsQuery): ReportResult =>
   fromSums((kept) => kept.transactions(asked)) ?? readTransactions(books, asked);
 
 const questions = {
-  ...{ alerts, clearRows, deviceAlerts, endedJobs, formerPerson, lastPrints, lateJobs, lateMovements },
-  ...{ personRows, printed, receiptRows, report, ruleTrial, takings, timeline, transactions, use },
+  alerts,
+  clearRows,
+  deviceAlerts,
+  endedJobs,
+  formerPerson,
+  lastPrints,
+  lateJobs,
+  lateMovements,
+  personRows,
+  printed,
+  receiptRows,
+  report,
+  ruleTrial,
+  takings,
+  timeline,
+  transactions,
+  use,
 };
 export type Questions = typeof questions;
 

@@ -5,11 +5,18 @@ import type { Clock } from "../runtime/clock.ts";
 import { Fault, type FaultCode } from "../runtime/faults.ts";
 import type { ReadAnswer, ReadRequest, Questions } from "./reading-thread.ts";
 
-type QuestionInput<Name extends keyof Questions> = Questions[Name] extends (books: never, ...given: infer Rest) => unknown ? Rest : never;
+type QuestionInput<Name extends keyof Questions> = Questions[Name] extends (
+  books: never,
+  ...given: infer Rest
+) => unknown
+  ? Rest
+  : never;
 type Answer<Name extends keyof Questions> = ReturnType<Questions[Name]>;
 
 /** Every question of the thread, answered as a promise. */
-export type Searches = { readonly [Name in keyof Questions]: (...given: QuestionInput<Name>) => Promise<Answer<Name>> };
+export type Searches = {
+  readonly [Name in keyof Questions]: (...given: QuestionInput<Name>) => Promise<Answer<Name>>;
+};
 
 /** Idle time of the thread: open pages ask once a minute; without them the box saves its 20 MB. */
 const restMs = 120_000;
@@ -18,7 +25,10 @@ const resourceLimits = { maxOldGenerationSizeMb: 64, maxYoungGenerationSizeMb: 4
 export class Reading {
   readonly #file: string;
   readonly #clock: Clock;
-  readonly #waiting = new Map<number, { readonly resolve: (answer: unknown) => void; readonly reject: (error: Error) => void }>();
+  readonly #waiting = new Map<
+    number,
+    { readonly resolve: (answer: unknown) => void; readonly reject: (error: Error) => void }
+  >();
   #worker: Worker | undefined;
   #next = 1;
   #stopTimer: () => void = () => undefined;
@@ -42,7 +52,9 @@ export class Reading {
 
   #awaitRest(): void {
     this.#stopTimer();
-    this.#stopTimer = this.#clock.after(restMs, () => (this.#waiting.size > 0 ? this.#awaitRest() : void this.close()));
+    this.#stopTimer = this.#clock.after(restMs, () =>
+      this.#waiting.size > 0 ? this.#awaitRest() : void this.close(),
+    );
   }
 
   /** Its thread lives. */
@@ -59,7 +71,10 @@ export class Reading {
   }
 
   #start(): Worker {
-    const worker = new Worker(new URL("./reading-thread.ts", import.meta.url), { workerData: this.#file, resourceLimits });
+    const worker = new Worker(new URL("./reading-thread.ts", import.meta.url), {
+      workerData: this.#file,
+      resourceLimits,
+    });
     worker.on("message", (answered: ReadAnswer) => this.#hear(worker, answered));
     worker.on("error", (error) => this.#lost(worker, error));
     worker.on("exit", () => this.#lost(worker));

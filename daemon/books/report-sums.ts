@@ -90,7 +90,9 @@ export class ReportSumsFile {
       try {
         this.#count(after, upTo);
         database
-          .prepare("INSERT INTO counted VALUES (1, ?, ?) ON CONFLICT (one) DO UPDATE SET seq = excluded.seq, hash = excluded.hash")
+          .prepare(
+            "INSERT INTO counted VALUES (1, ?, ?) ON CONFLICT (one) DO UPDATE SET seq = excluded.seq, hash = excluded.hash",
+          )
           .run(upTo, this.#hashOf(upTo));
         database.exec("COMMIT");
       } catch (error) {
@@ -119,8 +121,12 @@ export class ReportSumsFile {
     const last = this.catchUp();
     const upTo = Math.min(last, asked.upTo ?? last);
     const isKept = upTo === last && asked.users === undefined && asked.department === undefined;
-    this.#add(isKept ? "transaction" : undefined, rangeOf({ ...asked, upTo }), (edge) => moneyLines(this.#books, asked, edge));
-    const found = this.#books.database.prepare(`SELECT key, ${sums} FROM temp.part GROUP BY key ORDER BY key`).all();
+    this.#add(isKept ? "transaction" : undefined, rangeOf({ ...asked, upTo }), (edge) =>
+      moneyLines(this.#books, asked, edge),
+    );
+    const found = this.#books.database
+      .prepare(`SELECT key, ${sums} FROM temp.part GROUP BY key ORDER BY key`)
+      .all();
     const lines = found.map(lineIn).filter(isSomething);
     return { lines, total: added(lines), unknown: noSums, upTo };
   }
@@ -138,10 +144,14 @@ export class ReportSumsFile {
       ORDER BY isShown DESC, mono + color DESC, ${saved} DESC, key`);
     // Jobs of people in two groups are in two lines; all other lines hold each job once.
     if (asked.by === "group")
-      this.#add(isKept ? "total" : undefined, range, (edge) => [{ key: "", ...jobTotal(this.#books, asked, edge) }]);
+      this.#add(isKept ? "total" : undefined, range, (edge) => [
+        { key: "", ...jobTotal(this.#books, asked, edge) },
+      ]);
     const total = this.#sum();
     if (!isKept) return { total, unknown: isNarrowed(asked) ? noSums : unknown(this.#books, range) };
-    this.#add("unknown", range, (edge) => (this.#hasUnknown() ? [{ key: "", ...unknown(this.#books, edge) }] : []));
+    this.#add("unknown", range, (edge) =>
+      this.#hasUnknown() ? [{ key: "", ...unknown(this.#books, edge) }] : [],
+    );
     return { total, unknown: this.#sum() };
   }
 
@@ -151,11 +161,17 @@ export class ReportSumsFile {
     const { database } = this.#books;
     const lines: ReportLine[] = [];
     const [where, given] =
-      most === undefined ? ["ORDER BY key", []] : ["WHERE place > ? AND place <= ? AND isShown ORDER BY place", [skip, skip + most]];
-    for (const row of database.prepare(`SELECT key, ${fields.join(", ")} FROM temp.found ${where}`).iterate(...given))
+      most === undefined
+        ? ["ORDER BY key", []]
+        : ["WHERE place > ? AND place <= ? AND isShown ORDER BY place", [skip, skip + most]];
+    for (const row of database
+      .prepare(`SELECT key, ${fields.join(", ")} FROM temp.found ${where}`)
+      .iterate(...given))
       lines.push(lineIn(row));
     if (most === undefined) return { lines };
-    const left = database.prepare(`SELECT count(*) AS n, ${sums} FROM temp.found WHERE place > ? AND isShown`).get(skip + most);
+    const left = database
+      .prepare(`SELECT count(*) AS n, ${sums} FROM temp.found WHERE place > ? AND isShown`)
+      .get(skip + most);
     const n = Number(left?.["n"]);
     return { lines, ...(n > 0 ? { others: { n, sums: sumsIn(left) } } : {}) };
   }
@@ -165,31 +181,41 @@ export class ReportSumsFile {
    * sums can be taken away from each other, so at most half a month is read at each end, and some hours where the period begins with a month
    * of the place. `key` absent: with the rows alone.
    */
-  #add(key: KeptKey | undefined, { from, to, ...rows }: RowRange, read: (edge: RowRange) => Iterable<ReportLine>): void {
+  #add(
+    key: KeptKey | undefined,
+    { from, to, ...rows }: RowRange,
+    read: (edge: RowRange) => Iterable<ReportLine>,
+  ): void {
     const { database } = this.#books;
     database.exec("DELETE FROM temp.part");
     const put = database.prepare(`INSERT INTO temp.part VALUES (?, ${fields.map(() => "?").join(", ")})`);
     const add = (edge: Pick<RowRange, "from" | "to">, sign: 1 | -1): void => {
-      for (const line of read({ ...edge, ...rows })) put.run(line.key, ...fields.map((field) => sign * line[field]));
+      for (const line of read({ ...edge, ...rows }))
+        put.run(line.key, ...fields.map((field) => sign * line[field]));
     };
     // After the last row there is nothing to take away: today's report of this month reads its sums.
-    const [first, end] = [nearestMonth(from), this.#isPastEnd(to) ? monthOf(to) + 1 : nearestMonth(to)];
+    const first = nearestMonth(from);
+    const end = this.#isPastEnd(to) ? monthOf(to) + 1 : nearestMonth(to);
     if (key === undefined || first >= end) return add({ from, to }, 1);
     const whole = database.prepare(
       `INSERT INTO temp.part SELECT value, ${fields.join(", ")} FROM span_sum WHERE key = ? AND span >= ? AND span < ?`,
     );
     for (const [begin, after] of spansBetween(first, end)) whole.run(key, begin, after);
-    const [begins, ends] = [beginningOf(first), beginningOf(end)];
+    const begins = beginningOf(first);
+    const ends = beginningOf(end);
     if (from < begins) add({ from, to: begins }, 1);
     if (from > begins) add({ from: begins, to: from }, -1);
     if (to > ends) add({ from: ends, to }, 1);
     if (to < ends) add({ from: to, to: ends }, -1);
   }
 
-  #isPastEnd = (at: number): boolean => this.#books.database.prepare("SELECT 1 FROM row WHERE at >= ? LIMIT 1").get(at) === undefined;
+  #isPastEnd = (at: number): boolean =>
+    this.#books.database.prepare("SELECT 1 FROM row WHERE at >= ? LIMIT 1").get(at) === undefined;
 
   #hasUnknown(): boolean {
-    return this.#books.database.prepare("SELECT 1 FROM span_sum WHERE key = 'unknown' LIMIT 1").get() !== undefined;
+    return (
+      this.#books.database.prepare("SELECT 1 FROM span_sum WHERE key = 'unknown' LIMIT 1").get() !== undefined
+    );
   }
 
   #count(after: number, upTo: number): void {
@@ -204,7 +230,8 @@ export class ReportSumsFile {
       const range = { from: beginningOf(month), to: beginningOf(month + 1), after, upTo };
       const keep = (key: KeptKey, lines: Iterable<ReportLine>): void => {
         for (const line of lines)
-          for (const span of [month, quarterOf(month)]) put.run(key, span, line.key, ...fields.map((field) => line[field]));
+          for (const span of [month, quarterOf(month)])
+            put.run(key, span, line.key, ...fields.map((field) => line[field]));
       };
       withFacts(this.#books, range, () => {
         for (const by of reportKeys) keep(by, jobLines(this.#books, { by }));
@@ -220,8 +247,10 @@ export class ReportSumsFile {
     const { database } = this.#books;
     const row = database.prepare("SELECT seq, hash FROM counted").get();
     if (row === undefined) return 0;
-    const [here, kept] = [this.#hashOf(Number(row["seq"])), row["hash"]];
-    if (here !== null && kept !== null && Buffer.from(here).equals(kept as Uint8Array)) return Number(row["seq"]);
+    const here = this.#hashOf(Number(row["seq"]));
+    const kept = row["hash"];
+    if (here !== null && kept !== null && Buffer.from(here).equals(kept as Uint8Array))
+      return Number(row["seq"]);
     database.exec("BEGIN IMMEDIATE; DELETE FROM span_sum; DELETE FROM counted; COMMIT");
     return 0;
   }
@@ -235,7 +264,9 @@ export class ReportSumsFile {
 /** Months since the year 0 in Greenwich: a ledger knows no time zones, and each site may have its own. */
 const monthOf = (at: number): number => dateOf(at).getUTCFullYear() * 12 + dateOf(at).getUTCMonth();
 const beginningOf = (month: number): number =>
-  momentOf(`${String(Math.floor(month / 12)).padStart(4, "0")}-${String((month % 12) + 1).padStart(2, "0")}-01T00:00:00Z`);
+  momentOf(
+    `${String(Math.floor(month / 12)).padStart(4, "0")}-${String((month % 12) + 1).padStart(2, "0")}-01T00:00:00Z`,
+  );
 const nearestMonth = (at: number): number => {
   const month = monthOf(at);
   return at - beginningOf(month) <= beginningOf(month + 1) - at ? month : month + 1;
@@ -247,7 +278,8 @@ const quarterOf = (month: number): number => firstQuarter + Math.floor(month / 3
 
 /** Whole quarters, and the months before and after them; each from its first span to the one after its last. */
 function spansBetween(first: number, end: number): (readonly [number, number])[] {
-  const [begins, ends] = [Math.ceil(first / 3), Math.floor(end / 3)];
+  const begins = Math.ceil(first / 3);
+  const ends = Math.floor(end / 3);
   if (begins >= ends) return [[first, end]];
   return [
     [first, begins * 3],

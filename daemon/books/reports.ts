@@ -43,8 +43,10 @@ const onPaper = (sides: string): string => `iif(service IN ('scan', 'fax'), 0, $
 const jobOfCharge = `LEFT JOIN row AS job ON job.id = 'job.' || json_extract(charge.json, '$.job') || '/0'
   LEFT JOIN job_report ON job_report.seq = job.seq`;
 /** The row of the job holds this charge. Not so for an order that was finished after a jam, or a second print at a cut-off box. */
-const isInJobRow = "coalesce(job.reservation IS charge.reservation AND json_extract(job.json, '$.charged') > 0, 0)";
-const ofCharge = (fact: string): string => `iif(${isInJobRow}, job_report.${fact}, json_extract(charge.json, '$.${fact}'))`;
+const isInJobRow =
+  "coalesce(job.reservation IS charge.reservation AND json_extract(job.json, '$.charged') > 0, 0)";
+const ofCharge = (fact: string): string =>
+  `iif(${isInJobRow}, job_report.${fact}, json_extract(charge.json, '$.${fact}'))`;
 /** Columns of `facts` before the amount, for a row that moves money and no paper. */
 const factsOfCharge = `${ofCharge("user")}, printer, ${ofCharge("department")}, ${ofCharge("activity")}, format, source,
   coalesce(groups, '[]'), 0, 0, 0, 0, 0, 0, 0, 0`;
@@ -83,7 +85,12 @@ export interface RowRange {
 }
 
 /** Rows that a query covers: those of its period, from the ledger's beginning up to `upTo`. */
-export const rangeOf = ({ from, to, upTo = Number.MAX_SAFE_INTEGER }: TransactionsQuery): RowRange => ({ from, to, after: 0, upTo });
+export const rangeOf = ({ from, to, upTo = Number.MAX_SAFE_INTEGER }: TransactionsQuery): RowRange => ({
+  from,
+  to,
+  after: 0,
+  upTo,
+});
 
 /** Calls `act` while the facts of these rows are in a table of their own: several sums of them read each row once. */
 export function withFacts(books: LedgerTables, range: RowRange, act: () => void): void {
@@ -93,13 +100,21 @@ export function withFacts(books: LedgerTables, range: RowRange, act: () => void)
 }
 
 /** One after the other: what SQLite gives for all of fifty thousand people would fill the thread. `range` absent: of the table that {@link withFacts} made. */
-export function* jobLines(books: LedgerTables, asked: ReportFilter & Pick<SumsQuery, "by">, range?: RowRange): Generator<ReportLine> {
+export function* jobLines(
+  books: LedgerTables,
+  asked: ReportFilter & Pick<SumsQuery, "by">,
+  range?: RowRange,
+): Generator<ReportLine> {
   const { by } = asked;
   const { where, given } = filterOf(asked);
   const [column, table] =
-    by === "group" ? ["coalesce(each.value, '')", "facts LEFT JOIN json_each(groups) AS each"] : [`coalesce(${by}, '')`, "facts"];
+    by === "group"
+      ? ["coalesce(each.value, '')", "facts LEFT JOIN json_each(groups) AS each"]
+      : [`coalesce(${by}, '')`, "facts"];
   const lines = books.database
-    .prepare(`${range ? facts("at") : ""} SELECT ${column} AS key, ${sums} FROM ${table} ${where} GROUP BY 1 ORDER BY 1`)
+    .prepare(
+      `${range ? facts("at") : ""} SELECT ${column} AS key, ${sums} FROM ${table} ${where} GROUP BY 1 ORDER BY 1`,
+    )
     .iterate({ ...range, ...given });
   for (const line of lines) {
     const found = lineIn(line);
@@ -108,12 +123,24 @@ export function* jobLines(books: LedgerTables, asked: ReportFilter & Pick<SumsQu
 }
 
 /** Reads a line of a report out of a row that SQLite answered. */
-export const lineIn = (row: Record<string, unknown>): ReportLine => ({ key: String(row["key"]), ...sumsIn(row) });
+export const lineIn = (row: Record<string, unknown>): ReportLine => ({
+  key: String(row["key"]),
+  ...sumsIn(row),
+});
 
 /** Each job once, whichever groups its user is in. */
-export function jobTotal(books: LedgerTables, asked: ReportFilter, range?: RowRange, by: FoundBy = "at"): ReportSums {
+export function jobTotal(
+  books: LedgerTables,
+  asked: ReportFilter,
+  range?: RowRange,
+  by: FoundBy = "at",
+): ReportSums {
   const { where, given } = filterOf(asked);
-  return sumsIn(books.database.prepare(`${range ? facts(by) : ""} SELECT ${sums} FROM facts ${where}`).get({ ...range, ...given }));
+  return sumsIn(
+    books.database
+      .prepare(`${range ? facts(by) : ""} SELECT ${sums} FROM facts ${where}`)
+      .get({ ...range, ...given }),
+  );
 }
 
 /** Says whether any sum of a line is not zero. */
@@ -139,7 +166,11 @@ function filterOf({ only = {}, users, departments }: ReportFilter) {
     where: where.length === 0 ? "" : `WHERE ${where.join(" AND ")}`,
     given: {
       ...givenBy(defined({ users, departments })),
-      ...Object.fromEntries(narrowed.flatMap((key) => (key !== "group" && only[key] === "" ? [] : [[`only_${key}`, only[key] ?? ""]]))),
+      ...Object.fromEntries(
+        narrowed.flatMap((key) =>
+          key !== "group" && only[key] === "" ? [] : [[`only_${key}`, only[key] ?? ""]],
+        ),
+      ),
     },
   };
 }
@@ -168,7 +199,10 @@ function pageOf(
   if (most === undefined) return { lines };
   const sorted = lines.filter(isShown).toSorted(byPages);
   const others = sorted.slice(skip + most);
-  return { lines: sorted.slice(skip, skip + most), ...(others.length > 0 ? { others: { n: others.length, sums: added(others) } } : {}) };
+  return {
+    lines: sorted.slice(skip, skip + most),
+    ...(others.length > 0 ? { others: { n: others.length, sums: added(others) } } : {}),
+  };
 }
 
 /** Number of the ledger's last row; 0 for an empty one. */
@@ -229,7 +263,12 @@ export const transactions = (books: BooksFile, asked: TransactionsQuery): Report
     return { lines, total: added(lines), unknown: noSums, upTo: Math.min(range.upTo, lastRow(books)) };
   });
 
-const lateRange = ({ before, after, upTo }: LateRowsQuery): RowRange => ({ from: 0, to: before, after, upTo });
+const lateRange = ({ before, after, upTo }: LateRowsQuery): RowRange => ({
+  from: 0,
+  to: before,
+  after,
+  upTo,
+});
 
 /** Jobs and refunds that an earlier report lacked. */
 export const lateJobs = (books: BooksFile, asked: LateRowsQuery): ReportSums =>
@@ -241,15 +280,27 @@ export const lateJobs = (books: BooksFile, asked: LateRowsQuery): ReportSums =>
 /** Movements of money that an earlier report lacked. */
 export const lateMovements = (books: BooksFile, asked: LateRowsQuery): ReportSums =>
   books.guard(() =>
-    added(moneyLines(books, asked.department === undefined ? {} : { department: asked.department }, lateRange(asked), "seq")),
+    added(
+      moneyLines(
+        books,
+        asked.department === undefined ? {} : { department: asked.department },
+        lateRange(asked),
+        "seq",
+      ),
+    ),
   );
 
 /** Adds lines up, field by field. */
 export const added = (lines: readonly ReportSums[]): ReportSums =>
-  Object.fromEntries(fields.map((field) => [field, lines.reduce((sum, line) => sum + line[field], 0)])) as unknown as ReportSums;
+  Object.fromEntries(
+    fields.map((field) => [field, lines.reduce((sum, line) => sum + line[field], 0)]),
+  ) as unknown as ReportSums;
 
 /** Time of the last print of each printer, ms since 1970. Printers that never printed are not in it. */
-export function lastPrints(books: BooksFile, printers: readonly PrinterName[]): Readonly<Partial<Record<string, number>>> {
+export function lastPrints(
+  books: BooksFile,
+  printers: readonly PrinterName[],
+): Readonly<Partial<Record<string, number>>> {
   const last = books.guard(() =>
     books.database.prepare(
       `SELECT at FROM row WHERE kind = 'job' AND json_extract(json, '$.printer') = ? AND json_extract(json, '$.impressions') > 0

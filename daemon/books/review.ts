@@ -56,14 +56,16 @@ export class BookReview {
   /** Lists the mistakes that are not corrected, oldest first. Throws what the ledger throws. */
   async mistakes(): Promise<readonly BookMistake[]> {
     const last = this.#parts.books.rows;
-    while (this.#seq < last) await (this.#running ??= this.#readOn().finally(() => (this.#running = undefined)));
+    while (this.#seq < last)
+      await (this.#running ??= this.#readOn().finally(() => (this.#running = undefined)));
     return [...this.#vat.mistakes.values(), ...this.#tills.mistakes].sort((a, b) => a.seq - b.seq);
   }
 
   async #readOn(): Promise<void> {
     for await (const { last, rows } of this.#slices(this.#seq)) {
       for (const { seq, row } of rows) {
-        if (row.kind === "audit" && row.act === vatRuleSet) this.#vat.beginPeriod(seq, await this.#rateOfRule(seq, row));
+        if (row.kind === "audit" && row.act === vatRuleSet)
+          this.#vat.beginPeriod(seq, await this.#rateOfRule(seq, row));
         else this.#add(seq, row);
         this.#seq = seq;
       }
@@ -97,7 +99,8 @@ export class BookReview {
     for await (const { rows } of this.#slices(seq))
       for (const { row } of rows) {
         if (row.kind === "audit" && row.act === vatRuleSet) return undefined;
-        if (isMoneyRow(row) && isMoneyIn(row) && (row.vat || row.means !== "online")) return row.vat?.permille;
+        if (isMoneyRow(row) && isMoneyIn(row) && (row.vat || row.means !== "online"))
+          return row.vat?.permille;
       }
     return this.#parts.rateAt(at);
   }

@@ -25,7 +25,8 @@ export const chained = (before: Uint8Array, row: KeptRow, json: string): Uint8Ar
   hash("sha256", Buffer.concat([before, Buffer.from(coveredText(row, json))]), "buffer");
 
 /** Text of a row that its hash covers: with hashes for personal words if it is salted, else its JSON as stored. */
-export const coveredText = (row: KeptRow, json: string): string => (isSalted(row) ? canonical(coveredBy(row)) : json);
+export const coveredText = (row: KeptRow, json: string): string =>
+  isSalted(row) ? canonical(coveredBy(row)) : json;
 
 export interface StoredRow {
   readonly seq: number;

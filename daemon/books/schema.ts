@@ -47,7 +47,8 @@ const steps: readonly string[] = [
 /** Conditions of partial indexes: SQLite uses one only for a query that repeats its condition. */
 export const isOrderCharge = "kind = 'charge' AND substr(id, 1, 6) = 'order.'";
 /** Charges that the row of their job may not hold. Earlier versions did not mark those of orders. */
-export const mayStandAlone = "kind = 'charge' AND (substr(id, 1, 6) = 'order.' OR json_extract(json, '$.standalone'))";
+export const mayStandAlone =
+  "kind = 'charge' AND (substr(id, 1, 6) = 'order.' OR json_extract(json, '$.standalone'))";
 
 /**
  * Facts of jobs for reports, in columns that are summed quickly. Jobs from before feature level 2 are not in it: nothing is known of them. No step of
@@ -101,8 +102,10 @@ export const insertReport = `INSERT INTO job_report
   (seq, at, user, printer, department, activity, format, source, mono, color, sheets, two_sided, charged, saved, groups, sizes, service)
   VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`;
 
-export const beginAlert = "INSERT INTO alert (began, kind, name, cause, supply, keywords, since) VALUES (?, ?, ?, ?, ?, ?, ?)";
-export const endAlert = "UPDATE alert SET ended = ?, until = ? WHERE ended IS NULL AND kind = ? AND name = ? AND cause = ? AND supply IS ?";
+export const beginAlert =
+  "INSERT INTO alert (began, kind, name, cause, supply, keywords, since) VALUES (?, ?, ?, ?, ?, ?, ?)";
+export const endAlert =
+  "UPDATE alert SET ended = ?, until = ? WHERE ended IS NULL AND kind = ? AND name = ? AND cause = ? AND supply IS ?";
 
 /** Makes or brings up to date. Throws Fault data-damaged for a file that is not ours or newer than we are. */
 export function prepareSchema(database: DatabaseSync, file: string, readOnly: boolean): void {
@@ -114,15 +117,22 @@ export function prepareSchema(database: DatabaseSync, file: string, readOnly: bo
     throw new Fault("data-damaged", `${file} is not a file of books`, { retry: "never" });
   }
   if (version > steps.length)
-    throw new Fault("data-damaged", `${file} was written by a newer version of Quoin; start that version`, { retry: "never" });
-  if (readOnly && version < steps.length)
-    throw new Fault("data-damaged", `${file} was written by an older version; start the box once to bring it up to date`, {
+    throw new Fault("data-damaged", `${file} was written by a newer version of Quoin; start that version`, {
       retry: "never",
     });
+  if (readOnly && version < steps.length)
+    throw new Fault(
+      "data-damaged",
+      `${file} was written by an older version; start the box once to bring it up to date`,
+      {
+        retry: "never",
+      },
+    );
   for (const [i, step] of steps.entries()) {
     if (i < version) continue;
     database.exec(`BEGIN IMMEDIATE; ${step} PRAGMA user_version = ${i + 1}; COMMIT`);
   }
 }
 
-const pragma = (database: DatabaseSync, name: string): number => Number(Object.values(database.prepare(`PRAGMA ${name}`).get() ?? {})[0]);
+const pragma = (database: DatabaseSync, name: string): number =>
+  Number(Object.values(database.prepare(`PRAGMA ${name}`).get() ?? {})[0]);

@@ -5,7 +5,8 @@ import { canonical } from "./rows.ts";
 
 /** Canonical text for the disk. Rows from before salts stay in clear: their hash covers their text to the byte. */
 export function sealedText(row: KeptRow, seal: TitleSeal): string {
-  if (!isSalted(row) || !("title" in row) || row.title === undefined || row.title === "") return canonical(row);
+  if (!isSalted(row) || !("title" in row) || row.title === undefined || row.title === "")
+    return canonical(row);
   const { title, salt, salts, ...rest } = row;
   const sealed = seal.seal(JSON.stringify({ title, salt, salts }));
   return canonical(sealed === undefined ? row : { ...rest, sealed });

@@ -46,8 +46,12 @@ export class TillReview {
 
   /** Mistakes that no entry explains. */
   get mistakes(): readonly BookMistake[] {
-    const gaps = [...this.#series.values()].flatMap((series) => series.gaps.flatMap(({ mistake }) => mistake ?? []));
-    return [...this.#found, ...new Set(gaps)].filter(({ row, receipt }) => receipt === undefined || !this.#corrected.has(row));
+    const gaps = [...this.#series.values()].flatMap((series) =>
+      series.gaps.flatMap(({ mistake }) => mistake ?? []),
+    );
+    return [...this.#found, ...new Set(gaps)].filter(
+      ({ row, receipt }) => receipt === undefined || !this.#corrected.has(row),
+    );
   }
 
   noteCorrection(row: RowId): void {
@@ -69,7 +73,8 @@ export class TillReview {
     if (!line.closing) return;
     const { span, receipts, taken, back } = line.closing;
     const sums = till.sums[span] ?? noTotals;
-    if (receipts !== sums.receipts || taken !== sums.taken || back !== sums.back) this.#found.push({ ...place, kind: "closing-wrong" });
+    if (receipts !== sums.receipts || taken !== sums.taken || back !== sums.back)
+      this.#found.push({ ...place, kind: "closing-wrong" });
     till.sums[span] = noTotals;
   }
 
@@ -79,7 +84,8 @@ export class TillReview {
     this.#series.set(receiptPrefix(receipt), series);
     const gap = series.gaps.find(({ from, to }) => from <= n && n <= to);
     if (n > series.last) {
-      const mistake: BookMistake | undefined = n - series.last - 1 > skipped ? { ...place, kind: "receipt-missing", receipt } : undefined;
+      const mistake: BookMistake | undefined =
+        n - series.last - 1 > skipped ? { ...place, kind: "receipt-missing", receipt } : undefined;
       if (n > series.last + 1) series.gaps.push({ from: series.last + 1, to: n - 1, mistake });
       series.last = n;
     } else if (gap) {
@@ -88,7 +94,10 @@ export class TillReview {
         { from: gap.from, to: n - 1, mistake },
         { ...gap, from: n + 1 },
       ];
-      series.gaps = [...series.gaps.filter((each) => each !== gap), ...rest.filter(({ from, to }) => from <= to)];
+      series.gaps = [
+        ...series.gaps.filter((each) => each !== gap),
+        ...rest.filter(({ from, to }) => from <= to),
+      ];
     } else if (n < series.first) series.first = n;
     else this.#found.push({ ...place, kind: "receipt-doubled", receipt });
   }

@@ -36,24 +36,42 @@ const attemptedAs: Partial<Record<TimelineState, string>> = {
   stopped: `${field("refusal")} IS NULL`,
 };
 
-const movedAs: Partial<Record<TimelineState, string>> = { "top-up": "= 'top-up'", refund: "= 'refund'", adjustment: "= 'adjustment'" };
+const movedAs: Partial<Record<TimelineState, string>> = {
+  "top-up": "= 'top-up'",
+  refund: "= 'refund'",
+  adjustment: "= 'adjustment'",
+};
 const byHand = "IN ('top-up', 'refund', 'adjustment')";
 
 const isEnd = (state: TimelineState): state is JobEnd => state in endedAs;
 
 /** Reads each kind of row by its own index and merges them. */
 export function timeline(books: BooksFile, asked: TimelineQuery): TimelineRow[] {
-  const { user, from = 0, to = Number.MAX_SAFE_INTEGER, before = Number.MAX_SAFE_INTEGER, state, printer, limit } = asked;
+  const {
+    user,
+    from = 0,
+    to = Number.MAX_SAFE_INTEGER,
+    before = Number.MAX_SAFE_INTEGER,
+    state,
+    printer,
+    limit,
+  } = asked;
   const found: TimelineRow[] = [];
   const look = (sql: string, ...values: (string | number)[]): void => {
-    const rows = books.guard(() => books.database.prepare(`${sql} ORDER BY seq DESC LIMIT ?`).all(...values, limit));
-    for (const { seq, json } of rows) found.push({ seq: Number(seq), row: books.row(json) as TimelineRow["row"] });
+    const rows = books.guard(() =>
+      books.database.prepare(`${sql} ORDER BY seq DESC LIMIT ?`).all(...values, limit),
+    );
+    for (const { seq, json } of rows)
+      found.push({ seq: Number(seq), row: books.row(json) as TimelineRow["row"] });
   };
   const ofUser = (kind: string, condition = "true"): void =>
     look(
       `SELECT seq, json FROM row WHERE kind = '${kind}' AND ${field("user")} = ? AND seq < ? AND +at >= ? AND +at < ?
          AND ${condition} ${printer === undefined ? "" : `AND +${field("printer")} = ?`}`,
-      ...[user, before, from, to],
+      user,
+      before,
+      from,
+      to,
       ...(printer === undefined ? [] : [printer]),
     );
   if (state === undefined || isEnd(state)) ofUser("job", state && endedAs[state]);
@@ -62,7 +80,10 @@ export function timeline(books: BooksFile, asked: TimelineQuery): TimelineRow[] 
     look(
       `SELECT DISTINCT leg.seq AS seq, json FROM leg JOIN row ON row.seq = leg.seq
        WHERE account = ? AND currency = 'money' AND leg.seq < ? AND at >= ? AND at < ? AND kind ${(state && movedAs[state]) ?? byHand}`,
-      ...[userAccount(user), before, from, to],
+      userAccount(user),
+      before,
+      from,
+      to,
     );
   return found.sort((a, b) => b.seq - a.seq).slice(0, limit);
 }

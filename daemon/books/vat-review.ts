@@ -16,7 +16,8 @@ interface RatePeriod {
 }
 
 /** Says whether a row is money that came in, and no correction of an earlier one. */
-export const isMoneyIn = (row: MoneyRow): boolean => row.kind === "top-up" && row.corrects === undefined && row.means !== "reversal";
+export const isMoneyIn = (row: MoneyRow): boolean =>
+  row.kind === "top-up" && row.corrects === undefined && row.means !== "reversal";
 
 export class VatReview {
   /** Rows that still need their correcting entry. */
@@ -41,7 +42,15 @@ export class VatReview {
     const amount = money(row.legs.find(({ n }) => n !== undefined)?.amount ?? 0);
     const due = this.#dueOf({ seq, row }, amount);
     const vat = due && difference(due, listVat(row));
-    if (vat?.length) this.mistakes.set(row.id, { kind: row.vat ? "vat-rate" : "vat-missing", row: row.id, seq, at: row.at, amount, vat });
+    if (vat?.length)
+      this.mistakes.set(row.id, {
+        kind: row.vat ? "vat-rate" : "vat-missing",
+        row: row.id,
+        seq,
+        at: row.at,
+        amount,
+        vat,
+      });
   }
 
   /** undefined: the row is right as it is. */
@@ -53,9 +62,11 @@ export class VatReview {
       this.#credits.set(row.user, addPart(parts, { amount, ...defined({ permille }) }));
       return permille && !row.vat ? [vatIn(amount, permille)] : undefined;
     }
-    const payment = row.means === "reversal" && row.payment ? rowId(creditOf(row.payment), 0) : row.till && row.corrects;
+    const payment =
+      row.means === "reversal" && row.payment ? rowId(creditOf(row.payment), 0) : row.till && row.corrects;
     if (payment) return this.#dueOfReversal(row, payment, amount);
-    if (amount >= 0 || (row.means !== "pay-out" && row.till === undefined && row.voucher === undefined)) return undefined;
+    if (amount >= 0 || (row.means !== "pay-out" && row.till === undefined && row.voucher === undefined))
+      return undefined;
     const taken = sliceParts(parts, 0, -amount, undefined);
     this.#credits.set(row.user, taken.reduce(removePart, parts));
     const lacksVat = row.means === "pay-out" && !row.vat && !row.untaxed && this.#rateAt(seq) !== undefined;
@@ -87,6 +98,10 @@ export class VatReview {
 
 /** Returns what has to be added to the written VAT, by rate. */
 function difference(due: readonly Vat[], written: readonly Vat[]): Vat[] {
-  const opposite = written.map(({ permille, net, amount }) => ({ permille, net: money(0 - net), amount: money(0 - amount) }));
+  const opposite = written.map(({ permille, net, amount }) => ({
+    permille,
+    net: money(0 - net),
+    amount: money(0 - amount),
+  }));
   return [...due, ...opposite].filter(({ net, amount }) => net !== zero || amount !== zero);
 }

@@ -38,7 +38,11 @@ export class Verifier {
 
   /** Lets others work in between. One at a time: who asks while one is under way hears what comes out of that. */
   run(): Promise<Verification> {
-    this.#running ??= { rows: 0, of: this.#books.rows, done: this.#verify().finally(() => (this.#running = undefined)) };
+    this.#running ??= {
+      rows: 0,
+      of: this.#books.rows,
+      done: this.#verify().finally(() => (this.#running = undefined)),
+    };
     return this.#running.done;
   }
 
@@ -50,10 +54,12 @@ export class Verifier {
     };
     // The first slice has somewhere to write how far it is.
     await Promise.resolve();
-    const verdict = await verifyBeside(this.#books, this.#accounting, breathe).catch((error: unknown): Verification => {
-      if (isFault(error, "data-damaged")) return { ok: false, sentence: error.message };
-      throw error;
-    });
+    const verdict = await verifyBeside(this.#books, this.#accounting, breathe).catch(
+      (error: unknown): Verification => {
+        if (isFault(error, "data-damaged")) return { ok: false, sentence: error.message };
+        throw error;
+      },
+    );
     this.#last = { at: this.#clock.now(), ...verdict };
     return verdict;
   }

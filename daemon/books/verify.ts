@@ -1,13 +1,22 @@
 // Verifies the ledger: nothing changed, nothing missing, every row balanced, every account adding up. The first break is named.
 import type { StatementSync } from "node:sqlite";
 import type { AccountId } from "../domain/ids.ts";
-import { type Currency, isPosted, type MoneyRow, type TillRow, type Row, unbalanced } from "../domain/ledger.ts";
+import {
+  type Currency,
+  isPosted,
+  type MoneyRow,
+  type TillRow,
+  type Row,
+  unbalanced,
+} from "../domain/ledger.ts";
 import type { BooksFile } from "./books.ts";
 import { type AccountSum, storedRows } from "./queries.ts";
 import { hasForgedWords, isSalted, type KeptRow } from "./personal-words.ts";
 import { canonical, chained, noHash, type StoredRow } from "./rows.ts";
 
-export type Verification = { readonly ok: true; readonly rows: number } | { readonly ok: false; readonly sentence: string };
+export type Verification =
+  | { readonly ok: true; readonly rows: number }
+  | { readonly ok: false; readonly sentence: string };
 
 /** Result of a verification: kept for each account only, however many rows there are. */
 export interface VerifiedBooks {
@@ -74,7 +83,8 @@ class Check {
       }
       const before = this.customers.get(account) ?? { n: 0, balance: 0 };
       if (n !== before.n + 1) return `account ${account} goes from its row ${before.n} to ${n}`;
-      if (balance !== before.balance + amount) return `account ${account} should stand at ${before.balance + amount}, not ${balance}`;
+      if (balance !== before.balance + amount)
+        return `account ${account} should stand at ${before.balance + amount}, not ${balance}`;
       this.customers.set(account, { n, balance });
     }
     return undefined;
@@ -87,9 +97,15 @@ function* verifying(books: BooksFile, check: Check): Generator<number, Verificat
   let hasSalts = false;
   let seq = 0;
   for (const stored of storedRows(books)) {
-    const wrong = (what: string): Verification => ({ ok: false, sentence: `Row ${stored.seq} (${stored.id}): ${what}.` });
+    const wrong = (what: string): Verification => ({
+      ok: false,
+      sentence: `Row ${stored.seq} (${stored.id}): ${what}.`,
+    });
     if (stored.seq !== seq + 1)
-      return { ok: false, sentence: `Row ${seq + 1} is missing; after row ${seq} comes row ${stored.seq} (${stored.id}).` };
+      return {
+        ok: false,
+        sentence: `Row ${seq + 1} is missing; after row ${seq} comes row ${stored.seq} (${stored.id}).`,
+      };
     const row = linkedRow(books, hash, stored);
     if (row === "sealed") return wrong("its title is sealed with a key that is not in secrets/pepper.key");
     if (row === undefined) return wrong("it does not match its hash, so it or a row before it was changed");
@@ -105,7 +121,11 @@ function* verifying(books: BooksFile, check: Check): Generator<number, Verificat
 }
 
 /** The row, where its hash is that of its text after the row before. */
-function linkedRow(books: BooksFile, before: Uint8Array, { hash, json }: StoredRow): KeptRow | "sealed" | undefined {
+function linkedRow(
+  books: BooksFile,
+  before: Uint8Array,
+  { hash, json }: StoredRow,
+): KeptRow | "sealed" | undefined {
   try {
     const row = books.row(json);
     if (row.sealed !== undefined) return "sealed";
@@ -137,12 +157,16 @@ class Indexes {
     if (found?.seq !== seq) return `it cannot be found by its id, ${indexDamaged}`;
     if (row.id !== id) return `it says it is row ${row.id}`;
     const reservation = "reservation" in row ? row.reservation : undefined;
-    if (found.kind !== row.kind || (found.reservation ?? undefined) !== reservation) return "its columns say something else than its text";
+    if (found.kind !== row.kind || (found.reservation ?? undefined) !== reservation)
+      return "its columns say something else than its text";
     if (reservation === undefined || (row.kind !== "charge" && row.kind !== "job")) return undefined;
     const first = Number(this.#books.guard(() => this.#first.get(reservation, row.kind))?.seq ?? 0);
     if (first === seq) return undefined;
     if (first === 0 || first > seq) return `it cannot be found by its reservation, ${indexDamaged}`;
-    const again = row.kind === "charge" ? "settles a reservation that was settled before" : "ends a release that had ended before";
+    const again =
+      row.kind === "charge"
+        ? "settles a reservation that was settled before"
+        : "ends a release that had ended before";
     return `it ${again} (${reservation})`;
   }
 }
@@ -165,7 +189,11 @@ function* sumsAgree(books: BooksFile, check: Check, last: number): Generator<num
     check.sums.delete(`${account} ${currency}`);
   }
   const [missing] = check.sums.keys();
-  if (missing !== undefined) return { ok: false, sentence: `Account ${missing.split(" ")[0]}: its rows are missing in the table of legs.` };
+  if (missing !== undefined)
+    return {
+      ok: false,
+      sentence: `Account ${missing.split(" ")[0]}: its rows are missing in the table of legs.`,
+    };
   return { ok: true, rows: last };
 }
 
@@ -173,17 +201,23 @@ function* sumsAgree(books: BooksFile, check: Check, last: number): Generator<num
 function* legSums(books: BooksFile, last: number): Generator<AccountSum | undefined> {
   const prepare = (sql: string): StatementSync => books.guard(() => books.database.prepare(sql));
   // Two seeks: asked as one pair, SQLite walks over every leg of the account before.
-  const nextCurrency = prepare("SELECT account, currency FROM leg WHERE account = ? AND currency > ? ORDER BY currency LIMIT 1");
-  const nextAccount = prepare("SELECT account, currency FROM leg WHERE account > ? ORDER BY account, currency LIMIT 1");
+  const nextCurrency = prepare(
+    "SELECT account, currency FROM leg WHERE account = ? AND currency > ? ORDER BY currency LIMIT 1",
+  );
+  const nextAccount = prepare(
+    "SELECT account, currency FROM leg WHERE account > ? ORDER BY account, currency LIMIT 1",
+  );
   const part = "FROM leg WHERE account = ? AND currency = ? AND seq > ? AND seq <= ?";
   const end = prepare(`SELECT max(seq) AS seq FROM (SELECT seq ${part} ORDER BY seq LIMIT ${sumSlice})`);
   const add = prepare(`SELECT sum(amount) AS amount, count(*) AS legs ${part}`);
   let work = 0;
-  for (let [account, currency] = ["", ""]; ; ) {
+  for (let account = "", currency = ""; ; ) {
     const found = books.guard(() => nextCurrency.get(account, currency) ?? nextAccount.get(account));
     if (found === undefined) return;
-    [account, currency] = [String(found.account), String(found.currency)];
-    let [balance, legs] = [0, 0];
+    account = String(found.account);
+    currency = String(found.currency);
+    let balance = 0;
+    let legs = 0;
     for (let from = 0; ; ) {
       const to = books.guard(() => end.get(account, currency, from, last))?.seq;
       if (typeof to !== "number") break;

@@ -10,13 +10,16 @@ import type { OutboxRow } from "../state/keys.ts";
 export function inAccountOrder(waiting: readonly OutboxRow[]): readonly Row[] {
   const byTime = waiting.toSorted((a, b) => a.at - b.at || a.index - b.index);
   const accounts = new Map<AccountId, OutboxRow[]>();
-  for (const row of byTime) for (const { account } of countedLegs(row)) accounts.set(account, [...(accounts.get(account) ?? []), row]);
+  for (const row of byTime)
+    for (const { account } of countedLegs(row))
+      accounts.set(account, [...(accounts.get(account) ?? []), row]);
   for (const [account, rows] of accounts) rows.sort((a, b) => countOf(a, account) - countOf(b, account));
   const ordered = new Set<OutboxRow>();
   const add = (row: OutboxRow): void => {
     if (ordered.has(row)) return;
     const own = countedLegs(row).map(({ account }) => accounts.get(account) ?? []);
-    for (const rows of own) for (let [first] = rows; first !== undefined && first !== row; [first] = rows) add(first);
+    for (const rows of own)
+      for (let [first] = rows; first !== undefined && first !== row; [first] = rows) add(first);
     for (const rows of own) rows.shift();
     ordered.add(row);
   };
@@ -27,4 +30,5 @@ export function inAccountOrder(waiting: readonly OutboxRow[]): readonly Row[] {
 const countedLegs = (row: Row): readonly { readonly account: AccountId; readonly n?: number }[] =>
   isMoneyRow(row) ? row.legs.filter(({ n }) => n !== undefined) : [];
 
-const countOf = (row: Row, account: AccountId): number => countedLegs(row).find((leg) => leg.account === account)?.n ?? 0;
+const countOf = (row: Row, account: AccountId): number =>
+  countedLegs(row).find((leg) => leg.account === account)?.n ?? 0;

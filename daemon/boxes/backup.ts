@@ -34,11 +34,19 @@ export const backupsTo =
     const boxName = config.box.name;
     const made = () => ({ madeAt: clock.now(), box, name: boxName, version });
     const authority = () => authorityOf(data, { ...parts, boxName });
-    return backupBox(file, { ...parts, made, authority, moment: () => momentOf(engine, books, clock) }, passphrase);
+    return backupBox(
+      file,
+      { ...parts, made, authority, moment: () => momentOf(engine, books, clock) },
+      passphrase,
+    );
   };
 
 /** Refused where the store is elsewhere. Throws Fault store-unavailable where this box's books stay behind. */
-async function momentOf(engine: Engine, books: Books, clock: Pick<Clock, "sleep">): Promise<Moment | Refusal> {
+async function momentOf(
+  engine: Engine,
+  books: Books,
+  clock: Pick<Clock, "sleep">,
+): Promise<Moment | Refusal> {
   const { store, clustered } = engine;
   if (!store) return refuse("box-observes");
   if (!clustered) {

@@ -72,7 +72,8 @@ export async function standAlone(data: string): Promise<void> {
 
 /** Removes everything of the cluster: the box begins anew. */
 export async function leavePlace(data: string): Promise<void> {
-  for (const path of [...Object.values(clusterFiles(data)), join(data, "journal")]) await rm(path, { recursive: true, force: true });
+  for (const path of [...Object.values(clusterFiles(data)), join(data, "journal")])
+    await rm(path, { recursive: true, force: true });
   await standAlone(data);
   await rm(directory(data), { recursive: true, force: true });
 }

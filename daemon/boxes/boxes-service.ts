@@ -47,7 +47,8 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
   };
 
   return {
-    signIn: async (asked) => (engine.clustered && engine.role === "observer" ? signInThere(engine.clustered, asked) : undefined),
+    signIn: async (asked) =>
+      engine.clustered && engine.role === "observer" ? signInThere(engine.clustered, asked) : undefined,
     checkAnswer: async (answer) =>
       engine.clustered && engine.role === "observer" ? checkAnswerThere(engine.clustered, answer) : undefined,
 
@@ -68,7 +69,9 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
           revision,
           undrained,
           halt,
-          ...(lost === undefined || (undrained > 0 && cutOffSince === undefined) ? {} : { cutOffSince: lost }),
+          ...(lost === undefined || (undrained > 0 && cutOffSince === undefined)
+            ? {}
+            : { cutOffSince: lost }),
         },
         executor,
         seen: (of) => engine.clustered?.neighbours.of(of),
@@ -98,7 +101,12 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
       if (former?.id === box) return refuse("box-needed", { name: former.name });
       const { token, hash } = await moves.newToken();
       tokens.made(hash, by);
-      const made = await accounting.propose({ name: "add-join-token", by, hash, ...(former ? { replaces: former.id } : {}) });
+      const made = await accounting.propose({
+        name: "add-join-token",
+        by,
+        hash,
+        ...(former ? { replaces: former.id } : {}),
+      });
       if (isRefusal(made)) return made;
       return { token, until: clock.now() + joinTokenMs };
     },
@@ -144,7 +152,10 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
       if (isRefusal(found)) return found;
       const { setAside, open } = heldBy(engine.replica, found.id);
       const death = { box: found.id, by, reason };
-      const kept = await declareDead({ copy: engine.replica, propose: (command) => accounting.propose(command) }, death);
+      const kept = await declareDead(
+        { copy: engine.replica, propose: (command) => accounting.propose(command) },
+        death,
+      );
       if (kept) return kept;
       log.warn("what a box held is free", { by: by.name, box: found.name, reason, setAside, open });
       return { freed: setAside + open };

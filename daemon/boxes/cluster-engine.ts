@@ -72,7 +72,8 @@ export async function openClustered(parts: ClusteredParts): Promise<Engine> {
   shutdown.add("peers", () => peers.close());
   replica.follow(({ changes }) => {
     for (const { key } of changes)
-      if (key.startsWith("/q/box/") && !known(key.slice("/q/box/".length))) peers.cut(key.slice("/q/box/".length));
+      if (key.startsWith("/q/box/") && !known(key.slice("/q/box/".length)))
+        peers.cut(key.slice("/q/box/".length));
   });
   const executor = (): string | undefined => voter?.leader() ?? replica.state().executor;
   const address = addressOf(config, Number(/:(\d+)$/.exec(peers.address)?.[1]));
@@ -96,7 +97,17 @@ export async function openClustered(parts: ClusteredParts): Promise<Engine> {
   return {
     role: place.role,
     link,
-    clustered: { place, peers, replica, ...showing(identity, peers), neighbours, voters, address, own, ...(voter ? { voter } : {}) },
+    clustered: {
+      place,
+      peers,
+      replica,
+      ...showing(identity, peers),
+      neighbours,
+      voters,
+      address,
+      own,
+      ...(voter ? { voter } : {}),
+    },
     replica,
     ...(voter ? { store: voter.store } : {}),
     rewrite: () => replica.rewrite(),
@@ -108,11 +119,17 @@ export async function openClustered(parts: ClusteredParts): Promise<Engine> {
       bytes: voter?.file.size()?.file ?? 0,
     }),
     start: (deciding) =>
-      startDeciding({ node: place.node, replica, peers, voters, executor, clock, log, ...(voter ? { voter } : {}) }, deciding),
+      startDeciding(
+        { node: place.node, replica, peers, voters, executor, clock, log, ...(voter ? { voter } : {}) },
+        deciding,
+      ),
   };
 }
 
-async function startEtcd({ data, config, place, etcd, clock, kill, shutdown }: ClusteredParts, log: Log): Promise<RunningVoter> {
+async function startEtcd(
+  { data, config, place, etcd, clock, kill, shutdown }: ClusteredParts,
+  log: Log,
+): Promise<RunningVoter> {
   if (etcd === undefined)
     throw new Fault(
       "config-invalid",
@@ -130,7 +147,8 @@ async function startEtcd({ data, config, place, etcd, clock, kill, shutdown }: C
 function* recordsIn(replica: Pick<Replica, "scan">): Generator<BoxRecord> {
   for (const { value } of replica.scan("/q/box/")) yield JSON.parse(value) as BoxRecord;
 }
-const boxesIn = (replica: Pick<Replica, "scan">): readonly BoxRecord[] => [...recordsIn(replica)].filter(({ removed }) => !removed);
+const boxesIn = (replica: Pick<Replica, "scan">): readonly BoxRecord[] =>
+  [...recordsIn(replica)].filter(({ removed }) => !removed);
 
 function showing(first: NodeIdentity, peers: Peers): Pick<ClusterAccess, "identity" | "shows"> {
   let identity = first;
@@ -151,7 +169,11 @@ const knownFrom =
     if (value === undefined) return told.find((one) => one.node === node);
     const { removed, addresses = [], fingerprint, nextFingerprint } = JSON.parse(value) as BoxRecord;
     if (removed) return undefined;
-    return { node, addresses, fingerprints: [fingerprint, nextFingerprint].filter((one) => one !== undefined) };
+    return {
+      node,
+      addresses,
+      fingerprints: [fingerprint, nextFingerprint].filter((one) => one !== undefined),
+    };
   };
 
 function votersOf(boxes: readonly BoxRecord[], told: readonly KnownBox[]): readonly string[] {
@@ -172,9 +194,13 @@ async function firstRead(replica: Replica, clock: Clock): Promise<void> {
   const until = clock.monotonic() + firstReadMs;
   while (replica.position.incarnation === "") {
     if (clock.monotonic() > until)
-      throw new Fault("store-unavailable", `no box of the cluster answers: ${replica.state().problem ?? "nothing was heard"}`, {
-        retry: "later",
-      });
+      throw new Fault(
+        "store-unavailable",
+        `no box of the cluster answers: ${replica.state().problem ?? "nothing was heard"}`,
+        {
+          retry: "later",
+        },
+      );
     await clock.sleep(lookEveryMs);
   }
 }
@@ -190,13 +216,23 @@ interface ClusterParts {
 
 function neighboursOf({ parts, peers, replica, executor, own, voter }: ClusterParts): Neighbours {
   const { place, version, clock } = parts;
-  const former = (): readonly string[] => (JSON.parse(replica.get(keys.meta)?.value ?? "{}") as Partial<Meta>).former ?? [];
+  const former = (): readonly string[] =>
+    (JSON.parse(replica.get(keys.meta)?.value ?? "{}") as Partial<Meta>).former ?? [];
   peers.serve("health", async () => {
     const { undrained, halt } = own.status();
-    const now = { revision: replica.revision, undrained, halt, executor: executor() === place.node, at: clock.now() };
-    const [store, reads] = [voter?.file.size(), voter?.oldestRead()];
+    const now = {
+      revision: replica.revision,
+      undrained,
+      halt,
+      executor: executor() === place.node,
+      at: clock.now(),
+    };
+    const store = voter?.file.size();
+    const reads = voter?.oldestRead();
     const kept = { ...(store ? { store } : {}), ...defined({ reads }) };
-    return { body: { ...now, version, former: former(), mayStandIn: own.mayStandIn, ...kept } satisfies Health };
+    return {
+      body: { ...now, version, former: former(), mayStandIn: own.mayStandIn, ...kept } satisfies Health,
+    };
   });
   return new Neighbours({
     boxes: () => boxesIn(replica).flatMap(({ id }) => (id === place.node ? [] : [id])),
@@ -210,13 +246,21 @@ function neighboursOf({ parts, peers, replica, executor, own, voter }: ClusterPa
 /** A line that is lost for less is an election. */
 const soonMs = 3_000;
 
-function linkOf(replica: Replica, executor: () => string | undefined, clock: Clock, shutdown: Shutdown): () => Link {
+function linkOf(
+  replica: Replica,
+  executor: () => string | undefined,
+  clock: Clock,
+  shutdown: Shutdown,
+): () => Link {
   let lostAt: number | undefined;
   let since: number | undefined;
   const look = (): void => {
     const lost = !replica.state().linked;
     lostAt = lost ? (lostAt ?? clock.monotonic()) : undefined;
-    since = lostAt !== undefined && clock.monotonic() - lostAt >= soonMs ? (since ?? clock.now() - soonMs) : undefined;
+    since =
+      lostAt !== undefined && clock.monotonic() - lostAt >= soonMs
+        ? (since ?? clock.now() - soonMs)
+        : undefined;
     cancel = clock.after(lookEveryMs, look);
   };
   let cancel = clock.after(lookEveryMs, look);

@@ -45,7 +45,9 @@ export function startDeciding(
       projection: replica,
       decide: ({ command, node: of, shown, again }, read, stamp) => {
         const session = shown === undefined ? {} : { session: tokenHash(shown) };
-        return orElsewhere(decide(command, read, { ...stamp, box: of as BoxId, ...session, ...(again ? { again } : {}) }));
+        return orElsewhere(
+          decide(command, read, { ...stamp, box: of as BoxId, ...session, ...(again ? { again } : {}) }),
+        );
       },
       stamp: (order) => ({ at: now(), order }),
       pause: () => clock.sleep(electingMs),
@@ -54,15 +56,26 @@ export function startDeciding(
       if (!knowsPast()) throw new StoreUnavailable("the books of this box are not complete yet");
       return deciding.decided(sent);
     };
-    serveCommands(peers, told(here, log), (error, of) => log.error("a command of another box could not be decided", { box: of, error }));
+    serveCommands(peers, told(here, log), (error, of) =>
+      log.error("a command of another box could not be decided", { box: of, error }),
+    );
   }
-  return forwarding<Command, Outcome>({ node, executor, voters, peers, isRepeatable, clock, ...(here ? { here } : {}) });
+  return forwarding<Command, Outcome>({
+    node,
+    executor,
+    voters,
+    peers,
+    isRepeatable,
+    clock,
+    ...(here ? { here } : {}),
+  });
 }
 
 /** Passes a command on where this box is too old to decide it. */
 function orElsewhere(decision: Decision<Outcome>): Decision<Outcome> {
   const { outcome } = decision;
-  if (isRefusal(outcome) && outcome.refused === "box-outdated") throw new StoreUnavailable("the software of this box is too old to decide");
+  if (isRefusal(outcome) && outcome.refused === "box-outdated")
+    throw new StoreUnavailable("the software of this box is too old to decide");
   return decision;
 }
 
@@ -73,10 +86,18 @@ const told =
     const decided = await decides(sent);
     const { outcome } = decided;
     if (isRefusal(outcome) && beyondIt.has(outcome.refused))
-      log.warn("a box asked for what it may not do", { box: sent.node, command: sent.command.name, refused: outcome.refused });
+      log.warn("a box asked for what it may not do", {
+        box: sent.node,
+        command: sent.command.name,
+        refused: outcome.refused,
+      });
     return decided;
   };
-const beyondIt: ReadonlySet<RefusalCode> = new Set<RefusalCode>(["box-observes", "browser-needed", "box-takes-no-more"]);
+const beyondIt: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
+  "box-observes",
+  "browser-needed",
+  "box-takes-no-more",
+]);
 
 /** The same act however often it is asked, by the ids it carries. */
 const repeatable: ReadonlySet<CommandName> = new Set<CommandName>([

@@ -62,7 +62,8 @@ export async function openEngineAccess(parts: Parts): Promise<EngineAccess> {
     directory,
     texts: parts.texts,
     box,
-    online: (command, shown) => propose(command, shown).catch((error: unknown) => Promise.reject(told(error))),
+    online: (command, shown) =>
+      propose(command, shown).catch((error: unknown) => Promise.reject(told(error))),
     copy: replica,
     decide,
     policy: offlinePolicy(parts.config.cutOff),
@@ -76,7 +77,12 @@ export async function openEngineAccess(parts: Parts): Promise<EngineAccess> {
   });
   shutdown.add("journal", () => offline.close());
   if (clustered) clustered.own.status = () => ({ ...offline.status, halt: haltOf(offline.status) });
-  return { replica: offline.replica, propose: (command, shown) => offline.propose(command, shown), offline, late };
+  return {
+    replica: offline.replica,
+    propose: (command, shown) => offline.propose(command, shown),
+    offline,
+    late,
+  };
 }
 
 /** Reports since when the box is cut off and why it halts, and resumes it; a box without a journal is never cut off. */
@@ -91,8 +97,10 @@ export const cutOffOf = ({ offline }: Pick<EngineAccess, "offline">): CutOff =>
     : neverCutOff;
 
 function told(error: unknown): unknown {
-  if (error instanceof StoreUnavailable) return new Fault("store-unavailable", error.message, { retry: "later", cause: error });
-  if (error instanceof AmbiguousOutcome) return new Fault("store-ambiguous", error.message, { retry: "later", cause: error });
+  if (error instanceof StoreUnavailable)
+    return new Fault("store-unavailable", error.message, { retry: "later", cause: error });
+  if (error instanceof AmbiguousOutcome)
+    return new Fault("store-ambiguous", error.message, { retry: "later", cause: error });
   return error;
 }
 
@@ -111,9 +119,19 @@ export function keepReady(
     return given !== undefined && accounting.ask({ name: "resolution", id: given.reservation }) === undefined;
   };
   late.wanted = (user) =>
-    money(accounting.ask({ name: "jobs", user, held: true }).reduce((sum, job) => sum + priceOf(accounting, job.id), 0));
+    money(
+      accounting
+        .ask({ name: "jobs", user, held: true })
+        .reduce((sum, job) => sum + priceOf(accounting, job.id), 0),
+    );
   return accounting.follow((fact) => {
-    if (fact.kind !== "job" || fact.ended || !isHeld(fact.job) || (fact.job.spoolBox !== box && fact.job.copy !== box)) return;
+    if (
+      fact.kind !== "job" ||
+      fact.ended ||
+      !isHeld(fact.job) ||
+      (fact.job.spoolBox !== box && fact.job.copy !== box)
+    )
+      return;
     if (fact.job.sender.user) offline.presence(fact.job.sender.user);
   });
 }

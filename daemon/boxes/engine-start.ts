@@ -131,7 +131,12 @@ export async function openCluster(parts: ClusterServiceParts): Promise<Cluster> 
   shutdown.add("payments", () => payments.stop());
   const decides = (): boolean => !clustered || engine.link().executor === box;
   if (clustered) takeDuties({ ...parts, clustered, decides, moves, log });
-  const upgrades = every(keepEveryMs, "look whether every box is upgraded", endingUpgrades({ ...parts, decides, log }), { clock, log });
+  const upgrades = every(
+    keepEveryMs,
+    "look whether every box is upgraded",
+    endingUpgrades({ ...parts, decides, log }),
+    { clock, log },
+  );
   shutdown.add("upgrades", () => void upgrades.stop());
   return createBoxesService({ ...parts, moves, tokens, log });
 }
@@ -144,7 +149,11 @@ interface EngineStartParts extends ClusterServiceParts {
 }
 
 /** Takes the last step of a promotion, says what this box is now, renews its certificate, ends what is over. Again until it is heard. */
-async function keepPlace(parts: EngineStartParts, clustered: ClusterAccess, tokens: JoinTokens): Promise<void> {
+async function keepPlace(
+  parts: EngineStartParts,
+  clustered: ClusterAccess,
+  tokens: JoinTokens,
+): Promise<void> {
   const { clock, shutdown, log } = parts;
   for (let told = ""; !shutdown.begun; ) {
     try {

@@ -91,7 +91,11 @@ export interface Engine {
 export type Propose = (command: Command, shown?: string) => Promise<DecidedOutcome<Outcome>>;
 
 /** Opens the store of a box that works alone. `failed`: its disk failed under a commit, and it must end. */
-export async function openAlone(data: string, shutdown: Shutdown, failed: (error: Error) => void): Promise<Engine> {
+export async function openAlone(
+  data: string,
+  shutdown: Shutdown,
+  failed: (error: Error) => void,
+): Promise<Engine> {
   const directory = join(data, "store");
   await makeDirectory(directory);
   const store = await openEmbeddedStore({ directory, failed });

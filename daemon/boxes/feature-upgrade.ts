@@ -41,7 +41,10 @@ export function endingUpgrades({ box, accounting, decides, clock, log }: Upgrade
 /**
  * Calls `failed`, which must end the box, once the cluster's feature level is beyond its own: a box back from a drawer hears that only now.
  */
-export function endWhenOutdated(replica: Pick<FollowedProjection, "follow">, failed: (error: Error) => void): void {
+export function endWhenOutdated(
+  replica: Pick<FollowedProjection, "follow">,
+  failed: (error: Error) => void,
+): void {
   replica.follow(({ changes }) => {
     const meta = changes.find(({ key }) => key === keys.meta)?.value;
     const problem = meta === undefined ? undefined : newerThanThis(JSON.parse(meta));

@@ -21,11 +21,18 @@ interface Parts {
 /** etcd starts within a second, and within some more on a busy card. */
 const serveMs = 60_000;
 
-export async function serveHere({ data, config, etcd, clock, log, kill }: Parts, place: StoredRole): Promise<VoterStore> {
+export async function serveHere(
+  { data, config, etcd, clock, log, kill }: Parts,
+  place: StoredRole,
+): Promise<VoterStore> {
   if (etcd === undefined)
-    throw new Fault("config-invalid", "there is no etcd: npm run etcd, or name one with QUOIN_ETCD", { retry: "never" });
+    throw new Fault("config-invalid", "there is no etcd: npm run etcd, or name one with QUOIN_ETCD", {
+      retry: "never",
+    });
   const voter = await startVoter({ binary: etcd, member: memberOf(data, config, place), kill, clock, log });
-  const late = clock.sleep(serveMs).then(() => Promise.reject(new Fault("store-unavailable", "etcd does not serve", { retry: "later" })));
+  const late = clock
+    .sleep(serveMs)
+    .then(() => Promise.reject(new Fault("store-unavailable", "etcd does not serve", { retry: "later" })));
   try {
     await Promise.race([voter.store.ready, late]);
     if (place.step === "alone") await voter.membership.keepOnly(place.node);

@@ -33,6 +33,8 @@ export async function readCa(data: string): Promise<KeyAndCertificate | undefine
 }
 
 /** Stores the key of the cluster's authority, whole or not at all. */
-export const writeCaKey = (data: string, key: string): Promise<void> => replaceFile(clusterFiles(data).caKey, key);
+export const writeCaKey = (data: string, key: string): Promise<void> =>
+  replaceFile(clusterFiles(data).caKey, key);
 /** Stores the list of revoked certificates, whole or not at all. */
-export const writeCrl = (data: string, crl: string): Promise<void> => replaceFile(clusterFiles(data).crl, crl);
+export const writeCrl = (data: string, crl: string): Promise<void> =>
+  replaceFile(clusterFiles(data).crl, crl);

@@ -22,7 +22,9 @@ export const mostInvited = 2_000;
 export function invitations(parts: InvitationsParts): Pick<Cluster, "invite" | "invitations" | "uninvite"> {
   const { accounting, moves, clock, log, mayAct } = parts;
   const open = (): readonly JoinToken[] =>
-    accounting.ask({ name: "join-tokens" }).filter((token) => token.invited && endOfToken(token) > clock.now());
+    accounting
+      .ask({ name: "join-tokens" })
+      .filter((token) => token.invited && endOfToken(token) > clock.now());
   return {
     invite: async (boxes, by) => {
       const before = open();
@@ -34,7 +36,8 @@ export function invitations(parts: InvitationsParts): Pick<Cluster, "invite" | "
           boxes.map(({ name }) => name),
         );
       if (refused) return refused;
-      if (before.length + boxes.length > mostInvited) return refuse("bad-input", { field: "boxes", detail: "too-many", n: mostInvited });
+      if (before.length + boxes.length > mostInvited)
+        return refuse("bad-input", { field: "boxes", detail: "too-many", n: mostInvited });
       const tokens: string[] = [];
       for (const invited of boxes) {
         const { token, hash } = await moves.newToken(invitationMs);
@@ -45,7 +48,8 @@ export function invitations(parts: InvitationsParts): Pick<Cluster, "invite" | "
       log.info("boxes are expected", { by: by.name, boxes: boxes.length });
       return { until: clock.now() + invitationMs, tokens };
     },
-    invitations: () => open().flatMap((token) => (token.invited ? [{ ...token.invited, until: endOfToken(token) }] : [])),
+    invitations: () =>
+      open().flatMap((token) => (token.invited ? [{ ...token.invited, until: endOfToken(token) }] : [])),
     uninvite: async (name, by) => {
       const token = open().find(({ invited }) => invited?.name === name);
       if (!token) return mayAct() ?? refuse("no-such-thing", { kind: "box", name });
@@ -56,11 +60,16 @@ export function invitations(parts: InvitationsParts): Pick<Cluster, "invite" | "
 }
 
 /** Each name once, and none that a box has already. */
-function taken(accounting: Pick<Accounting, "ask">, open: readonly JoinToken[], names: readonly string[]): Refusal | undefined {
+function taken(
+  accounting: Pick<Accounting, "ask">,
+  open: readonly JoinToken[],
+  names: readonly string[],
+): Refusal | undefined {
   const used = new Set(
-    [...accounting.ask({ name: "boxes" }).filter(({ removed }) => !removed), ...open.flatMap(({ invited }) => invited ?? [])].map(
-      ({ name }) => name.toLowerCase(),
-    ),
+    [
+      ...accounting.ask({ name: "boxes" }).filter(({ removed }) => !removed),
+      ...open.flatMap(({ invited }) => invited ?? []),
+    ].map(({ name }) => name.toLowerCase()),
   );
   for (const name of names) {
     if (used.has(name.toLowerCase())) return refuse("already-exists", { kind: "box", name });

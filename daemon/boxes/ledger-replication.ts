@@ -122,7 +122,8 @@ export class LedgerReplication {
 
   /** Throws Fault store-unavailable where no other box has what is missing here. */
   async complete(): Promise<void> {
-    if (!this.#hasRead) throw new Fault("store-unavailable", "this box has not read everything yet", { retry: "later" });
+    if (!this.#hasRead)
+      throw new Fault("store-unavailable", "this box has not read everything yet", { retry: "later" });
     while (!this.isComplete()) {
       this.#borrowing ??= this.#borrow().finally(() => (this.#borrowing = undefined));
       await this.#borrowing;
@@ -152,12 +153,17 @@ export class LedgerReplication {
   async #trim(store: Pick<StateStore, "commit">): Promise<void> {
     const { replica } = this.#parts;
     const upTo = this.allHave();
-    const rows = [...replica.scan("/k/row/")].filter(({ revision }) => revision <= upTo).sort((a, b) => a.revision - b.revision);
+    const rows = [...replica.scan("/k/row/")]
+      .filter(({ revision }) => revision <= upTo)
+      .sort((a, b) => a.revision - b.revision);
     for (let i = 0; i < rows.length; i += trimAtOnce) {
       const batch = rows.slice(i, i + trimAtOnce);
       const trimmed = JSON.stringify({ incarnation: this.#incarnation, revision: batch.at(-1)?.revision });
       const compares = batch.map(({ key, revision }) => ({ key, revision }));
-      const writes = [...batch.map(({ key }) => ({ key, value: undefined })), { key: keys.trimmed, value: trimmed }];
+      const writes = [
+        ...batch.map(({ key }) => ({ key, value: undefined })),
+        { key: keys.trimmed, value: trimmed },
+      ];
       await store.commit({ compares, writes });
     }
   }
@@ -187,9 +193,13 @@ export class LedgerReplication {
         if (head.incarnation !== this.#incarnation || head.revision < this.#trimmed()) continue;
         if (books.rows > 0 && head.hash !== books.hashOf(books.rows)) {
           this.hasStrayed = books.file.kept()?.incarnation !== this.#incarnation;
-          throw new Fault("data-damaged", `the books of ${voter} and of this box are not one history from row ${books.rows} on`, {
-            retry: "never",
-          });
+          throw new Fault(
+            "data-damaged",
+            `the books of ${voter} and of this box are not one history from row ${books.rows} on`,
+            {
+              retry: "never",
+            },
+          );
         }
         await this.#take(lines, head);
         log.info("rows were taken from another box's books", { box: voter, rows: books.rows });
@@ -200,7 +210,10 @@ export class LedgerReplication {
       }
       await clock.sleep(0);
     }
-    throw new Fault("store-unavailable", "no other box has the rows that are missing here", { retry: "later", cause: why });
+    throw new Fault("store-unavailable", "no other box has the rows that are missing here", {
+      retry: "later",
+      cause: why,
+    });
   }
 
   async #take(lines: AsyncGenerator<string>, head: Head): Promise<void> {

@@ -25,12 +25,27 @@ interface Parts {
 }
 
 /** Starts the replication of the ledger; undefined: the box works alone. */
-export function keepTogether({ engine, box, books, accounting, clock, log, shutdown, past }: Parts): ClusterBooks | undefined {
+export function keepTogether({
+  engine,
+  box,
+  books,
+  accounting,
+  clock,
+  log,
+  shutdown,
+  past,
+}: Parts): ClusterBooks | undefined {
   const { clustered, store } = engine;
   if (!clustered) return undefined;
   const isExecutor = (): boolean => engine.link().executor === box;
   const together = new LedgerReplication({
-    ...{ node: box, books, accounting, clock, log, isExecutor, ...(store ? { store } : {}) },
+    node: box,
+    books,
+    accounting,
+    clock,
+    log,
+    isExecutor,
+    ...(store ? { store } : {}),
     replica: clustered.replica,
     peers: clustered.peers,
     voters: clustered.voters,
@@ -38,12 +53,25 @@ export function keepTogether({ engine, box, books, accounting, clock, log, shutd
   });
   past.isKnown = () => together.isComplete();
   clustered.own.hasStrayed = () => together.hasStrayed;
-  const tell = every(tellEveryMs, "tell how far the books are", () => together.tell().catch(later), { clock, log });
+  const tell = every(tellEveryMs, "tell how far the books are", () => together.tell().catch(later), {
+    clock,
+    log,
+  });
   shutdown.add("books together", () => tell.stop());
-  return { outbox: together.outbox(), hasAll: () => together.isComplete(), mayTrim: isExecutor, allHave: () => together.allHave() };
+  return {
+    outbox: together.outbox(),
+    hasAll: () => together.isComplete(),
+    mayTrim: isExecutor,
+    allHave: () => together.allHave(),
+  };
 }
 
 /** No voter decides now: the report is repeated later. */
 function later(error: unknown): void {
-  if (!(error instanceof StoreUnavailable) && !(error instanceof AmbiguousOutcome) && !isFault(error, "store-unavailable")) throw error;
+  if (
+    !(error instanceof StoreUnavailable) &&
+    !(error instanceof AmbiguousOutcome) &&
+    !isFault(error, "store-unavailable")
+  )
+    throw error;
 }

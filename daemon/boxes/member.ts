@@ -12,7 +12,11 @@ export function peerUrlOf(config: Config): string {
 }
 
 /** Describes this box's etcd member: its directory, addresses, first members and certificates. */
-export function memberOf(data: string, config: Config, { node, etcd, step }: StoredRole): VoterOptions["member"] {
+export function memberOf(
+  data: string,
+  config: Config,
+  { node, etcd, step }: StoredRole,
+): VoterOptions["member"] {
   const { ca, own, crl } = clusterFiles(data);
   const { etcdClient, etcdPeers } = config.cluster;
   return {

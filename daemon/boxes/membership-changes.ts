@@ -104,7 +104,9 @@ export function movesOf(parts: MembershipChangesParts): MembershipChanges {
       const secret = Buffer.from(tools.random(secretBytes)).toString("base64url");
       const { identity, address } = clustered as ClusterAccess;
       const { ca } = identity();
-      const others = parts.accounting.ask({ name: "boxes" }).filter(({ id, role, removed }) => id !== box && role === "voter" && !removed);
+      const others = parts.accounting
+        .ask({ name: "boxes" })
+        .filter(({ id, role, removed }) => id !== box && role === "voter" && !removed);
       const addresses = [address, ...others.flatMap((one) => one.addresses ?? [])].slice(0, 4);
       return {
         hash: hashOf(secret),
@@ -119,12 +121,19 @@ export function movesOf(parts: MembershipChangesParts): MembershipChanges {
     },
     setRole: async (target, role) => {
       if (role === "voter") {
-        const allowed = await parts.accounting.propose({ name: "promote-box", by: { kind: "box", name: box }, box: target.id });
+        const allowed = await parts.accounting.propose({
+          name: "promote-box",
+          by: { kind: "box", name: box },
+          box: target.id,
+        });
         if (isRefusal(allowed)) return allowed;
       }
       if (target.id === box) return become(role);
       try {
-        const reply = await (clustered as ClusterAccess).peers.call(target.id, "role", { body: { role }, timeoutMs: becomesMs });
+        const reply = await (clustered as ClusterAccess).peers.call(target.id, "role", {
+          body: { role },
+          timeoutMs: becomesMs,
+        });
         const answer = await reply.json<object>();
         return isRefusal(answer) ? answer : undefined;
       } catch (error) {
@@ -139,7 +148,8 @@ export function movesOf(parts: MembershipChangesParts): MembershipChanges {
         .catch((error: unknown) => parts.log.error("a removed box still counts as a voter", { error }));
       return undefined;
     },
-    recover: async (by) => next({ ...(clustered as ClusterAccess).place, step: "alone", incarnation: newId(), by }),
+    recover: async (by) =>
+      next({ ...(clustered as ClusterAccess).place, step: "alone", incarnation: newId(), by }),
     observe: async (over) => next(asObserver((clustered as ClusterAccess).place, over)),
     become,
   };
@@ -156,7 +166,11 @@ async function takeLeave(parts: MembershipChangesParts, by: Actor): Promise<Refu
 /** etcd takes a member in within seconds; one that was just added must be healthy first. */
 const becomesMs = 60_000;
 
-async function certify({ data, box, config, tools }: MembershipChangesParts, ca: KeyAndCertificate, voter: boolean): Promise<void> {
+async function certify(
+  { data, box, config, tools }: MembershipChangesParts,
+  ca: KeyAndCertificate,
+  voter: boolean,
+): Promise<void> {
   const { key, csr } = await makeRequest();
   const certificate = await sign(ca, csr, { node: box, addresses: [ownAddress(config)], voter }, tools);
   await writeIdentity(data, { node: box, key, certificate, ca: ca.certificate });
@@ -172,7 +186,14 @@ async function joinWith(
   const token = readToken(text);
   if (!token) return refuse("join-token-unreadable");
   const { port } = config.cluster.listen;
-  const applicant = { node: box, name: config.box.name, version, level: ownLevel, addresses: [addressOf(config, port)], returns };
+  const applicant = {
+    node: box,
+    name: config.box.name,
+    version,
+    level: ownLevel,
+    addresses: [addressOf(config, port)],
+    returns,
+  };
   const admitted = await join<JoinAnswer>(token, applicant, { clock }).catch((error: unknown) => {
     log.warn("no cluster was joined", { error });
     return refuse("cluster-silent");
@@ -184,7 +205,11 @@ async function joinWith(
   await takePeoplesKeys(data, welcome.keys);
   await writeIdentity(data, identity);
   const place = { role: "observer", node: box, boxes: welcome.boxes } as const;
-  return next(clustered ? { ...place, step: "return", incarnation: clustered.replica.position.incarnation } : { ...place, step: "join" });
+  return next(
+    clustered
+      ? { ...place, step: "return", incarnation: clustered.replica.position.incarnation }
+      : { ...place, step: "join" },
+  );
 }
 
 async function vote(
@@ -197,7 +222,10 @@ async function vote(
   const { key, csr } = await makeRequest();
   for (const voter of clustered.voters()) {
     try {
-      const reply = await clustered.peers.call(voter, "vote", { body: { peer: peerUrlOf(config), csr }, timeoutMs: becomesMs });
+      const reply = await clustered.peers.call(voter, "vote", {
+        body: { peer: peerUrlOf(config), csr },
+        timeoutMs: becomesMs,
+      });
       const { certificate, caKey, members, token } = await reply.json<Vote>();
       const { ca } = clustered.identity();
       await rm(joinPath(data, "etcd"), { recursive: true, force: true });
@@ -205,7 +233,13 @@ async function vote(
       await writeCaKey(data, caKey);
       const authority = await readCa(data);
       if (authority) await writeCrl(data, await crl(authority, [], tools));
-      return next({ role: "voter", node: box, step: "vote", etcd: { members, joins: true, token }, boxes: clustered.place.boxes });
+      return next({
+        role: "voter",
+        node: box,
+        step: "vote",
+        etcd: { members, joins: true, token },
+        boxes: clustered.place.boxes,
+      });
     } catch (error) {
       log.warn("a voter did not take this box in", { voter, error });
     }

@@ -55,7 +55,8 @@ const askEveryMs = 3_000;
 const mostClockOffMs = 5 * 60_000;
 
 /** Says whether another box's clock differs from this one's by more than is tolerated. */
-export const isClockOff = ({ aheadMs = 0 }: Pick<NeighbourStatus, "aheadMs">): boolean => Math.abs(aheadMs) > mostClockOffMs;
+export const isClockOff = ({ aheadMs = 0 }: Pick<NeighbourStatus, "aheadMs">): boolean =>
+  Math.abs(aheadMs) > mostClockOffMs;
 
 /** Polls the other boxes for their health, from its construction until it is closed. */
 export class Neighbours {
@@ -91,7 +92,9 @@ export class Neighbours {
 
   /** Says whether the others went on without those that still are in this life of the state. */
   hasLeft(incarnation: string): boolean {
-    return [...this.#seen.values()].some(({ health, silent }) => !silent && health?.former?.includes(incarnation) === true);
+    return [...this.#seen.values()].some(
+      ({ health, silent }) => !silent && health?.former?.includes(incarnation) === true,
+    );
   }
 
   close(): void {
@@ -120,7 +123,10 @@ export class Neighbours {
       const at = this.#parts.clock.now();
       const seen: NeighbourStatus = { health, behind, at, aheadMs: (health.at ?? at) - at, silent: false };
       if (isClockOff(seen) && !isClockOff(this.#seen.get(box) ?? {}))
-        this.#parts.log.warn("the clocks of two boxes differ: one of them is wrong", { box, aheadMs: seen.aheadMs });
+        this.#parts.log.warn("the clocks of two boxes differ: one of them is wrong", {
+          box,
+          aheadMs: seen.aheadMs,
+        });
       this.#seen.set(box, seen);
     } catch (error) {
       const { disowns: _before, ...seen } = this.#seen.get(box) ?? {};
@@ -129,4 +135,5 @@ export class Neighbours {
   }
 }
 
-const isDisowned = (error: unknown): boolean => error instanceof RequestRejected && error.code === "no-member";
+const isDisowned = (error: unknown): boolean =>
+  error instanceof RequestRejected && error.code === "no-member";

@@ -15,7 +15,10 @@ export interface TitleTexts {
 
 /** Seals and opens the titles in records; it seals only from the feature level on at which every box can open them. */
 export const titleTexts = ({ replica }: Pick<Engine, "replica">, titles: TitleSeal): TitleTexts => ({
-  seal: (json) => (levelOf(JSON.parse(replica.get(keys.meta)?.value ?? "{}") as Partial<Meta>) < sealedFrom ? json : titles.sealIn(json)),
+  seal: (json) =>
+    levelOf(JSON.parse(replica.get(keys.meta)?.value ?? "{}") as Partial<Meta>) < sealedFrom
+      ? json
+      : titles.sealIn(json),
   open: (json) => titles.openIn(json),
 });
 
@@ -34,7 +37,10 @@ export function withOpenTitles(engine: Engine, { seal, open }: TitleTexts): Engi
         return found && opened(key, found);
       };
       const decision = decide(command, readOpen, stamp);
-      return { ...decision, writes: new Map(Array.from(decision.writes, ([key, value]) => [key, sealed(key, value)])) };
+      return {
+        ...decision,
+        writes: new Map(Array.from(decision.writes, ([key, value]) => [key, sealed(key, value)])),
+      };
     };
   return {
     ...engine,
@@ -50,14 +56,19 @@ export function withOpenTitles(engine: Engine, { seal, open }: TitleTexts): Engi
         return replica.revision;
       },
       follow: (tell) =>
-        replica.follow(({ revision, changes }) => tell({ revision, changes: changes.map((change) => opened(change.key, change)) })),
+        replica.follow(({ revision, changes }) =>
+          tell({ revision, changes: changes.map((change) => opened(change.key, change)) }),
+        ),
       close: () => replica.close(),
     },
     ...(store
       ? {
           store: {
             commit: (transaction) =>
-              store.commit({ ...transaction, writes: transaction.writes.map(({ key, value }) => ({ key, value: sealed(key, value) })) }),
+              store.commit({
+                ...transaction,
+                writes: transaction.writes.map(({ key, value }) => ({ key, value: sealed(key, value) })),
+              }),
             range: (prefix, options) => store.range(prefix, options),
             status: () => store.status(),
           },

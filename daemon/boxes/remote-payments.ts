@@ -30,7 +30,9 @@ export const paymentsThrough =
   async <N extends PaymentAct>(act: N, given: PaymentActs[N][0]): Promise<PaymentActs[N][1] | undefined> => {
     for (const voter of voters())
       try {
-        const { answer } = (await (await peers.call(voter, path, { body: { act, given }, timeoutMs: lookMs })).json()) as {
+        const { answer } = (await (
+          await peers.call(voter, path, { body: { act, given }, timeoutMs: lookMs })
+        ).json()) as {
           answer?: PaymentActs[N][1];
         };
         if (answer !== undefined) return answer;

@@ -42,11 +42,21 @@ const longestAnswer = 64 * 1_024;
 export function serveSignIn(peers: Pick<Peers, "serve">, parts: RemoteSignInParts): void {
   const { accounting, signIn, secondFactors, providers } = parts;
   peers.serve(path, async ({ node, body }) => {
-    const { login, password = "", token, proof: brought = "", code, session } = await readJson<SignInRequest>(body);
+    const {
+      login,
+      password = "",
+      token,
+      proof: brought = "",
+      code,
+      session,
+    } = await readJson<SignInRequest>(body);
     const { hash, address, agent, oldest } = session;
     const texts = [login, password, token ?? "", brought, code ?? "", hash, address, agent, oldest ?? ""];
-    if (texts.some((text) => typeof text !== "string" || text.length > longestText)) return { body: refuse("sign-in-failed") };
-    const proven = await (token === undefined ? signIn.byPassword(login, password, node) : providers.entryOf(token, brought));
+    if (texts.some((text) => typeof text !== "string" || text.length > longestText))
+      return { body: refuse("sign-in-failed") };
+    const proven = await (token === undefined
+      ? signIn.byPassword(login, password, node)
+      : providers.entryOf(token, brought));
     if (isRefusal(proven)) return { body: proven };
     const { user, ...proof } = "user" in proven ? proven : { user: proven };
     const refused = await secondFactors.check(user, code);
@@ -58,7 +68,8 @@ export function serveSignIn(peers: Pick<Peers, "serve">, parts: RemoteSignInPart
   peers.serve(answerPath, async ({ body }) => {
     const { provider, origin, proof, query, form } = await readJson<ReceivedAnswer>(body);
     const texts = [provider, origin, proof, query, ...Object.values(form)];
-    if (texts.some((text) => typeof text !== "string" || text.length > longestAnswer)) return { body: refuse("sign-in-over") };
+    if (texts.some((text) => typeof text !== "string" || text.length > longestAnswer))
+      return { body: refuse("sign-in-over") };
     return { body: await providers.check({ provider, origin, proof, query, form }) };
   });
 }
@@ -71,7 +82,8 @@ export interface Voters {
 type Verdict = { done: true } | Refusal;
 
 /** Has a voter check a sign-in; undefined: no voter answers. */
-export const signInThere = (voters: Voters, asked: SignInRequest): Promise<Verdict | undefined> => askVoter(voters, path, asked);
+export const signInThere = (voters: Voters, asked: SignInRequest): Promise<Verdict | undefined> =>
+  askVoter(voters, path, asked);
 
 /** Has a voter check the answer of a sign-in provider; undefined: no voter answers. */
 export const checkAnswerThere = (voters: Voters, answer: ReceivedAnswer): Promise<Verdict | undefined> =>

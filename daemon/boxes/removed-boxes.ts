@@ -24,7 +24,9 @@ type Keys = Pick<FollowedProjection, "get" | "scan">;
 
 /** Sums up what a box holds: credit and pages set aside for it, and its open reservations. */
 export function heldBy(replica: Keys, box: string): HeldCredit {
-  let [setAside, open, pages] = [0, 0, 0];
+  let setAside = 0;
+  let open = 0;
+  let pages = 0;
   for (const { value } of replica.scan(keys.allowance(box as BoxId, "" as never))) {
     const record = JSON.parse(value) as Allowance;
     if (isQuotaAccount(record.account)) pages += outstanding(record);
@@ -32,7 +34,8 @@ export function heldBy(replica: Keys, box: string): HeldCredit {
   }
   for (const { value } of replica.scan("/q/reservation/")) {
     const { settler, holds } = JSON.parse(value) as Reservation;
-    if (settler === box) for (const { amount, allowance } of holds) open += allowance === undefined ? amount : 0;
+    if (settler === box)
+      for (const { amount, allowance } of holds) open += allowance === undefined ? amount : 0;
   }
   return { setAside: money(setAside), open: money(open), pages };
 }
@@ -49,9 +52,13 @@ export async function freeRemoved({ replica, accounting, by }: Parts): Promise<v
   for (const { id: box, removed: { reason } = { reason: "" } } of removed) {
     const { setAside, open, pages } = heldBy(replica, box);
     if (setAside + open + pages > 0)
-      await declareDead({ copy: replica, propose: (command) => accounting.propose(command) }, { box, by, reason });
+      await declareDead(
+        { copy: replica, propose: (command) => accounting.propose(command) },
+        { box, by, reason },
+      );
     // Jobs whose document is there can never be printed.
     for (const job of accounting.ask({ name: "jobs" }))
-      if (job.spoolBox === box && isHeld(job)) await accounting.propose({ name: "cancel-job", by, job: job.id, reason });
+      if (job.spoolBox === box && isHeld(job))
+        await accounting.propose({ name: "cancel-job", by, job: job.id, reason });
   }
 }

@@ -60,7 +60,8 @@ export async function report(
     shows: fingerprint,
     ...(isFirst ? { renewed: { fingerprint, serial: serialOf(certificate) } } : {}),
   });
-  if (isRefusal(said)) throw new StoreUnavailable(`its cluster does not take this box as it is: ${said.refused}`);
+  if (isRefusal(said))
+    throw new StoreUnavailable(`its cluster does not take this box as it is: ${said.refused}`);
 }
 
 /** Renews the certificate. Throws {@link StoreUnavailable} where none signs; the old one is shown until then. */
@@ -80,7 +81,11 @@ export async function renew(
 }
 
 /** Signs its own certificate: a voter has the authority, and a single one has no other to ask. */
-async function signedHere({ data, box, accounting, tools }: RenewalParts, voter: boolean, csr: string): Promise<string | undefined> {
+async function signedHere(
+  { data, box, accounting, tools }: RenewalParts,
+  voter: boolean,
+  csr: string,
+): Promise<string | undefined> {
   const ca = voter ? await readCa(data) : undefined;
   if (!ca) return undefined;
   const { addresses = [] } = accounting.ask({ name: "box", id: box }) ?? {};
@@ -98,7 +103,8 @@ async function signedByAnother(
 ): Promise<string> {
   for (const voter of voters().filter((name) => name !== box)) {
     try {
-      return (await (await peers.call(voter, "renew", { body: { csr } })).json<{ certificate: string }>()).certificate;
+      return (await (await peers.call(voter, "renew", { body: { csr } })).json<{ certificate: string }>())
+        .certificate;
     } catch (error) {
       log.warn("a voter did not renew the certificate", { voter, error });
     }

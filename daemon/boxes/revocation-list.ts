@@ -27,7 +27,9 @@ export function keepRevoked({ data, ca, tools, accounting, log }: RevokedParts):
   // Lists are written one after the other: of two at once the older could be the last, and admit a removed box.
   let writing = Promise.resolve();
   const keep = (): void => {
-    writing = writing.then(write).catch((error: unknown) => log.error("the list of removed boxes was not written", { error }));
+    writing = writing
+      .then(write)
+      .catch((error: unknown) => log.error("the list of removed boxes was not written", { error }));
   };
   keep();
   accounting.follow((fact) => {

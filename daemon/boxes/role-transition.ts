@@ -2,7 +2,13 @@
 import { existsSync } from "node:fs";
 import { rename, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { type KeyValue, moveToEtcd, openEmbeddedStore, type RunningVoter, type StateStore } from "../../cluster/index.ts";
+import {
+  type KeyValue,
+  moveToEtcd,
+  openEmbeddedStore,
+  type RunningVoter,
+  type StateStore,
+} from "../../cluster/index.ts";
 import { inAccountOrder, openBooks } from "../books/index.ts";
 import type { BoxId } from "../domain/ids.ts";
 import type { Row } from "../domain/ledger.ts";
@@ -62,7 +68,10 @@ async function tidied(data: string, place: StoredRole): Promise<StoredRole> {
 }
 
 /** Stores the role without its step: the change holds from then on, whatever fails after it. */
-async function done({ data }: StepParts, { step: _step, incarnation: _incarnation, by: _by, ...place }: StoredRole): Promise<StoredRole> {
+async function done(
+  { data }: StepParts,
+  { step: _step, incarnation: _incarnation, by: _by, ...place }: StoredRole,
+): Promise<StoredRole> {
   await writeRole(data, place);
   return tidied(data, place);
 }
@@ -91,7 +100,10 @@ async function move({ data, serve, log }: StepParts, place: StoredRole): Promise
       log.info("the store moved to etcd", { keys: moved.keys, digest: moved.digest });
       // This ledger holds every row that has left the outbox, and from now on those that wait: the copy has lost their order.
       const titles = new TitleSeal(data);
-      const waiting = Array.from(store.projection.scan("/k/row/"), ({ value }) => JSON.parse(titles.openIn(value)) as OutboxRow);
+      const waiting = Array.from(
+        store.projection.scan("/k/row/"),
+        ({ value }) => JSON.parse(titles.openIn(value)) as OutboxRow,
+      );
       ofNewLife(data, incarnation, { revision: 0, rows: inAccountOrder(waiting) });
     } finally {
       await store.close();
@@ -104,7 +116,15 @@ async function move({ data, serve, log }: StepParts, place: StoredRole): Promise
 /** Joins a cluster. The former data was checked before: no money was moved here. */
 async function joined(parts: StepParts, place: StoredRole): Promise<StoredRole> {
   const { data } = parts;
-  for (const name of ["store", "books.sqlite", "books.sqlite-wal", "books.sqlite-shm", "projection", "etcd", "journal"])
+  for (const name of [
+    "store",
+    "books.sqlite",
+    "books.sqlite-wal",
+    "books.sqlite-shm",
+    "projection",
+    "etcd",
+    "journal",
+  ])
     await rm(join(data, name), { recursive: true, force: true });
   return done(parts, place);
 }
@@ -119,7 +139,9 @@ async function observes(parts: StepParts, place: StoredRole): Promise<StoredRole
   if (place.incarnation !== undefined && existsSync(books)) {
     openBooks(books).close(); // whole in one file
     await rename(books, join(data, "books-before.sqlite"));
-    log.warn("the ledger went on without this box, which is an observer from now on", { books: "books-before.sqlite" });
+    log.warn("the ledger went on without this box, which is an observer from now on", {
+      books: "books-before.sqlite",
+    });
   }
   // Its copy of the keys stays: it says where the others are.
   for (const name of ["etcd", "cluster/ca.key"]) await rm(join(data, name), { recursive: true, force: true });
@@ -140,10 +162,17 @@ async function alone(parts: StepParts, place: StoredRole): Promise<StoredRole> {
   const { node, incarnation = "", by = { kind: "box", name: node } } = place;
   const voter = await parts.serve(place);
   try {
-    if (!(await voter.store.get(keys.meta))) throw new Fault("data-damaged", "the etcd of this box holds no ledger", { retry: "never" });
+    if (!(await voter.store.get(keys.meta)))
+      throw new Fault("data-damaged", "the etcd of this box holds no ledger", { retry: "never" });
     const { items } = await voter.store.range("/q/box/");
     const others = items.map(({ key }) => key.slice("/q/box/".length) as BoxId).filter((box) => box !== node);
-    await decideHere(parts, voter.store, { name: "recover-cluster", by, box: node as BoxId, others, incarnation });
+    await decideHere(parts, voter.store, {
+      name: "recover-cluster",
+      by,
+      box: node as BoxId,
+      others,
+      incarnation,
+    });
     log.warn("this box goes on alone", { incarnation, by: by.name });
     // etcd's revisions go on: what these books had of them they have.
     ofNewLife(data, incarnation);
@@ -156,7 +185,11 @@ async function alone(parts: StepParts, place: StoredRole): Promise<StoredRole> {
 }
 
 /** Decides while there is no copy of the keys yet, and no other voter: the keys it reads are fetched until it has all. */
-async function decideHere({ decide, clock }: StepParts, store: Pick<StateStore, "get" | "commit">, command: Command): Promise<void> {
+async function decideHere(
+  { decide, clock }: StepParts,
+  store: Pick<StateStore, "get" | "commit">,
+  command: Command,
+): Promise<void> {
   const known = new Map<string, KeyValue | undefined>();
   for (;;) {
     const missing = new Set<string>();
@@ -164,11 +197,17 @@ async function decideHere({ decide, clock }: StepParts, store: Pick<StateStore, 
       if (!known.has(key)) missing.add(key);
       return known.get(key);
     };
-    const { outcome, reads, writes } = decide(command, read, { at: clock.now(), box: (command as { box: BoxId }).box, order: 0 });
+    const { outcome, reads, writes } = decide(command, read, {
+      at: clock.now(),
+      box: (command as { box: BoxId }).box,
+      order: 0,
+    });
     for (const key of missing) known.set(key, await store.get(key));
     if (missing.size > 0) continue;
     if (isRefusal(outcome))
-      throw new Fault("data-damaged", `the ledger does not let this box go on: ${outcome.refused}`, { retry: "never" });
+      throw new Fault("data-damaged", `the ledger does not let this box go on: ${outcome.refused}`, {
+        retry: "never",
+      });
     const compares = Array.from(reads, ([key, revision]) => ({ key, revision }));
     await store.commit({ compares, writes: Array.from(writes, ([key, value]) => ({ key, value })) });
     return;

@@ -9,7 +9,9 @@ export async function peoplesKeys(data: string): Promise<Record<string, string>>
   const directory = join(data, "secrets");
   const names = (await readdir(directory)).filter(isPeoplesKey);
   return Object.fromEntries(
-    await Promise.all(names.map(async (name) => [name, (await readFile(join(directory, name))).toString("base64")])),
+    await Promise.all(
+      names.map(async (name) => [name, (await readFile(join(directory, name))).toString("base64")]),
+    ),
   );
 }
 

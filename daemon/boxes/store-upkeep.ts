@@ -24,7 +24,8 @@ export function upkeepOf({ clustered, voter, clock, log }: Parts): StoreUpkeep {
       name,
       size: silent ? undefined : health?.store,
       isInStep: !silent && behind <= inStepWithin,
-      defragment: async () => (await peers.call(name, "defragment", { body: {}, timeoutMs: defragmentMs })).json<StoreSize>(),
+      defragment: async () =>
+        (await peers.call(name, "defragment", { body: {}, timeoutMs: defragmentMs })).json<StoreSize>(),
     };
   };
   return new StoreUpkeep({
@@ -32,7 +33,10 @@ export function upkeepOf({ clustered, voter, clock, log }: Parts): StoreUpkeep {
     file: voter.file,
     head: () => replica.revision,
     copies: () => neighbours.all().flatMap(({ health }) => health?.revision ?? []),
-    reads: () => [voter.oldestRead(), ...neighbours.all().map(({ health }) => health?.reads)].filter((at) => at !== undefined),
+    reads: () =>
+      [voter.oldestRead(), ...neighbours.all().map(({ health }) => health?.reads)].filter(
+        (at) => at !== undefined,
+      ),
     others: () =>
       voters()
         .filter((name) => name !== place.node)

@@ -17,7 +17,12 @@ export interface ClusterViewParts {
   /** Feature level in force. */
   readonly level: number;
   /** Connection of this box: its revision, and since when no voter answers. */
-  readonly link: { readonly revision: number; readonly undrained: number; readonly halt?: Halt | undefined; readonly cutOffSince?: number };
+  readonly link: {
+    readonly revision: number;
+    readonly undrained: number;
+    readonly halt?: Halt | undefined;
+    readonly cutOffSince?: number;
+  };
   readonly executor: string | undefined;
   readonly seen: (box: string) => NeighbourStatus | undefined;
   /** Credit and reservations that a box holds. */
@@ -56,32 +61,44 @@ function sentenceOf(
   voters: number,
 ): string {
   if (role === "alone") return say(language, "cluster.now.alone");
-  if (link.halt !== undefined) return haltSentence(language, link.halt, boxes.find(({ id }) => id === here)?.name ?? "");
+  if (link.halt !== undefined)
+    return haltSentence(language, link.halt, boxes.find(({ id }) => id === here)?.name ?? "");
   if (link.cutOffSince !== undefined && boxes.some(({ id }) => seen(id)?.disowns)) {
     const name = boxes.find(({ id }) => id === here)?.name ?? "";
     return fill(language, "cluster.now.removed", { name });
   }
-  if (link.cutOffSince !== undefined) return fill(language, "cluster.now.cut-off", { since: formatDate(language, link.cutOffSince, zone) });
+  if (link.cutOffSince !== undefined)
+    return fill(language, "cluster.now.cut-off", { since: formatDate(language, link.cutOffSince, zone) });
   if (link.undrained > 0) return fill(language, "cluster.now.waiting", { undrained: String(link.undrained) });
   const silent = members.filter(({ id }) => id !== here && seen(id)?.silent === true).map(({ name }) => name);
-  if (silent.length > 0) return fill(language, "cluster.now.silent", { n: silent.length, names: silent.join(", ") });
+  if (silent.length > 0)
+    return fill(language, "cluster.now.silent", { n: silent.length, names: silent.join(", ") });
   const n = members.length;
   if (n === 1) return say(language, "cluster.now.first");
   const mayFail = Math.floor((voters - 1) / 2);
-  return mayFail > 0 ? fill(language, "cluster.now.linked.many", { n, mayFail }) : fill(language, "cluster.now.linked", { n });
+  return mayFail > 0
+    ? fill(language, "cluster.now.linked.many", { n, mayFail })
+    : fill(language, "cluster.now.linked", { n });
 }
 
 const haltSentence = (language: Language, halt: Halt, name: string): string =>
   `${fill(language, `doctor.box-${halt}`, { name })} ${fill(language, `doctor.box-${halt}.remedy`, { name })}`;
 
-function sentenceOfUpgrade({ level, language }: ClusterViewParts, newest: number, late: readonly BoxRecord[]): string | undefined {
+function sentenceOfUpgrade(
+  { level, language }: ClusterViewParts,
+  newest: number,
+  late: readonly BoxRecord[],
+): string | undefined {
   const names = late.map(({ name }) => name).join(", ");
   if (late.length > 0) return fill(language, "cluster.upgrade.waits", { n: late.length, names });
   return newest > level ? say(language, "cluster.upgrade.soon") : undefined;
 }
 
 /** Amount that may be spent at boxes that do not answer now. */
-function exposureOf({ here, seen, held }: ClusterViewParts, members: readonly BoxRecord[]): ClusterView["exposure"] {
+function exposureOf(
+  { here, seen, held }: ClusterViewParts,
+  members: readonly BoxRecord[],
+): ClusterView["exposure"] {
   const silent = members.filter(({ id }) => id !== here && seen(id)?.silent === true);
   const sum = (of: (box: BoxRecord) => number): number => silent.reduce((all, box) => all + of(box), 0);
   return { setAside: sum(({ id }) => held(id).setAside), overdraft: sum(({ overdraft = 0 }) => overdraft) };
@@ -119,7 +136,12 @@ function boxView(told: ClusterViewParts, box: BoxRecord, late: boolean): Cluster
   const standIn = told.boxes.find(({ id }) => id === box.standIn)?.name;
   const sentence = box.awaited ? say(told.language, "cluster.box.awaited") : sentenceOfBox(told, view);
   const isReplaced = view.state === "silent" && standIn !== undefined;
-  return { ...view, sentence: isReplaced ? `${sentence} ${fill(told.language, "cluster.box.replaced", { name: standIn })}` : sentence };
+  return {
+    ...view,
+    sentence: isReplaced
+      ? `${sentence} ${fill(told.language, "cluster.box.replaced", { name: standIn })}`
+      : sentence,
+  };
 }
 
 /** Revisions that others have and this box lacks. */
@@ -129,10 +151,15 @@ const behindHere = ({ boxes, link, seen }: ClusterViewParts): number =>
 /** So few are on their way at any moment. */
 const fewRevisions = 50;
 
-function sentenceOfBox({ language, zone, seen }: ClusterViewParts, box: Omit<ClusterBoxView, "sentence">): string {
+function sentenceOfBox(
+  { language, zone, seen }: ClusterViewParts,
+  box: Omit<ClusterBoxView, "sentence">,
+): string {
   const date = (at: number): string => formatDate(language, at, zone);
-  if (box.removed) return fill(language, "cluster.box.removed", { at: date(box.removed.at), reason: box.removed.reason });
-  if (box.passedOver !== undefined) return fill(language, "cluster.box.passed-over", { at: date(box.passedOver) });
+  if (box.removed)
+    return fill(language, "cluster.box.removed", { at: date(box.removed.at), reason: box.removed.reason });
+  if (box.passedOver !== undefined)
+    return fill(language, "cluster.box.passed-over", { at: date(box.passedOver) });
   if (box.state === "silent")
     return box.seenAt === undefined
       ? say(language, "cluster.box.silent.never")
@@ -140,9 +167,13 @@ function sentenceOfBox({ language, zone, seen }: ClusterViewParts, box: Omit<Clu
   if (box.halt !== undefined) return haltSentence(language, box.halt, box.name);
   const { aheadMs = 0 } = seen(box.id) ?? {};
   if (isClockOff({ aheadMs })) {
-    return fill(language, aheadMs > 0 ? "cluster.box.ahead" : "cluster.box.late", { by: formatDuration(language, Math.abs(aheadMs)) });
+    return fill(language, aheadMs > 0 ? "cluster.box.ahead" : "cluster.box.late", {
+      by: formatDuration(language, Math.abs(aheadMs)),
+    });
   }
-  if ((box.undrained ?? 0) > 0) return fill(language, "cluster.box.undrained", { undrained: String(box.undrained) });
-  if ((box.behind ?? 0) > fewRevisions) return fill(language, "cluster.box.behind", { behind: String(box.behind) });
+  if ((box.undrained ?? 0) > 0)
+    return fill(language, "cluster.box.undrained", { undrained: String(box.undrained) });
+  if ((box.behind ?? 0) > fewRevisions)
+    return fill(language, "cluster.box.behind", { behind: String(box.behind) });
   return say(language, "cluster.box.reached");
 }

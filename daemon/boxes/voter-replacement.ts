@@ -30,10 +30,20 @@ const mostBehind = 1_000;
  * Creates the check that replaces a lost voter, to be called every minute.
  * Each step is in the ledger before the next: another voter can go on from there after a crash.
  */
-export function replaceSilentVoter({ box, accounting, decides, seen, silence, letDecide, clock, log }: StandInParts): () => Promise<void> {
+export function replaceSilentVoter({
+  box,
+  accounting,
+  decides,
+  seen,
+  silence,
+  letDecide,
+  clock,
+  log,
+}: StandInParts): () => Promise<void> {
   const silentSince = new Map<BoxId, number>();
   const by: Actor = { kind: "box", name: box };
-  const isLost = ({ id }: BoxRecord): boolean => clock.monotonic() - (silentSince.get(id) ?? clock.monotonic()) >= lostAfterMs;
+  const isLost = ({ id }: BoxRecord): boolean =>
+    clock.monotonic() - (silentSince.get(id) ?? clock.monotonic()) >= lostAfterMs;
   return async () => {
     const members = accounting.ask({ name: "boxes" }).filter(({ removed }) => !removed);
     for (const { id } of members) {
@@ -45,14 +55,18 @@ export function replaceSilentVoter({ box, accounting, decides, seen, silence, le
     if (!fit) return;
     const lost = members.find((one) => one.role === "voter" && isLost(one));
     if (lost) {
-      log.warn("a box that decides was not heard for long: another takes its place", { lost: lost.name, standIn: fit.name });
+      log.warn("a box that decides was not heard for long: another takes its place", {
+        lost: lost.name,
+        standIn: fit.name,
+      });
       const meant = await accounting.propose({ name: "promote-box", by, box: fit.id });
       if (isRefusal(meant)) return;
       await silence(lost.id);
       await accounting.propose({ name: "demote-box", by, box: lost.id, standIn: fit.id });
     } else if (!fit.promoted) return;
     const refused = await letDecide(fit);
-    if (refused) log.warn("it does not decide yet, and is asked again", { standIn: fit.name, refused: refused.refused });
+    if (refused)
+      log.warn("it does not decide yet, and is asked again", { standIn: fit.name, refused: refused.refused });
   };
 }
 
@@ -64,6 +78,7 @@ function fittest(members: readonly BoxRecord[], seen: StandInParts["seen"]): Box
     const isWell = !silent && health?.undrained === 0 && behind(one) <= mostBehind && !isClockOff(heard);
     return one.role === "observer" && isWell && health?.mayStandIn === true;
   };
-  const order = (a: BoxRecord, b: BoxRecord): number => Number(b.promoted ?? false) - Number(a.promoted ?? false) || behind(a) - behind(b);
+  const order = (a: BoxRecord, b: BoxRecord): number =>
+    Number(b.promoted ?? false) - Number(a.promoted ?? false) || behind(a) - behind(b);
   return members.filter(isFit).sort(order)[0];
 }

@@ -55,7 +55,11 @@ const knownBoxes = ({ accounting }: Rest, which: (box: BoxRecord) => boolean): r
   accounting
     .ask({ name: "boxes" })
     .filter((box) => !box.removed && which(box))
-    .map(({ id, addresses = [], fingerprint }) => ({ node: id, addresses, fingerprints: fingerprint === undefined ? [] : [fingerprint] }));
+    .map(({ id, addresses = [], fingerprint }) => ({
+      node: id,
+      addresses,
+      fingerprints: fingerprint === undefined ? [] : [fingerprint],
+    }));
 
 /** Routes of a box that votes. */
 export function serveBoxes(parts: ServingParts): void {
@@ -66,7 +70,11 @@ export function serveBoxes(parts: ServingParts): void {
   serveJoin<JoinAnswer>(peers, async (request) => {
     const admitted = await admit(parts, by, request);
     if ("refused" in admitted)
-      log.warn("a box was not let in", { name: request.name, addresses: request.addresses, refused: admitted.refused });
+      log.warn("a box was not let in", {
+        name: request.name,
+        addresses: request.addresses,
+        refused: admitted.refused,
+      });
     else log.info("a box joined", { box: request.node, name: request.name });
     return admitted;
   });
@@ -78,12 +86,17 @@ export function serveBoxes(parts: ServingParts): void {
     const certificate = await sign(ca, csr, named, tools);
     const renewed = { fingerprint: fingerprintOf(certificate), serial: serialOf(certificate) };
     const done = await accounting.propose({ name: "report-box", by, box: record.id, renewed });
-    if (isRefusal(done)) return { status: 403, body: { code: done.refused, problem: "this box is not known" } };
+    if (isRefusal(done))
+      return { status: 403, body: { code: done.refused, problem: "this box is not known" } };
     return { body: { certificate } };
   });
   peers.serve("vote", async ({ node, body }) => {
     const record = accounting.ask({ name: "box", id: node as BoxId });
-    if (!record?.promoted) return { status: 403, body: { code: "not-promoted", problem: "nobody has said that this box is to decide" } };
+    if (!record?.promoted)
+      return {
+        status: 403,
+        body: { code: "not-promoted", problem: "nobody has said that this box is to decide" },
+      };
     const { peer, csr } = await readJson<{ peer: string; csr: string }>(body);
     const certificate = await sign(
       ca,
@@ -94,7 +107,12 @@ export function serveBoxes(parts: ServingParts): void {
     const renewed = { fingerprint: fingerprintOf(certificate), serial: serialOf(certificate) };
     await accounting.propose({ name: "report-box", by, box: record.id, renewed });
     const members = await voter.membership.add(node, peer, "anew");
-    const vote: Vote = { certificate, caKey: ca.key, members, token: clustered.place.etcd?.token ?? clustered.place.node };
+    const vote: Vote = {
+      certificate,
+      caKey: ca.key,
+      members,
+      token: clustered.place.etcd?.token ?? clustered.place.node,
+    };
     return { body: vote };
   });
   peers.serve("promoted", async ({ node }) => {
@@ -123,7 +141,8 @@ async function admit(
 ): Promise<{ certificate: string; welcome: JoinAnswer } | Refusal> {
   const { accounting, ca, tools, data, currency } = parts;
   const { node, name, version, level, addresses, secretHash, csr, returns } = request;
-  if (!accounting.ask({ name: "join-tokens" }).some(({ hash }) => hash === secretHash)) return refuse("join-token-unknown");
+  if (!accounting.ask({ name: "join-tokens" }).some(({ hash }) => hash === secretHash))
+    return refuse("join-token-unknown");
   const certificate = await sign(ca, csr, { node, addresses, voter: false }, tools);
   const admitted = await accounting.propose({
     name: "join-box",

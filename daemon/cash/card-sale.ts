@@ -108,7 +108,8 @@ export class CardSales {
 
   async sell(user: UserId): Promise<SoldCard | Refusal> {
     const { file, clock } = this.#parts;
-    const [controls, amount] = [this.#controls, this.price];
+    const controls = this.#controls;
+    const amount = this.price;
     if (!controls || amount === undefined) return refuse("card-not-given");
     this.#busy = true;
     try {
@@ -143,7 +144,8 @@ export class CardSales {
   /** Ends the sale during which the box was killed. */
   async #endLast(): Promise<void> {
     const { file, accounting } = this.#parts;
-    const [controls, sale] = [this.#controls, file.record.card];
+    const controls = this.#controls;
+    const sale = file.record.card;
     if (!controls || !sale || this.#busy) return;
     this.#busy = true;
     try {
@@ -170,7 +172,8 @@ export class CardSales {
       // A card that is read after this belongs to no user: its price goes back.
       await this.#parts.file.change((record) => ({ ...record, card: { ...sale, failed: true } }));
       const back = await this.#pay(sale, 1);
-      if (isRefusal(back)) log.warn("the price of a card that was not sold could not be paid back", { refused: back.refused });
+      if (isRefusal(back))
+        log.warn("the price of a card that was not sold could not be paid back", { refused: back.refused });
     }
     await this.#forget(isRefusal(sold));
     return isRefusal(sold) ? sold : { login: sold.login, credit: this.#creditOf(sold.id) };
@@ -180,11 +183,17 @@ export class CardSales {
   async #pay({ n, user, amount }: CardSale, sign: 1 | -1): Promise<unknown> {
     const { accounting, by, title: reason, file } = this.#parts;
     const id = `card.${file.record.id}.${n}${sign > 0 ? ".back" : ""}` as CommandId;
-    return amount === 0 ? undefined : accounting.propose({ name: "adjust", by, id, user, amount: money(sign * amount), reason, own: true });
+    return amount === 0
+      ? undefined
+      : accounting.propose({ name: "adjust", by, id, user, amount: money(sign * amount), reason, own: true });
   }
 
   /** The card that came out, or why there is none. Durable when it resolves: it is not read a second time. */
-  async #readCard(sale: CardSale, controls: DispenserControls, gives: boolean): Promise<NonNullable<CardSale["card"]> | Refusal> {
+  async #readCard(
+    sale: CardSale,
+    controls: DispenserControls,
+    gives: boolean,
+  ): Promise<NonNullable<CardSale["card"]> | Refusal> {
     const { log, clock, secrets, file } = this.#parts;
     const number = await this.#cardOf(sale, controls, gives).catch((error: unknown) => {
       log.warn("the card dispenser failed", { error });

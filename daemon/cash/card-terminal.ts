@@ -109,7 +109,8 @@ export class CardTerminal {
     } catch (error) {
       log.warn("card payments are looked at again later", { error });
       this.#cancelRetry();
-      if (this.#controls?.isConnected) this.#cancelRetry = clock.after(retryMs, () => void this.#settleOrRetry());
+      if (this.#controls?.isConnected)
+        this.#cancelRetry = clock.after(retryMs, () => void this.#settleOrRetry());
     }
   }
 
@@ -143,7 +144,15 @@ export class CardTerminal {
     const { accounting, till, title, by } = this.#parts;
     const { user, amount } = payment;
     const id = this.#id(payment);
-    const paid = await accounting.propose({ name: "top-up", by, id, user, amount, reason: title, till: { name: till, form: "card" } });
+    const paid = await accounting.propose({
+      name: "top-up",
+      by,
+      id,
+      user,
+      amount,
+      reason: title,
+      till: { name: till, form: "card" },
+    });
     // A conflict means that the payment is booked, under a title in another language.
     return isRefusal(paid) && paid.refused !== "command-conflict" ? paid : undefined;
   }
@@ -152,7 +161,16 @@ export class CardTerminal {
   async #takeBack(record: CardPaymentRecord): Promise<boolean> {
     const { accounting, by, till, title } = this.#parts;
     const payment = rowId(this.#id(record), 0);
-    return !isRefusal(await accounting.propose({ name: "take-back", by, id: takenBackOf(payment), till, payment, reason: title }));
+    return !isRefusal(
+      await accounting.propose({
+        name: "take-back",
+        by,
+        id: takenBackOf(payment),
+        till,
+        payment,
+        reason: title,
+      }),
+    );
   }
 
   #spendable(user: UserId): Money {
@@ -171,7 +189,10 @@ export class CardTerminal {
   }
 
   #forget({ n }: CardPaymentRecord): Promise<void> {
-    return this.#parts.file.change((record) => ({ ...record, cards: (record.cards ?? []).filter((card) => card.n !== n) }));
+    return this.#parts.file.change((record) => ({
+      ...record,
+      cards: (record.cards ?? []).filter((card) => card.n !== n),
+    }));
   }
 
   #enqueue<T>(step: () => Promise<T>): Promise<T> {

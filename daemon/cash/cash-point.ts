@@ -120,12 +120,15 @@ export class CashPoint {
   async #setSlot(): Promise<void> {
     const { file } = this.#parts;
     for (;;) {
-      const [controls, wanted, { owner }] = [this.#controls, this.#visitor?.user, file.record];
+      const controls = this.#controls;
+      const wanted = this.#visitor?.user;
+      const { owner } = file.record;
       if (!controls || this.#closed || (wanted === owner && this.#open === (wanted !== undefined))) return;
       try {
         if (this.#open) await controls.admit(false);
         this.#open = false;
-        if (wanted !== owner) await file.change(({ owner: _, ...record }) => ({ ...record, ...defined({ owner: wanted }) }));
+        if (wanted !== owner)
+          await file.change(({ owner: _, ...record }) => ({ ...record, ...defined({ owner: wanted }) }));
         if (wanted === undefined || !(await this.#parts.hasTill())) return;
         await controls.admit(true);
         this.#open = true;
@@ -148,11 +151,20 @@ export class CashPoint {
       const fresh = [
         ...amounts.map((cents) => {
           const amount = centsToMoney(cents);
-          return owner === undefined ? { kind: "unclaimed" as const, amount, coins: 1 } : { kind: "paid" as const, user: owner, amount };
+          return owner === undefined
+            ? { kind: "unclaimed" as const, amount, coins: 1 }
+            : { kind: "paid" as const, user: owner, amount };
         }),
-        ...(unseen === undefined ? [] : [{ kind: "unclaimed" as const, ...(unseen === "some" ? {} : { coins: unseen }) }]),
+        ...(unseen === undefined
+          ? []
+          : [{ kind: "unclaimed" as const, ...(unseen === "some" ? {} : { coins: unseen }) }]),
       ].map((movement, i): CashMovement => ({ n: record.next + i, at, ...movement }));
-      return { ...record, position, next: record.next + fresh.length, waiting: [...record.waiting, ...fresh] };
+      return {
+        ...record,
+        position,
+        next: record.next + fresh.length,
+        waiting: [...record.waiting, ...fresh],
+      };
     });
     const visitor = this.#visitor;
     if (visitor && visitor.user === owner) for (const cents of amounts) visitor.heard(centsToMoney(cents));
@@ -180,10 +192,15 @@ export class CashPoint {
 
   async #bookAll(): Promise<void> {
     const { file } = this.#parts;
-    const answers = ({ hopper }: HopperOrder): boolean => this.#controls?.hoppers.some(({ name }) => name === hopper) === true;
+    const answers = ({ hopper }: HopperOrder): boolean =>
+      this.#controls?.hoppers.some(({ name }) => name === hopper) === true;
     const isNext = (movement: CashMovement): boolean =>
       movement.kind !== "back" || (movement.orders.every(answers) && !this.#giving.has(movement.n));
-    for (let next = file.record.waiting.find(isNext); next && !this.#closed; next = file.record.waiting.find(isNext)) {
+    for (
+      let next = file.record.waiting.find(isNext);
+      next && !this.#closed;
+      next = file.record.waiting.find(isNext)
+    ) {
       if (next.kind === "back") await giveCoins(this.#givingBack(), next, false);
       else await this.#bookOne(next);
       await this.#done(next);
@@ -192,7 +209,10 @@ export class CashPoint {
   }
 
   #done({ n }: CashMovement): Promise<void> {
-    return this.#parts.file.change((record) => ({ ...record, waiting: record.waiting.filter((movement) => movement.n !== n) }));
+    return this.#parts.file.change((record) => ({
+      ...record,
+      waiting: record.waiting.filter((movement) => movement.n !== n),
+    }));
   }
 
   async #bookOne({ n, at, ...movement }: Exclude<CashMovement, { kind: "back" }>): Promise<void> {
@@ -212,14 +232,30 @@ export class CashPoint {
       if (!isRefusal(paid)) return;
       log.warn("a coin could not be credited", { refused: paid.refused, till });
     }
-    const unclaimed = { at, ...defined({ amount: movement.amount, coins: movement.kind === "paid" ? 1 : movement.coins }) };
-    const told = await accounting.propose({ name: "report-unclaimed", by: this.#by, id: `${id}.unclaimed` as CommandId, till, unclaimed });
+    const unclaimed = {
+      at,
+      ...defined({ amount: movement.amount, coins: movement.kind === "paid" ? 1 : movement.coins }),
+    };
+    const told = await accounting.propose({
+      name: "report-unclaimed",
+      by: this.#by,
+      id: `${id}.unclaimed` as CommandId,
+      till,
+      unclaimed,
+    });
     if (isRefusal(told)) throw new Error(`money without an owner cannot be listed: ${told.refused}`);
   }
 
   #givingBack(): GivingBack {
     const { accounting, till, title, file } = this.#parts;
-    return { accounting, till, title, by: this.#by, file: file.record.id, hoppers: this.#controls?.hoppers ?? [] };
+    return {
+      accounting,
+      till,
+      title,
+      by: this.#by,
+      file: file.record.id,
+      hoppers: this.#controls?.hoppers ?? [],
+    };
   }
 
   async #giveBack(user: UserId, amount: Money): Promise<Money> {

@@ -51,7 +51,12 @@ export interface VendingSale {
 export type CashMovement = { readonly n: number; readonly at: number } & (
   | { readonly kind: "paid"; readonly user: UserId; readonly amount: Money }
   | { readonly kind: "unclaimed"; readonly amount?: Money; readonly coins?: number }
-  | { readonly kind: "back"; readonly user: UserId; readonly amount: Money; readonly orders: readonly HopperOrder[] }
+  | {
+      readonly kind: "back";
+      readonly user: UserId;
+      readonly amount: Money;
+      readonly orders: readonly HopperOrder[];
+    }
 );
 
 export interface CashRecord {
@@ -88,7 +93,10 @@ export class CashFile {
   /** A file that is damaged stops the box: it may hold money of people. */
   static open(path: string, random: Random): CashFile {
     const text = existsSync(path) ? readFileSync(path, "utf8") : undefined;
-    return new CashFile(path, text === undefined ? { id: newSalt(random), next: 1, waiting: [] } : (JSON.parse(text) as CashRecord));
+    return new CashFile(
+      path,
+      text === undefined ? { id: newSalt(random), next: 1, waiting: [] } : (JSON.parse(text) as CashRecord),
+    );
   }
 
   get record(): CashRecord {

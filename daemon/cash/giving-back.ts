@@ -54,7 +54,12 @@ export async function giveCoins(
   const rest = money(amount - (given * unit) / 100);
   if (rest > 0) {
     const back = await accounting.propose({
-      ...{ name: "top-up", by, id: `${id}.rest` as CommandId, user, amount: rest, reason: title },
+      name: "top-up",
+      by,
+      id: `${id}.rest` as CommandId,
+      user,
+      amount: rest,
+      reason: title,
       till: { name: till, form: "cash" },
     });
     if (isRefusal(back)) throw new Error(`coins that did not come out cannot be credited: ${back.refused}`);

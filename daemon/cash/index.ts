@@ -72,12 +72,18 @@ export class PaymentDevices {
   }
 
   cardTerminal(device: string, terminal: TerminalName): CardTerminal["reports"] {
-    return opened(this.#cards, device, terminal, () => new CardTerminal(this.#shared(device, terminal))).reports;
+    return opened(this.#cards, device, terminal, () => new CardTerminal(this.#shared(device, terminal)))
+      .reports;
   }
 
   vending(device: string, terminal: TerminalName): VendingPoint["reports"] {
     const title = this.#parts.titleOf(terminal, "vending");
-    return opened(this.#vending, device, terminal, () => new VendingPoint({ ...this.#shared(device, terminal), title })).reports;
+    return opened(
+      this.#vending,
+      device,
+      terminal,
+      () => new VendingPoint({ ...this.#shared(device, terminal), title }),
+    ).reports;
   }
 
   dispenser(device: string, terminal: TerminalName): CardSales["reports"] {
@@ -86,7 +92,12 @@ export class PaymentDevices {
       for (const follower of this.#followers) follower();
     };
     const parts = { title: titleOf(terminal, "cards"), beginVisit, changed };
-    return opened(this.#dispensers, device, terminal, () => new CardSales({ ...this.#shared(device, terminal), ...parts })).reports;
+    return opened(
+      this.#dispensers,
+      device,
+      terminal,
+      () => new CardSales({ ...this.#shared(device, terminal), ...parts }),
+    ).reports;
   }
 
   dispenserAway(device: string): void {
@@ -95,7 +106,8 @@ export class PaymentDevices {
 
   /** Reason why a device that is open cannot do its job. */
   troubleOf(device: string): { readonly fault: string; readonly problem?: string } | undefined {
-    const fault = (this.#cash.get(device) ?? this.#cards.get(device) ?? this.#vending.get(device))?.point.trouble;
+    const fault = (this.#cash.get(device) ?? this.#cards.get(device) ?? this.#vending.get(device))?.point
+      .trouble;
     if (fault) return { fault: fault.code, problem: fault.detail };
     const code = this.#dispensers.get(device)?.point.trouble;
     return code && { fault: code };
@@ -140,7 +152,8 @@ export class PaymentDevices {
     terminal: TerminalName,
     visitor: { user: UserId; heard: (amount: Money) => void; backAsked: () => void },
   ): PaymentVisit | undefined {
-    const [cash, vending] = [at(this.#cash, terminal), at(this.#vending, terminal)];
+    const cash = at(this.#cash, terminal);
+    const vending = at(this.#vending, terminal);
     const slot = cash?.visit(visitor);
     vending?.visit(visitor.user);
     if (!cash && !vending && !at(this.#cards, terminal)) return undefined;
@@ -161,14 +174,25 @@ export class PaymentDevices {
   }
 
   /** A visit without an account ends soon: what no coins could be given for becomes a voucher. Others keep it as credit. */
-  async #restOf(terminal: TerminalName, user: UserId, amount: Money): Promise<{ code?: string; amount?: Money }> {
+  async #restOf(
+    terminal: TerminalName,
+    user: UserId,
+    amount: Money,
+  ): Promise<{ code?: string; amount?: Money }> {
     const { accounting, random, secrets, titleOf, box, clock } = this.#parts;
     if (amount <= 0 || accounting.ask({ name: "user", id: user })?.visit === undefined) return {};
     const id = `rest.${uuidv7(clock.now(), random)}` as CommandId;
     const code = restCode(secrets, id);
     const batch = { id: tillOf(terminal), title: titleOf(terminal, "till") };
     const by: Actor = { kind: "box", name: box };
-    const given = await accounting.propose({ name: "give-voucher", by, id, user, batch, voucher: voucherIndex(secrets, code) });
+    const given = await accounting.propose({
+      name: "give-voucher",
+      by,
+      id,
+      user,
+      batch,
+      voucher: voucherIndex(secrets, code),
+    });
     return isRefusal(given) ? {} : { code: shownCode(code), amount: given.amount };
   }
 
@@ -186,7 +210,8 @@ export class PaymentDevices {
   }
 
   close(): void {
-    for (const { point } of [...this.#cash.values(), ...this.#cards.values(), ...this.#vending.values()]) point.close();
+    for (const { point } of [...this.#cash.values(), ...this.#cards.values(), ...this.#vending.values()])
+      point.close();
   }
 }
 
@@ -201,12 +226,19 @@ const at = <T>(points: ReadonlyMap<string, At<T>>, terminal: TerminalName): T | 
   [...points.values()].find((each) => each.terminal === terminal)?.point;
 
 /** Sets up the till of a terminal, where its box may; elsewhere an administrator does. */
-async function hasTill({ accounting, box, zone, log }: PaymentDevicesParts, name: TillName, title: string): Promise<boolean> {
+async function hasTill(
+  { accounting, box, zone, log }: PaymentDevicesParts,
+  name: TillName,
+  title: string,
+): Promise<boolean> {
   const before = accounting.ask({ name: "till", till: name })?.till;
   if (before) return before.box === box && before.automatic === true;
   const till = { name, title, box, zone, mostADay: mostTakenADay, automatic: true } as const;
   const set = await accounting.propose({ name: "set-till", by: { kind: "box", name: box }, till });
   if (isRefusal(set))
-    log.warn("an administrator has to add the till of this terminal's coin acceptor", { till: name, refused: set.refused });
+    log.warn("an administrator has to add the till of this terminal's coin acceptor", {
+      till: name,
+      refused: set.refused,
+    });
   return !isRefusal(set);
 }

@@ -26,10 +26,20 @@ export interface CashlessParts {
 export const retryMs = 5_000;
 
 /** `at`: the start of the payment; records of earlier versions have none. */
-export async function listInterrupted(parts: CashlessParts, id: CommandId, payment: { amount: Money; at?: number }): Promise<void> {
+export async function listInterrupted(
+  parts: CashlessParts,
+  id: CommandId,
+  payment: { amount: Money; at?: number },
+): Promise<void> {
   const { accounting, by, till, clock, log, hasTill } = parts;
   const unclaimed = { at: payment.at ?? clock.now(), amount: payment.amount };
-  const command = { name: "report-unclaimed", by, id: `${id}.unclaimed` as CommandId, till, unclaimed } as const;
+  const command = {
+    name: "report-unclaimed",
+    by,
+    id: `${id}.unclaimed` as CommandId,
+    till,
+    unclaimed,
+  } as const;
   const isListed = (await hasTill()) && !isRefusal(await accounting.propose(command));
   log.warn("a payment was cut off: compare it with the device's report", { payment: id, isListed });
 }

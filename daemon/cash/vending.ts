@@ -56,7 +56,8 @@ export class VendingPoint {
 
   #present(): void {
     const { accounting } = this.#parts;
-    const found = this.#user === undefined ? undefined : accounting.ask({ name: "user-credit", user: this.#user });
+    const found =
+      this.#user === undefined ? undefined : accounting.ask({ name: "user-credit", user: this.#user });
     // Granted money buys nothing here.
     const credit = found ? Math.max(0, found.spendable - sumOfGrants(found.grants)) : 0;
     this.#controls?.present(Math.floor((credit * 100) / unit));
@@ -81,12 +82,22 @@ export class VendingPoint {
     const { accounting, by } = this.#parts;
     const { user, amount, reason } = sale;
     return !isRefusal(
-      await accounting.propose({ name: "adjust", by, id: this.#id(sale), user, amount: money(-amount), reason, own: true }),
+      await accounting.propose({
+        name: "adjust",
+        by,
+        id: this.#id(sale),
+        user,
+        amount: money(-amount),
+        reason,
+        own: true,
+      }),
     );
   }
 
   #setOutcome(outcome: VendingOutcome): Promise<void> {
-    return this.#parts.file.change((record) => (record.sale ? { ...record, sale: { outcome, ...record.sale } } : record));
+    return this.#parts.file.change((record) =>
+      record.sale ? { ...record, sale: { outcome, ...record.sale } } : record,
+    );
   }
 
   async #settleOrRetry(): Promise<void> {
@@ -108,7 +119,8 @@ export class VendingPoint {
     if (sale?.outcome === undefined) return;
     const isOwed = sale.outcome === "failed" || sale.outcome === "reset";
     const isRefundRefused = isOwed && !(await this.#refund(sale));
-    if (isRefundRefused || sale.outcome === "reset" || sale.outcome === "unknown") await listInterrupted(this.#parts, this.#id(sale), sale);
+    if (isRefundRefused || sale.outcome === "reset" || sale.outcome === "unknown")
+      await listInterrupted(this.#parts, this.#id(sale), sale);
     await file.change(({ sale: _, ...record }) => record);
   }
 
@@ -118,7 +130,15 @@ export class VendingPoint {
     const { user, amount, reason } = sale;
     if (!(await this.#debit(sale))) return true;
     return !isRefusal(
-      await accounting.propose({ name: "adjust", by, id: `${this.#id(sale)}.back` as CommandId, user, amount, reason, own: true }),
+      await accounting.propose({
+        name: "adjust",
+        by,
+        id: `${this.#id(sale)}.back` as CommandId,
+        user,
+        amount,
+        reason,
+        own: true,
+      }),
     );
   }
 

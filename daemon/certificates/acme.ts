@@ -53,7 +53,9 @@ const longestDetail = 300;
 
 /** Makes the key of an ACME account: P-256, in PEM. */
 export const newAccountKey = (): string =>
-  String(generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey.export({ format: "pem", type: "pkcs8" }));
+  String(
+    generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey.export({ format: "pem", type: "pkcs8" }),
+  );
 
 /** Orders a certificate, and answers its chain and its key in PEM. Throws AcmeFailure. */
 export async function orderCertificate(
@@ -61,10 +63,16 @@ export async function orderCertificate(
   { accountKey, prove, reached, http }: OrderParts,
 ): Promise<{ readonly chain: string; readonly key: string }> {
   const { Client, axios, crypto } = await library();
-  const transport = { adapter: "fetch", env: { fetch: asFetch(http, { timeoutMs: answerMs, authority: settings.root }) } };
+  const transport = {
+    adapter: "fetch",
+    env: { fetch: asFetch(http, { timeoutMs: answerMs, authority: settings.root }) },
+  };
   Object.assign(axios.defaults, transport);
   // The library would try an unreachable server for a minute, while a page waits.
-  Object.assign(axios.defaults["acmeSettings" as never] as object, { retryMaxAttempts: 1, retryDefaultDelay: 1 });
+  Object.assign(axios.defaults["acmeSettings" as never] as object, {
+    retryMaxAttempts: 1,
+    retryDefaultDelay: 1,
+  });
   let step: AcmeStep = "directory";
   const at = (next: AcmeStep): void => reached((step = next));
   const { keyId, hmac, names } = settings;
@@ -72,7 +80,9 @@ export async function orderCertificate(
     directoryUrl: settings.directory,
     accountKey,
     ...polling,
-    ...(keyId === undefined || hmac === undefined ? {} : { externalAccountBinding: { kid: keyId, hmacKey: hmac } }),
+    ...(keyId === undefined || hmac === undefined
+      ? {}
+      : { externalAccountBinding: { kid: keyId, hmacKey: hmac } }),
   });
   try {
     at("directory");
@@ -98,7 +108,10 @@ export async function orderCertificate(
       }
     }
     at("certificate");
-    const [key, request] = await crypto.createCsr({ altNames: [...names] }, await crypto.createPrivateEcdsaKey());
+    const [key, request] = await crypto.createCsr(
+      { altNames: [...names] },
+      await crypto.createPrivateEcdsaKey(),
+    );
     const chain = await client.getCertificate(await client.finalizeOrder(order, request));
     return { chain, key: String(key) };
   } catch (error) {
@@ -109,7 +122,8 @@ export async function orderCertificate(
 function problemOf(step: AcmeStep, error: unknown): AcmeProblem {
   const { code = "", message } = error as { code?: string; message: string };
   const detail = (message || code).replaceAll(/\s+/g, " ").slice(0, longestDetail);
-  if (/CERT|SIGNATURE|ISSUER|ERR_TLS/.test(code)) return { kind: "untrusted", detail: detail.replace(/;.*/, "") }; // Node's own advice follows
+  if (/CERT|SIGNATURE|ISSUER|ERR_TLS/.test(code))
+    return { kind: "untrusted", detail: detail.replace(/;.*/, "") }; // Node's own advice follows
   if (/^(E[A-Z]+|ERR_PROXY_.*|UND_.*)$/.test(code)) return { kind: "unreachable", detail };
   return { kind: step === "directory" ? "not-acme" : step, detail };
 }

@@ -37,7 +37,10 @@ export async function ownAuthority(kept: CertificateFiles, making: ServerCertifi
   const there = await kept.bundle("authority");
   if (there) return there;
   const { box, boxName } = making;
-  const made = await makeAuthority(`Quoin ${shortName(box).replace("quoin-", "").toUpperCase()} (${boxName})`, making);
+  const made = await makeAuthority(
+    `Quoin ${shortName(box).replace("quoin-", "").toUpperCase()} (${boxName})`,
+    making,
+  );
   await kept.keep("authority", made);
   return made;
 }
@@ -66,7 +69,11 @@ export async function makeAuthority(name: string, { clock, random }: Certificate
 }
 
 /** Issues the box's certificate for these names, with a new key each time. */
-export async function issue(authority: Bundle, names: Names, { clock, random }: CertificateParts): Promise<Bundle> {
+export async function issue(
+  authority: Bundle,
+  names: Names,
+  { clock, random }: CertificateParts,
+): Promise<Bundle> {
   const x509 = await library();
   const above = new x509.X509Certificate(authority.chain);
   const signingKey = await webcrypto.subtle.importKey(
@@ -99,14 +106,19 @@ export async function issue(authority: Bundle, names: Names, { clock, random }: 
       await x509.AuthorityKeyIdentifierExtension.create(above.publicKey),
     ],
   });
-  return bundle(await pemOf(keys.privateKey), [new X509Certificate(certificate.toString("pem")), new X509Certificate(authority.chain)]);
+  return bundle(await pemOf(keys.privateKey), [
+    new X509Certificate(certificate.toString("pem")),
+    new X509Certificate(authority.chain),
+  ]);
 }
 
 /** Time to renew a certificate, at two thirds of its life: a third is left for whatever may go wrong. */
-export const renewalOf = ({ facts: { from, until } }: Bundle): number => Math.round(from + ((until - from) * 2) / 3);
+export const renewalOf = ({ facts: { from, until } }: Bundle): number =>
+  Math.round(from + ((until - from) * 2) / 3);
 
 /** Says whether a certificate has to be renewed; also one that has not begun: the clock was set. */
-export const isDue = (bundle: Bundle, now: number): boolean => now < bundle.facts.from || now >= renewalOf(bundle);
+export const isDue = (bundle: Bundle, now: number): boolean =>
+  now < bundle.facts.from || now >= renewalOf(bundle);
 
 /** Loaded only where something is signed: 22 MB that a box needs once or twice a year. */
 async function library() {

@@ -48,7 +48,8 @@ export function bundleOf(pem: string): Bundle {
 /** Joins a key and its `chain`, the box's own certificate first. Throws where the key is not that certificate's. */
 export function bundle(key: string, chain: readonly X509Certificate[]): Bundle {
   const [leaf] = chain;
-  if (!leaf?.checkPrivateKey(createPrivateKey(key))) throw new Error("the key and the certificate do not belong together");
+  if (!leaf?.checkPrivateKey(createPrivateKey(key)))
+    throw new Error("the key and the certificate do not belong together");
   const text = chain.map((one) => one.toString()).join("");
   return { key: key.endsWith("\n") ? key : `${key}\n`, chain: text, facts: factsOf(leaf, chain) };
 }
@@ -71,7 +72,8 @@ function factsOf(leaf: X509Certificate, chain: readonly X509Certificate[]): Cert
 /** Finds the common name in a subject, else its organisation. Node writes one part a line: "C=FR\nO=School\nCN=print.example". */
 export function nameIn(subject: string | undefined): string {
   const parts = (subject ?? "").split("\n");
-  const part = (of: string): string | undefined => parts.find((one) => one.startsWith(`${of}=`))?.slice(of.length + 1);
+  const part = (of: string): string | undefined =>
+    parts.find((one) => one.startsWith(`${of}=`))?.slice(of.length + 1);
   return part("CN") ?? part("O") ?? parts.join(", ");
 }
 
@@ -85,7 +87,8 @@ export const namesIn = (leaf: X509Certificate): string[] =>
   });
 
 /** Says whether a certificate is its own issuer and was signed by its own key. */
-export const isSelfSigned = (one: X509Certificate): boolean => one.checkIssued(one) && one.verify(one.publicKey);
+export const isSelfSigned = (one: X509Certificate): boolean =>
+  one.checkIssued(one) && one.verify(one.publicKey);
 
 function endOf(chain: readonly X509Certificate[]): CertificateFacts["end"] {
   const last = chain.at(-1);
@@ -95,4 +98,5 @@ function endOf(chain: readonly X509Certificate[]): CertificateFacts["end"] {
 }
 
 let roots: X509Certificate[] | undefined;
-const publicRoots = (): X509Certificate[] => (roots ??= rootCertificates.map((pem) => new X509Certificate(pem)));
+const publicRoots = (): X509Certificate[] =>
+  (roots ??= rootCertificates.map((pem) => new X509Certificate(pem)));

@@ -100,7 +100,8 @@ export class Certificates {
     return {
       key,
       cert,
-      SNICallback: (name, done) => done(null, this.#given && covers(this.#given.facts.names, name) ? this.#givenContext : undefined),
+      SNICallback: (name, done) =>
+        done(null, this.#given && covers(this.#given.facts.names, name) ? this.#givenContext : undefined),
       follow: (server) => void this.#listeners.add(server),
     };
   }
@@ -130,13 +131,20 @@ export class Certificates {
   /** Says whether `host` is a name of this box, without its port. */
   knows(host: string): boolean {
     const ordered = this.#chosen.acme?.settings.names ?? [];
-    const names = [...this.#parts.names(), `${this.#local}.local`, ...ordered, ...(this.#given?.facts.names ?? [])];
+    const names = [
+      ...this.#parts.names(),
+      `${this.#local}.local`,
+      ...ordered,
+      ...(this.#given?.facts.names ?? []),
+    ];
     return covers(names, host);
   }
 
   /** Says whether another authority vouches for the box under this name. */
   isVouched(host: string): boolean {
-    return this.#given !== undefined && this.#given.facts.end !== "self" && covers(this.#given.facts.names, host);
+    return (
+      this.#given !== undefined && this.#given.facts.end !== "self" && covers(this.#given.facts.names, host)
+    );
   }
 
   /** Name for users to type; undefined: none was given. */
@@ -162,7 +170,11 @@ export class Certificates {
   /** Puts a certificate that an administrator brought in force; after a refusal the old one stays. */
   async give(files: readonly Uint8Array[], passphrase: string): Promise<Refusal | undefined> {
     if (!this.#own) return noTls;
-    const given = await readGiven(files, { passphrase, names: this.#parts.names(), now: this.#parts.clock.now() });
+    const given = await readGiven(files, {
+      passphrase,
+      names: this.#parts.names(),
+      now: this.#parts.clock.now(),
+    });
     if (isRefusal(given)) return given;
     await this.#put("uploaded", given, { source: "uploaded" });
     return undefined;
@@ -182,7 +194,8 @@ export class Certificates {
     if (!this.#own) return noTls;
     if (this.#orders.isUnderWay) return underWay;
     const before = this.#chosen.acme;
-    const isSame = before?.settings.directory === settings.directory && before.settings.keyId === settings.keyId;
+    const isSame =
+      before?.settings.directory === settings.directory && before.settings.keyId === settings.keyId;
     // A secret is not shown, so it is not asked for again.
     const hmac = settings.hmac ?? (isSame ? before.settings.hmac : undefined);
     const root = settings.root ?? (isSame ? before.settings.root : undefined);
@@ -224,12 +237,18 @@ export class Certificates {
     const held = new Set(this.#own?.facts.names);
     // An address that went may come back; a name that went is not ours any more.
     const isMissing = [...wanted.dns, ...wanted.ip].some((name) => !held.has(name));
-    const isLeft = [...held].some((name) => /[a-z]/.test(name) && !name.includes(":") && !wanted.dns.includes(name));
+    const isLeft = [...held].some(
+      (name) => /[a-z]/.test(name) && !name.includes(":") && !wanted.dns.includes(name),
+    );
     if (this.#own && !isMissing && !isLeft && !isDue(this.#own, clock.now())) return;
     const own = await issue(this.#authority, wanted, this.#parts);
     await this.#kept.keep("own", own);
     this.#own = own;
-    log.info("the box's own certificate is new", { names: wanted.dns.length, addresses: wanted.ip.length, until: own.facts.until });
+    log.info("the box's own certificate is new", {
+      names: wanted.dns.length,
+      addresses: wanted.ip.length,
+      until: own.facts.until,
+    });
     for (const server of this.#listeners) server.setSecureContext({ key: own.key, cert: own.chain });
   }
 

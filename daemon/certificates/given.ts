@@ -29,7 +29,10 @@ const unfit = (detail: string, facts: Record<string, string | number> = {}): Ref
   refuse("bad-input", { field: "certificate", detail: `cert-${detail}`, ...facts });
 
 /** Finds the certificate, its key and its chain in the files, or refuses them with the reason. */
-export async function readGiven(files: readonly Uint8Array[], wanted: BundleOptions): Promise<Bundle | Refusal> {
+export async function readGiven(
+  files: readonly Uint8Array[],
+  wanted: BundleOptions,
+): Promise<Bundle | Refusal> {
   const found: BundleContents = { certificates: [], keys: [] };
   for (const file of files) {
     const wrong = await readFile(Buffer.from(file), wanted.passphrase, found);
@@ -45,35 +48,54 @@ export async function readGiven(files: readonly Uint8Array[], wanted: BundleOpti
   return unfit("other-key", { name: nameIn(first?.subject) });
 }
 
-function unfitLeaf(leaf: X509Certificate, key: KeyObject, { names, now }: BundleOptions): Refusal | undefined {
+function unfitLeaf(
+  leaf: X509Certificate,
+  key: KeyObject,
+  { names, now }: BundleOptions,
+): Refusal | undefined {
   const name = nameIn(leaf.subject);
   const own = namesIn(leaf);
   if (leaf.ca) return unfit("authority", { name });
   if (leaf.keyUsage !== undefined && !leaf.keyUsage.includes(serverAuth)) return unfit("no-server", { name });
   if (own.length === 0) return unfit("no-names", { name });
-  if (key.asymmetricKeyType === "rsa" && (key.asymmetricKeyDetails?.modulusLength ?? 0) < leastRsaBits) return unfit("weak", { name });
-  if (key.asymmetricKeyType !== "rsa" && key.asymmetricKeyType !== "ec") return unfit("kind-of-key", { name });
+  if (key.asymmetricKeyType === "rsa" && (key.asymmetricKeyDetails?.modulusLength ?? 0) < leastRsaBits)
+    return unfit("weak", { name });
+  if (key.asymmetricKeyType !== "rsa" && key.asymmetricKeyType !== "ec")
+    return unfit("kind-of-key", { name });
   if (leaf.validToDate.getTime() <= now) return unfit("ended", { name, day: leaf.validToDate.getTime() });
-  if (leaf.validFromDate.getTime() > now + behindMs) return unfit("not-begun", { name, day: leaf.validFromDate.getTime() });
+  if (leaf.validFromDate.getTime() > now + behindMs)
+    return unfit("not-begun", { name, day: leaf.validFromDate.getTime() });
   if (names.length > 0 && !names.some((one) => covers(own, one)))
     return unfit("other-names", { names: own.join(", "), own: names.join(", ") });
   return undefined;
 }
 
 /** Orders a chain, each by its issuer. A root signed by itself is known to those who trust it, and is left out. */
-function chained(leaf: X509Certificate, key: KeyObject, all: readonly X509Certificate[], now: number): Bundle | Refusal {
+function chained(
+  leaf: X509Certificate,
+  key: KeyObject,
+  all: readonly X509Certificate[],
+  now: number,
+): Bundle | Refusal {
   const chain = [leaf];
   for (let last = leaf; !isSelfSigned(last); ) {
-    const above = all.find((one) => one.ca && !chain.includes(one) && last.checkIssued(one) && last.verify(one.publicKey));
+    const above = all.find(
+      (one) => one.ca && !chain.includes(one) && last.checkIssued(one) && last.verify(one.publicKey),
+    );
     if (!above) break;
-    if (above.validToDate.getTime() <= now) return unfit("chain-ended", { name: nameIn(above.subject), day: above.validToDate.getTime() });
+    if (above.validToDate.getTime() <= now)
+      return unfit("chain-ended", { name: nameIn(above.subject), day: above.validToDate.getTime() });
     chain.push(above);
     last = above;
   }
   return bundle(String(key.export({ format: "pem", type: "pkcs8" })), chain);
 }
 
-async function readFile(file: Buffer, passphrase: string, found: BundleContents): Promise<Refusal | undefined> {
+async function readFile(
+  file: Buffer,
+  passphrase: string,
+  found: BundleContents,
+): Promise<Refusal | undefined> {
   const text = file.toString("latin1");
   const blocks = blocksOf(text);
   if (blocks.length === 0) return readBinary(file, passphrase, found);
@@ -93,7 +115,8 @@ async function readFile(file: Buffer, passphrase: string, found: BundleContents)
 function addCertificate(text: string | Buffer, { certificates }: BundleContents): Refusal | undefined {
   try {
     const one = new X509Certificate(text);
-    if (!certificates.some(({ fingerprint256 }) => fingerprint256 === one.fingerprint256)) certificates.push(one);
+    if (!certificates.some(({ fingerprint256 }) => fingerprint256 === one.fingerprint256))
+      certificates.push(one);
     return undefined;
   } catch {
     return unfit("damaged");
@@ -110,7 +133,11 @@ function addKey(text: string, passphrase: string, { keys }: BundleContents): Ref
   }
 }
 
-async function readBinary(file: Buffer, passphrase: string, found: BundleContents): Promise<Refusal | undefined> {
+async function readBinary(
+  file: Buffer,
+  passphrase: string,
+  found: BundleContents,
+): Promise<Refusal | undefined> {
   if (file[0] !== 0x30) return unfit("unknown");
   if (addCertificate(file, found) === undefined) return undefined;
   for (const type of ["pkcs8", "sec1", "pkcs1"] as const) {

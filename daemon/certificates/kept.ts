@@ -28,7 +28,8 @@ export interface CertificateChoice {
 export type BundleName = Source | "authority";
 
 /** Says whether a backup includes the file: devices go on trusting the box, also on another machine. */
-export const isKept = (name: string): boolean => /^secrets\/tls\/((own|uploaded|acme|authority)\.pem|chosen\.json)$/.test(name);
+export const isKept = (name: string): boolean =>
+  /^secrets\/tls\/((own|uploaded|acme|authority)\.pem|chosen\.json)$/.test(name);
 
 /** Reads and writes the files in `secrets/tls` of the data directory. */
 export class CertificateFiles {

@@ -16,7 +16,8 @@ const mostAddresses = 64;
 const dnsName = /^(?!-)[a-z0-9-]{1,63}(?<!-)(\.(?!-)[a-z0-9-]{1,63}(?<!-))*$/;
 
 /** Says whether a text is a valid DNS name, and no IP address. */
-export const isDnsName = (name: string): boolean => name.length <= 253 && dnsName.test(name) && isIP(name) === 0;
+export const isDnsName = (name: string): boolean =>
+  name.length <= 253 && dnsName.test(name) && isIP(name) === 0;
 
 /** The box's name on its network, "quoin-ab12": short enough for a label, and told apart from the others in the building. */
 export const shortName = (box: BoxId): string => `quoin-${box.replaceAll("-", "").slice(-4).toLowerCase()}`;
@@ -24,7 +25,13 @@ export const shortName = (box: BoxId): string => `quoin-${box.replaceAll("-", ""
 /** Lists the DNS names and IP addresses of this box. `local`: its name on the network, without ".local". */
 export function namesOfBox(configured: readonly string[], local: string): Names {
   const host = hostname().toLowerCase();
-  const dns = [...configured, `${local}.local`, host, host.includes(".") ? host : `${host}.local`, "localhost"];
+  const dns = [
+    ...configured,
+    `${local}.local`,
+    host,
+    host.includes(".") ? host : `${host}.local`,
+    "localhost",
+  ];
   const ip = Object.values(networkInterfaces())
     .flatMap((all) => all ?? [])
     // A link-local address is written with the interface of the client; no certificate can hold that.
@@ -37,7 +44,9 @@ export function namesOfBox(configured: readonly string[], local: string): Names 
 export function covers(names: readonly string[], host: string): boolean {
   const asked = host.toLowerCase();
   return names.some(
-    (name) => name === asked || (name.startsWith("*.") && asked.indexOf(".") > 0 && name.slice(1) === asked.slice(asked.indexOf("."))),
+    (name) =>
+      name === asked ||
+      (name.startsWith("*.") && asked.indexOf(".") > 0 && name.slice(1) === asked.slice(asked.indexOf("."))),
   );
 }
 

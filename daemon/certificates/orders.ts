@@ -86,9 +86,11 @@ export class Orders {
       await arrived(bundle, { settings, accountKey, failures: 0, triedAt: clock.now() });
       log.info("a certificate was ordered", { names: settings.names.length, until: bundle.facts.until });
     } catch (error) {
-      const problem: AcmeProblem = error instanceof AcmeFailure ? error.problem : { kind: "certificate", detail: String(error) };
+      const problem: AcmeProblem =
+        error instanceof AcmeFailure ? error.problem : { kind: "certificate", detail: String(error) };
       log.warn("no certificate was ordered", { kind: problem.kind, error });
-      if (account() === chosen) await failed({ ...chosen, failures: chosen.failures + 1, triedAt: clock.now(), problem });
+      if (account() === chosen)
+        await failed({ ...chosen, failures: chosen.failures + 1, triedAt: clock.now(), problem });
     } finally {
       this.#step = undefined;
     }
@@ -98,13 +100,19 @@ export class Orders {
   async #ordered({ settings, accountKey }: AcmeAccount): Promise<Bundle> {
     const { chain, key } = await orderCertificate(settings, {
       accountKey,
-      prove: (token, answer) => void (answer === undefined ? this.#proofs.delete(token) : this.#proofs.set(token, answer)),
+      prove: (token, answer) =>
+        void (answer === undefined ? this.#proofs.delete(token) : this.#proofs.set(token, answer)),
       http: this.#parts.http,
       reached: (step) => (this.#step = step),
     });
     const files = [chain, key].map((text) => Buffer.from(text));
-    const read = await readGiven(files, { passphrase: "", names: settings.names, now: this.#parts.clock.now() });
-    if (isRefusal(read)) throw new AcmeFailure({ kind: "certificate", detail: String(read.with?.["detail"]) }, read);
+    const read = await readGiven(files, {
+      passphrase: "",
+      names: settings.names,
+      now: this.#parts.clock.now(),
+    });
+    if (isRefusal(read))
+      throw new AcmeFailure({ kind: "certificate", detail: String(read.with?.["detail"]) }, read);
     return read;
   }
 }

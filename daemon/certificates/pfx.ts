@@ -15,7 +15,9 @@ export function readPfx(
   }
   let bags: forge.pkcs12.Bag[];
   try {
-    bags = forge.pkcs12.pkcs12FromAsn1(whole, false, passphrase).safeContents.flatMap(({ safeBags }) => safeBags);
+    bags = forge.pkcs12
+      .pkcs12FromAsn1(whole, false, passphrase)
+      .safeContents.flatMap(({ safeBags }) => safeBags);
   } catch (error) {
     const isPfx = error instanceof Error && /MAC|password|decrypt/i.test(error.message);
     return isPfx ? (passphrase === "" ? "locked" : "passphrase") : "unknown";
@@ -23,9 +25,13 @@ export function readPfx(
   const { oids, privateKeyToAsn1, wrapRsaPrivateKey, certificateToAsn1 } = forge.pki;
   const keys = bags.filter(({ type }) => type === oids["pkcs8ShroudedKeyBag"] || type === oids["keyBag"]);
   return {
-    certificates: bags.filter(({ type }) => type === oids["certBag"]).map(({ cert, asn1 }) => derOf(cert ? certificateToAsn1(cert) : asn1)),
+    certificates: bags
+      .filter(({ type }) => type === oids["certBag"])
+      .map(({ cert, asn1 }) => derOf(cert ? certificateToAsn1(cert) : asn1)),
     // The library hands over keys of other kinds than RSA unparsed.
-    keys: keys.map(({ key, asn1 }) => derOf(key ? wrapRsaPrivateKey(privateKeyToAsn1(key as forge.pki.rsa.PrivateKey)) : asn1)),
+    keys: keys.map(({ key, asn1 }) =>
+      derOf(key ? wrapRsaPrivateKey(privateKeyToAsn1(key as forge.pki.rsa.PrivateKey)) : asn1),
+    ),
   };
 }
 

@@ -1,9 +1,11 @@
 // Writes profiles for Apple's devices: opened, they offer to install the box's authority, or a printer.
 
-const escaped = (text: string): string => text.replace(/[&<>]/g, (sign) => ({ "&": "&amp;", "<": "&lt;", ">": "&gt;" })[sign] ?? "");
+const escaped = (text: string): string =>
+  text.replace(/[&<>]/g, (sign) => ({ "&": "&amp;", "<": "&lt;", ">": "&gt;" })[sign] ?? "");
 
 /** Derived, so that installing it again replaces it. RFC 9562 §5.8: eight hexadecimal digits and so on, of our own. */
-const uuidFrom = (hex: string): string => hex.replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).*$/, "$1-$2-8$3-8$4-$5").toUpperCase();
+const uuidFrom = (hex: string): string =>
+  hex.replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).*$/, "$1-$2-8$3-8$4-$5").toUpperCase();
 
 interface Payload {
   readonly kind: "authority" | "printer";
@@ -56,7 +58,13 @@ function authorityPayload({ name, der, fingerprint }: Authority): Payload {
     <data>
 ${base64}
     </data>`;
-  return { kind: "authority", type: "com.apple.security.root", name, hex: fingerprint.replaceAll(":", "").toLowerCase(), keys };
+  return {
+    kind: "authority",
+    type: "com.apple.security.root",
+    name,
+    hex: fingerprint.replaceAll(":", "").toLowerCase(),
+    keys,
+  };
 }
 
 /** Writes the profile that installs the box's authority alone. */
@@ -66,7 +74,12 @@ export const appleProfile = (authority: Authority): string => profile([authority
  * An AirPrint printer at an address over HTTP or HTTPS. `hex`: 64 digits that are this printer's on this device. `authority`: comes along, for
  * managed devices, which are asked nothing.
  */
-export function printerProfile(name: string, { protocol, hostname, port, pathname }: URL, hex: string, authority?: Authority): string {
+export function printerProfile(
+  name: string,
+  { protocol, hostname, port, pathname }: URL,
+  hex: string,
+  authority?: Authority,
+): string {
   const safe = protocol === "https:";
   const keys = `    <key>AirPrint</key>
     <array><dict>

@@ -29,13 +29,22 @@ export const boxCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
     .command(
       "backup <file>",
       say(language, "cli.help.backup"),
-      (y) => withFile(y).option("passphrase", { type: "boolean", describe: say(language, "cli.option.passphrase") }),
+      (y) =>
+        withFile(y).option("passphrase", {
+          type: "boolean",
+          describe: say(language, "cli.option.passphrase"),
+        }),
       run((context, args) => backup(context, resolve(args.file), args.passphrase === true)),
     )
     .command(
       "restore <file>",
       say(language, "cli.help.restore"),
-      (y) => withFile(y).option("authority", { type: "string", requiresArg: true, describe: say(language, "cli.option.authority") }),
+      (y) =>
+        withFile(y).option("authority", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.authority"),
+        }),
       run((context, args) => restore(context, resolve(args.file), args.authority)),
     );
 
@@ -45,7 +54,9 @@ async function backup(context: Context, file: string, asks: boolean): Promise<Ou
   const { language } = context;
   if (!context.local) throw new Usage(say(language, "cli.usage.backup"));
   if (existsSync(file)) throw new Usage(say(language, "cli.usage.exists", { file }));
-  const chosen = asks ? { passphrase: await firstLineOfInput(context, say(language, "cli.passphrase-ask")) } : {};
+  const chosen = asks
+    ? { passphrase: await firstLineOfInput(context, say(language, "cli.passphrase-ask")) }
+    : {};
   const written = await context.client.call("POST /api/v1/backups", { body: { file, ...chosen } });
   const { bytes, key, authority } = written;
   return {
@@ -64,27 +75,47 @@ async function restore(context: Context, file: string, authority: string | undef
   if (!existsSync(file)) throw new Usage(say(context.language, "cli.usage.no-file", { file }));
   await mustBeStopped(context);
   const restored = await context.io.restore(file, context.data, {
-    passphrase: () => firstLineOfInput(context, say(context.language, "cli.passphrase-of", { file })).catch(() => undefined),
+    passphrase: () =>
+      firstLineOfInput(context, say(context.language, "cli.passphrase-of", { file })).catch(() => undefined),
     ...defined({ authority }),
   });
   if (isRefusal(restored)) {
     const detail = sentence(context.language, restored, "");
-    throw new ProblemAnswer({ status: httpStatus(restored.refused), code: restored.refused, detail, kind: "refusal" });
+    throw new ProblemAnswer({
+      status: httpStatus(restored.refused),
+      code: restored.refused,
+      detail,
+      kind: "refusal",
+    });
   }
   return { value: { file, data: context.data, ...restored }, lines: told(context, file, restored) };
 }
 
-function told(context: Context, file: string, { madeAt, lastAt, authority, awaited, lost }: RestoredBackup): string[] {
+function told(
+  context: Context,
+  file: string,
+  { madeAt, lastAt, authority, awaited, lost }: RestoredBackup,
+): string[] {
   const { language, data } = context;
   return [
     say(language, "cli.restored", { file, data }),
     ...(authority === undefined ? [] : [say(language, "cli.backed-up.authority", { authority })]),
     ...(madeAt === undefined
       ? []
-      : [say(language, "cli.restored.lost", { at: context.date(madeAt), last: context.date(lastAt ?? madeAt) })]),
+      : [
+          say(language, "cli.restored.lost", {
+            at: context.date(madeAt),
+            last: context.date(lastAt ?? madeAt),
+          }),
+        ]),
     ...(lost === undefined
       ? []
-      : [say(language, "cli.restored.kept", { n: lost.rows, command: `quoin ledger dump --data ${lost.in} | tail -n ${lost.rows}` })]),
+      : [
+          say(language, "cli.restored.kept", {
+            n: lost.rows,
+            command: `quoin ledger dump --data ${lost.in} | tail -n ${lost.rows}`,
+          }),
+        ]),
     ...(awaited.length === 0 ? [] : [say(language, "cli.restored.awaited", { names: awaited.join(", ") })]),
   ];
 }
@@ -112,23 +143,36 @@ function shown(context: Context, status: StatusView): string[] {
     ["HTTP", status.http],
     [
       say(language, "cli.head.jobs"),
-      say(language, "cli.jobs-now", { held: status.jobs.held, unclaimed: status.jobs.unclaimed, printing: status.jobs.printing }),
+      say(language, "cli.jobs-now", {
+        held: status.jobs.held,
+        unclaimed: status.jobs.unclaimed,
+        printing: status.jobs.printing,
+      }),
     ],
     [say(language, "cli.head.users"), String(status.users)],
     [
       say(language, "cli.head.spool"),
-      say(language, "cli.of", { part: formatBytes(language, status.spool.bytes), whole: formatBytes(language, status.spool.most) }),
+      say(language, "cli.of", {
+        part: formatBytes(language, status.spool.bytes),
+        whole: formatBytes(language, status.spool.most),
+      }),
     ],
     [say(language, "cli.head.store"), `${status.store.engine} ${status.store.revision}`],
     [say(language, "cli.head.books"), `${status.books.rows} (+${status.books.behind})`],
-    status.books.verified === undefined ? undefined : [say(language, "cli.head.verified"), verified(context, status.books.verified)],
+    status.books.verified === undefined
+      ? undefined
+      : [say(language, "cli.head.verified"), verified(context, status.books.verified)],
   ]);
   const printers = status.printers.map((printer) => [printer.name, printerLabel(language, printer)]);
   const devices = status.devices.map((device) => [device.name, deviceLabel(language, device)]);
   return [
     ...pairs,
-    ...(printers.length === 0 ? [] : ["", ...table([say(language, "thing.printer"), say(language, "cli.head.state")], printers)]),
-    ...(devices.length === 0 ? [] : ["", ...table([say(language, "cli.head.device"), say(language, "cli.head.state")], devices)]),
+    ...(printers.length === 0
+      ? []
+      : ["", ...table([say(language, "thing.printer"), say(language, "cli.head.state")], printers)]),
+    ...(devices.length === 0
+      ? []
+      : ["", ...table([say(language, "cli.head.device"), say(language, "cli.head.state")], devices)]),
   ];
 }
 

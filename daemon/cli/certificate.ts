@@ -13,7 +13,10 @@ export const certificateCommand = (cli: Cli, run: RunCommand, language: Language
       const it = await client.call("GET /api/v1/certificate", {});
       const { inForce, authority, source, names, local } = it;
       const lines = facts([
-        [say(language, "certificate.source"), say(language, `certificate.source.${inForce ? source : "none"}`)],
+        [
+          say(language, "certificate.source"),
+          say(language, `certificate.source.${inForce ? source : "none"}`),
+        ],
         inForce && [say(language, "certificate.for"), inForce.names.join(", ")],
         inForce && [say(language, "certificate.issuer"), inForce.issuer],
         inForce && [say(language, "certificate.until"), formatDate(language, inForce.until)],

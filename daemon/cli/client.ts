@@ -32,7 +32,10 @@ export class BoxUnreachable extends Fault {
   readonly how: "silent" | "gone" | "meanwhile" | "stranger";
   /** Address that was asked; of another server, its answer. */
   readonly where: string;
-  constructor(how: BoxUnreachable["how"], { where, cause }: { readonly where: string; readonly cause?: unknown }) {
+  constructor(
+    how: BoxUnreachable["how"],
+    { where, cause }: { readonly where: string; readonly cause?: unknown },
+  ) {
     super("not-running", `${how}: ${where}`, { retry: how === "stranger" ? "never" : "later", cause });
     this.how = how;
     this.where = where;
@@ -57,7 +60,9 @@ const longestAnswer = 64 * 1024 * 1024;
 /** Acts that move money carry the key under which they happen once, however often they are asked. */
 type Call<N extends RouteName> = ClientInput<Contract[N]> &
   (Contract[N] extends { readonly once: true } ? { readonly once: string } : unknown) &
-  (Contract[N] extends { readonly document: readonly string[] } ? { readonly document?: Uint8Array } : unknown);
+  (Contract[N] extends { readonly document: readonly string[] }
+    ? { readonly document?: Uint8Array }
+    : unknown);
 type UntypedInput = {
   params?: Record<string, unknown>;
   query?: Record<string, unknown>;
@@ -108,17 +113,27 @@ export class Client {
   }
 
   /** The lines of a route that answers lines, as they come. Empty lines are heartbeats. */
-  async *lines<N extends RouteName>(route: N, asked: Call<N>, signal?: AbortSignal): AsyncGenerator<ClientAnswer<Contract[N]>> {
-    for await (const line of this.rawLines(route, asked, signal)) yield JSON.parse(line) as ClientAnswer<Contract[N]>;
+  async *lines<N extends RouteName>(
+    route: N,
+    asked: Call<N>,
+    signal?: AbortSignal,
+  ): AsyncGenerator<ClientAnswer<Contract[N]>> {
+    for await (const line of this.rawLines(route, asked, signal))
+      yield JSON.parse(line) as ClientAnswer<Contract[N]>;
   }
 
-  async *rawLines<N extends RouteName>(route: N, asked: Call<N>, signal?: AbortSignal): AsyncGenerator<string> {
+  async *rawLines<N extends RouteName>(
+    route: N,
+    asked: Call<N>,
+    signal?: AbortSignal,
+  ): AsyncGenerator<string> {
     const response = await this.#send(route, asked as UntypedInput, signal);
     if ((response.statusCode ?? 500) >= 400) throw told(await textOf(response), response.statusCode);
     // readline may end quietly when its input breaks off: an answer cut short must not look whole.
     let broken: unknown;
     try {
-      for await (const line of createInterface({ input: response, crlfDelay: Number.POSITIVE_INFINITY })) if (line !== "") yield line;
+      for await (const line of createInterface({ input: response, crlfDelay: Number.POSITIVE_INFINITY }))
+        if (line !== "") yield line;
     } catch (error) {
       broken = error;
     }
@@ -144,13 +159,16 @@ export class Client {
     const [method = "", path = ""] = route.split(" ");
     const target = this.#target;
     const url = new URL(filled(path, asked.params ?? {}), "url" in target ? target.url : "http://localhost");
-    for (const [name, value] of Object.entries(asked.query ?? {})) if (value !== undefined) url.searchParams.set(name, String(value));
+    for (const [name, value] of Object.entries(asked.query ?? {}))
+      if (value !== undefined) url.searchParams.set(name, String(value));
     const body = asked.document ?? (asked.body === undefined ? undefined : JSON.stringify(asked.body));
     const type = asked.document ? "application/octet-stream" : "application/json";
     const headers: Record<string, string> = {
       "accept-language": this.#language,
       ...("token" in target ? { authorization: `Bearer ${target.token}` } : {}),
-      ...(body === undefined ? {} : { "content-type": type, "content-length": String(Buffer.byteLength(body)) }),
+      ...(body === undefined
+        ? {}
+        : { "content-type": type, "content-length": String(Buffer.byteLength(body)) }),
       ...defined({ "idempotency-key": asked.once }),
     };
     const secure = url.protocol === "https:" ? await this.#connection(url, target) : undefined;
@@ -173,7 +191,9 @@ export class Client {
           resolve(response);
         },
       );
-      sent.on("timeout", () => sent.destroy(new Fault("timeout", "no answer from the box", { retry: "now" })));
+      sent.on("timeout", () =>
+        sent.destroy(new Fault("timeout", "no answer from the box", { retry: "now" })),
+      );
       sent.on("error", (cause: NodeJS.ErrnoException) =>
         reject(cause instanceof Fault || signal?.aborted ? cause : unreachable(cause, target)),
       );
@@ -200,7 +220,9 @@ function currencyOf({ headers }: IncomingMessage): string | undefined {
 function zoneOf({ headers }: IncomingMessage): string | undefined {
   const told = headers["quoin-zone"];
   try {
-    return typeof told === "string" ? new Intl.DateTimeFormat("en", { timeZone: told }).resolvedOptions().timeZone : undefined;
+    return typeof told === "string"
+      ? new Intl.DateTimeFormat("en", { timeZone: told }).resolvedOptions().timeZone
+      : undefined;
   } catch {
     return undefined;
   }
@@ -235,7 +257,9 @@ async function textOf(response: IncomingMessage): Promise<string> {
       chunks.push(chunk);
     }
   } catch (cause) {
-    throw cause instanceof Fault ? cause : new Fault("timeout", "the answer broke off", { retry: "now", cause });
+    throw cause instanceof Fault
+      ? cause
+      : new Fault("timeout", "the answer broke off", { retry: "now", cause });
   }
   return Buffer.concat(chunks).toString();
 }
@@ -244,7 +268,8 @@ async function textOf(response: IncomingMessage): Promise<string> {
 function told(text: string, status = 500): Error {
   try {
     const problem = JSON.parse(text) as ProblemDocument;
-    if (typeof problem.detail === "string" && typeof problem.code === "string") return new ProblemAnswer(problem);
+    if (typeof problem.detail === "string" && typeof problem.code === "string")
+      return new ProblemAnswer(problem);
   } catch {
     // Not JSON: told below.
   }

@@ -17,7 +17,9 @@ export const inviting = (cluster: Cli, run: RunCommand, language: Language): Cli
         const value = await context.client.call("POST /api/v1/cluster/invitations", { document });
         const { boxes, until } = value;
         const rows = boxes.map(({ name, place = "", token }) => [name, place, token]);
-        context.io.stderr.write(`${say(context.language, "boxes.invite.made", { n: boxes.length, until: context.date(until) })}\n`);
+        context.io.stderr.write(
+          `${say(context.language, "boxes.invite.made", { n: boxes.length, until: context.date(until) })}\n`,
+        );
         return { value, lines: table(headIn(context.language, "boxes.invite.token"), rows) };
       }),
     )
@@ -29,7 +31,9 @@ export const inviting = (cluster: Cli, run: RunCommand, language: Language): Cli
         const value = await context.client.call("GET /api/v1/cluster/invitations", {});
         const rows = value.boxes.map(({ name, place = "", until }) => [name, place, context.date(until)]);
         const lines =
-          rows.length === 0 ? [say(context.language, "boxes.invite.none")] : table(headIn(context.language, "boxes.invite.until"), rows);
+          rows.length === 0
+            ? [say(context.language, "boxes.invite.none")]
+            : table(headIn(context.language, "boxes.invite.until"), rows);
         return { value, lines };
       }),
     )
@@ -38,7 +42,9 @@ export const inviting = (cluster: Cli, run: RunCommand, language: Language): Cli
       say(language, "cli.help.cluster.uninvite"),
       (y) => y.positional("name", { type: "string", demandOption: true }),
       run(async (context, { name }) => {
-        const value = await context.client.call("DELETE /api/v1/cluster/invitations/{name}", { params: { name } });
+        const value = await context.client.call("DELETE /api/v1/cluster/invitations/{name}", {
+          params: { name },
+        });
         return { value, lines: [say(context.language, "boxes.invite.ended", { name })] };
       }),
     );

@@ -50,13 +50,23 @@ async function leave(context: Context, name: string | undefined, forget: boolean
   if (name === undefined) {
     const { here } = await boxes(context);
     const lost = here?.undrained ? [fill(language, "cli.cluster.leave.untold", { n: here.undrained })] : [];
-    const what = [say(language, "boxes.leave.what"), say(language, "boxes.leave.what.new"), ...lost, say(language, "boxes.leave.needs")];
+    const what = [
+      say(language, "boxes.leave.what"),
+      say(language, "boxes.leave.what.new"),
+      ...lost,
+      say(language, "boxes.leave.needs"),
+    ];
     return told(context, what, `leave ${quoted(here?.name)}${forget ? " --forget" : ""}`);
   }
   const refused = await misnamed(context, name);
   if (refused) return refused;
-  const { startedAt } = await client.call("DELETE /api/v1/cluster/membership", { query: forget ? { forget } : {} });
-  return statusAfterRestart(context, startedAt, [say(language, "cli.cluster.left"), say(language, "cli.cluster.left.next")]);
+  const { startedAt } = await client.call("DELETE /api/v1/cluster/membership", {
+    query: forget ? { forget } : {},
+  });
+  return statusAfterRestart(context, startedAt, [
+    say(language, "cli.cluster.left"),
+    say(language, "cli.cluster.left.next"),
+  ]);
 }
 
 async function remove(context: Context, name: string, reason: string | undefined): Promise<Output> {
@@ -71,8 +81,17 @@ async function remove(context: Context, name: string, reason: string | undefined
     ];
     return told(context, what, `remove ${quoted(name)} --reason …`);
   }
-  const value = await client.call("DELETE /api/v1/cluster/boxes/{box}", { params: { box: name }, query: { reason } });
-  return { value, lines: [say(language, "cli.cluster.removed", { name }), say(language, "cli.cluster.removed.next", { amount })] };
+  const value = await client.call("DELETE /api/v1/cluster/boxes/{box}", {
+    params: { box: name },
+    query: { reason },
+  });
+  return {
+    value,
+    lines: [
+      say(language, "cli.cluster.removed", { name }),
+      say(language, "cli.cluster.removed.next", { amount }),
+    ],
+  };
 }
 
 async function free(context: Context, name: string, reason: string | undefined): Promise<Output> {
@@ -86,19 +105,36 @@ async function free(context: Context, name: string, reason: string | undefined):
     ];
     return told(context, what, `free ${quoted(name)} --reason …`);
   }
-  const value = await client.call("DELETE /api/v1/cluster/boxes/{box}/holdings", { params: { box: name }, query: { reason } });
+  const value = await client.call("DELETE /api/v1/cluster/boxes/{box}/holdings", {
+    params: { box: name },
+    query: { reason },
+  });
   const amount = context.money(value.freed);
-  return { value, lines: [say(language, "boxes.free.done", { name, amount }), say(language, "boxes.free.late", { name })] };
+  return {
+    value,
+    lines: [say(language, "boxes.free.done", { name, amount }), say(language, "boxes.free.late", { name })],
+  };
 }
 
 async function recover(context: Context, name: string | undefined): Promise<Output> {
   const { language, client } = context;
   const { here, all } = await boxes(context);
   const names = all.filter((box) => box.role === "voter" && !box.here).map((box) => box.name);
-  const others = names.length > 0 ? [fill(language, "cli.cluster.recover.others", { n: names.length, names: names.join(", ") })] : [];
+  const others =
+    names.length > 0
+      ? [fill(language, "cli.cluster.recover.others", { n: names.length, names: names.join(", ") })]
+      : [];
   if (name === undefined) {
-    const what = [say(language, "cli.cluster.recover.what"), say(language, "cli.cluster.recover.lost"), ...others];
-    return told(context, [...what, say(language, "cli.cluster.recover.needs")], `recover ${quoted(here?.name)}`);
+    const what = [
+      say(language, "cli.cluster.recover.what"),
+      say(language, "cli.cluster.recover.lost"),
+      ...others,
+    ];
+    return told(
+      context,
+      [...what, say(language, "cli.cluster.recover.needs")],
+      `recover ${quoted(here?.name)}`,
+    );
   }
   const { startedAt } = await client.call("POST /api/v1/cluster/recovery", { body: { name } });
   const next = names.length > 0 ? [say(language, "cli.cluster.recovered.next")] : [];
@@ -116,7 +152,9 @@ function told({ language }: Context, what: readonly string[], command: string): 
   return { value: { done: false, what }, lines };
 }
 
-async function boxes({ client }: Context): Promise<{ readonly here: ClusterBoxView | undefined; readonly all: readonly ClusterBoxView[] }> {
+async function boxes({
+  client,
+}: Context): Promise<{ readonly here: ClusterBoxView | undefined; readonly all: readonly ClusterBoxView[] }> {
   const { boxes: known } = await client.call("GET /api/v1/cluster", {});
   return { here: known.find(({ here }) => here), all: known.filter(({ state }) => state !== "removed") };
 }
@@ -133,7 +171,11 @@ const heldOf = (box: ClusterBoxView | undefined): number => (box?.setAside ?? 0)
 async function misnamed(context: Context, name: string): Promise<Output | undefined> {
   const { here } = await boxes(context);
   if (!here || isCalled(here, name)) return undefined;
-  return { value: { done: false }, lines: [say(context.language, "cli.cluster.another", { name: here.name })], code: 1 };
+  return {
+    value: { done: false },
+    lines: [say(context.language, "cli.cluster.another", { name: here.name })],
+    code: 1,
+  };
 }
 
 const quoted = (name = ""): string => (/^[\w.-]+$/.test(name) ? name : `'${name.replaceAll("'", `'\\''`)}'`);

@@ -11,7 +11,11 @@ const startAgainMs = 120_000;
 const lookEveryMs = 250;
 
 /** Waits until the box has started again, and reports the cluster's status then. */
-export async function statusAfterRestart(context: Context, startedAt: number, done: readonly string[]): Promise<Output> {
+export async function statusAfterRestart(
+  context: Context,
+  startedAt: number,
+  done: readonly string[],
+): Promise<Output> {
   const { clock } = context.io;
   const until = clock.monotonic() + startAgainMs;
   for (;;) {
@@ -50,12 +54,16 @@ export function shown({ language }: Context, cluster: ClusterView): Output {
   const { role, sentence, upgrade, level } = cluster;
   if (role === "alone") return { value: cluster, lines: [sentence] };
   const told = upgrade === undefined ? [sentence] : [sentence, upgrade];
-  return { value: cluster, lines: [...told, ...table(heads, rows), say(language, "cli.cluster.level", { level: String(level) })] };
+  return {
+    value: cluster,
+    lines: [...told, ...table(heads, rows), say(language, "cli.cluster.level", { level: String(level) })],
+  };
 }
 
 function storageOf(language: Language, { storage }: ClusterBoxView): string {
   if (storage === undefined) return "";
-  const [size, limit] = [formatBytes(language, storage.file), formatBytes(language, storage.limit)];
+  const size = formatBytes(language, storage.file);
+  const limit = formatBytes(language, storage.limit);
   return fill(language, "boxes.storage.of", { size, limit });
 }
 

@@ -7,7 +7,11 @@ import type { Cli, Context, Output, RunCommand } from "./context.ts";
 
 export const clusterCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("cluster", say(language, "cli.help.cluster"), (cluster) =>
-    growing(inviting(parting(shrinking(cluster, run, language), run, language), run, language), run, language),
+    growing(
+      inviting(parting(shrinking(cluster, run, language), run, language), run, language),
+      run,
+      language,
+    ),
   );
 
 const boxNamed = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
@@ -26,7 +30,12 @@ function growing(cluster: Cli, run: RunCommand, language: Language): Cli {
     .command(
       "token",
       say(language, "cli.help.cluster.token"),
-      (y) => y.option("replaces", { type: "string", requiresArg: true, describe: say(language, "cli.option.replaces") }),
+      (y) =>
+        y.option("replaces", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.replaces"),
+        }),
       run(async (context, { replaces }) => token(context, replaces)),
     )
     .command(
@@ -40,7 +49,9 @@ function growing(cluster: Cli, run: RunCommand, language: Language): Cli {
       say(language, "cli.help.cluster.join"),
       (y) => y.positional("line", { type: "string", demandOption: true }),
       run(async (context, args) => {
-        const { startedAt } = await context.client.call("POST /api/v1/cluster/membership", { body: { token: args.line } });
+        const { startedAt } = await context.client.call("POST /api/v1/cluster/membership", {
+          body: { token: args.line },
+        });
         return statusAfterRestart(context, startedAt, [say(context.language, "cli.cluster.joined")]);
       }),
     )
@@ -49,7 +60,9 @@ function growing(cluster: Cli, run: RunCommand, language: Language): Cli {
       say(language, "cli.help.cluster.promote"),
       boxNamed,
       run(async (context, { name }) => {
-        const value = await context.client.call("POST /api/v1/cluster/boxes/{box}/vote", { params: { box: name } });
+        const value = await context.client.call("POST /api/v1/cluster/boxes/{box}/vote", {
+          params: { box: name },
+        });
         return { value, lines: [say(context.language, "cli.cluster.promoted", { name })] };
       }),
     )
@@ -69,7 +82,9 @@ function shrinking(cluster: Cli, run: RunCommand, language: Language): Cli {
       say(language, "cli.help.cluster.demote"),
       boxNamed,
       run(async (context, { name }) => {
-        const value = await context.client.call("DELETE /api/v1/cluster/boxes/{box}/vote", { params: { box: name } });
+        const value = await context.client.call("DELETE /api/v1/cluster/boxes/{box}/vote", {
+          params: { box: name },
+        });
         return { value, lines: [say(context.language, "cli.cluster.demoted", { name })] };
       }),
     )
@@ -78,15 +93,22 @@ function shrinking(cluster: Cli, run: RunCommand, language: Language): Cli {
       say(language, "cli.help.cluster.pass-over"),
       boxNamed,
       run(async (context, { name }) => {
-        const value = await context.client.call("POST /api/v1/cluster/boxes/{box}/passed-over", { params: { box: name } });
+        const value = await context.client.call("POST /api/v1/cluster/boxes/{box}/passed-over", {
+          params: { box: name },
+        });
         return { value, lines: [say(context.language, "cli.cluster.passed-over", { name })] };
       }),
     );
 }
 
 async function token(context: Context, replaces: string | undefined): Promise<Output> {
-  const value = await context.client.call("POST /api/v1/cluster/tokens", { body: replaces === undefined ? {} : { replaces } });
+  const value = await context.client.call("POST /api/v1/cluster/tokens", {
+    body: replaces === undefined ? {} : { replaces },
+  });
   const { language } = context;
-  const lines = [say(language, "cli.cluster.token", { until: context.date(value.until) }), `quoin cluster join ${value.token}`];
+  const lines = [
+    say(language, "cli.cluster.token", { until: context.date(value.until) }),
+    `quoin cluster join ${value.token}`,
+  ];
   return { value, lines };
 }

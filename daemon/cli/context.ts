@@ -110,7 +110,9 @@ export class Context {
   /** Amount for people: as they write it, in the box's currency. Without a box to ask (the ledger of a stopped one) a plain number. */
   money(amount: number): string {
     const { currency } = this.client;
-    return currency === undefined ? showMoney(money(amount)) : formatMoney(this.language, money(amount), currency);
+    return currency === undefined
+      ? showMoney(money(amount))
+      : formatMoney(this.language, money(amount), currency);
   }
 
   /** Time for people: in the time zone of the site. Without a box to ask, in this machine's. */

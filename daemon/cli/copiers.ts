@@ -17,21 +17,29 @@ const named = (y: Cli) => y.positional("name", { type: "string", demandOption: t
 async function boxNamed({ client, language }: Context, name: string): Promise<BoxId> {
   const { boxes } = await client.call("GET /api/v1/copiers", {});
   const box = boxes.find((each) => each.name === name);
-  if (!box) throw new Usage(say(language, "cli.usage.copier-box", { boxes: boxes.map((each) => each.name).join(", ") }));
+  if (!box)
+    throw new Usage(
+      say(language, "cli.usage.copier-box", { boxes: boxes.map((each) => each.name).join(", ") }),
+    );
   return box.id as BoxId;
 }
 
 /** Evidence for a profile, and what it leaves unknown. */
-const supportCells = (language: Language, { proof, counters }: Pick<CopierView, "proof" | "counters">): readonly string[] => [
+const supportCells = (
+  language: Language,
+  { proof, counters }: Pick<CopierView, "proof" | "counters">,
+): readonly string[] => [
   say(language, `copier.proof.${proof}`),
-  counterFeatures.flatMap((each) => (counters[each] === "unknown" ? [say(language, `copier.feature.${each}`)] : [])).join(", "),
+  counterFeatures
+    .flatMap((each) => (counters[each] === "unknown" ? [say(language, `copier.feature.${each}`)] : []))
+    .join(", "),
 ];
 
 async function listProfiles({ client, language }: Context): Promise<Output> {
   const { profiles } = await client.call("GET /api/v1/copiers", {});
-  const head = (["copier.profile", "copier.interface", "copier.brands", "copier.proof", "copier.unknown"] as const).map((key) =>
-    say(language, key),
-  );
+  const head = (
+    ["copier.profile", "copier.interface", "copier.brands", "copier.proof", "copier.unknown"] as const
+  ).map((key) => say(language, key));
   const rows = profiles.map((each) => [
     each.name,
     each.interface,
@@ -46,13 +54,20 @@ async function runTrial(context: Context, name: string, part: TrialPart): Promis
   const { client, language } = context;
   context.print(say(language, part === "stopped" ? "admin.copier.lock.now" : `copier.trial.now.${part}`));
   const made = { counted: 3, stopped: 10, color: 1, scan: 1, a3: 1 }[part];
-  const value = await client.call("POST /api/v1/copiers/{copier}/trial", { params: { copier: name }, body: { part, made } });
+  const value = await client.call("POST /api/v1/copiers/{copier}/trial", {
+    params: { copier: name },
+    body: { part, made },
+  });
   const { trial, counters } = value;
   const compared = part === "stopped" ? "counted" : part;
   const result = compared === "counted" ? trial : trial?.[compared];
-  const text = result ? describeTrial((key, ...values) => say(language, key, ...values), compared, result).text : "";
+  const text = result
+    ? describeTrial((key, ...values) => say(language, key, ...values), compared, result).text
+    : "";
   const features = { color: counters.color, scan: counters.scans, a3: counters.sizes };
-  const untried = (["color", "scan", "a3"] as const).filter((each) => features[each] !== "unknown" && !trial?.[each]);
+  const untried = (["color", "scan", "a3"] as const).filter(
+    (each) => features[each] !== "unknown" && !trial?.[each],
+  );
   const next = untried.map((each) => say(language, "cli.copier-untried", { name, part: each }));
   return { value, lines: [`${text} ${say(language, `copier.control.${value.control}`)}.`, ...next] };
 }
@@ -66,7 +81,14 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
       run(async (context) => {
         const value = await context.client.call("GET /api/v1/copiers", {});
         const head = (
-          ["thing.copier", "copier.address", "thing.terminal", "copier.control", "copier.proof", "copier.unknown"] as const
+          [
+            "thing.copier",
+            "copier.address",
+            "thing.terminal",
+            "copier.control",
+            "copier.proof",
+            "copier.unknown",
+          ] as const
         ).map((key) => say(context.language, key));
         const rows = value.copiers.map((each) => [
           each.name,
@@ -75,7 +97,10 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
           say(context.language, `copier.control.${each.control}`),
           ...supportCells(context.language, each),
         ]);
-        return { value, lines: rows.length === 0 ? [say(context.language, "cli.no-copiers")] : table(head, rows) };
+        return {
+          value,
+          lines: rows.length === 0 ? [say(context.language, "cli.no-copiers")] : table(head, rows),
+        };
       }),
     )
     .command("profiles", say(language, "cli.help.copier.profiles"), (y) => y, run(listProfiles))
@@ -83,29 +108,61 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
       "set <name>",
       say(language, "cli.help.copier.set"),
       (y) => {
-        const text = (key: "address" | "terminal" | "printer" | "profile" | "module" | "price" | "title" | "box") =>
-          ({ type: "string", requiresArg: true, describe: say(language, `cli.option.copier.${key}`) }) as const;
+        const text = (
+          key: "address" | "terminal" | "printer" | "profile" | "module" | "price" | "title" | "box",
+        ) =>
+          ({
+            type: "string",
+            requiresArg: true,
+            describe: say(language, `cli.option.copier.${key}`),
+          }) as const;
         return named(y)
           .option("address", text("address"))
           .option("terminal", text("terminal"))
           .option("printer", text("printer"))
-          .option("interface", { choices: copierInterfaces, requiresArg: true, describe: say(language, "cli.option.copier.interface") })
+          .option("interface", {
+            choices: copierInterfaces,
+            requiresArg: true,
+            describe: say(language, "cli.option.copier.interface"),
+          })
           .option("profile", text("profile"))
           .option("module", text("module"))
           .option("price", text("price"))
           .option("title", text("title"))
-          .option("ignore-scans", { type: "boolean", describe: say(language, "cli.option.copier.ignore-scans") })
+          .option("ignore-scans", {
+            type: "boolean",
+            describe: say(language, "cli.option.copier.ignore-scans"),
+          })
           .option("counted-by", text("box"));
       },
       run(async (context, options) => {
         const { name, address, terminal, printer, interface: way, profile, module, price, title } = options;
         const { "counted-by": box, "ignore-scans": ignoreScans } = options;
         const id = box === undefined ? undefined : await boxNamed(context, box);
-        const body = defined({ address, terminal, printer, interface: way, profile, module, price, title, ignoreScans, box: id });
-        const value = await context.client.call("PUT /api/v1/copiers/{copier}", { params: { copier: name }, body });
+        const body = defined({
+          address,
+          terminal,
+          printer,
+          interface: way,
+          profile,
+          module,
+          price,
+          title,
+          ignoreScans,
+          box: id,
+        });
+        const value = await context.client.call("PUT /api/v1/copiers/{copier}", {
+          params: { copier: name },
+          body,
+        });
         return {
           value,
-          lines: [say(context.language, `cli.copier-set`, { name, control: say(context.language, `copier.control.${value.control}`) })],
+          lines: [
+            say(context.language, `cli.copier-set`, {
+              name,
+              control: say(context.language, `copier.control.${value.control}`),
+            }),
+          ],
         };
       }),
     )
@@ -114,8 +171,16 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.copier.try"),
       (y) =>
         named(y)
-          .option("part", { choices: comparedParts, requiresArg: true, describe: say(language, "cli.option.copier.part") })
-          .option("lock", { type: "boolean", default: false, describe: say(language, "cli.option.copier.lock") }),
+          .option("part", {
+            choices: comparedParts,
+            requiresArg: true,
+            describe: say(language, "cli.option.copier.part"),
+          })
+          .option("lock", {
+            type: "boolean",
+            default: false,
+            describe: say(language, "cli.option.copier.lock"),
+          }),
       run((context, { name, lock, part = "counted" }) => runTrial(context, name, lock ? "stopped" : part)),
     )
     .command(
@@ -124,8 +189,16 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
       (y) =>
         named(y)
           .positional("file", { type: "string", demandOption: true })
-          .option("read", { type: "boolean", default: false, describe: say(language, "cli.option.copier.read") })
-          .option("reset", { choices: codeResets, requiresArg: true, describe: say(language, "cli.option.copier.reset") }),
+          .option("read", {
+            type: "boolean",
+            default: false,
+            describe: say(language, "cli.option.copier.read"),
+          })
+          .option("reset", {
+            choices: codeResets,
+            requiresArg: true,
+            describe: say(language, "cli.option.copier.reset"),
+          }),
       run(async (context, { name, file, read, reset }) => {
         const params = { copier: name };
         if (!read && reset === undefined) {
@@ -135,14 +208,23 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
         const document = await readFile(file).catch(() => {
           throw new Usage(say(context.language, "cli.usage.file", { file }));
         });
-        const value = await context.client.call("POST /api/v1/copiers/{copier}/codes", { params, query: defined({ reset }), document });
+        const value = await context.client.call("POST /api/v1/copiers/{copier}/codes", {
+          params,
+          query: defined({ reset }),
+          document,
+        });
         const { pages: n, unknown } = value;
-        const others = say(context.language, "admin.copier.codes.unknown", { n: unknown.length, codes: unknown.join(", ") });
+        const others = say(context.language, "admin.copier.codes.unknown", {
+          n: unknown.length,
+          codes: unknown.join(", "),
+        });
         const done = value.repeat
           ? say(context.language, "admin.copier.codes.repeat")
           : say(context.language, "admin.copier.codes.done", { n });
         const unread = (["unreadColumns", "unreadCodes"] as const).flatMap((kind) =>
-          value[kind] ? [say(context.language, `admin.copier.codes.${kind}`, { list: value[kind].join(", ") })] : [],
+          value[kind]
+            ? [say(context.language, `admin.copier.codes.${kind}`, { list: value[kind].join(", ") })]
+            : [],
         );
         return { value, lines: [done, ...(unknown.length > 0 ? [others] : []), ...unread] };
       }),
@@ -152,7 +234,9 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.copier.remove"),
       named,
       run(async (context, { name }) => {
-        const value = await context.client.call("DELETE /api/v1/copiers/{copier}", { params: { copier: name } });
+        const value = await context.client.call("DELETE /api/v1/copiers/{copier}", {
+          params: { copier: name },
+        });
         return { value, lines: [say(context.language, "cli.removed", { name })] };
       }),
     )

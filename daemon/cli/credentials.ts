@@ -15,7 +15,10 @@ export const credentialCommands = (cli: Cli, run: RunCommand, language: Language
           say(language, "cli.help.code"),
           (y) => login(y).positional("code", { type: "string", demandOption: true }),
           run(async (context, { login, code: typed }) => {
-            const user = await context.client.call("PUT /api/v1/users/{login}/code", { params: { login }, body: { code: typed } });
+            const user = await context.client.call("PUT /api/v1/users/{login}/code", {
+              params: { login },
+              body: { code: typed },
+            });
             return person(context, "cli.code-set", user);
           }),
         )
@@ -28,7 +31,10 @@ export const credentialCommands = (cli: Cli, run: RunCommand, language: Language
           say(language, "cli.help.pin"),
           (y) => login(y).positional("pin", { type: "string", demandOption: true }),
           run(async (context, { login, pin: typed }) => {
-            const user = await context.client.call("PUT /api/v1/users/{login}/pin", { params: { login }, body: { pin: typed } });
+            const user = await context.client.call("PUT /api/v1/users/{login}/pin", {
+              params: { login },
+              body: { pin: typed },
+            });
             return person(context, "cli.pin-set", user);
           }),
         )
@@ -41,8 +47,14 @@ export const credentialCommands = (cli: Cli, run: RunCommand, language: Language
           say(language, "cli.help.password"),
           login,
           run(async (context, { login }) => {
-            const typed = await firstLineOfInput(context, say(context.language, "cli.password-ask", { login }));
-            const user = await context.client.call("PUT /api/v1/users/{login}/password", { params: { login }, body: { password: typed } });
+            const typed = await firstLineOfInput(
+              context,
+              say(context.language, "cli.password-ask", { login }),
+            );
+            const user = await context.client.call("PUT /api/v1/users/{login}/password", {
+              params: { login },
+              body: { password: typed },
+            });
             return person(context, "cli.password-set", user);
           }),
         )
@@ -54,10 +66,18 @@ const cardVerbs = (card: Cli, run: RunCommand, language: Language): Cli =>
     .command(
       "add <login> <number>",
       say(language, "cli.help.card.add"),
-      (y) => withNumber(y).option("until", { type: "string", requiresArg: true, describe: say(language, "cli.option.until") }),
+      (y) =>
+        withNumber(y).option("until", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.until"),
+        }),
       run(async (context, { login, number, until }) => {
         const end = until === undefined ? {} : { endsAt: untilOf(context, until) };
-        const user = await context.client.call("POST /api/v1/users/{login}/cards", { params: { login }, body: { number, ...end } });
+        const user = await context.client.call("POST /api/v1/users/{login}/cards", {
+          params: { login },
+          body: { number, ...end },
+        });
         return person(context, "cli.card-added", user);
       }),
     )
@@ -66,7 +86,10 @@ const cardVerbs = (card: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.card.remove"),
       withNumber,
       run(async (context, { login, number }) => {
-        const user = await context.client.call("POST /api/v1/users/{login}/cards/remove", { params: { login }, body: { number } });
+        const user = await context.client.call("POST /api/v1/users/{login}/cards/remove", {
+          params: { login },
+          body: { number },
+        });
         return person(context, "cli.card-removed", user);
       }),
     )

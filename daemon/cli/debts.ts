@@ -11,8 +11,17 @@ function debtVerbs(debt: Cli, run: RunCommand, language: Language): Cli {
   const ofDebtor = (y: Cli) =>
     y
       .positional("login", { type: "string", demandOption: true })
-      .option("amount", { type: "string", requiresArg: true, describe: say(language, "cli.option.debt-amount") })
-      .option("reason", { type: "string", demandOption: true, requiresArg: true, describe: say(language, "debts.reason") })
+      .option("amount", {
+        type: "string",
+        requiresArg: true,
+        describe: say(language, "cli.option.debt-amount"),
+      })
+      .option("reason", {
+        type: "string",
+        demandOption: true,
+        requiresArg: true,
+        describe: say(language, "debts.reason"),
+      })
       .option("key", { type: "string", requiresArg: true, describe: say(language, "cli.option.key") });
   return debt
     .command(
@@ -40,7 +49,13 @@ async function listDebts(context: Context, all: boolean): Promise<Output> {
   const { language } = context;
   const value = await context.client.call("GET /api/v1/debts", { query: { all } });
   if (value.count === 0) return { value, lines: [say(language, "debts.none")] };
-  const heads = ["cli.head.login", "cli.head.name", "debts.standing", "payments.amount", "cli.head.id"] as const;
+  const heads = [
+    "cli.head.login",
+    "cli.head.name",
+    "debts.standing",
+    "payments.amount",
+    "cli.head.id",
+  ] as const;
   const rows = value.people.map(({ login, name, standing, amount, id }) => [
     login,
     name,
@@ -53,7 +68,10 @@ async function listDebts(context: Context, all: boolean): Promise<Output> {
     rows,
     ["left", "left", "left", "right", "left"],
   );
-  return { value, lines: [...lines, say(language, "debts.total", { n: value.count, amount: context.money(value.total) })] };
+  return {
+    value,
+    lines: [...lines, say(language, "debts.total", { n: value.count, amount: context.money(value.total) })],
+  };
 }
 
 interface SettlementOptions {
@@ -63,15 +81,25 @@ interface SettlementOptions {
   readonly key: string | undefined;
 }
 
-async function settleDebt(context: Context, how: "paid" | "written-off", options: SettlementOptions): Promise<Output> {
+async function settleDebt(
+  context: Context,
+  how: "paid" | "written-off",
+  options: SettlementOptions,
+): Promise<Output> {
   const { language } = context;
-  const { id, login, debt = 0 } = await context.client.call("GET /api/v1/users/{login}", { params: { login: options.login } });
+  const {
+    id,
+    login,
+    debt = 0,
+  } = await context.client.call("GET /api/v1/users/{login}", { params: { login: options.login } });
   const amount = options.amount === undefined ? debt : amountOf(context, options.amount);
-  if (amount === 0 && debt === 0) return { value: { settled: 0 }, lines: [say(language, "cli.no-debt", { login })], code: 1 };
+  if (amount === 0 && debt === 0)
+    return { value: { settled: 0 }, lines: [say(language, "cli.no-debt", { login })], code: 1 };
   const value = await context.client.call("POST /api/v1/debts/settlements", {
     body: { people: [{ id, amount }], how, reason: options.reason },
     once: options.key ?? context.newKey(),
   });
-  if (value.failed.length > 0) return { value, lines: value.failed.map((each) => say(language, "payouts.failed", each)), code: 1 };
+  if (value.failed.length > 0)
+    return { value, lines: value.failed.map((each) => say(language, "payouts.failed", each)), code: 1 };
   return { value, lines: [say(language, `debts.${how}.done`, { amount: context.money(value.amount) })] };
 }

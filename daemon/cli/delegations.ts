@@ -6,7 +6,9 @@ import { table } from "./table.ts";
 import { login } from "./users.ts";
 
 export const delegationCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command("delegation", say(language, "cli.help.delegation"), (delegation) => delegationVerbs(delegation, run, language));
+  cli.command("delegation", say(language, "cli.help.delegation"), (delegation) =>
+    delegationVerbs(delegation, run, language),
+  );
 
 const assistant = (y: Cli) => login(y).positional("to", { type: "string", demandOption: true });
 
@@ -23,7 +25,13 @@ const delegationVerbs = (delegation: Cli, run: RunCommand, language: Language): 
           describe: say(language, "cli.option.delegation.until"),
         }),
       run(async (context, { login, to, until }) =>
-        shown(context, await context.client.call("PUT /api/v1/users/{login}/delegations/{to}", { params: { login, to }, body: { until } })),
+        shown(
+          context,
+          await context.client.call("PUT /api/v1/users/{login}/delegations/{to}", {
+            params: { login, to },
+            body: { until },
+          }),
+        ),
       ),
     )
     .command(
@@ -31,7 +39,10 @@ const delegationVerbs = (delegation: Cli, run: RunCommand, language: Language): 
       say(language, "cli.help.delegation.list"),
       login,
       run(async (context, { login }) =>
-        shown(context, await context.client.call("GET /api/v1/users/{login}/delegations", { params: { login } })),
+        shown(
+          context,
+          await context.client.call("GET /api/v1/users/{login}/delegations", { params: { login } }),
+        ),
       ),
     )
     .command(
@@ -39,7 +50,9 @@ const delegationVerbs = (delegation: Cli, run: RunCommand, language: Language): 
       say(language, "cli.help.delegation.remove"),
       assistant,
       run(async (context, { login, to }) => {
-        const value = await context.client.call("DELETE /api/v1/users/{login}/delegations/{to}", { params: { login, to } });
+        const value = await context.client.call("DELETE /api/v1/users/{login}/delegations/{to}", {
+          params: { login, to },
+        });
         return { value, lines: [say(context.language, "cli.delegation.removed", { login, to })] };
       }),
     )

@@ -38,13 +38,21 @@ async function show(context: Context, named: string | undefined, hasLanguage: bo
       const foot = pages.join("   ");
       const terminal = named ?? (await firstTerminal(client));
       if (terminal !== undefined)
-        for await (const { lines } of client.lines("GET /api/v1/terminals/{terminal}/live", { params: { terminal } }))
+        for await (const { lines } of client.lines("GET /api/v1/terminals/{terminal}/live", {
+          params: { terminal },
+        }))
           draw({ lines, foot });
       else if (text === undefined) draw({ lines: [say(language, "cli.display.none")], foot });
-      else draw({ lines: ["Quoin", ...text.split("\n").flatMap((sentence) => ["", sentence])], ...defined({ link }) });
+      else
+        draw({
+          lines: ["Quoin", ...text.split("\n").flatMap((sentence) => ["", sentence])],
+          ...defined({ link }),
+        });
     } catch (error) {
       // The box restarts, or is about to: a person may be looking at the screen.
-      draw({ lines: [say(language, "cli.display.waits"), error instanceof Error ? error.message : String(error)] });
+      draw({
+        lines: [say(language, "cli.display.waits"), error instanceof Error ? error.message : String(error)],
+      });
     }
   }
 }

@@ -38,11 +38,16 @@ export async function lookAtMachine(
   box: "answers" | "silent" | "absent",
 ): Promise<FindingView[]> {
   const { data, io, language } = context;
-  const found = [...nodeVersion(io.nodeVersion), ...(await clock(io.clock.now(), language)), ...(await dataDirectory(data))];
+  const found = [
+    ...nodeVersion(io.nodeVersion),
+    ...(await clock(io.clock.now(), language)),
+    ...(await dataDirectory(data)),
+  ];
   for (const problem of problems) found.push(needs("config-invalid", { problem }));
   if (box === "silent") found.push(needs("no-answer", { socket: join(data, "quoin.sock") }));
   // A running box says itself what it works with; without one: what it will find.
-  if (box === "absent") found.push(needs("not-running", { data }), ...(await tools()), ...(await ports(listens)));
+  if (box === "absent")
+    found.push(needs("not-running", { data }), ...(await tools()), ...(await ports(listens)));
   return found.map(({ level, code, facts }) => ({
     level,
     code,
@@ -52,7 +57,9 @@ export async function lookAtMachine(
 }
 
 const nodeVersion = (version: string): MachineFinding[] =>
-  Number(version.replace(/^v/, "").split(".")[0]) === neededNode ? [] : [advice("node-old", { version, needed: String(neededNode) })];
+  Number(version.replace(/^v/, "").split(".")[0]) === neededNode
+    ? []
+    : [advice("node-old", { version, needed: String(neededNode) })];
 
 /** Money needs an order of events; receipts and quotas need the right day. */
 async function clock(now: number, language: Language): Promise<MachineFinding[]> {
@@ -94,7 +101,8 @@ async function tools(): Promise<MachineFinding[]> {
 async function ports(listens: Settings["listens"]): Promise<MachineFinding[]> {
   const found: MachineFinding[] = [];
   for (const { option, host, port } of listens) {
-    if (port !== 0 && !(await free(host, port))) found.push(needs("port-taken", { address: `${host}:${port}`, option }));
+    if (port !== 0 && !(await free(host, port)))
+      found.push(needs("port-taken", { address: `${host}:${port}`, option }));
   }
   return found;
 }

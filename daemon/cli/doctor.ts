@@ -11,7 +11,8 @@ export const doctorCommand = (cli: Cli, run: RunCommand, language: Language): Cl
   cli.command(
     "doctor",
     say(language, "cli.help.doctor"),
-    (y) => y.option("config", { type: "string", requiresArg: true, describe: say(language, "cli.option.config") }),
+    (y) =>
+      y.option("config", { type: "string", requiresArg: true, describe: say(language, "cli.option.config") }),
     run((context, { config }) => doctor(context, config)),
   );
 
@@ -25,7 +26,9 @@ interface DoctorAnswers {
 async function doctor(context: Context, config: string | undefined): Promise<Output> {
   const box = await askBox(context);
   const settings = context.local ? await settingsOf(context, config) : undefined;
-  const machine = settings ? await lookAtMachine(context, settings, typeof box === "string" ? box : "answers") : [];
+  const machine = settings
+    ? await lookAtMachine(context, settings, typeof box === "string" ? box : "answers")
+    : [];
   const { findings: found, devices } = typeof box === "string" ? { findings: [], devices: [] } : box;
   const findings = [...machine, ...found];
   const drivers = settings?.drivers ?? [];
@@ -51,7 +54,9 @@ async function doctor(context: Context, config: string | undefined): Promise<Out
 
 /** Plugged-in devices, and the drivers for others. */
 function equipment(language: Language, devices: readonly Device[], drivers: readonly string[]): string[] {
-  const shown = devices.map(({ name, state }) => fill(language, `cli.device-${state}` as Key, { name })).join(", ");
+  const shown = devices
+    .map(({ name, state }) => fill(language, `cli.device-${state}` as Key, { name }))
+    .join(", ");
   return [
     ...(devices.length === 0 ? [] : [say(language, "cli.doctor-devices", { devices: shown })]),
     ...(drivers.length === 0 ? [] : [say(language, "cli.doctor-drivers", { drivers: drivers.join(", ") })]),
@@ -59,7 +64,9 @@ function equipment(language: Language, devices: readonly Device[], drivers: read
 }
 
 const settingsOf = (context: Context, config: string | undefined): Promise<Settings> =>
-  context.io.settings(config, context.data).catch((error: unknown) => ({ listens: [], problems: [String(error)], drivers: [] }));
+  context.io
+    .settings(config, context.data)
+    .catch((error: unknown) => ({ listens: [], problems: [String(error)], drivers: [] }));
 
 /** A box that hangs must not hang its doctor. */
 const answerTimeoutMs = 4_000;

@@ -30,7 +30,10 @@ const grantVerbs = (grant: Cli, run: RunCommand, language: Language): Cli =>
           once: key ?? context.newKey(),
         });
         const told = { login, amount: context.money(given), day: until, balance: context.money(balance) };
-        return { value: { login, amount: given, until, balance }, lines: [say(context.language, "cli.granted", told)] };
+        return {
+          value: { login, amount: given, until, balance },
+          lines: [say(context.language, "cli.granted", told)],
+        };
       }),
     )
     .command(
@@ -39,13 +42,29 @@ const grantVerbs = (grant: Cli, run: RunCommand, language: Language): Cli =>
       (y) =>
         group(y)
           .positional("amount", { type: "string", demandOption: true })
-          .option("period", { choices: spans, default: "month" as const, describe: say(language, "cli.option.period") })
-          .option("adds", { type: "boolean", default: false, describe: say(language, "cli.option.grant-adds") }),
+          .option("period", {
+            choices: spans,
+            default: "month" as const,
+            describe: say(language, "cli.option.period"),
+          })
+          .option("adds", {
+            type: "boolean",
+            default: false,
+            describe: say(language, "cli.option.grant-adds"),
+          }),
       run(async (context, args) => {
         const amount = amountOf(context, args.amount);
         const body = { amount, span: args.period, adds: args.adds };
-        const value = await context.client.call("PUT /api/v1/grants/{group}", { params: { group: args.group }, body });
-        return { value, lines: [say(context.language, "cli.grant-set", { name: args.group, amount: context.money(amount) })] };
+        const value = await context.client.call("PUT /api/v1/grants/{group}", {
+          params: { group: args.group },
+          body,
+        });
+        return {
+          value,
+          lines: [
+            say(context.language, "cli.grant-set", { name: args.group, amount: context.money(amount) }),
+          ],
+        };
       }),
     )
     .command(
@@ -74,7 +93,9 @@ function dateOf({ language }: Context, text: string): string {
 
 function listed(context: Context, value: { readonly plans: readonly GrantPlanView[] }): Output {
   const { language } = context;
-  const head = (["group", "amount", "span", "next"] as const).map((column) => say(language, `grant.head.${column}`));
+  const head = (["group", "amount", "span", "next"] as const).map((column) =>
+    say(language, `grant.head.${column}`),
+  );
   const rows = value.plans.map(({ group: name, amount, span, next }) => [
     name,
     context.money(money(amount)),

@@ -15,8 +15,17 @@ export const guestCommands = (cli: Cli, run: RunCommand, language: Language): Cl
         (y) =>
           y
             .positional("name", { type: "string" })
-            .option("until", { type: "string", demandOption: true, requiresArg: true, describe: say(language, "cli.option.until") })
-            .option("credit", { type: "string", requiresArg: true, describe: say(language, "cli.option.credit") }),
+            .option("until", {
+              type: "string",
+              demandOption: true,
+              requiresArg: true,
+              describe: say(language, "cli.option.until"),
+            })
+            .option("credit", {
+              type: "string",
+              requiresArg: true,
+              describe: say(language, "cli.option.credit"),
+            }),
         run(async (context, { name, until, credit }) => {
           const value = await context.client.call("POST /api/v1/guests", {
             body: {
@@ -34,7 +43,11 @@ export const guestCommands = (cli: Cli, run: RunCommand, language: Language): Cl
           ]);
           return {
             value,
-            lines: [...lines, say(context.language, "guest.slip.send", { page }), say(context.language, "guest.slip.print")],
+            lines: [
+              ...lines,
+              say(context.language, "guest.slip.send", { page }),
+              say(context.language, "guest.slip.print"),
+            ],
           };
         }),
       )
@@ -43,16 +56,23 @@ export const guestCommands = (cli: Cli, run: RunCommand, language: Language): Cl
         say(language, "cli.help.guest.list"),
         (y) => y,
         run(async (context) => {
-          const value = await context.client.call("GET /api/v1/users", { query: { guests: true, limit: 1000 } });
+          const value = await context.client.call("GET /api/v1/users", {
+            query: { guests: true, limit: 1000 },
+          });
           const rows = value.users.map(({ login, name, endsAt, balance }) => [
-            ...[login, name, endsAt === undefined ? "" : context.date(endsAt)],
+            login,
+            name,
+            endsAt === undefined ? "" : context.date(endsAt),
             context.money(balance),
           ]);
           const heads = ["cli.head.login", "cli.head.name", "guest.slip.until", "thing.balance"] as const;
           const head = heads.map((key) => say(context.language, key));
           return {
             value,
-            lines: rows.length === 0 ? [say(context.language, "guest.none")] : table(head, rows, ["left", "left", "left", "right"]),
+            lines:
+              rows.length === 0
+                ? [say(context.language, "guest.none")]
+                : table(head, rows, ["left", "left", "left", "right"]),
           };
         }),
       )

@@ -4,7 +4,15 @@ import { type Fault, isFault } from "../runtime/faults.ts";
 import { faultSentence } from "../words/faults.ts";
 import { type Language, languageOf, say } from "../words/index.ts";
 import { BoxUnreachable, ProblemAnswer } from "./client.ts";
-import { type Cli, Context, type ExitCode, type Io, languageOption, type RunCommand, Usage } from "./context.ts";
+import {
+  type Cli,
+  Context,
+  type ExitCode,
+  type Io,
+  languageOption,
+  type RunCommand,
+  Usage,
+} from "./context.ts";
 import { boxCommands } from "./box.ts";
 import { clusterCommands } from "./cluster.ts";
 import { certificateCommand } from "./certificate.ts";
@@ -115,7 +123,8 @@ export async function runCli(typed: readonly string[], io: Io): Promise<ExitCode
 /** An address as the console shows it. HOST:PORT alone means http. */
 function boxAddress(text: string, language: Language): string {
   const url = URL.parse(/^(?:[^/:@]+|\[[\da-f:]+\]):\d+$/i.test(text) ? `http://${text}` : text);
-  if (url?.protocol !== "http:" && url?.protocol !== "https:") throw new Usage(say(language, "cli.usage.box", { url: text }));
+  if (url?.protocol !== "http:" && url?.protocol !== "https:")
+    throw new Usage(say(language, "cli.usage.box", { url: text }));
   return url.href;
 }
 
@@ -127,9 +136,18 @@ function grammar(argv: readonly string[], language: Language, io: Io, run: RunCo
     .option("data", { type: "string", requiresArg: true, describe: say(language, "cli.option.data") })
     .option("box", { type: "string", requiresArg: true, describe: say(language, "cli.option.box") })
     .option("token", { type: "string", requiresArg: true, describe: say(language, "cli.option.token") })
-    .option("fingerprint", { type: "string", requiresArg: true, describe: say(language, "cli.option.fingerprint") })
+    .option("fingerprint", {
+      type: "string",
+      requiresArg: true,
+      describe: say(language, "cli.option.fingerprint"),
+    })
     .option("json", { type: "boolean", describe: say(language, "cli.option.json") })
-    .option("language", { type: "string", choices: ["fr", "en"], requiresArg: true, describe: say(language, "cli.option.language") })
+    .option("language", {
+      type: "string",
+      choices: ["fr", "en"],
+      requiresArg: true,
+      describe: say(language, "cli.option.language"),
+    })
     .conflicts("box", "data")
     .implies("token", "box")
     .implies("fingerprint", "box");
@@ -152,7 +170,10 @@ function grammar(argv: readonly string[], language: Language, io: Io, run: RunCo
 }
 
 /** One sentence on stderr, or the problem as JSON on stdout, and the exit code that goes with it. */
-function explain(error: unknown, { language, json, io, data }: { language: Language; json: boolean; io: Io; data: string }): ExitCode {
+function explain(
+  error: unknown,
+  { language, json, io, data }: { language: Language; json: boolean; io: Io; data: string },
+): ExitCode {
   const tell = (sentence: string, problem: object): void => {
     if (json) io.stdout.write(`${JSON.stringify(problem)}\n`);
     else io.stderr.write(`quoin: ${sentence}\n`);
@@ -172,13 +193,18 @@ function explain(error: unknown, { language, json, io, data }: { language: Langu
     return 2;
   }
   const detail = faultSentence(language, "bug");
-  tell(`${detail}\n${error instanceof Error ? (error.stack ?? error.message) : String(error)}`, { kind: "fault", code: "bug", detail });
+  tell(`${detail}\n${error instanceof Error ? (error.stack ?? error.message) : String(error)}`, {
+    kind: "fault",
+    code: "bug",
+    detail,
+  });
   return 3;
 }
 
 /** Sentence for a fault, with its own words where they say more than its code: the address that answers, the file that is broken. */
 function faultTold(fault: Fault, language: Language, data: string): string {
-  if (fault instanceof UnknownCertificate) return say(language, "cli.no-box.certificate", { where: fault.where, print: fault.fingerprint });
+  if (fault instanceof UnknownCertificate)
+    return say(language, "cli.no-box.certificate", { where: fault.where, print: fault.fingerprint });
   if (fault instanceof BoxUnreachable) {
     const sentence = say(language, `cli.no-box.${fault.how}`, { where: fault.where });
     return fault.how === "silent" && !fault.where.includes("://")

@@ -13,7 +13,10 @@ export const listed = (text: string): string[] =>
     .filter((part) => part !== "");
 
 /** Reads a line for each question: at a terminal without an echo, else from the pipe. Missing lines are "". */
-export async function linesOfInput(context: Context, questions: readonly string[]): Promise<readonly string[]> {
+export async function linesOfInput(
+  context: Context,
+  questions: readonly string[],
+): Promise<readonly string[]> {
   const { stdin, stderr } = context.io;
   const atTerminal = stdin.isTTY === true;
   const ask = (question = ""): void => void (atTerminal && stderr.write(question));

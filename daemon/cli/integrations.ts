@@ -15,7 +15,9 @@ export const integrationCommands = (cli: Cli, run: RunCommand, language: Languag
   cli
     .command("api-key", say(language, "cli.help.api-key"), (keys) => keyCommands(keys, run, language))
     .command("webhook", say(language, "cli.help.webhook"), (hooks) => webhookCommands(hooks, run, language))
-    .command("job-field", say(language, "cli.help.job-field"), (fields) => fieldCommands(fields, run, language))
+    .command("job-field", say(language, "cli.help.job-field"), (fields) =>
+      fieldCommands(fields, run, language),
+    )
     .command("approval", say(language, "cli.help.approval"), (acts) => approvalCommands(acts, run, language));
 
 const name = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
@@ -24,7 +26,8 @@ const name = (y: Cli) => y.positional("name", { type: "string", demandOption: tr
 function known<T extends string>({ language }: Context, text: string, all: readonly T[]): T[] {
   const words = listed(text);
   const found = all.filter((each) => words.includes(each));
-  if (found.length < words.length || found.length === 0) throw new Usage(say(language, "cli.option.scopes", { scopes: all.join(", ") }));
+  if (found.length < words.length || found.length === 0)
+    throw new Usage(say(language, "cli.option.scopes", { scopes: all.join(", ") }));
   return found;
 }
 
@@ -36,10 +39,16 @@ const keyCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
       (y) =>
         name(y)
           .option("scopes", {
-            ...{ type: "string", requiresArg: true, default: "read" },
+            type: "string",
+            requiresArg: true,
+            default: "read",
             describe: say(language, "cli.option.scopes", { scopes: keyScopes.join(", ") }),
           })
-          .option("until", { type: "string", requiresArg: true, describe: say(language, "cli.option.until") }),
+          .option("until", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.until"),
+          }),
       run(async (context, { name: key, scopes, until }) => {
         const end = until === undefined ? {} : { endsAt: untilOf(context, until) };
         const value = await context.client.call("POST /api/v1/api-keys", {
@@ -55,10 +64,14 @@ const keyCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
       run(async (context) => {
         const value = await context.client.call("GET /api/v1/api-keys", {});
         const rows = value.keys.map(({ name: key, scopes, seenAt, endsAt }) => [
-          ...[key, scopes.join(", "), seenAt === undefined ? say(context.language, "key.never") : context.date(seenAt)],
+          key,
+          scopes.join(", "),
+          seenAt === undefined ? say(context.language, "key.never") : context.date(seenAt),
           endsAt === undefined ? "" : context.date(endsAt),
         ]);
-        const heads = (["key.name", "key.scopes", "key.seen", "key.end"] as const).map((key) => say(context.language, key));
+        const heads = (["key.name", "key.scopes", "key.seen", "key.end"] as const).map((key) =>
+          say(context.language, key),
+        );
         return { value, lines: table(heads, rows) };
       }),
     )
@@ -81,9 +94,12 @@ const webhookCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
       "add <url>",
       say(language, "cli.help.webhook.add"),
       (y) =>
-        y
-          .positional("url", { type: "string", demandOption: true })
-          .option("topics", { type: "string", requiresArg: true, default: "jobs,money", describe: say(language, "cli.option.topics") }),
+        y.positional("url", { type: "string", demandOption: true }).option("topics", {
+          type: "string",
+          requiresArg: true,
+          default: "jobs,money",
+          describe: say(language, "cli.option.topics"),
+        }),
       run(async (context, { url, topics }) => {
         const body = { url, topics: known(context, topics, webhookTopics) };
         const value = await context.client.call("POST /api/v1/webhooks", { body });
@@ -96,8 +112,19 @@ const webhookCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
       (y) => y,
       run(async (context) => {
         const value = await context.client.call("GET /api/v1/webhooks", {});
-        const rows = value.webhooks.map((each) => [each.id, each.url, each.topics.join(", "), stateOf(context, each)]);
-        return { value, lines: table(["ID", say(context.language, "hook.url"), say(context.language, "hook.topics"), ""], rows) };
+        const rows = value.webhooks.map((each) => [
+          each.id,
+          each.url,
+          each.topics.join(", "),
+          stateOf(context, each),
+        ]);
+        return {
+          value,
+          lines: table(
+            ["ID", say(context.language, "hook.url"), say(context.language, "hook.topics"), ""],
+            rows,
+          ),
+        };
       }),
     )
     .command("test <id>", say(language, "cli.help.webhook.test"), hook, run(testWebhook))
@@ -115,14 +142,24 @@ const webhookCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
 function stateOf(context: Context, { failure }: WebhookView): string {
   const { language } = context;
   if (!failure) return say(language, "hook.works");
-  const why = failure.status === undefined ? (failure.problem ?? say(language, "hook.no-answer")) : `HTTP ${failure.status}`;
-  return say(language, "hook.fails", { at: context.date(failure.since), why, next: context.date(failure.next) });
+  const why =
+    failure.status === undefined
+      ? (failure.problem ?? say(language, "hook.no-answer"))
+      : `HTTP ${failure.status}`;
+  return say(language, "hook.fails", {
+    at: context.date(failure.since),
+    why,
+    next: context.date(failure.next),
+  });
 }
 
 async function testWebhook({ client, language }: Context, { id }: { readonly id: string }): Promise<Output> {
   const value = await client.call("POST /api/v1/webhooks/{hook}/send", { params: { hook: id }, body: {} });
-  const why = value.status === undefined ? (value.problem ?? say(language, "hook.no-answer")) : `HTTP ${value.status}`;
-  const line = value.taken ? say(language, "hook.taken", { status: value.status ?? "" }) : say(language, "hook.not-taken", { why });
+  const why =
+    value.status === undefined ? (value.problem ?? say(language, "hook.no-answer")) : `HTTP ${value.status}`;
+  const line = value.taken
+    ? say(language, "hook.taken", { status: value.status ?? "" })
+    : say(language, "hook.not-taken", { why });
   return { value, lines: [line], code: value.taken ? 0 : 1 };
 }
 
@@ -133,12 +170,24 @@ const fieldCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.job-field.set"),
       (y) =>
         name(y)
-          .option("title", { type: "string", requiresArg: true, describe: say(language, "cli.option.field-title") })
+          .option("title", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.field-title"),
+          })
           .option("required", { type: "boolean", describe: say(language, "cli.option.field-required") })
-          .option("choices", { type: "string", requiresArg: true, describe: say(language, "cli.option.field-choices") }),
+          .option("choices", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.field-choices"),
+          }),
       run(async (context, { name: field, title, required, choices }) => {
         const { fields } = await context.client.call("GET /api/v1/job-fields", {});
-        const before = fields.find((each) => each.name === field) ?? { name: field, title: field, required: false };
+        const before = fields.find((each) => each.name === field) ?? {
+          name: field,
+          title: field,
+          required: false,
+        };
         const after = {
           ...before,
           ...defined({ title, required }),
@@ -146,7 +195,10 @@ const fieldCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
         };
         const isNew = fields.every((each) => each.name !== field);
         const all = isNew ? [...fields, after] : fields.map((each) => (each.name === field ? after : each));
-        return fieldLines(context, await context.client.call("PUT /api/v1/job-fields", { body: { fields: all } }));
+        return fieldLines(
+          context,
+          await context.client.call("PUT /api/v1/job-fields", { body: { fields: all } }),
+        );
       }),
     )
     .command(
@@ -162,7 +214,10 @@ const fieldCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
       run(async (context, { name: field }) => {
         const { fields } = await context.client.call("GET /api/v1/job-fields", {});
         const rest = fields.filter((each) => each.name !== field);
-        return fieldLines(context, await context.client.call("PUT /api/v1/job-fields", { body: { fields: rest } }));
+        return fieldLines(
+          context,
+          await context.client.call("PUT /api/v1/job-fields", { body: { fields: rest } }),
+        );
       }),
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
@@ -177,8 +232,15 @@ interface Fields {
 }
 
 function fieldLines({ language }: Context, value: Fields): Output {
-  const heads = (["field.key", "field.title", "field.required", "field.choices"] as const).map((key) => say(language, key));
-  const rows = value.fields.map(({ name: key, title, required, choices = [] }) => [key, title, required ? "✓" : "", choices.join(", ")]);
+  const heads = (["field.key", "field.title", "field.required", "field.choices"] as const).map((key) =>
+    say(language, key),
+  );
+  const rows = value.fields.map(({ name: key, title, required, choices = [] }) => [
+    key,
+    title,
+    required ? "✓" : "",
+    choices.join(", "),
+  ]);
   return { value, lines: table(heads, rows) };
 }
 
@@ -190,8 +252,18 @@ const approvalCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.approval.limits"),
       (y) =>
         y
-          .option("amount", { type: "string", requiresArg: true, default: "0", describe: say(language, "cli.option.approval-amount") })
-          .option("people", { type: "string", requiresArg: true, default: "0", describe: say(language, "cli.option.approval-people") }),
+          .option("amount", {
+            type: "string",
+            requiresArg: true,
+            default: "0",
+            describe: say(language, "cli.option.approval-amount"),
+          })
+          .option("people", {
+            type: "string",
+            requiresArg: true,
+            default: "0",
+            describe: say(language, "cli.option.approval-people"),
+          }),
       run(async (context, { amount, people }) => {
         const body = { amount: amountOf(context, amount), people: Number(people) };
         const value = await context.client.call("PUT /api/v1/approvals", { body });
@@ -203,12 +275,21 @@ const approvalCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.approval.refuse"),
       (y) => y.positional("id", { type: "string", demandOption: true }),
       run(async (context, { id }) => {
-        const value = await context.client.call("POST /api/v1/approvals/{act}", { params: { act: id }, body: { approved: false } });
-        return { value, lines: [say(context.language, "approval.state.refused", { judge: value.judge ?? "" })] };
+        const value = await context.client.call("POST /api/v1/approvals/{act}", {
+          params: { act: id },
+          body: { approved: false },
+        });
+        return {
+          value,
+          lines: [say(context.language, "approval.state.refused", { judge: value.judge ?? "" })],
+        };
       }),
     );
 
-const limitLine = (context: Context, { amount, people }: { readonly amount: number; readonly people: number }): string =>
+const limitLine = (
+  context: Context,
+  { amount, people }: { readonly amount: number; readonly people: number },
+): string =>
   [
     `${say(context.language, "approval.amount")} ${context.money(money(amount))}`,
     `${say(context.language, "approval.people")} ${people}`,
@@ -218,7 +299,10 @@ async function listApprovals(context: Context): Promise<Output> {
   const { client, language } = context;
   const value = await client.call("GET /api/v1/approvals", {});
   const rows = value.acts.map((act) => [
-    ...[act.id, say(language, `approval.kind.${act.kind}`), act.by, String(act.people)],
+    act.id,
+    say(language, `approval.kind.${act.kind}`),
+    act.by,
+    String(act.people),
     act.amount === undefined ? "" : context.money(money(act.amount)),
     say(language, `approval.state.${act.state}`, { at: context.date(act.until), judge: act.judge ?? "" }),
   ]);

@@ -29,9 +29,21 @@ export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
             .option("state", { choices: jobEnds, describe: say(language, "cli.option.ended-as") })
             .option("held", { type: "boolean", describe: say(language, "cli.option.held") })
             .option("unclaimed", { type: "boolean", describe: say(language, "cli.option.unclaimed") })
-            .option("ended", { type: "boolean", describe: say(language, "cli.option.ended"), conflicts: ["held", "unclaimed"] })
-            .option("review", { type: "boolean", describe: say(language, "cli.option.review"), conflicts: ["held", "unclaimed"] })
-            .option("user", { type: "string", requiresArg: true, describe: say(language, "cli.option.user") }),
+            .option("ended", {
+              type: "boolean",
+              describe: say(language, "cli.option.ended"),
+              conflicts: ["held", "unclaimed"],
+            })
+            .option("review", {
+              type: "boolean",
+              describe: say(language, "cli.option.review"),
+              conflicts: ["held", "unclaimed"],
+            })
+            .option("user", {
+              type: "string",
+              requiresArg: true,
+              describe: say(language, "cli.option.user"),
+            }),
         run(async (context, { held, unclaimed, ended, review, user, state, printer, day }) => {
           const found = await context.client.call("GET /api/v1/jobs", {
             query: {
@@ -44,7 +56,15 @@ export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
               ...narrowing(context, { printer, day }),
             },
           });
-          return { value: found, lines: listed(context, found.jobs, found.total, ended || review || state ? endedColumns : liveColumns) };
+          return {
+            value: found,
+            lines: listed(
+              context,
+              found.jobs,
+              found.total,
+              ended || review || state ? endedColumns : liveColumns,
+            ),
+          };
         }),
       )
       .command(
@@ -52,7 +72,10 @@ export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
         say(language, "cli.help.job.show"),
         withId,
         run(async (context, { id }) => {
-          const found = await context.client.call("GET /api/v1/jobs/{job}", { params: { job: id }, query: {} });
+          const found = await context.client.call("GET /api/v1/jobs/{job}", {
+            params: { job: id },
+            query: {},
+          });
           return { value: found, lines: shown(context, found) };
         }),
       )
@@ -61,19 +84,36 @@ export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
         say(language, "cli.help.job.release"),
         (y) =>
           withId(y)
-            .option("printer", { type: "string", demandOption: true, requiresArg: true, describe: say(language, "cli.option.printer") })
-            .option("activity", { type: "string", requiresArg: true, describe: say(language, "cli.option.job-activity") })
+            .option("printer", {
+              type: "string",
+              demandOption: true,
+              requiresArg: true,
+              describe: say(language, "cli.option.printer"),
+            })
+            .option("activity", {
+              type: "string",
+              requiresArg: true,
+              describe: say(language, "cli.option.job-activity"),
+            })
             .option("wait", { type: "boolean", default: true, describe: say(language, "cli.option.wait") }),
         run(async (context, { id, wait, ...order }) => {
           const { printer } = order;
-          const job = await context.client.call("GET /api/v1/jobs/{job}", { params: { job: id }, query: { printer } });
+          const job = await context.client.call("GET /api/v1/jobs/{job}", {
+            params: { job: id },
+            query: { printer },
+          });
           return release(context, job, order, wait).catch(goneMeanwhile);
         }),
       )
       .command(
         "delete <id>",
         say(language, "cli.help.job.delete"),
-        (y) => withId(y).option("reason", { type: "string", requiresArg: true, describe: say(language, "cli.option.reason") }),
+        (y) =>
+          withId(y).option("reason", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.reason"),
+          }),
         run(async (context, { id, reason }) => {
           const value = await context.client.call("DELETE /api/v1/jobs/{job}", {
             params: { job: id },
@@ -97,10 +137,21 @@ export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
         (y) =>
           withId(y)
             .positional("login", { type: "string", demandOption: true })
-            .option("reason", { type: "string", demandOption: true, requiresArg: true, describe: say(language, "cli.option.reason") }),
+            .option("reason", {
+              type: "string",
+              demandOption: true,
+              requiresArg: true,
+              describe: say(language, "cli.option.reason"),
+            }),
         run(async (context, { id, login, reason }) => {
-          const value = await context.client.call("POST /api/v1/jobs/{job}/assignment", { params: { job: id }, body: { login, reason } });
-          return { value, lines: [say(context.language, "cli.job-assigned", { number: numberOf(value), login })] };
+          const value = await context.client.call("POST /api/v1/jobs/{job}/assignment", {
+            params: { job: id },
+            body: { login, reason },
+          });
+          return {
+            value,
+            lines: [say(context.language, "cli.job-assigned", { number: numberOf(value), login })],
+          };
         }),
       )
       .command(
@@ -114,8 +165,14 @@ export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
             describe: say(language, "cli.option.printer"),
           }),
         run(async (context, { id, printer }) => {
-          const value = await context.client.call("POST /api/v1/jobs/{job}/queue", { params: { job: id }, body: { printer } });
-          return { value, lines: [say(context.language, "acts.job.moved.printer", { title: value.title, printer })] };
+          const value = await context.client.call("POST /api/v1/jobs/{job}/queue", {
+            params: { job: id },
+            body: { printer },
+          });
+          return {
+            value,
+            lines: [say(context.language, "acts.job.moved.printer", { title: value.title, printer })],
+          };
         }),
       )
       .command(
@@ -123,10 +180,27 @@ export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
         say(language, "cli.help.job.refund"),
         (y) =>
           withId(y)
-            .option("amount", { type: "string", requiresArg: true, describe: say(language, "cli.option.refund-amount") })
-            .option("pages", { type: "string", requiresArg: true, describe: say(language, "cli.option.refund-pages") })
-            .option("color", { type: "string", requiresArg: true, describe: say(language, "cli.option.refund-color") })
-            .option("reason", { type: "string", demandOption: true, requiresArg: true, describe: say(language, "cli.option.reason") }),
+            .option("amount", {
+              type: "string",
+              requiresArg: true,
+              describe: say(language, "cli.option.refund-amount"),
+            })
+            .option("pages", {
+              type: "string",
+              requiresArg: true,
+              describe: say(language, "cli.option.refund-pages"),
+            })
+            .option("color", {
+              type: "string",
+              requiresArg: true,
+              describe: say(language, "cli.option.refund-color"),
+            })
+            .option("reason", {
+              type: "string",
+              demandOption: true,
+              requiresArg: true,
+              describe: say(language, "cli.option.reason"),
+            }),
         run(refundJob),
       )
       .command(
@@ -158,7 +232,11 @@ async function release(
     once: context.newKey(),
   });
   const value = { ...before, ...reserved };
-  if (!wait) return { value, lines: [say(language, "cli.job-released", { printer, reserved: context.money(reserved.reserved) })] };
+  if (!wait)
+    return {
+      value,
+      lines: [say(language, "cli.job-released", { printer, reserved: context.money(reserved.reserved) })],
+    };
   const until = io.clock.monotonic() + releaseWaitMs;
   while (io.clock.monotonic() < until) {
     const now = await client.call("GET /api/v1/jobs/{job}", { params: { job }, query: {} });
@@ -176,7 +254,12 @@ function goneMeanwhile(error: unknown): never {
 }
 
 function ended(context: Context, job: JobView): Output {
-  const lines = [say(context.language, "cli.job-printed", { n: job.impressions ?? 0, charged: context.money(job.charged ?? 0) })];
+  const lines = [
+    say(context.language, "cli.job-printed", {
+      n: job.impressions ?? 0,
+      charged: context.money(job.charged ?? 0),
+    }),
+  ];
   if (job.review !== undefined) lines.push(reviewOf(context.language, job.review));
   return { value: job, lines, code: job.state === "completed" ? 0 : 1 };
 }
@@ -185,7 +268,8 @@ function ended(context: Context, job: JobView): Output {
 const reviewOf = (language: Language, review: string): string => reviewSentence(language, review) ?? review;
 
 /** Number of the job, as it is typed. */
-const numberOf = ({ number, box }: JobView): string => (box === undefined ? String(number) : `${number}@${box}`);
+const numberOf = ({ number, box }: JobView): string =>
+  box === undefined ? String(number) : `${number}@${box}`;
 
 interface Column {
   readonly head: Key;
@@ -205,10 +289,18 @@ const liveColumns: readonly Column[] = [
 const endedColumns: readonly Column[] = [
   ...liveColumns,
   { head: "cli.head.ended", cell: (job, context) => context.date(job.endedAt ?? 0) },
-  { head: "cli.head.review", cell: (job, { language }) => (job.review === undefined ? "" : reviewOf(language, job.review)) },
+  {
+    head: "cli.head.review",
+    cell: (job, { language }) => (job.review === undefined ? "" : reviewOf(language, job.review)),
+  },
 ];
 
-function listed(context: Context, jobs: readonly JobView[], total: number, shown: readonly Column[]): string[] {
+function listed(
+  context: Context,
+  jobs: readonly JobView[],
+  total: number,
+  shown: readonly Column[],
+): string[] {
   const { language } = context;
   if (jobs.length === 0) return [say(language, "cli.no-jobs")];
   return [
@@ -229,7 +321,8 @@ function priceOf(context: Context, job: JobView): string {
 
 /** A line of the list fits a console. */
 const longestTitle = 40;
-const shortened = (title: string): string => (title.length > longestTitle ? `${title.slice(0, longestTitle - 1)}…` : title);
+const shortened = (title: string): string =>
+  title.length > longestTitle ? `${title.slice(0, longestTitle - 1)}…` : title;
 
 function shown(context: Context, job: JobView & { readonly givenBack?: number }): string[] {
   const { language } = context;
@@ -244,7 +337,9 @@ function shown(context: Context, job: JobView & { readonly givenBack?: number })
     job.endedAt === undefined ? undefined : [say(language, "cli.head.ended"), context.date(job.endedAt)],
     job.printer === undefined ? undefined : [say(language, "thing.printer"), job.printer],
     job.activity === undefined ? undefined : [say(language, "admin.job.activity"), job.activity],
-    job.namedActivity === undefined ? undefined : [say(language, "admin.job.named-activity"), job.namedActivity],
+    job.namedActivity === undefined
+      ? undefined
+      : [say(language, "admin.job.named-activity"), job.namedActivity],
     job.impressions === undefined ? undefined : [say(language, "cli.head.pages"), String(job.impressions)],
     job.price === undefined ? undefined : [say(language, "cli.head.price"), context.money(job.price)],
     job.charged === undefined ? undefined : [say(language, "money.charge"), context.money(job.charged)],
@@ -262,18 +357,29 @@ interface RefundOptions {
   readonly reason: string;
 }
 
-async function refundJob(context: Context, { id, amount, pages, color, reason }: RefundOptions): Promise<Output> {
-  const count = (typed: string | undefined): number | undefined => (typed === undefined ? undefined : Number(typed));
+async function refundJob(
+  context: Context,
+  { id, amount, pages, color, reason }: RefundOptions,
+): Promise<Output> {
+  const count = (typed: string | undefined): number | undefined =>
+    typed === undefined ? undefined : Number(typed);
   const size = defined({
     amount: amount === undefined ? undefined : amountOf(context, amount),
     pages: count(pages),
     colorPages: count(color),
   });
-  const value = await context.client.call("PUT /api/v1/jobs/{job}/refund", { params: { job: id }, body: { ...size, reason } });
+  const value = await context.client.call("PUT /api/v1/jobs/{job}/refund", {
+    params: { job: id },
+    body: { ...size, reason },
+  });
   const { language } = context;
   const lines = [
-    ...(value.givenBack > 0 ? [say(language, "cli.job-refunded", { number: id, amount: context.money(value.givenBack) })] : []),
-    ...(value.givenBack === 0 || (pages ?? color) !== undefined ? [say(language, "cli.job-refunded-pages", { n: value.pages })] : []),
+    ...(value.givenBack > 0
+      ? [say(language, "cli.job-refunded", { number: id, amount: context.money(value.givenBack) })]
+      : []),
+    ...(value.givenBack === 0 || (pages ?? color) !== undefined
+      ? [say(language, "cli.job-refunded-pages", { n: value.pages })]
+      : []),
   ];
   return { value, lines };
 }

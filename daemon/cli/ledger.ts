@@ -28,9 +28,11 @@ export const ledgerCommands = (cli: Cli, run: RunCommand, language: Language): C
         "statement <login>",
         say(language, "cli.help.ledger.statement"),
         (y) =>
-          y
-            .positional("login", { type: "string", demandOption: true })
-            .option("limit", { type: "string", requiresArg: true, describe: say(language, "cli.option.limit") }),
+          y.positional("login", { type: "string", demandOption: true }).option("limit", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.limit"),
+          }),
         run(async (context, { login, limit }) => {
           const found = await context.client.call("GET /api/v1/ledger/statements/{login}", {
             params: { login },
@@ -42,24 +44,39 @@ export const ledgerCommands = (cli: Cli, run: RunCommand, language: Language): C
       .command(
         "archive <year> <file>",
         say(language, "cli.help.ledger.archive"),
-        (y) => y.positional("year", { type: "string", demandOption: true }).positional("file", { type: "string", demandOption: true }),
+        (y) =>
+          y
+            .positional("year", { type: "string", demandOption: true })
+            .positional("file", { type: "string", demandOption: true }),
         run(async (context, { year, file }) => {
           await context.client.save("GET /api/v1/ledger/archive", { query: { year } }, file);
-          return { value: { year: Number(year), file }, lines: [say(context.language, "cli.archived", { file })] };
+          return {
+            value: { year: Number(year), file },
+            lines: [say(context.language, "cli.archived", { file })],
+          };
         }),
       )
       .command(
         "vat [due]",
         say(language, "cli.help.ledger.vat"),
         (y) =>
-          y
-            .positional("due", { choices: ["print", "payment"] as const })
-            .option("rate", { type: "string", requiresArg: true, describe: say(language, "cli.option.vat-rate") }),
+          y.positional("due", { choices: ["print", "payment"] as const }).option("rate", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.vat-rate"),
+          }),
         run(async (context, { due, rate }) => {
           const { version: _seen, ...before } = await context.client.call("GET /api/v1/ledger/vat-rule", {});
-          const permille = rate === undefined ? before.permille : Math.round(Number(rate.replace(",", ".")) * 10);
-          const rule = due === undefined ? before : await context.client.call("PUT /api/v1/ledger/vat-rule", { body: { due, permille } });
-          return { value: rule, lines: [say(context.language, `vat.due.${rule.due}`, { percent: rule.permille / 10 })] };
+          const permille =
+            rate === undefined ? before.permille : Math.round(Number(rate.replace(",", ".")) * 10);
+          const rule =
+            due === undefined
+              ? before
+              : await context.client.call("PUT /api/v1/ledger/vat-rule", { body: { due, permille } });
+          return {
+            value: rule,
+            lines: [say(context.language, `vat.due.${rule.due}`, { percent: rule.permille / 10 })],
+          };
         }),
       )
       .demandCommand(1, say(language, "cli.usage.verb")),
@@ -93,7 +110,8 @@ async function verify(context: Context): Promise<Output> {
   const verdict = await context.client
     .call("GET /api/v1/ledger/verification", {})
     .catch((error: unknown) => stoppedBooks(context, error).then(verified, brokenFromTheStart));
-  if (verdict.ok) return { value: verdict, lines: [say(context.language, "ledger.right", { n: verdict.rows ?? 0 })] };
+  if (verdict.ok)
+    return { value: verdict, lines: [say(context.language, "ledger.right", { n: verdict.rows ?? 0 })] };
   return { value: verdict, lines: [verdict.sentence ?? ""], code: 1 };
 }
 

@@ -21,11 +21,31 @@ const quotaVerbs = (quota: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.quota.set"),
       (y) =>
         y
-          .positional("who", { type: "string", demandOption: true, describe: say(language, "cli.option.who") })
-          .option("pages", { type: "string", requiresArg: true, describe: say(language, "cli.option.quota-pages") })
-          .option("color", { type: "string", requiresArg: true, describe: say(language, "cli.option.quota-color") })
-          .option("amount", { type: "string", requiresArg: true, describe: say(language, "cli.option.quota-amount") })
-          .option("period", { choices: spans, default: "month" as const, describe: say(language, "cli.option.period") })
+          .positional("who", {
+            type: "string",
+            demandOption: true,
+            describe: say(language, "cli.option.who"),
+          })
+          .option("pages", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.quota-pages"),
+          })
+          .option("color", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.quota-color"),
+          })
+          .option("amount", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.quota-amount"),
+          })
+          .option("period", {
+            choices: spans,
+            default: "month" as const,
+            describe: say(language, "cli.option.period"),
+          })
           .option("sheets", { type: "boolean", default: false, describe: say(language, "cli.option.sheets") })
           .option("now", { type: "boolean", default: false, describe: say(language, "cli.option.now") }),
       run(async (context, { who, pages, color, amount, period, sheets, now }) => {
@@ -34,7 +54,9 @@ const quotaVerbs = (quota: Cli, run: RunCommand, language: Language): Cli =>
           ...(pages === undefined ? {} : { pages: countOf(context, pages) }),
           ...(color === undefined ? {} : { color: countOf(context, color) }),
           ...(amount === undefined ? {} : { amount: amountOf(context, amount) }),
-          ...{ span: period, sheets, now },
+          span: period,
+          sheets,
+          now,
         };
         const value = await context.client.call("PUT /api/v1/quotas/{kind}/{name}", { params, body });
         return { value, lines: [say(context.language, "cli.quota-set", { name: value.name })] };
@@ -43,15 +65,27 @@ const quotaVerbs = (quota: Cli, run: RunCommand, language: Language): Cli =>
     .command(
       "show <who>",
       say(language, "cli.help.quota.show"),
-      (y) => y.positional("who", { type: "string", demandOption: true, describe: say(language, "cli.option.who") }),
+      (y) =>
+        y.positional("who", {
+          type: "string",
+          demandOption: true,
+          describe: say(language, "cli.option.who"),
+        }),
       run(async (context, { who }) => shown(context, who)),
     )
     .command(
       "reset <who>",
       say(language, "cli.help.quota.reset"),
-      (y) => y.positional("who", { type: "string", demandOption: true, describe: say(language, "cli.option.who") }),
+      (y) =>
+        y.positional("who", {
+          type: "string",
+          demandOption: true,
+          describe: say(language, "cli.option.who"),
+        }),
       run(async (context, { who }) => {
-        await context.client.call("POST /api/v1/quotas/{kind}/{name}/reset", { params: ownerIn(context, who) });
+        await context.client.call("POST /api/v1/quotas/{kind}/{name}/reset", {
+          params: ownerIn(context, who),
+        });
         return shown(context, who);
       }),
     )
@@ -63,11 +97,14 @@ async function shown(context: Context, who: string): Promise<Output> {
   const { lines } = await context.client.call("GET /api/v1/quotas/{kind}/{name}", { params });
   const own = lines.filter(({ kind }) => kind === params.kind);
   const value = {
-    ...Object.fromEntries(own.map(({ unit, used, limit }) => [unit === "sheets" ? "pages" : unit, { used, limit }])),
+    ...Object.fromEntries(
+      own.map(({ unit, used, limit }) => [unit === "sheets" ? "pages" : unit, { used, limit }]),
+    ),
     ...(own[0] ? { until: own[0].next } : {}),
   };
   const { language } = context;
-  const amount = (unit: QuotaLineView["unit"], n: number): string => (unit === "amount" ? context.money(money(n)) : String(n));
+  const amount = (unit: QuotaLineView["unit"], n: number): string =>
+    unit === "amount" ? context.money(money(n)) : String(n);
   const rows = lines.map(({ name, unit, used, limit, next }) => [
     name,
     say(language, `quota.unit.${unit}`),
@@ -75,14 +112,25 @@ async function shown(context: Context, who: string): Promise<Output> {
     amount(unit, limit),
     next,
   ]);
-  const head = (["who", "unit", "used", "limit", "next"] as const).map((column) => say(language, `quota.head.${column}`));
-  return { value, lines: rows.length === 0 ? [say(language, "cli.no-quota")] : table(head, rows, ["left", "left", "right", "right"]) };
+  const head = (["who", "unit", "used", "limit", "next"] as const).map((column) =>
+    say(language, `quota.head.${column}`),
+  );
+  return {
+    value,
+    lines:
+      rows.length === 0
+        ? [say(language, "cli.no-quota")]
+        : table(head, rows, ["left", "left", "right", "right"]),
+  };
 }
 
 const kinds = ["user", "group", "department", "activity"] as const;
 
 /** `user:amelie`, `department:Physics`. */
-function ownerIn({ language }: Context, text: string): { readonly kind: (typeof kinds)[number]; readonly name: string } {
+function ownerIn(
+  { language }: Context,
+  text: string,
+): { readonly kind: (typeof kinds)[number]; readonly name: string } {
   const [, typed, name = ""] = /^([a-z]+):(.+)$/s.exec(text.trim()) ?? [];
   const kind = kinds.find((each) => each === typed);
   if (kind === undefined || name.trim() === "") throw new Usage(say(language, "cli.usage.who", { text }));
@@ -101,10 +149,18 @@ const rightVerbs = (right: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.right.set"),
       (y) =>
         y
-          .positional("group", { type: "string", demandOption: true, describe: say(language, "cli.option.right-group") })
+          .positional("group", {
+            type: "string",
+            demandOption: true,
+            describe: say(language, "cli.option.right-group"),
+          })
           .positional("function", { choices: functions, demandOption: true })
           .positional("tick", { choices: ["yes", "no", "none"] as const, demandOption: true })
-          .option("printer", { type: "string", requiresArg: true, describe: say(language, "cli.option.right-printer") })
+          .option("printer", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.right-printer"),
+          })
           .option("printer-group", {
             type: "string",
             requiresArg: true,
@@ -122,12 +178,17 @@ const rightVerbs = (right: Cli, run: RunCommand, language: Language): Cli =>
       "show <login>",
       say(language, "cli.help.right.show"),
       (y) =>
-        y
-          .positional("login", { type: "string", demandOption: true })
-          .option("printer", { type: "string", requiresArg: true, describe: say(language, "cli.option.right-printer") }),
+        y.positional("login", { type: "string", demandOption: true }).option("printer", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.right-printer"),
+        }),
       run(async (context, { login, printer }) => {
         const query = printer === undefined ? {} : { printer };
-        const value = await context.client.call("GET /api/v1/users/{login}/rights", { params: { login }, query });
+        const value = await context.client.call("GET /api/v1/users/{login}/rights", {
+          params: { login },
+          query,
+        });
         const rows = value.rights.map(({ function: name, allowed, group = "" }) => [
           name,
           say(context.language, allowed ? "cli.yes" : "cli.no"),
@@ -143,16 +204,21 @@ const rightVerbs = (right: Cli, run: RunCommand, language: Language): Cli =>
       run(async (context) => {
         const { rights } = await context.client.call("GET /api/v1/rights", {});
         const rows = rights.flatMap(({ group, all, printerGroups = {}, printers }) =>
-          [["", all] as const, ...Object.entries(printerGroups), ...Object.entries(printers)].map(([printer, ticks]) => [
-            group,
-            printer,
-            Object.entries(ticks)
-              .map(([name, tick]) => `${name} ${say(context.language, tick ? "cli.yes" : "cli.no")}`)
-              .join(", "),
-          ]),
+          [["", all] as const, ...Object.entries(printerGroups), ...Object.entries(printers)].map(
+            ([printer, ticks]) => [
+              group,
+              printer,
+              Object.entries(ticks)
+                .map(([name, tick]) => `${name} ${say(context.language, tick ? "cli.yes" : "cli.no")}`)
+                .join(", "),
+            ],
+          ),
         );
         const head = [say(context.language, "quota.head.who"), say(context.language, "thing.printer"), ""];
-        return { value: { rights }, lines: rows.length === 0 ? [say(context.language, "cli.no-rights")] : table(head, rows) };
+        return {
+          value: { rights },
+          lines: rows.length === 0 ? [say(context.language, "cli.no-rights")] : table(head, rows),
+        };
       }),
     )
     .demandCommand(1, say(language, "cli.usage.verb"));

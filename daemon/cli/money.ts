@@ -21,7 +21,11 @@ export const moneyCommands = (cli: Cli, run: RunCommand, language: Language): Cl
         return {
           value: { login, amount: paid, balance, ...(alone ? { alone } : {}) },
           lines: [
-            say(context.language, "cli.topped-up", { login, amount: context.money(paid), balance: context.money(balance) }),
+            say(context.language, "cli.topped-up", {
+              login,
+              amount: context.money(paid),
+              balance: context.money(balance),
+            }),
             ...(alone ? [say(context.language, "cluster.paid-in-alone")] : []),
           ],
         };
@@ -40,7 +44,13 @@ export const moneyCommands = (cli: Cli, run: RunCommand, language: Language): Cl
         });
         return {
           value: { login, amount: moved, balance },
-          lines: [say(context.language, "cli.adjusted", { login, amount: context.money(moved), balance: context.money(balance) })],
+          lines: [
+            say(context.language, "cli.adjusted", {
+              login,
+              amount: context.money(moved),
+              balance: context.money(balance),
+            }),
+          ],
         };
       }),
     );
@@ -50,7 +60,12 @@ export const withReason = (y: Cli, language: Language) =>
   y
     .positional("login", { type: "string", demandOption: true })
     .positional("amount", { type: "string", demandOption: true })
-    .option("reason", { type: "string", demandOption: true, requiresArg: true, describe: say(language, "cli.option.reason") })
+    .option("reason", {
+      type: "string",
+      demandOption: true,
+      requiresArg: true,
+      describe: say(language, "cli.option.reason"),
+    })
     .option("key", { type: "string", requiresArg: true, describe: say(language, "cli.option.key") });
 
 /** "5.00" or "5,00 €". What is no amount, or could be two, is asked for again. */
@@ -58,5 +73,9 @@ export function amountOf({ language }: Pick<Context, "language">, text: string):
   const amount = readAmount(text);
   if (amount !== undefined) return amount;
   const clear = clearAmounts(language, text);
-  throw new Usage(clear ? say(language, "cli.usage.amount.unclear", { text, ...clear }) : say(language, "cli.usage.amount", { text }));
+  throw new Usage(
+    clear
+      ? say(language, "cli.usage.amount.unclear", { text, ...clear })
+      : say(language, "cli.usage.amount", { text }),
+  );
 }

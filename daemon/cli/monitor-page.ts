@@ -25,8 +25,21 @@ const leastText = 24;
 
 /** Signs that the kernel's font lacks. */
 const signs: Readonly<Record<string, string>> = {
-  ...{ "€": "EUR", "…": "...", "’": "'", "‘": "'", "“": '"', "”": '"', "–": "-", "—": "-", "−": "-", "×": "x", "›": ">", "✓": "x" },
-  ...{ œ: "oe", Œ: "OE", "\u202f": " " },
+  "€": "EUR",
+  "…": "...",
+  "’": "'",
+  "‘": "'",
+  "“": '"',
+  "”": '"',
+  "–": "-",
+  "—": "-",
+  "−": "-",
+  "×": "x",
+  "›": ">",
+  "✓": "x",
+  œ: "oe",
+  Œ: "OE",
+  "\u202f": " ",
 };
 const accentsOfFont = /[çüéâäàåêëèïîìôöòûùÿáíóúñÇÄÅÉÖÜÑ]/;
 
@@ -34,23 +47,32 @@ const accentsOfFont = /[çüéâäàåêëèïîìôöòûùÿáíóúñÇÄÅÉ
 const inConsoleFont = (line: string): string =>
   line
     .replace(/€(?=\d)/g, "€ ")
-    .replace(/[^ -~]/g, (sign) => signs[sign] ?? (accentsOfFont.test(sign) ? sign : sign.normalize("NFD").replace(/\p{M}/gu, "")));
+    .replace(
+      /[^ -~]/g,
+      (sign) =>
+        signs[sign] ?? (accentsOfFont.test(sign) ? sign : sign.normalize("NFD").replace(/\p{M}/gu, "")),
+    );
 
 /** Shortens the widest gap or rule of a line that is too long. */
 function squeezed(line: string, width: number): string {
   const [gap = ""] = (line.match(/ {3,}|─{3,}/g) ?? []).toSorted((a, b) => b.length - a.length);
-  return line.length <= width ? line : line.replace(gap, gap.slice(0, Math.max(2, gap.length - (line.length - width))));
+  return line.length <= width
+    ? line
+    : line.replace(gap, gap.slice(0, Math.max(2, gap.length - (line.length - width))));
 }
 
 /** Breaks a line at spaces, and a longer word where the width ends. */
 const broken = (line: string, width: number): readonly string[] =>
-  line.length <= width ? [line] : (line.match(new RegExp(`\\S.{0,${width - 1}}(?= |$)|\\S{${width}}`, "g")) ?? []);
+  line.length <= width
+    ? [line]
+    : (line.match(new RegExp(`\\S.{0,${width - 1}}(?= |$)|\\S{${width}}`, "g")) ?? []);
 
 /** Returns the text that draws the page over the one before. */
 export function drawn({ lines, link, foot }: MonitorPage, { columns = 200, rows = 0 }: MonitorSize): string {
   const picture = link === undefined ? [] : renderUnicodeCompact(link, { border: 2 }).split("\n");
   const pictureWidth = (picture[0]?.length ?? 0) + margin;
-  const hasPicture = picture.length > 0 && picture.length < rows && pictureWidth + leastText + 2 * margin <= columns;
+  const hasPicture =
+    picture.length > 0 && picture.length < rows && pictureWidth + leastText + 2 * margin <= columns;
   const width = Math.max(1, columns - 2 * margin - (hasPicture ? pictureWidth : 0));
   const text = lines.flatMap((line) => broken(squeezed(inConsoleFont(line), width), width));
   const textWidth = Math.max(0, ...text.map((line) => line.length));
@@ -58,10 +80,14 @@ export function drawn({ lines, link, foot }: MonitorPage, { columns = 200, rows 
     const line = row === 0 ? bright(text[0] ?? "") : (text[row] ?? "");
     return hasPicture ? (picture[row] ?? "").padEnd(pictureWidth) + line : line;
   });
-  const left = (of: number): string => " ".repeat(rows === 0 ? 0 : Math.max(0, Math.floor((columns - of) / 2)));
+  const left = (of: number): string =>
+    " ".repeat(rows === 0 ? 0 : Math.max(0, Math.floor((columns - of) / 2)));
   const above = Math.max(0, Math.floor((rows - body.length) / 2));
   const indent = left(textWidth + (hasPicture ? pictureWidth : 0));
   const shortFoot = foot?.slice(0, columns - 1);
-  const below = shortFoot === undefined ? "" : "\r\n".repeat(Math.max(1, rows - above - body.length)) + left(shortFoot.length) + shortFoot;
+  const below =
+    shortFoot === undefined
+      ? ""
+      : "\r\n".repeat(Math.max(1, rows - above - body.length)) + left(shortFoot.length) + shortFoot;
   return clear + "\r\n".repeat(above) + body.map((line) => indent + line).join("\r\n") + below;
 }

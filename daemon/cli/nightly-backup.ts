@@ -20,17 +20,33 @@ const setVerb = (backup: Cli, run: RunCommand, language: Language): Cli =>
       y
         .positional("folder", { type: "string" })
         .option("at", { type: "string", requiresArg: true, describe: say(language, "cli.option.backup-at") })
-        .option("keep", { type: "number", requiresArg: true, describe: say(language, "cli.option.backup-keep") })
-        .option("user", { type: "string", requiresArg: true, describe: say(language, "cli.option.backup-user") })
+        .option("keep", {
+          type: "number",
+          requiresArg: true,
+          describe: say(language, "cli.option.backup-keep"),
+        })
+        .option("user", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.backup-user"),
+        })
         .option("passphrase", { type: "boolean", describe: say(language, "cli.option.backup-passphrase") }),
     run(async (context, { folder, at, keep, user, passphrase: asks }) => {
       const ask = (key: "backup.nightly.password" | "backup.nightly.passphrase") =>
         firstLineOfInput(context, `${say(context.language, key)}: `);
       const password = user === undefined ? undefined : await ask("backup.nightly.password");
       const passphrase = asks ? await ask("backup.nightly.passphrase") : undefined;
-      const body = defined({ folder: folder && pathOf(context, folder), at, keep, user, password, passphrase });
+      const body = defined({
+        folder: folder && pathOf(context, folder),
+        at,
+        keep,
+        user,
+        password,
+        passphrase,
+      });
       const value = await context.client.call("PUT /api/v1/nightly-backup", { body });
-      const key = value.key === undefined ? [] : [say(context.language, "cli.nightly-backup.key", { key: value.key })];
+      const key =
+        value.key === undefined ? [] : [say(context.language, "cli.nightly-backup.key", { key: value.key })];
       return { value, lines: [...linesOf(context, value), ...key] };
     }),
   );
@@ -47,7 +63,9 @@ const actVerbs = (backup: Cli, run: RunCommand, language: Language): Cli =>
       "run",
       say(language, "cli.help.nightly-backup.run"),
       (y) => y,
-      run(async (context) => shown(context, await context.client.call("POST /api/v1/nightly-backup/run", {}))),
+      run(async (context) =>
+        shown(context, await context.client.call("POST /api/v1/nightly-backup/run", {})),
+      ),
     )
     .command(
       "stop",
@@ -60,9 +78,13 @@ const actVerbs = (backup: Cli, run: RunCommand, language: Language): Cli =>
     );
 
 /** Whole path of a folder of this machine. */
-const pathOf = ({ local }: Context, folder: string): string => (local && !/^[/\\]{2}/.test(folder) ? resolve(folder) : folder);
+const pathOf = ({ local }: Context, folder: string): string =>
+  local && !/^[/\\]{2}/.test(folder) ? resolve(folder) : folder;
 
-const shown = (context: Context, value: NightlyBackupView): Output => ({ value, lines: linesOf(context, value) });
+const shown = (context: Context, value: NightlyBackupView): Output => ({
+  value,
+  lines: linesOf(context, value),
+});
 
 function linesOf(context: Context, { plan, running, last, failure }: NightlyBackupView): string[] {
   const { language } = context;

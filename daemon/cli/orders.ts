@@ -7,7 +7,9 @@ import { amountOf } from "./money.ts";
 import { table } from "./table.ts";
 
 export const orderCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command("order", say(language, "cli.help.order"), (order) => roomVerb(orderVerbs(order, run, language), run, language));
+  cli.command("order", say(language, "cli.help.order"), (order) =>
+    roomVerb(orderVerbs(order, run, language), run, language),
+  );
 
 const ofOrder = (y: Cli) => y.positional("order", { type: "string", demandOption: true });
 
@@ -20,13 +22,27 @@ const orderVerbs = (order: Cli, run: RunCommand, language: Language): Cli =>
       run(async (context) => {
         const value = await context.client.call("GET /api/v1/orders", {});
         const head = (
-          ["payments.person", "orders.document", "portal.copies", "payments.state", "orders.price", "thing.order"] as const
+          [
+            "payments.person",
+            "orders.document",
+            "portal.copies",
+            "payments.state",
+            "orders.price",
+            "thing.order",
+          ] as const
         ).map((key) => say(context.language, key));
         const rows = value.orders.map(({ id, login, title, copies, state, price }) => [
-          ...[login, title, String(copies), say(context.language, `order.state.${state}`)],
-          ...[price === undefined ? "" : context.money(price), id],
+          login,
+          title,
+          String(copies),
+          say(context.language, `order.state.${state}`),
+          price === undefined ? "" : context.money(price),
+          id,
         ]);
-        return { value, lines: rows.length === 0 ? [say(context.language, "cli.no-orders")] : table(head, rows) };
+        return {
+          value,
+          lines: rows.length === 0 ? [say(context.language, "cli.no-orders")] : table(head, rows),
+        };
       }),
     )
     .command(
@@ -35,28 +51,45 @@ const orderVerbs = (order: Cli, run: RunCommand, language: Language): Cli =>
       (y) =>
         ofOrder(y)
           .positional("price", { type: "string" })
-          .option("answer", { type: "string", requiresArg: true, describe: say(language, "cli.option.answer") }),
+          .option("answer", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.answer"),
+          }),
       run(async (context, { order: id, price, answer }) => {
         const body = {
           ...(price === undefined ? {} : { price: amountOf(context, price) }),
           ...defined({ answer }),
         };
-        const value = await context.client.call("PUT /api/v1/orders/{order}/quote", { params: { order: id }, body });
+        const value = await context.client.call("PUT /api/v1/orders/{order}/quote", {
+          params: { order: id },
+          body,
+        });
         return { value, lines: [nowOf(context, value)] };
       }),
     )
     .command(
       "mark <order> <state>",
       say(language, "cli.help.order.mark"),
-      (y) => ofOrder(y).positional("state", { type: "string", choices: ["printed", "collected"] as const, demandOption: true }),
+      (y) =>
+        ofOrder(y).positional("state", {
+          type: "string",
+          choices: ["printed", "collected"] as const,
+          demandOption: true,
+        }),
       run(async (context, { order: id, state }) => {
-        const value = await context.client.call("PUT /api/v1/orders/{order}/state", { params: { order: id }, body: { state } });
+        const value = await context.client.call("PUT /api/v1/orders/{order}/state", {
+          params: { order: id },
+          body: { state },
+        });
         return { value, lines: [nowOf(context, value)] };
       }),
     );
 
-const nowOf = ({ language }: Context, { title, state }: { readonly title: string; readonly state: OrderState }): string =>
-  say(language, "cli.order-now", { title, state: say(language, `order.state.${state}`) });
+const nowOf = (
+  { language }: Context,
+  { title, state }: { readonly title: string; readonly state: OrderState },
+): string => say(language, "cli.order-now", { title, state: say(language, `order.state.${state}`) });
 
 const roomVerb = (order: Cli, run: RunCommand, language: Language): Cli =>
   order
@@ -66,8 +99,18 @@ const roomVerb = (order: Cli, run: RunCommand, language: Language): Cli =>
       (y) =>
         y
           .positional("state", { type: "string", choices: ["on", "off"] as const, demandOption: true })
-          .option("papers", { type: "string", array: true, requiresArg: true, describe: say(language, "cli.option.papers") })
-          .option("bindings", { type: "string", array: true, requiresArg: true, describe: say(language, "cli.option.bindings") }),
+          .option("papers", {
+            type: "string",
+            array: true,
+            requiresArg: true,
+            describe: say(language, "cli.option.papers"),
+          })
+          .option("bindings", {
+            type: "string",
+            array: true,
+            requiresArg: true,
+            describe: say(language, "cli.option.bindings"),
+          }),
       run(async (context, { state, papers, bindings }) => {
         const { version: _version, ...before } = await context.client.call("GET /api/v1/print-room", {});
         const given = (typed: readonly string[] | undefined) => typed?.map((text) => optionOf(context, text));
@@ -77,7 +120,10 @@ const roomVerb = (order: Cli, run: RunCommand, language: Language): Cli =>
           bindings: given(bindings) ?? before.bindings,
         };
         const value = await context.client.call("PUT /api/v1/print-room", { body });
-        return { value, lines: [say(context.language, value.open ? "cli.print-room-open" : "cli.print-room-closed")] };
+        return {
+          value,
+          lines: [say(context.language, value.open ? "cli.print-room-open" : "cli.print-room-closed")],
+        };
       }),
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
@@ -85,6 +131,7 @@ const roomVerb = (order: Cli, run: RunCommand, language: Language): Cli =>
 /** `Spiral=1.50`. */
 function optionOf(context: Context, text: string): { readonly name: string; readonly price: number } {
   const [, name, price] = /^(.+)=([^=]+)$/.exec(text) ?? [];
-  if (name === undefined || price === undefined) throw new Usage(say(context.language, "cli.usage.field", { text }));
+  if (name === undefined || price === undefined)
+    throw new Usage(say(context.language, "cli.usage.field", { text }));
   return { name: name.trim(), price: amountOf(context, price) };
 }

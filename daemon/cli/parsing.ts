@@ -18,7 +18,8 @@ interface OptionSource {
 export const withParsing = <T>(cli: Argv<T>): Argv<T> =>
   cli.parserConfiguration(parsing).middleware((args: Record<string, unknown>) => {
     const lists = ["_", "--", ...(cli as unknown as OptionSource).getOptions().array];
-    for (const [key, value] of Object.entries(args)) if (Array.isArray(value) && !lists.includes(key)) args[key] = value.at(-1);
+    for (const [key, value] of Object.entries(args))
+      if (Array.isArray(value) && !lists.includes(key)) args[key] = value.at(-1);
   }, true);
 
 /** Adds a positional of several words. */

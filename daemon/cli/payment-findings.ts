@@ -6,7 +6,12 @@ import { amountOf } from "./money.ts";
 import { table } from "./table.ts";
 
 const withReason = (y: Cli, language: Language) =>
-  y.option("reason", { type: "string", demandOption: true, requiresArg: true, describe: say(language, "cli.option.payment-reason") });
+  y.option("reason", {
+    type: "string",
+    demandOption: true,
+    requiresArg: true,
+    describe: say(language, "cli.option.payment-reason"),
+  });
 
 export const findingVerbs = (payment: Cli, run: RunCommand, language: Language): Cli =>
   payment
@@ -34,14 +39,30 @@ export const findingVerbs = (payment: Cli, run: RunCommand, language: Language):
       (y) =>
         withReason(y, language)
           .positional("finding", { type: "string", demandOption: true })
-          .option("credit", { type: "string", requiresArg: true, describe: say(language, "cli.option.payment-credit") })
-          .option("amount", { type: "string", requiresArg: true, describe: say(language, "cli.option.payment-amount") }),
+          .option("credit", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.payment-credit"),
+          })
+          .option("amount", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.payment-amount"),
+          }),
       run(async (context, { finding, credit: login, amount, reason }) => {
-        const body = { reason, ...defined({ login, amount: amount === undefined ? undefined : amountOf(context, amount) }) };
-        const value = await context.client.call("POST /api/v1/payment-findings/{finding}/settlement", { params: { finding }, body });
+        const body = {
+          reason,
+          ...defined({ login, amount: amount === undefined ? undefined : amountOf(context, amount) }),
+        };
+        const value = await context.client.call("POST /api/v1/payment-findings/{finding}/settlement", {
+          params: { finding },
+          body,
+        });
         const { language } = context;
         const line =
-          login === undefined ? say(language, "payments.settle.dismissed") : say(language, "payments.settle.credited", { login });
+          login === undefined
+            ? say(language, "payments.settle.dismissed")
+            : say(language, "payments.settle.credited", { login });
         return { value, lines: [line] };
       }),
     );
@@ -49,19 +70,30 @@ export const findingVerbs = (payment: Cli, run: RunCommand, language: Language):
 async function listFindings(context: Context): Promise<Output> {
   const { language } = context;
   const value = await context.client.call("GET /api/v1/payment-findings", { query: { limit: 2_000 } });
-  const head = (["payments.at", "payments.findings.problem", "payments.person", "payments.amount", "payments.reference"] as const).map(
-    (key) => say(language, key),
-  );
-  const rows = value.findings.map(({ id, at, kind, login = "", amount, reversed, detail = "", reference, payment }) => [
-    context.date(at),
-    say(language, `payments.finding.${kind}`),
-    login,
+  const head = (
     [
-      amount === undefined ? detail : context.money(amount),
-      ...(reversed ? [say(language, "payments.reversed", { amount: context.money(reversed) })] : []),
-    ].join(", "),
-    reference ?? payment,
-    id,
-  ]);
-  return { value, lines: rows.length === 0 ? [say(language, "cli.no-payment-findings")] : table([...head, "ID"], rows) };
+      "payments.at",
+      "payments.findings.problem",
+      "payments.person",
+      "payments.amount",
+      "payments.reference",
+    ] as const
+  ).map((key) => say(language, key));
+  const rows = value.findings.map(
+    ({ id, at, kind, login = "", amount, reversed, detail = "", reference, payment }) => [
+      context.date(at),
+      say(language, `payments.finding.${kind}`),
+      login,
+      [
+        amount === undefined ? detail : context.money(amount),
+        ...(reversed ? [say(language, "payments.reversed", { amount: context.money(reversed) })] : []),
+      ].join(", "),
+      reference ?? payment,
+      id,
+    ],
+  );
+  return {
+    value,
+    lines: rows.length === 0 ? [say(language, "cli.no-payment-findings")] : table([...head, "ID"], rows),
+  };
 }

@@ -26,52 +26,81 @@ const priceVerbs = (price: Cli, run: RunCommand, language: Language): Cli =>
           .option("color", { type: "string", requiresArg: true, describe: say(language, "cli.option.color") })
           .option("a3", { type: "string", requiresArg: true, describe: say(language, "cli.option.a3") })
           .option("a5", { type: "string", requiresArg: true, describe: say(language, "cli.option.a5") })
-          .option("duplex", { type: "string", requiresArg: true, describe: say(language, "cli.option.duplex") })
+          .option("duplex", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.duplex"),
+          })
           .option("sheet", { type: "string", requiresArg: true, describe: say(language, "cli.option.sheet") })
-          .option("finishing", { type: "string", requiresArg: true, describe: say(language, "cli.option.finishing") })
-          .option("finishes", { type: "string", requiresArg: true, describe: say(language, "cli.option.finishes") })
-          .option("paper-types", { type: "string", requiresArg: true, describe: say(language, "cli.option.paper-types") })
-          .option("copier", { type: "string", requiresArg: true, describe: say(language, "cli.option.copier-prices") })
-          .option("groups", { type: "string", requiresArg: true, describe: say(language, "cli.option.price-groups") })
+          .option("finishing", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.finishing"),
+          })
+          .option("finishes", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.finishes"),
+          })
+          .option("paper-types", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.paper-types"),
+          })
+          .option("copier", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.copier-prices"),
+          })
+          .option("groups", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.price-groups"),
+          })
           .option("vat", { type: "string", requiresArg: true, describe: say(language, "cli.option.vat") })
           .option("from", { type: "string", requiresArg: true, describe: say(language, "cli.option.from") }),
-      run(async (context, { profile, mono, color, a3, a5, duplex, sheet, finishing, copier, groups, vat, from, ...args }) => {
-        const sizes = {
-          ...(a3 === undefined ? {} : { a3: timesOf(context, a3) }),
-          ...(a5 === undefined ? {} : { a5: timesOf(context, a5) }),
-        };
-        const value = await context.client.call("PUT /api/v1/prices/{price}", {
-          params: { price: profile },
-          body: {
-            ...(mono === undefined ? {} : { mono: amountOf(context, mono) }),
-            ...(color === undefined ? {} : { color: amountOf(context, color) }),
-            ...(duplex === undefined ? {} : { duplex: timesOf(context, duplex) }),
-            ...(sheet === undefined ? {} : { sheet: amountOf(context, sheet) }),
-            ...(finishing === undefined ? {} : { finishing: amountOf(context, finishing) }),
-            ...optionPricesOf(context, args),
-            ...(copier === undefined ? {} : { copier: copierPricesOf(context, copier) }),
-            ...(groups === undefined ? {} : { groups: sharesOf(context, groups) }),
-            ...(vat === undefined ? {} : { vat: permilleOf(context, vat) }),
-            ...defined({ from }),
-            sizes,
-          },
-        });
-        const { next } = value;
-        const terms = termsOf(context, value);
-        return {
-          value,
-          lines: [
-            say(context.language, "cli.price-set", {
-              name: profile,
-              mono: context.money(value.mono),
-              color: context.money(value.color),
-            }),
-            ...terms,
-            ...(next ? [say(context.language, "cli.price-set.next", comingIn(context, next))] : []),
-            ...(next ? termsOf(context, next).filter((term) => !terms.includes(term)) : []),
-          ],
-        };
-      }),
+      run(
+        async (
+          context,
+          { profile, mono, color, a3, a5, duplex, sheet, finishing, copier, groups, vat, from, ...args },
+        ) => {
+          const sizes = {
+            ...(a3 === undefined ? {} : { a3: timesOf(context, a3) }),
+            ...(a5 === undefined ? {} : { a5: timesOf(context, a5) }),
+          };
+          const value = await context.client.call("PUT /api/v1/prices/{price}", {
+            params: { price: profile },
+            body: {
+              ...(mono === undefined ? {} : { mono: amountOf(context, mono) }),
+              ...(color === undefined ? {} : { color: amountOf(context, color) }),
+              ...(duplex === undefined ? {} : { duplex: timesOf(context, duplex) }),
+              ...(sheet === undefined ? {} : { sheet: amountOf(context, sheet) }),
+              ...(finishing === undefined ? {} : { finishing: amountOf(context, finishing) }),
+              ...optionPricesOf(context, args),
+              ...(copier === undefined ? {} : { copier: copierPricesOf(context, copier) }),
+              ...(groups === undefined ? {} : { groups: sharesOf(context, groups) }),
+              ...(vat === undefined ? {} : { vat: permilleOf(context, vat) }),
+              ...defined({ from }),
+              sizes,
+            },
+          });
+          const { next } = value;
+          const terms = termsOf(context, value);
+          return {
+            value,
+            lines: [
+              say(context.language, "cli.price-set", {
+                name: profile,
+                mono: context.money(value.mono),
+                color: context.money(value.color),
+              }),
+              ...terms,
+              ...(next ? [say(context.language, "cli.price-set.next", comingIn(context, next))] : []),
+              ...(next ? termsOf(context, next).filter((term) => !terms.includes(term)) : []),
+            ],
+          };
+        },
+      ),
     )
     .command(
       "list",
@@ -95,7 +124,10 @@ const priceVerbs = (price: Cli, run: RunCommand, language: Language): Cli =>
         ];
         return {
           value: { prices },
-          lines: prices.length === 0 ? [say(context.language, "cli.no-prices")] : table(head, rows, ["left", "right", "right"]),
+          lines:
+            prices.length === 0
+              ? [say(context.language, "cli.no-prices")]
+              : table(head, rows, ["left", "right", "right"]),
         };
       }),
     )
@@ -104,10 +136,24 @@ const priceVerbs = (price: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.price.import"),
       (y) =>
         y
-          .positional("file", { type: "string", demandOption: true, describe: say(language, "cli.option.list") })
-          .option("columns", { type: "string", requiresArg: true, describe: say(language, "cli.option.columns") })
-          .option("dry-run", { type: "boolean", default: false, describe: say(language, "cli.option.dry-run") }),
-      run((context, { file, columns, "dry-run": dryRun }) => importPrices(context, file, { dryRun, ...defined({ columns }) })),
+          .positional("file", {
+            type: "string",
+            demandOption: true,
+            describe: say(language, "cli.option.list"),
+          })
+          .option("columns", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.columns"),
+          })
+          .option("dry-run", {
+            type: "boolean",
+            default: false,
+            describe: say(language, "cli.option.dry-run"),
+          }),
+      run((context, { file, columns, "dry-run": dryRun }) =>
+        importPrices(context, file, { dryRun, ...defined({ columns }) }),
+      ),
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
 
@@ -116,7 +162,9 @@ const optionPricesOf = (
   { finishes, "paper-types": paperTypes }: Readonly<Record<"finishes" | "paper-types", string | undefined>>,
 ): Partial<Pick<PriceView, "finishes" | "paperTypes">> => ({
   ...(finishes === undefined ? {} : { finishes: parseOptionPrices(context, finishes, "fold=0.01") }),
-  ...(paperTypes === undefined ? {} : { paperTypes: parseOptionPrices(context, paperTypes, "cardstock=0.10") }),
+  ...(paperTypes === undefined
+    ? {}
+    : { paperTypes: parseOptionPrices(context, paperTypes, "cardstock=0.10") }),
 });
 
 interface PriceListOptions {
@@ -124,7 +172,11 @@ interface PriceListOptions {
   readonly columns?: string;
 }
 
-async function importPrices(context: Context, file: string, { dryRun, ...query }: PriceListOptions): Promise<Output> {
+async function importPrices(
+  context: Context,
+  file: string,
+  { dryRun, ...query }: PriceListOptions,
+): Promise<Output> {
   const { client, language } = context;
   const document = await readFile(file).catch(() => {
     throw new Usage(say(language, "cli.usage.file", { file }));
@@ -144,7 +196,9 @@ async function importPrices(context: Context, file: string, { dryRun, ...query }
   return {
     value: read,
     lines: [
-      ...(rows.length === 0 ? [say(language, "import.prices.none")] : table(["", "", "", ""], rows, ["left", "right", "right"]).slice(1)),
+      ...(rows.length === 0
+        ? [say(language, "import.prices.none")]
+        : table(["", "", "", ""], rows, ["left", "right", "right"]).slice(1)),
       ...read.refused.map(({ row, why }) => `${say(language, "import.row", { row })} · ${why}`),
       ...(dryRun || rows.length === 0 ? [] : [say(language, "import.prices.done", { n: rows.length })]),
     ],
@@ -164,29 +218,38 @@ function termsOf(context: Context, prices: Omit<PriceView, "name" | "version" | 
   const atCopiers = Object.entries(copier).map(([name, price = 0]) => `${name} ${context.money(price)}`);
   const finishes = formatOptionPrices(context, prices.finishes);
   const paperTypes = formatOptionPrices(context, prices.paperTypes);
-  const [sizes, groups] = [sizesShown(context, prices), timesShown(context, prices.groups)];
+  const sizes = sizesShown(context, prices);
+  const groups = timesShown(context, prices.groups);
   return [
     ...(sizes === "" ? [] : [say(language, "cli.price-set.sizes", { times: sizes })]),
     ...(duplex === 1000 ? [] : [say(language, "cli.price-set.duplex", { times: timesIn(context, duplex) })]),
     ...(sheet === 0 ? [] : [say(language, "cli.price-set.sheet", { sheet: context.money(sheet) })]),
-    ...(finishing === 0 ? [] : [say(language, "cli.price-set.finishing", { finishing: context.money(finishing) })]),
+    ...(finishing === 0
+      ? []
+      : [say(language, "cli.price-set.finishing", { finishing: context.money(finishing) })]),
     ...(finishes === "" ? [] : [say(language, "cli.price-set.finishes", { prices: finishes })]),
     ...(paperTypes === "" ? [] : [say(language, "cli.price-set.paper-types", { prices: paperTypes })]),
-    ...(atCopiers.length === 0 ? [] : [say(language, "cli.price-set.copier", { prices: atCopiers.join(", ") })]),
+    ...(atCopiers.length === 0
+      ? []
+      : [say(language, "cli.price-set.copier", { prices: atCopiers.join(", ") })]),
     ...(groups === "" ? [] : [say(language, "cli.price-set.groups", { times: groups })]),
     ...(vat === 0 ? [] : [say(language, "cli.price-set.vat", { percent: formatPercent(language, vat) })]),
   ];
 }
 
 const sizesShown = (context: Context, { sizes }: Pick<PriceView, "sizes">): string =>
-  timesShown(context, Object.fromEntries(Object.entries(sizes).map(([size, permille]) => [sizeNames[size] ?? size, permille])));
+  timesShown(
+    context,
+    Object.fromEntries(Object.entries(sizes).map(([size, permille]) => [sizeNames[size] ?? size, permille])),
+  );
 
 const timesShown = (context: Context, shares: Readonly<Record<string, number>>): string =>
   Object.entries(shares)
     .map(([name, permille]) => `${name} × ${timesIn(context, permille)}`)
     .join(", ");
 
-const timesIn = ({ language }: Context, permille: number): string => (permille / 1000).toLocaleString(locales[language]);
+const timesIn = ({ language }: Context, permille: number): string =>
+  (permille / 1000).toLocaleString(locales[language]);
 
 /** Sizes as people write them, and as the options that set them are described. */
 const sizeNames: Readonly<Record<string, string>> = { a3: "A3", a4: "A4", a5: "A5", letter: "Letter" };
@@ -195,7 +258,8 @@ const sizeNames: Readonly<Record<string, string>> = { a3: "A3", a4: "A4", a5: "A
 function sharesOf(context: Context, text: string): Record<string, number> {
   const shares = listed(text).map((share): [string, number] => {
     const [name = "", times = "", ...more] = share.split("=").map((part) => part.trim());
-    if (name === "" || more.length > 0) throw new Usage(say(context.language, "cli.usage.shares", { text: share }));
+    if (name === "" || more.length > 0)
+      throw new Usage(say(context.language, "cli.usage.shares", { text: share }));
     return [name, times === "0" ? 0 : timesOf(context, times)];
   });
   return Object.fromEntries(shares);

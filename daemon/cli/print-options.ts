@@ -7,10 +7,15 @@ import { type Context, Usage } from "./context.ts";
 import { listed } from "./input.ts";
 import { amountOf } from "./money.ts";
 
-function parsePairs({ language }: Context, text: string, example: string): readonly (readonly [name: string, value: string])[] {
+function parsePairs(
+  { language }: Context,
+  text: string,
+  example: string,
+): readonly (readonly [name: string, value: string])[] {
   return listed(text).map((pair) => {
     const [name = "", value = "", ...more] = pair.split("=").map((part) => part.trim());
-    if (name === "" || value === "" || more.length > 0) throw new Usage(say(language, "cli.usage.pair", { text: pair, example }));
+    if (name === "" || value === "" || more.length > 0)
+      throw new Usage(say(language, "cli.usage.pair", { text: pair, example }));
     return [name, value];
   });
 }
@@ -18,19 +23,26 @@ function parsePairs({ language }: Context, text: string, example: string): reado
 /** Parses "color=monochrome, tray=tray-2". The box checks names and values, and lists the valid ones. */
 export function parseQueueDefaults(context: Context, text: string): QueueDefaultsView {
   const { color, sides, ...options } = Object.fromEntries(parsePairs(context, text, "tray=tray-2"));
-  return { ...defined({ color, sides }), ...(Object.keys(options).length === 0 ? {} : { options }) } as QueueDefaultsView;
+  return {
+    ...defined({ color, sides }),
+    ...(Object.keys(options).length === 0 ? {} : { options }),
+  } as QueueDefaultsView;
 }
 
 /** Returns a line for each queue that has defaults, with them as they are typed. */
 export const defaultsLines = ({ language }: Context, queues: readonly QueueView[]): string[] =>
   queues.flatMap(({ name, defaults: { options, ...basic } = {} }) => {
     const pairs = Object.entries({ ...basic, ...options }).map(([option, value]) => `${option}=${value}`);
-    return pairs.length === 0 ? [] : [say(language, "cli.queue-defaults", { name, defaults: pairs.join(", ") })];
+    return pairs.length === 0
+      ? []
+      : [say(language, "cli.queue-defaults", { name, defaults: pairs.join(", ") })];
   });
 
 /** Parses "staple=0.02, fold=0.01". */
 export const parseOptionPrices = (context: Context, text: string, example: string): Record<string, number> =>
-  Object.fromEntries(parsePairs(context, text, example).map(([name, price]) => [name, amountOf(context, price)]));
+  Object.fromEntries(
+    parsePairs(context, text, example).map(([name, price]) => [name, amountOf(context, price)]),
+  );
 
 /** Formats prices by name; empty where there are none. */
 export const formatOptionPrices = (context: Context, prices: Readonly<Record<string, number>> = {}): string =>

@@ -32,7 +32,9 @@ function passingOf(members: readonly QueueView[], driverOf: string): Pick<QueueV
   if (members.every(({ raw }) => raw)) return { raw: true };
   const driver = members.find(({ name }) => name === driverOf)?.driver;
   if (!driver) return {};
-  const printers = members.flatMap((member) => (member.driver?.name === driver.name ? member.driver.printers : []));
+  const printers = members.flatMap((member) =>
+    member.driver?.name === driver.name ? member.driver.printers : [],
+  );
   return { driver: { ...driver, printers: [...new Set(printers)] } };
 }
 

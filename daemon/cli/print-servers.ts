@@ -8,7 +8,12 @@ import { addressOfDevice } from "../print-servers/device-address.ts";
 import { driverChanges } from "../print-servers/driverless.ts";
 import { driverTrials } from "../print-servers/driver-output.ts";
 import { formatsAt, ownAddressFor } from "../print-servers/queue-formats.ts";
-import { type ClassOutcome, readServer, redirectSelection, returnSelection } from "../print-servers/redirect-classes.ts";
+import {
+  type ClassOutcome,
+  readServer,
+  redirectSelection,
+  returnSelection,
+} from "../print-servers/redirect-classes.ts";
 import { RedirectRecord } from "../print-servers/redirect-record.ts";
 import {
   type BoxQueues,
@@ -35,7 +40,9 @@ type Mode = (typeof modes)[number];
 const removalTimeoutMs = 15_000;
 
 export const printServerCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command("print-server", say(language, "cli.help.print-server"), (server) => serverVerbs(withPlaces(server, language), run, language));
+  cli.command("print-server", say(language, "cli.help.print-server"), (server) =>
+    serverVerbs(withPlaces(server, language), run, language),
+  );
 
 const withPlaces = (y: Cli, language: Language) =>
   y
@@ -54,8 +61,16 @@ const withPlaces = (y: Cli, language: Language) =>
 
 const chosen = (y: ReturnType<typeof withPlaces>, language: Language) =>
   withWords(y, "queue")
-    .option("all", { type: "boolean", default: false, describe: say(language, "cli.option.print-server.all") })
-    .option("now", { type: "boolean", default: false, describe: say(language, "cli.option.print-server.now") });
+    .option("all", {
+      type: "boolean",
+      default: false,
+      describe: say(language, "cli.option.print-server.all"),
+    })
+    .option("now", {
+      type: "boolean",
+      default: false,
+      describe: say(language, "cli.option.print-server.now"),
+    });
 
 const serverVerbs = (server: ReturnType<typeof withPlaces>, run: RunCommand, language: Language): Cli =>
   server
@@ -70,9 +85,21 @@ const serverVerbs = (server: ReturnType<typeof withPlaces>, run: RunCommand, lan
       say(language, "cli.help.print-server.redirect"),
       (y) =>
         chosen(y, language)
-          .option("mode", { choices: modes, default: "tracked" as Mode, describe: say(language, "cli.option.print-server.mode") })
-          .option("trust", { type: "boolean", default: false, describe: say(language, "cli.option.print-server.trust") })
-          .option("driverless", { type: "boolean", default: false, describe: say(language, "cli.option.print-server.driverless") })
+          .option("mode", {
+            choices: modes,
+            default: "tracked" as Mode,
+            describe: say(language, "cli.option.print-server.mode"),
+          })
+          .option("trust", {
+            type: "boolean",
+            default: false,
+            describe: say(language, "cli.option.print-server.trust"),
+          })
+          .option("driverless", {
+            type: "boolean",
+            default: false,
+            describe: say(language, "cli.option.print-server.driverless"),
+          })
           .option("prefix", {
             type: "string",
             requiresArg: true,
@@ -97,8 +124,14 @@ const serverVerbs = (server: ReturnType<typeof withPlaces>, run: RunCommand, lan
       (y) => withWords(y, "queue"),
       run((context, args) =>
         onServer(context, args, async (deps) => {
-          const queues = queuesNamed(context, await cupsQueues(deps.cups, deps.directory), { ...args, all: false });
-          return driverless(context, await replaceDrivers(deps, queues, (queue) => endRawMode(context, queue)));
+          const queues = queuesNamed(context, await cupsQueues(deps.cups, deps.directory), {
+            ...args,
+            all: false,
+          });
+          return driverless(
+            context,
+            await replaceDrivers(deps, queues, (queue) => endRawMode(context, queue)),
+          );
         }),
       ),
     )
@@ -109,7 +142,8 @@ const serverVerbs = (server: ReturnType<typeof withPlaces>, run: RunCommand, lan
       run((context, args) =>
         onServer(context, args, async (deps) => {
           const names = args.all ? [...deps.record.classes.keys(), ...deps.record.queues.keys()] : args.queue;
-          if (names.length === 0 && !args.all) throw new Usage(say(context.language, "cli.usage.print-server.names"));
+          if (names.length === 0 && !args.all)
+            throw new Usage(say(context.language, "cli.usage.print-server.names"));
           return returned(context, await returnSelection(deps, boxRemovals(context), names, args));
         }),
       ),
@@ -121,7 +155,11 @@ interface ServerPaths {
   readonly socket: string;
 }
 
-async function onServer(context: Context, { cups, socket }: ServerPaths, act: (deps: RedirectDeps) => Promise<Output>): Promise<Output> {
+async function onServer(
+  context: Context,
+  { cups, socket }: ServerPaths,
+  act: (deps: RedirectDeps) => Promise<Output>,
+): Promise<Output> {
   const { language } = context;
   const file = join(cups, "printers.conf");
   await readFile(file).catch(() => {
@@ -135,7 +173,8 @@ async function onServer(context: Context, { cups, socket }: ServerPaths, act: (d
     const changes = driverChanges({ directory: cups, socket, record, clock });
     return await act({ cups: call, directory: cups, record, drivers, clock, driverChanges: changes });
   } catch (error) {
-    if (error instanceof CupsRefused) throw new Usage(say(language, "cli.usage.print-server.silent", { socket, why: error.message }));
+    if (error instanceof CupsRefused)
+      throw new Usage(say(language, "cli.usage.print-server.silent", { socket, why: error.message }));
     throw error;
   } finally {
     await drivers.close();
@@ -150,14 +189,21 @@ function queuesNamed<T extends { readonly name: string }>(
   if (all) return there;
   if (names.length === 0) throw new Usage(say(language, "cli.usage.print-server.names"));
   const unknown = names.filter((name) => !there.some((queue) => queue.name === name));
-  if (unknown.length > 0) throw new Usage(say(language, "cli.usage.print-server.unknown", { names: unknown.join(", ") }));
+  if (unknown.length > 0)
+    throw new Usage(say(language, "cli.usage.print-server.unknown", { names: unknown.join(", ") }));
   return there.filter(({ name }) => names.includes(name));
 }
 
 /** The box over its API. */
-async function boxQueues(context: Context, { mode, trust }: { readonly mode: Mode; readonly trust: boolean }): Promise<BoxQueues> {
+async function boxQueues(
+  context: Context,
+  { mode, trust }: { readonly mode: Mode; readonly trust: boolean },
+): Promise<BoxQueues> {
   const { client, target } = context;
-  const [{ printers }, { queues }] = await Promise.all([client.call("GET /api/v1/printers", {}), client.call("GET /api/v1/queues", {})]);
+  const [{ printers }, { queues }] = await Promise.all([
+    client.call("GET /api/v1/printers", {}),
+    client.call("GET /api/v1/queues", {}),
+  ]);
   // A box that listens everywhere names itself as its own network knows it; the address that was typed works from here.
   const reached = (uri: string): string => {
     const at = new URL(uri);
@@ -173,8 +219,13 @@ async function boxQueues(context: Context, { mode, trust }: { readonly mode: Mod
     })),
     queues: queues.map(({ name }) => name),
     async addPrinter(printer, about) {
-      const answer = await client.call("PUT /api/v1/printers/{printer}", { params: { printer }, body: about });
-      return answer.printer.askedAt === undefined && !answer.printer.uri.includes("takes=") ? undefined : answer.printer.formats;
+      const answer = await client.call("PUT /api/v1/printers/{printer}", {
+        params: { printer },
+        body: about,
+      });
+      return answer.printer.askedAt === undefined && !answer.printer.uri.includes("takes=")
+        ? undefined
+        : answer.printer.formats;
     },
     inspect: (document) =>
       client.call("POST /api/v1/print-servers/driver-trials", { document }).catch((error: unknown) => {
@@ -187,7 +238,10 @@ async function boxQueues(context: Context, { mode, trust }: { readonly mode: Mod
       own ??= trust ? ownAddressFor(address) : Promise.resolve(undefined);
       const trusted = await own;
       if (trusted !== undefined)
-        await client.call("PUT /api/v1/queues/{queue}", { ...asked, body: { ...asked.body, trustedComputers: [trusted] } });
+        await client.call("PUT /api/v1/queues/{queue}", {
+          ...asked,
+          body: { ...asked.body, trustedComputers: [trusted] },
+        });
       return address;
     },
     ...boxRemovals(context),
@@ -196,12 +250,22 @@ async function boxQueues(context: Context, { mode, trust }: { readonly mode: Mod
 
 /** Has a raw queue of the box read its documents, and its printers say what they take. */
 async function endRawMode({ client }: Context, queue: string): Promise<void> {
-  const { mode, printers = [], raw } = (await client.call("GET /api/v1/queues", {})).queues.find(({ name }) => name === queue) ?? {};
+  const {
+    mode,
+    printers = [],
+    raw,
+  } = (await client.call("GET /api/v1/queues", {})).queues.find(({ name }) => name === queue) ?? {};
   if (!raw || mode === undefined) return;
   for (const { name: printer, uri } of (await client.call("GET /api/v1/printers", {})).printers)
     if (printers.includes(printer) && uri.endsWith("?takes=RAW"))
-      await client.call("PUT /api/v1/printers/{printer}", { params: { printer }, body: { uri: uri.replace("?takes=RAW", "") } });
-  await client.call("PUT /api/v1/queues/{queue}", { params: { queue }, body: { mode, printers, raw: false, makeDefault: false } });
+      await client.call("PUT /api/v1/printers/{printer}", {
+        params: { printer },
+        body: { uri: uri.replace("?takes=RAW", "") },
+      });
+  await client.call("PUT /api/v1/queues/{queue}", {
+    params: { queue },
+    body: { mode, printers, raw: false, makeDefault: false },
+  });
 }
 
 /** A box that does not answer is asked once, not for each of its queues. */
@@ -219,8 +283,12 @@ function boxRemovals(context: Context): BoxRemovals {
     }
   };
   return {
-    removeQueue: (queue) => remove(() => client.call("DELETE /api/v1/queues/{queue}", { params: { queue }, query: { ifEmpty: true } })),
-    removePrinter: (printer) => remove(() => client.call("DELETE /api/v1/printers/{printer}", { params: { printer } })),
+    removeQueue: (queue) =>
+      remove(() =>
+        client.call("DELETE /api/v1/queues/{queue}", { params: { queue }, query: { ifEmpty: true } }),
+      ),
+    removePrinter: (printer) =>
+      remove(() => client.call("DELETE /api/v1/printers/{printer}", { params: { printer } })),
     formatsAt: (address) => formatsAt(address, context.io.clock),
   };
 }
@@ -237,7 +305,13 @@ async function listed({ language }: Context, deps: RedirectDeps): Promise<Output
       const { writes } = await drivers.tryOut(join(directory, "ppd", `${queue.name}.ppd`));
       const address = addressOfDevice(device ?? "", writes);
       const why: KeepReason | undefined =
-        device === undefined ? "unsaved" : "why" in address ? address.why : writes === "unknown" ? "driver" : undefined;
+        device === undefined
+          ? "unsaved"
+          : "why" in address
+            ? address.why
+            : writes === "unknown"
+              ? "driver"
+              : undefined;
       const about = { writes, isEstimated: isEstimated(writes), redirected: isRedirected(queue) };
       return { ...queue, ...about, ...defined({ why }) };
     }),
@@ -250,21 +324,33 @@ async function listed({ language }: Context, deps: RedirectDeps): Promise<Output
   const classes = server.classes.map((each) => listedClass(record, each));
   const classResult = ({ members, redirected }: (typeof classes)[number]): string => {
     if (redirected) return say(language, "print-server.pooled");
-    const isReady = members.every((member) => queues.some((queue) => queue.name === member && (queue.redirected || !queue.why)));
+    const isReady = members.every((member) =>
+      queues.some((queue) => queue.name === member && (queue.redirected || !queue.why)),
+    );
     return say(language, isReady ? "print-server.ready.pool" : "print-server.why.member");
   };
   const rows = [
     ...queues.map((queue) => [queue.name, queue.shown, String(queue.jobs), result(queue)]),
-    ...classes.map((each) => [each.name, describeMembers(language, each.members), String(each.jobs), classResult(each)]),
+    ...classes.map((each) => [
+      each.name,
+      describeMembers(language, each.members),
+      String(each.jobs),
+      classResult(each),
+    ]),
   ];
   return {
     value: { queues, classes },
-    lines: rows.length === 0 ? [say(language, "print-server.none")] : [...table(headOf(language), rows), ...howToCount(language, queues)],
+    lines:
+      rows.length === 0
+        ? [say(language, "print-server.none")]
+        : [...table(headOf(language), rows), ...howToCount(language, queues)],
   };
 }
 
 const whyKept = (language: Language, why: KeepReason, name: string): string =>
-  why === "driver" ? say(language, "print-server.why.driver", { name: shellWord(name) }) : say(language, `print-server.why.${why}`);
+  why === "driver"
+    ? say(language, "print-server.why.driver", { name: shellWord(name) })
+    : say(language, `print-server.why.${why}`);
 
 /** Reasons that no second try removes. */
 const lasting: readonly (KeepReason | undefined)[] = [
@@ -284,12 +370,17 @@ function howToCount(
   language: Language,
   queues: readonly { readonly name: string; readonly why?: KeepReason; readonly redirected?: boolean }[],
 ): readonly string[] {
-  const names = queues.filter(({ why, redirected }) => !redirected && lasting.includes(why)).map(({ name }) => shellWord(name));
-  return names.length === 0 ? [] : ["", say(language, "print-server.count"), `  sh quoin-count.sh KEY ${names.join(" ")}`];
+  const names = queues
+    .filter(({ why, redirected }) => !redirected && lasting.includes(why))
+    .map(({ name }) => shellWord(name));
+  return names.length === 0
+    ? []
+    : ["", say(language, "print-server.count"), `  sh quoin-count.sh KEY ${names.join(" ")}`];
 }
 
 /** Names of CUPS may hold signs of the shell. */
-const shellWord = (name: string): string => (/^[\p{L}\d_.-]+$/u.test(name) ? name : `'${name.replaceAll("'", "'\\''")}'`);
+const shellWord = (name: string): string =>
+  /^[\p{L}\d_.-]+$/u.test(name) ? name : `'${name.replaceAll("'", "'\\''")}'`;
 
 const headOf = (language: Language): readonly string[] => [
   say(language, "thing.queue"),
@@ -298,7 +389,11 @@ const headOf = (language: Language): readonly string[] => [
   say(language, "print-server.head.result"),
 ];
 
-function redirected({ language }: Context, queues: readonly RedirectOutcome[], classes: readonly ClassOutcome[]): Output {
+function redirected(
+  { language }: Context,
+  queues: readonly RedirectOutcome[],
+  classes: readonly ClassOutcome[],
+): Output {
   const all = [...queues, ...classes];
   const done = all.filter((queue) => "to" in queue).length;
   const result = (queue: RedirectOutcome): string => {
@@ -317,7 +412,11 @@ function redirected({ language }: Context, queues: readonly RedirectOutcome[], c
         [queue, device, last],
         [
           ...queues.map((each) => [each.name, each.shown, result(each)]),
-          ...classes.map((each) => [each.name, describeMembers(language, each.members), describeClassOutcome(language, each)]),
+          ...classes.map((each) => [
+            each.name,
+            describeMembers(language, each.members),
+            describeClassOutcome(language, each),
+          ]),
         ],
       ),
       say(language, "print-server.redirect.done", { n: done, all: all.length }),

@@ -12,7 +12,9 @@ import { printerLabel } from "./labels.ts";
 import { facts, table } from "./table.ts";
 
 export const printerCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command("printer", say(language, "cli.help.printer"), (printer) => printerVerbs(printer, run, language));
+  cli.command("printer", say(language, "cli.help.printer"), (printer) =>
+    printerVerbs(printer, run, language),
+  );
 
 interface SecretOptions {
   readonly "snmp-user": string | undefined;
@@ -30,15 +32,35 @@ const printerVerbs = (printer: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.printer.add"),
       (y) =>
         named(y)
-          .option("uri", { type: "string", demandOption: true, requiresArg: true, describe: say(language, "cli.option.uri") })
+          .option("uri", {
+            type: "string",
+            demandOption: true,
+            requiresArg: true,
+            describe: say(language, "cli.option.uri"),
+          })
           .option("title", { type: "string", requiresArg: true, describe: say(language, "cli.option.title") })
           .option("price", { type: "string", requiresArg: true, describe: say(language, "cli.option.price") })
           .option("site", { type: "string", requiresArg: true, describe: say(language, "cli.option.site") })
-          .option("groups", { type: "string", requiresArg: true, describe: say(language, "cli.option.printer-groups") })
+          .option("groups", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.printer-groups"),
+          })
           .option("pin", { type: "boolean", describe: say(language, "printer.pin-needed.hint") })
-          .option("accounting", { choices: [...codeMakes, "none" as const], describe: say(language, "cli.option.accounting") })
-          .option("payers-codes", { type: "boolean", implies: "accounting", describe: say(language, "printer.accounting.payers") })
-          .option("snmp-user", { type: "string", requiresArg: true, describe: say(language, "cli.option.snmp-user") })
+          .option("accounting", {
+            choices: [...codeMakes, "none" as const],
+            describe: say(language, "cli.option.accounting"),
+          })
+          .option("payers-codes", {
+            type: "boolean",
+            implies: "accounting",
+            describe: say(language, "printer.accounting.payers"),
+          })
+          .option("snmp-user", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.snmp-user"),
+          })
           .option("snmp-authentication", {
             choices: ["sha256", "sha1", "md5"] as const,
             default: "sha256" as const,
@@ -49,7 +71,11 @@ const printerVerbs = (printer: Cli, run: RunCommand, language: Language): Cli =>
         const secrets = await askSecrets(context, args);
         const added = await context.client.call("PUT /api/v1/printers/{printer}", {
           params: { printer: name },
-          body: { uri, ...defined({ price, title, site, groups: namesIn(groups), pinNeeded: pin }), ...secrets },
+          body: {
+            uri,
+            ...defined({ price, title, site, groups: namesIn(groups), pinNeeded: pin }),
+            ...secrets,
+          },
         });
         const model = added.printer.makeModel ?? "";
         return {
@@ -77,7 +103,9 @@ const printerVerbs = (printer: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.printer.show"),
       named,
       run(async (context, { name }) => {
-        const view = await context.client.call("GET /api/v1/printers/{printer}", { params: { printer: name } });
+        const view = await context.client.call("GET /api/v1/printers/{printer}", {
+          params: { printer: name },
+        });
         return { value: view, lines: printerShown(context, view) };
       }),
     )
@@ -86,8 +114,13 @@ const printerVerbs = (printer: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.printer.calibrate"),
       named,
       run(async (context, { name }) => {
-        const view = await context.client.call("POST /api/v1/printers/{printer}/calibration", { params: { printer: name } });
-        return { value: view, lines: [say(context.language, "cli.printer-calibrated", { name }), ...printerShown(context, view)] };
+        const view = await context.client.call("POST /api/v1/printers/{printer}/calibration", {
+          params: { printer: name },
+        });
+        return {
+          value: view,
+          lines: [say(context.language, "cli.printer-calibrated", { name }), ...printerShown(context, view)],
+        };
       }),
     )
     .command(
@@ -95,7 +128,9 @@ const printerVerbs = (printer: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.printer.remove"),
       named,
       run(async (context, { name }) => {
-        const { kept: _, ...value } = await context.client.call("DELETE /api/v1/printers/{printer}", { params: { printer: name } });
+        const { kept: _, ...value } = await context.client.call("DELETE /api/v1/printers/{printer}", {
+          params: { printer: name },
+        });
         return { value, lines: [say(context.language, "cli.removed", { name })] };
       }),
     )
@@ -110,10 +145,19 @@ const namesIn = (list: string | undefined): string[] | undefined =>
 
 async function askSecrets(context: Context, options: SecretOptions) {
   const { language } = context;
-  const { "snmp-user": user, "snmp-authentication": authentication, accounting: make, "payers-codes": payers } = options;
-  const snmpQuestions = user ? [say(language, "cli.snmp-ask", { user }), say(language, "cli.snmp-ask.encryption", { user })] : [];
+  const {
+    "snmp-user": user,
+    "snmp-authentication": authentication,
+    accounting: make,
+    "payers-codes": payers,
+  } = options;
+  const snmpQuestions = user
+    ? [say(language, "cli.snmp-ask", { user }), say(language, "cli.snmp-ask.encryption", { user })]
+    : [];
   const codeQuestions =
-    make && make !== "none" ? [say(language, "printer.accounting.code"), say(language, "printer.accounting.account")] : [];
+    make && make !== "none"
+      ? [say(language, "printer.accounting.code"), say(language, "printer.accounting.account")]
+      : [];
   const questions = [...snmpQuestions, ...codeQuestions];
   const lines = questions.length === 0 ? [] : await linesOfInput(context, questions);
   const [password = "", encryption = ""] = lines.slice(0, snmpQuestions.length);
@@ -138,8 +182,12 @@ const printersListed = ({ language }: Context, printers: readonly PrinterView[])
           say(language, "cli.head.address"),
         ],
         printers.map((printer) => [
-          ...[printer.name, printer.title ?? "", printerLabel(language, printer)],
-          ...[printer.price, printer.makeModel ?? "", printer.uri],
+          printer.name,
+          printer.title ?? "",
+          printerLabel(language, printer),
+          printer.price,
+          printer.makeModel ?? "",
+          printer.uri,
         ]),
       );
 
@@ -157,22 +205,37 @@ function printerShown(context: Context, printer: PrinterView): string[] {
     [say(language, "cli.head.state"), printerLabel(language, printer)],
     [say(language, "thing.price"), printer.price],
     printer.site === undefined ? undefined : [say(language, "admin.account.site"), printer.site],
-    printer.groups === undefined ? undefined : [say(language, "right.printer.groups"), printer.groups.join(", ")],
+    printer.groups === undefined
+      ? undefined
+      : [say(language, "right.printer.groups"), printer.groups.join(", ")],
     printer.makeModel === undefined ? undefined : [say(language, "cli.head.model"), printer.makeModel],
     printer.snmp === undefined ? undefined : [say(language, "admin.printer.snmp"), printer.snmp.user],
-    printer.formats === undefined ? undefined : [say(language, "cli.head.formats"), printer.formats.join(" ")],
+    printer.formats === undefined
+      ? undefined
+      : [say(language, "cli.head.formats"), printer.formats.join(" ")],
     printer.askedAt === undefined ? undefined : [say(language, "cli.head.color"), yes(printer.color)],
     printer.askedAt === undefined ? undefined : [say(language, "cli.head.duplex"), yes(printer.duplex)],
-    ...Object.entries(printer.options ?? {}).map(([name, values]): [string, string] => [name, values.join(", ")]),
-    printer.askedAt === undefined ? undefined : [say(language, "cli.head.asked"), context.date(printer.askedAt)],
+    ...Object.entries(printer.options ?? {}).map(([name, values]): [string, string] => [
+      name,
+      values.join(", "),
+    ]),
+    printer.askedAt === undefined
+      ? undefined
+      : [say(language, "cli.head.asked"), context.date(printer.askedAt)],
     [say(language, "cli.head.counts"), counts],
-    printer.singleCopies && [say(language, "admin.printer.copies"), say(language, "admin.printer.copies.by-box")],
+    printer.singleCopies && [
+      say(language, "admin.printer.copies"),
+      say(language, "admin.printer.copies.by-box"),
+    ],
     ...levelFacts(language, printer),
   ]);
 }
 
 /** A line for each supply and each tray. */
-const levelFacts = (language: Language, { supplies, paperLevels = [] }: PrinterView): (readonly [string, string])[] => [
+const levelFacts = (
+  language: Language,
+  { supplies, paperLevels = [] }: PrinterView,
+): (readonly [string, string])[] => [
   ...supplies.map((supply, i): [string, string] => [
     i === 0 ? say(language, "supplies.head") : "",
     `${supplyName(language, supply.name)} · ${supplyLevelText(language, supply)}`,

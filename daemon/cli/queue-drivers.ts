@@ -32,9 +32,15 @@ interface DriverArguments {
 }
 
 /** The fields of a queue that these options set. */
-export function driverFieldsOf(args: DriverArguments): { driver?: Pick<QueueDriver, "name" | "language"> | false; raw?: boolean } {
+export function driverFieldsOf(args: DriverArguments): {
+  driver?: Pick<QueueDriver, "name" | "language"> | false;
+  raw?: boolean;
+} {
   const { driver: name, "driver-language": language, raw } = args;
-  return defined({ driver: name === undefined ? undefined : name !== "" && { name, language: languages[language] }, raw });
+  return defined({
+    driver: name === undefined ? undefined : name !== "" && { name, language: languages[language] },
+    raw,
+  });
 }
 
 export const overrunCommands = (queue: Cli, run: RunCommand, language: Language): Cli =>
@@ -60,9 +66,21 @@ export const overrunCommands = (queue: Cli, run: RunCommand, language: Language)
 
 function overrunLines(language: Language, overruns: readonly OverrunView[]): string[] {
   if (overruns.length === 0) return [say(language, "cli.no-overruns")];
-  const heads = ["cli.head.overrun.job", "thing.user", "thing.printer", "cli.head.overrun.counted", "cli.head.overrun.reserved"] as const;
+  const heads = [
+    "cli.head.overrun.job",
+    "thing.user",
+    "thing.printer",
+    "cli.head.overrun.counted",
+    "cli.head.overrun.reserved",
+  ] as const;
   return table(
     heads.map((head) => say(language, head)),
-    overruns.map(({ job, login = "", printer, counted, reserved }) => [job, login, printer, String(counted), String(reserved)]),
+    overruns.map(({ job, login = "", printer, counted, reserved }) => [
+      job,
+      login,
+      printer,
+      String(counted),
+      String(reserved),
+    ]),
   );
 }

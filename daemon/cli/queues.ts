@@ -10,7 +10,9 @@ import { driverFieldsOf, driverOptionsOf, overrunCommands } from "./queue-driver
 import { table } from "./table.ts";
 
 export const queueCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command("queue", say(language, "cli.help.queue"), (queue) => queueVerbs(overrunCommands(queue, run, language), run, language));
+  cli.command("queue", say(language, "cli.help.queue"), (queue) =>
+    queueVerbs(overrunCommands(queue, run, language), run, language),
+  );
 
 const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
 
@@ -21,7 +23,11 @@ const queueVerbs = (queue: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.queue.add"),
       (y) =>
         named(y)
-          .option("printer", { type: "string", requiresArg: true, describe: say(language, "cli.option.queue-printers") })
+          .option("printer", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.queue-printers"),
+          })
           .option("direct", { type: "boolean", describe: say(language, "cli.option.direct") })
           .option("tracked", { type: "boolean", describe: say(language, "cli.option.tracked") })
           .option("pull", { type: "string", requiresArg: true, describe: say(language, "cli.option.pull") })
@@ -42,7 +48,11 @@ const queueVerbs = (queue: Cli, run: RunCommand, language: Language): Cli =>
             requiresArg: true,
             describe: say(language, "cli.option.tell"),
           })
-          .option("options", { type: "string", requiresArg: true, describe: say(language, "cli.option.queue-defaults") })
+          .option("options", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.queue-defaults"),
+          })
           .option("default", { type: "boolean", describe: say(language, "cli.option.default") })
           .options(driverOptionsOf(language))
           // --direct and --tracked look as if they took the printer's name.
@@ -64,7 +74,13 @@ const queueVerbs = (queue: Cli, run: RunCommand, language: Language): Cli =>
             ...driverFieldsOf(args),
           },
         });
-        return { value: view, lines: [say(context.language, "cli.queue-added", { uri: view.uri }), ...defaultsLines(context, [view])] };
+        return {
+          value: view,
+          lines: [
+            say(context.language, "cli.queue-added", { uri: view.uri }),
+            ...defaultsLines(context, [view]),
+          ],
+        };
       }),
     )
     .command(
@@ -73,7 +89,10 @@ const queueVerbs = (queue: Cli, run: RunCommand, language: Language): Cli =>
       (y) => y,
       run(async (context) => {
         const { queues } = await context.client.call("GET /api/v1/queues", {});
-        return { value: { queues }, lines: [...queuesListed(context, queues), ...defaultsLines(context, queues)] };
+        return {
+          value: { queues },
+          lines: [...queuesListed(context, queues), ...defaultsLines(context, queues)],
+        };
       }),
     )
     .command(
@@ -101,9 +120,15 @@ const queueVerbs = (queue: Cli, run: RunCommand, language: Language): Cli =>
     .command(
       "token <login> <queue>",
       say(language, "cli.help.queue.token"),
-      (y) => y.positional("login", { type: "string", demandOption: true }).positional("queue", { type: "string", demandOption: true }),
+      (y) =>
+        y
+          .positional("login", { type: "string", demandOption: true })
+          .positional("queue", { type: "string", demandOption: true }),
       run(async (context, { login, queue: name }) => {
-        const made = await context.client.call("POST /api/v1/users/{login}/queue-tokens", { params: { login }, body: { queue: name } });
+        const made = await context.client.call("POST /api/v1/users/{login}/queue-tokens", {
+          params: { login },
+          body: { queue: name },
+        });
         return { value: made, lines: [say(context.language, "cli.queue-token", { login }), made.uri] };
       }),
     )
@@ -122,7 +147,8 @@ function modeOf(
   { printer, direct, tracked, pull }: QueueOptions,
 ): { mode: "direct" | "pull" | "tracked"; printers: string[] } {
   if ((printer === undefined) === (pull === undefined)) throw new Usage(say(language, "cli.usage.queue"));
-  if ((direct && tracked) || (pull !== undefined && (direct || tracked))) throw new Usage(say(language, "cli.usage.queue"));
+  if ((direct && tracked) || (pull !== undefined && (direct || tracked)))
+    throw new Usage(say(language, "cli.usage.queue"));
   if (printer !== undefined) return { mode: tracked ? "tracked" : "direct", printers: listed(printer) };
   return { mode: "pull", printers: listed(pull ?? "") };
 }

@@ -7,11 +7,15 @@ import { table } from "./table.ts";
 
 export const readerCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("reader", say(language, "cli.help.reader"), (reader) =>
-    profiles(pluggedIn(devices(reader, run, language), run, language), run, language).demandCommand(1, say(language, "cli.usage.verb")),
+    profiles(pluggedIn(devices(reader, run, language), run, language), run, language).demandCommand(
+      1,
+      say(language, "cli.usage.verb"),
+    ),
   );
 
 const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
-const at = <A>(y: import("yargs").Argv<A>) => y.positional("terminal", { type: "string", demandOption: true });
+const at = <A>(y: import("yargs").Argv<A>) =>
+  y.positional("terminal", { type: "string", demandOption: true });
 
 function profiles(reader: Cli, run: RunCommand, language: Language): Cli {
   return reader
@@ -23,13 +27,21 @@ function profiles(reader: Cli, run: RunCommand, language: Language): Cli {
         const value = await context.client.call("GET /api/v1/reader-profiles", {});
         const rows = value.profiles.map(({ name, sentence }) => [name, sentence]);
         const head = [say(context.language, "thing.reader-profile"), ""];
-        return { value, lines: rows.length === 0 ? [say(context.language, "cli.reader.none")] : table(head, rows) };
+        return {
+          value,
+          lines: rows.length === 0 ? [say(context.language, "cli.reader.none")] : table(head, rows),
+        };
       }),
     )
     .command(
       "learn <name> <terminal>",
       say(language, "cli.help.reader.learn"),
-      (y) => at(named(y)).option("card", { type: "string", requiresArg: true, describe: say(language, "cli.option.card-number") }),
+      (y) =>
+        at(named(y)).option("card", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.card-number"),
+        }),
       run(async (context, { name, terminal, card }) => {
         context.io.stderr.write(`${say(context.language, "cli.reader.show-card", { terminal })}\n`);
         const found = await context.client.call("POST /api/v1/terminals/{terminal}/forms", {
@@ -50,7 +62,9 @@ function profiles(reader: Cli, run: RunCommand, language: Language): Cli {
       say(language, "cli.help.reader.remove"),
       named,
       run(async (context, { name }) => {
-        const value = await context.client.call("DELETE /api/v1/reader-profiles/{profile}", { params: { profile: name } });
+        const value = await context.client.call("DELETE /api/v1/reader-profiles/{profile}", {
+          params: { profile: name },
+        });
         return { value, lines: [say(context.language, "cli.reader.removed", { name })] };
       }),
     );
@@ -67,7 +81,10 @@ function devices(reader: Cli, run: RunCommand, language: Language): Cli {
           params: { terminal, device },
           body: { profile: name },
         });
-        return { value, lines: [say(context.language, "cli.reader.used", { device: `${terminal}/${device}`, name })] };
+        return {
+          value,
+          lines: [say(context.language, "cli.reader.used", { device: `${terminal}/${device}`, name })],
+        };
       }),
     )
     .command(
@@ -75,7 +92,10 @@ function devices(reader: Cli, run: RunCommand, language: Language): Cli {
       say(language, "cli.help.reader.connect"),
       (y) => at(y).positional("address", { type: "string", demandOption: true }),
       run(async (context, { terminal, address }) => {
-        const value = await context.client.call("POST /api/v1/terminals/{terminal}/devices", { params: { terminal }, body: { address } });
+        const value = await context.client.call("POST /api/v1/terminals/{terminal}/devices", {
+          params: { terminal },
+          body: { address },
+        });
         return { value, lines: [say(context.language, "cli.reader.connected", { terminal, address })] };
       }),
     );
@@ -95,7 +115,11 @@ function pluggedIn(reader: Cli, run: RunCommand, language: Language): Cli {
         const value = await context.client.call("GET /api/v1/discovery/devices", {});
         const rows = value.devices.map((device) => [idOf(device), device.driver, device.name ?? ""]);
         const head = [say(context.language, "cli.reader.id"), say(context.language, "cli.reader.driver"), ""];
-        return { value, lines: rows.length === 0 ? [say(context.language, "cli.reader.none-plugged-in")] : table(head, rows) };
+        return {
+          value,
+          lines:
+            rows.length === 0 ? [say(context.language, "cli.reader.none-plugged-in")] : table(head, rows),
+        };
       }),
     )
     .command(
@@ -105,10 +129,18 @@ function pluggedIn(reader: Cli, run: RunCommand, language: Language): Cli {
       run(async (context, { terminal, id }) => {
         const listed = await context.client.call("GET /api/v1/discovery/devices", {});
         const found = listed.devices.find((device) => idOf(device) === id);
-        if (!found) return { value: listed, lines: [say(context.language, "cli.reader.not-plugged-in", { id })], code: 1 };
+        if (!found)
+          return {
+            value: listed,
+            lines: [say(context.language, "cli.reader.not-plugged-in", { id })],
+            code: 1,
+          };
         const { driver, vendorId, productId, serialNumber, port } = found;
         const body = { driver, vendorId, productId, ...defined({ serialNumber, port }) };
-        const value = await context.client.call("POST /api/v1/terminals/{terminal}/devices", { params: { terminal }, body });
+        const value = await context.client.call("POST /api/v1/terminals/{terminal}/devices", {
+          params: { terminal },
+          body,
+        });
         return { value, lines: [say(context.language, "cli.reader.added", { terminal, id })] };
       }),
     );

@@ -2,7 +2,13 @@
 import { writeFile } from "node:fs/promises";
 import { extname } from "node:path";
 import type { ReportMailView } from "../api/contract/report-mails.ts";
-import { mailedReports, type ReportFormat, reportFormats, reportKeys, reportNames } from "../domain/report.ts";
+import {
+  mailedReports,
+  type ReportFormat,
+  reportFormats,
+  reportKeys,
+  reportNames,
+} from "../domain/report.ts";
 import { mailSpans } from "../domain/report-mail.ts";
 import { cellsOf } from "../reports/cells.ts";
 import { reportFile } from "../reports/files.ts";
@@ -13,7 +19,9 @@ import { listed } from "./input.ts";
 import { table } from "./table.ts";
 
 export const reportCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command("report", say(language, "cli.help.reports"), (report) => mailCommands(showCommand(report, run, language), run, language));
+  cli.command("report", say(language, "cli.help.reports"), (report) =>
+    mailCommands(showCommand(report, run, language), run, language),
+  );
 
 const showCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(
@@ -25,9 +33,21 @@ const showCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
         .option("from", { type: "string", requiresArg: true, describe: say(language, "cli.option.from-day") })
         .option("to", { type: "string", requiresArg: true, describe: say(language, "cli.option.to-day") })
         .option("by", { choices: reportKeys, describe: say(language, "cli.option.report-by") })
-        .option("user", { type: "string", requiresArg: true, describe: say(language, "cli.option.report-user") })
-        .option("department", { type: "string", requiresArg: true, describe: say(language, "cli.option.report-department") })
-        .option("below", { type: "string", requiresArg: true, describe: say(language, "cli.option.report-below") })
+        .option("user", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.report-user"),
+        })
+        .option("department", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.report-department"),
+        })
+        .option("below", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.report-below"),
+        })
         .option("as", { choices: reportFormats, describe: say(language, "cli.option.as") })
         .option("out", { type: "string", requiresArg: true, describe: say(language, "cli.option.out") }),
     run(async (context, { name, as, out, ...asked }) => {
@@ -36,15 +56,24 @@ const showCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
           asked[key] === undefined ? [] : [[key, asked[key]]],
         ),
       );
-      const value = await context.client.call("GET /api/v1/reports/{report}", { params: { report: name }, query });
+      const value = await context.client.call("GET /api/v1/reports/{report}", {
+        params: { report: name },
+        query,
+      });
       const report = value as ReportTable;
       if (as === undefined && out === undefined) return { value, lines: linesOf(context, report) };
       const format = as ?? formatOf(out ?? "");
       const body = await reportFile({ table: report, as: format, language: context.language, site: "" });
       if (out === undefined)
-        return { value, lines: format === "csv" ? [Buffer.from(body).toString().trimEnd()] : linesOf(context, report) };
+        return {
+          value,
+          lines: format === "csv" ? [Buffer.from(body).toString().trimEnd()] : linesOf(context, report),
+        };
       await writeFile(out, body);
-      return { value: { file: out, rows: report.rows.length }, lines: [say(context.language, "cli.reported", { file: out })] };
+      return {
+        value: { file: out, rows: report.rows.length },
+        lines: [say(context.language, "cli.reported", { file: out })],
+      };
     }),
   );
 
@@ -65,10 +94,27 @@ const mailCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
       (y) =>
         y
           .positional("name", { choices: mailedReports, demandOption: true })
-          .option("to", { type: "string", requiresArg: true, default: "", describe: say(language, "cli.option.mail-to") })
-          .option("heads", { type: "boolean", default: false, describe: say(language, "cli.option.mail-heads") })
-          .option("every", { choices: mailSpans, default: "month" as const, describe: say(language, "cli.option.mail-every") })
-          .option("as", { choices: reportFormats, default: "xlsx" as const, describe: say(language, "cli.option.as") }),
+          .option("to", {
+            type: "string",
+            requiresArg: true,
+            default: "",
+            describe: say(language, "cli.option.mail-to"),
+          })
+          .option("heads", {
+            type: "boolean",
+            default: false,
+            describe: say(language, "cli.option.mail-heads"),
+          })
+          .option("every", {
+            choices: mailSpans,
+            default: "month" as const,
+            describe: say(language, "cli.option.mail-every"),
+          })
+          .option("as", {
+            choices: reportFormats,
+            default: "xlsx" as const,
+            describe: say(language, "cli.option.as"),
+          }),
       run(async (context, { name, to, heads, every, as }) => {
         const body = { report: name, to: listed(to), heads, span: every, as };
         const mail = await context.client.call("POST /api/v1/report-mails", { body });
@@ -103,13 +149,17 @@ const mailLines = ({ language }: Context, mails: readonly ReportMailView[]): str
       say(language, "report.mail.to"),
     ],
     mails.map(({ id, report, span, as, to, heads }) => [
-      ...[id, say(language, `report.${report}`), say(language, `report.mail.span.${span}`), say(language, `report.file.${as}`)],
+      id,
+      say(language, `report.${report}`),
+      say(language, `report.mail.span.${span}`),
+      say(language, `report.file.${as}`),
       [...to, ...(heads ? [say(language, "report.mail.heads")] : [])].join(", "),
     ]),
   );
 
 /** Picks the format of a report by the ending of the file's name; CSV where none fits. */
-const formatOf = (file: string): ReportFormat => reportFormats.find((format) => extname(file).toLowerCase() === `.${format}`) ?? "csv";
+const formatOf = (file: string): ReportFormat =>
+  reportFormats.find((format) => extname(file).toLowerCase() === `.${format}`) ?? "csv";
 
 function linesOf(context: Context, report: ReportTable): string[] {
   const { columns, rows, total, notes } = report;

@@ -19,7 +19,8 @@ const ruleVerbs = (rule: Cli, run: RunCommand, language: Language): Cli => {
       named,
       run(async (context, { name }) => {
         const { now } = await context.client.call("GET /api/v1/rules", {});
-        if (!now.rules.some(({ id }) => id === name)) throw new Usage(say(context.language, "cli.no-such-rule", { name }));
+        if (!now.rules.some(({ id }) => id === name))
+          throw new Usage(say(context.language, "cli.no-such-rule", { name }));
         return set(
           context,
           now,
@@ -33,10 +34,19 @@ const ruleVerbs = (rule: Cli, run: RunCommand, language: Language): Cli => {
     (y) =>
       named(y)
         .option("when", { type: "string", default: "", describe: say(language, "cli.option.when") })
-        .option("then", { type: "string", demandOption: true, requiresArg: true, describe: say(language, "cli.option.then") }),
+        .option("then", {
+          type: "string",
+          demandOption: true,
+          requiresArg: true,
+          describe: say(language, "cli.option.then"),
+        }),
     run(async (context, { name, when, then }) => {
       const { now } = await context.client.call("GET /api/v1/rules", {});
-      const added = { id: name, when: conditionOf(context, when), action: actionOf(context, then) } as unknown as RuleIn;
+      const added = {
+        id: name,
+        when: conditionOf(context, when),
+        action: actionOf(context, then),
+      } as unknown as RuleIn;
       return set(context, now, [...now.rules.filter(({ id }) => id !== name), added]);
     }),
   );
@@ -62,14 +72,23 @@ async function set(context: Context, { version }: RulesView, rules: readonly Rul
 }
 
 function listed({ language }: Context, value: RulesView): Output {
-  const rows = value.rules.map(({ id, when, action, off }) => [id, say(language, off ? "cli.no" : "cli.yes"), shown(when), shown(action)]);
-  const head = (["name", "on", "when", "action"] as const).map((column) => say(language, `rule.head.${column}`));
+  const rows = value.rules.map(({ id, when, action, off }) => [
+    id,
+    say(language, off ? "cli.no" : "cli.yes"),
+    shown(when),
+    shown(action),
+  ]);
+  const head = (["name", "on", "when", "action"] as const).map((column) =>
+    say(language, `rule.head.${column}`),
+  );
   return { value, lines: rows.length === 0 ? [say(language, "cli.no-rules")] : table(head, rows) };
 }
 
 const shown = (part: Readonly<Record<string, unknown>>): string =>
   Object.entries(part)
-    .map(([name, value]) => (name === "do" ? String(value) : `${name} ${typeof value === "string" ? value : JSON.stringify(value)}`))
+    .map(([name, value]) =>
+      name === "do" ? String(value) : `${name} ${typeof value === "string" ? value : JSON.stringify(value)}`,
+    )
     .join(" · ");
 
 const yes = /^(yes|oui|1|true)$/i;
@@ -78,7 +97,9 @@ const isCount = (text: string): boolean => /^\d{1,6}$/.test(text);
 /** `pages>50 color>10 cost>4.00 color=yes duplex=no group=A,B size=a3 title="*bill*" hour=22:00-07:00`. Quotation marks keep spaces. */
 function conditionOf(context: Context, text: string): Record<string, unknown> {
   const when: Record<string, unknown> = {};
-  for (const [part, name = "", sign = "", quoted, bare = ""] of text.matchAll(/([a-z]+)(>|=)(?:"([^"]*)"|(\S+))|\S+/gi)) {
+  for (const [part, name = "", sign = "", quoted, bare = ""] of text.matchAll(
+    /([a-z]+)(>|=)(?:"([^"]*)"|(\S+))|\S+/gi,
+  )) {
     const value = quoted ?? bare;
     const read = readers[`${name.toLowerCase()}${sign}`]?.(value, context);
     if (read === undefined) throw new Usage(say(context.language, "cli.usage.when", { text: part }));
@@ -117,6 +138,7 @@ function actionOf({ language }: Context, text: string): Record<string, unknown> 
   if ((kind === "suggest" || kind === "redirect") && value) return { do: kind, printer: value };
   if (kind === "activity" && value) return { do: kind, activity: value };
   if (kind === "mail" && value) return { do: kind, to: value };
-  if (kind === "price" && /^\d{1,3}%$/.test(value ?? "")) return { do: kind, permille: 10 * Number.parseInt(value ?? "", 10) };
+  if (kind === "price" && /^\d{1,3}%$/.test(value ?? ""))
+    return { do: kind, permille: 10 * Number.parseInt(value ?? "", 10) };
   throw new Usage(say(language, "cli.usage.then", { text }));
 }

@@ -13,13 +13,42 @@ export const schoolYearCommand = (cli: Cli, run: RunCommand, language: Language)
     say(language, "cli.help.school-year"),
     (y) =>
       y
-        .positional("file", { type: "string", demandOption: true, describe: say(language, "cli.option.list") })
-        .option("group", { type: "string", demandOption: true, requiresArg: true, describe: say(language, "cli.option.year-group") })
-        .option("leave", { type: "string", requiresArg: true, describe: say(language, "cli.option.year-leave") })
-        .option("credit", { type: "string", requiresArg: true, describe: say(language, "cli.option.year-credit") })
-        .option("until", { type: "string", requiresArg: true, describe: say(language, "cli.option.year-until") })
-        .option("pages", { type: "string", requiresArg: true, describe: say(language, "cli.option.year-pages") })
-        .option("columns", { type: "string", requiresArg: true, describe: say(language, "cli.option.columns") })
+        .positional("file", {
+          type: "string",
+          demandOption: true,
+          describe: say(language, "cli.option.list"),
+        })
+        .option("group", {
+          type: "string",
+          demandOption: true,
+          requiresArg: true,
+          describe: say(language, "cli.option.year-group"),
+        })
+        .option("leave", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.year-leave"),
+        })
+        .option("credit", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.year-credit"),
+        })
+        .option("until", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.year-until"),
+        })
+        .option("pages", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.year-pages"),
+        })
+        .option("columns", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.columns"),
+        })
         .option("dry-run", { type: "boolean", default: false, describe: say(language, "cli.option.dry-run") })
         .implies("credit", "until"),
     run(async (context, { file, group, leave, credit, until, pages, columns, "dry-run": dryRun }) => {
@@ -49,7 +78,11 @@ interface YearOutcome {
   readonly after: { readonly people: number; readonly credit: number };
 }
 
-function linesOf(context: Context, leavers: number, { added, changed, unchanged, refused, ...sums }: YearOutcome): string[] {
+function linesOf(
+  context: Context,
+  leavers: number,
+  { added, changed, unchanged, refused, ...sums }: YearOutcome,
+): string[] {
   const { language } = context;
   return [
     say(language, "cli.import.would", { added, changed, unchanged }),

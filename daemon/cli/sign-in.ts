@@ -17,7 +17,9 @@ export const signInCommands = (cli: Cli, run: RunCommand, language: Language): C
           say(language, "cli.help.second-factor.remove"),
           login,
           run(async (context, { login }) => {
-            const value = await context.client.call("DELETE /api/v1/users/{login}/second-factor", { params: { login } });
+            const value = await context.client.call("DELETE /api/v1/users/{login}/second-factor", {
+              params: { login },
+            });
             return { value, lines: [say(context.language, "cli.second-factor-removed", { login })] };
           }),
         )
@@ -41,7 +43,9 @@ const serviceVerbs = (signIn: Cli, run: RunCommand, language: Language): Cli =>
             ...(finds === undefined ? {} : { finds: finds as "login" }),
             ...defined({ addsPeople: adds, offered: on }),
             ...(given.metadata === undefined ? {} : { metadata: await readFile(given.metadata, "utf8") }),
-            ...(given["secret-stdin"] ? { secret: await firstLineOfInput(context, say(context.language, "services.secret")) } : {}),
+            ...(given["secret-stdin"]
+              ? { secret: await firstLineOfInput(context, say(context.language, "services.secret")) }
+              : {}),
           },
         });
         const { register } = value;
@@ -49,7 +53,9 @@ const serviceVerbs = (signIn: Cli, run: RunCommand, language: Language): Cli =>
           value,
           lines: [
             say(context.language, "cli.sign-in-set", { name: service }),
-            ...(register ? [say(context.language, "cli.sign-in.register", { address: register.answer })] : []),
+            ...(register
+              ? [say(context.language, "cli.sign-in.register", { address: register.answer })]
+              : []),
           ],
         };
       }),
@@ -60,8 +66,8 @@ const serviceVerbs = (signIn: Cli, run: RunCommand, language: Language): Cli =>
       (y) => y,
       run(async (context) => {
         const { services } = await context.client.call("GET /api/v1/sign-in-services", {});
-        const head = (["admin.name", "services.kind", "services.address", "services.state"] as const).map((key) =>
-          say(context.language, key),
+        const head = (["admin.name", "services.kind", "services.address", "services.state"] as const).map(
+          (key) => say(context.language, key),
         );
         const rows = services.map(({ name, kind, address, offered }) => [
           name,
@@ -69,7 +75,10 @@ const serviceVerbs = (signIn: Cli, run: RunCommand, language: Language): Cli =>
           address,
           say(context.language, offered ? "services.on" : "services.off"),
         ]);
-        return { value: { services }, lines: rows.length === 0 ? [say(context.language, "cli.no-sign-in")] : table(head, rows) };
+        return {
+          value: { services },
+          lines: rows.length === 0 ? [say(context.language, "cli.no-sign-in")] : table(head, rows),
+        };
       }),
     )
     .command(
@@ -77,7 +86,9 @@ const serviceVerbs = (signIn: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.sign-in.remove"),
       named,
       run(async (context, { service }) => {
-        const value = await context.client.call("DELETE /api/v1/sign-in-services/{service}", { params: { service } });
+        const value = await context.client.call("DELETE /api/v1/sign-in-services/{service}", {
+          params: { service },
+        });
         return { value, lines: [say(context.language, "cli.sign-in-removed", { name: service })] };
       }),
     )
@@ -87,14 +98,32 @@ const named = (y: Cli) => y.positional("service", { type: "string", demandOption
 
 const withSettings = (y: ReturnType<typeof named>, language: Language) =>
   y
-    .option("kind", { type: "string", choices: ["cas", "oidc", "saml"], requiresArg: true, describe: say(language, "cli.option.kind") })
+    .option("kind", {
+      type: "string",
+      choices: ["cas", "oidc", "saml"],
+      requiresArg: true,
+      describe: say(language, "cli.option.kind"),
+    })
     .option("address", { type: "string", requiresArg: true, describe: say(language, "cli.option.address") })
     .option("client", { type: "string", requiresArg: true, describe: say(language, "cli.option.client") })
     .option("secret-stdin", { type: "boolean", describe: say(language, "cli.option.secret-stdin") })
     .option("metadata", { type: "string", requiresArg: true, describe: say(language, "cli.option.metadata") })
-    .option("title", { type: "string", requiresArg: true, describe: say(language, "cli.option.service-title") })
-    .option("attribute", { type: "string", requiresArg: true, describe: say(language, "cli.option.attribute") })
-    .option("finds", { type: "string", choices: ["login", "email"], requiresArg: true, describe: say(language, "cli.option.finds") })
+    .option("title", {
+      type: "string",
+      requiresArg: true,
+      describe: say(language, "cli.option.service-title"),
+    })
+    .option("attribute", {
+      type: "string",
+      requiresArg: true,
+      describe: say(language, "cli.option.attribute"),
+    })
+    .option("finds", {
+      type: "string",
+      choices: ["login", "email"],
+      requiresArg: true,
+      describe: say(language, "cli.option.finds"),
+    })
     .option("domain", { type: "string", requiresArg: true, describe: say(language, "cli.option.domain") })
     .option("adds", { type: "boolean", describe: say(language, "cli.option.adds") })
     .option("on", { type: "boolean", describe: say(language, "cli.option.on") });

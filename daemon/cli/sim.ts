@@ -11,7 +11,10 @@ export const simCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
         say(language, "cli.help.sim.card"),
         (y) => at(y, language).positional("number", { type: "string", demandOption: true }),
         run(async (context, { number, terminal }) => {
-          const screen = await context.client.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal }, body: { number } });
+          const screen = await context.client.call("POST /api/v1/terminals/{terminal}/card", {
+            params: { terminal },
+            body: { number },
+          });
           return { value: screen, lines: screen.lines };
         }),
       )
@@ -20,7 +23,10 @@ export const simCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
         say(language, "cli.help.sim.key"),
         (y) => at(y, language).positional("keys", { type: "string", demandOption: true }),
         run(async (context, { keys, terminal }) => {
-          const screen = await context.client.call("POST /api/v1/terminals/{terminal}/keys", { params: { terminal }, body: { keys } });
+          const screen = await context.client.call("POST /api/v1/terminals/{terminal}/keys", {
+            params: { terminal },
+            body: { keys },
+          });
           return { value: screen, lines: screen.lines };
         }),
       )
@@ -30,7 +36,10 @@ export const simCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
         (y) => at(y, language).positional("amount", { type: "string", demandOption: true }),
         run(async (context, { amount: typed, terminal }) => {
           const amount = amountOf(context, typed);
-          const value = await context.client.call("POST /api/v1/terminals/{terminal}/coins", { params: { terminal }, body: { amount } });
+          const value = await context.client.call("POST /api/v1/terminals/{terminal}/coins", {
+            params: { terminal },
+            body: { amount },
+          });
           return { value, lines: [say(context.language, "cli.sim.coin", { amount: context.money(amount) })] };
         }),
       )
@@ -38,4 +47,9 @@ export const simCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
   );
 
 const at = (y: Cli, language: Language) =>
-  y.option("terminal", { type: "string", demandOption: true, requiresArg: true, describe: say(language, "cli.option.terminal") });
+  y.option("terminal", {
+    type: "string",
+    demandOption: true,
+    requiresArg: true,
+    describe: say(language, "cli.option.terminal"),
+  });

@@ -7,11 +7,18 @@ import { type Cli, type Context, type Output, type RunCommand, Usage } from "./c
 import { table } from "./table.ts";
 
 export const sourceCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command(["sources", "directory"], say(language, "cli.help.source"), (source) => sourceVerbs(source, run, language));
+  cli.command(["sources", "directory"], say(language, "cli.help.source"), (source) =>
+    sourceVerbs(source, run, language),
+  );
 
 const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
 
-const presets = { ad: "active-directory", "active-directory": "active-directory", openldap: "openldap", supann: "supann" } as const;
+const presets = {
+  ad: "active-directory",
+  "active-directory": "active-directory",
+  openldap: "openldap",
+  supann: "supann",
+} as const;
 
 const sourceVerbs = (source: Cli, run: RunCommand, language: Language): Cli =>
   source
@@ -20,20 +27,46 @@ const sourceVerbs = (source: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.source.add"),
       (y) =>
         named(y)
-          .option("url", { type: "string", requiresArg: true, demandOption: true, describe: say(language, "cli.option.url") })
-          .option("base", { type: "string", requiresArg: true, demandOption: true, describe: say(language, "cli.option.base") })
+          .option("url", {
+            type: "string",
+            requiresArg: true,
+            demandOption: true,
+            describe: say(language, "cli.option.url"),
+          })
+          .option("base", {
+            type: "string",
+            requiresArg: true,
+            demandOption: true,
+            describe: say(language, "cli.option.base"),
+          })
           .option("bind", { type: "string", requiresArg: true, describe: say(language, "cli.option.bind") })
-          .option("password-file", { type: "string", requiresArg: true, describe: say(language, "cli.option.password-file") })
+          .option("password-file", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.password-file"),
+          })
           .option("preset", {
             choices: ["ad", "active-directory", "openldap", "supann"] as const,
             requiresArg: true,
             default: "openldap" as const,
             describe: say(language, "cli.option.preset"),
           })
-          .option("filter", { type: "string", requiresArg: true, describe: say(language, "cli.option.filter") })
-          .option("authority", { type: "string", requiresArg: true, describe: say(language, "cli.option.ldap-authority") })
+          .option("filter", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.filter"),
+          })
+          .option("authority", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.ldap-authority"),
+          })
           .option("at", { type: "string", requiresArg: true, describe: say(language, "cli.option.at") })
-          .option("every", { type: "string", requiresArg: true, describe: say(language, "cli.option.every") }),
+          .option("every", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.every"),
+          }),
       run((context, args) => addDirectory(context, args)),
     )
     .command(
@@ -48,10 +81,21 @@ const sourceVerbs = (source: Cli, run: RunCommand, language: Language): Cli =>
     .command(
       "file <name> <file>",
       say(language, "cli.help.source.file"),
-      (y) => named(y).positional("file", { type: "string", demandOption: true, describe: say(language, "cli.option.list") }),
+      (y) =>
+        named(y).positional("file", {
+          type: "string",
+          demandOption: true,
+          describe: say(language, "cli.option.list"),
+        }),
       run(async (context, { name, file }) => {
         const document = await fileBytes(context, file);
-        return ended(context, await context.client.call("POST /api/v1/sources/{source}/file", { params: { source: name }, document }));
+        return ended(
+          context,
+          await context.client.call("POST /api/v1/sources/{source}/file", {
+            params: { source: name },
+            document,
+          }),
+        );
       }),
     )
     .command(
@@ -60,11 +104,18 @@ const sourceVerbs = (source: Cli, run: RunCommand, language: Language): Cli =>
       (y) =>
         named(y)
           .option("dry-run", { type: "boolean", describe: say(language, "cli.option.dry-run") })
-          .option("leavers", { type: "string", requiresArg: true, describe: say(language, "cli.option.leavers") }),
+          .option("leavers", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.leavers"),
+          }),
       run(async (context, { name, "dry-run": dryRun = false, leavers }) => {
         if (dryRun) return preview(context, name);
         const body = leavers === undefined ? {} : { leavers: Number(leavers) };
-        return ended(context, await context.client.call("POST /api/v1/sources/{source}/runs", { params: { source: name }, body }));
+        return ended(
+          context,
+          await context.client.call("POST /api/v1/sources/{source}/runs", { params: { source: name }, body }),
+        );
       }),
     )
     .command(
@@ -72,7 +123,9 @@ const sourceVerbs = (source: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.source.remove"),
       named,
       run(async (context, { name }) => {
-        const value = await context.client.call("DELETE /api/v1/sources/{source}", { params: { source: name } });
+        const value = await context.client.call("DELETE /api/v1/sources/{source}", {
+          params: { source: name },
+        });
         return { value, lines: [say(context.language, "cli.removed", { name })] };
       }),
     )
@@ -101,9 +154,14 @@ async function fileBytes({ language }: Context, file: string): Promise<Buffer> {
 async function addDirectory(context: Context, args: DirectoryArguments): Promise<Output> {
   const { client, language } = context;
   const { name, url, base, preset, bind, "password-file": passwordFile, filter, authority, at, every } = args;
-  const password = passwordFile === undefined ? undefined : (await fileBytes(context, passwordFile)).toString().replace(/\r?\n$/, "");
+  const password =
+    passwordFile === undefined
+      ? undefined
+      : (await fileBytes(context, passwordFile)).toString().replace(/\r?\n$/, "");
   const directory = {
-    ...{ address: url, base, preset: presets[preset] },
+    address: url,
+    base,
+    preset: presets[preset],
     ...defined({ account: bind, filter }),
     ...(authority === undefined ? {} : { authority: (await fileBytes(context, authority)).toString() }),
     schedule: { ...defined({ at }), ...(every === undefined ? {} : { everyHours: Number(every) }) },
@@ -111,7 +169,10 @@ async function addDirectory(context: Context, args: DirectoryArguments): Promise
   const secret = password === undefined ? {} : { password };
   const tried = await client.call("POST /api/v1/sources/trial", { body: { directory, ...secret } });
   if (tried.problem) return { value: tried, lines: [tried.problem.sentence], code: 1 };
-  const value = await client.call("PUT /api/v1/sources/{source}", { params: { source: name }, body: { directory, ...secret } });
+  const value = await client.call("PUT /api/v1/sources/{source}", {
+    params: { source: name },
+    body: { directory, ...secret },
+  });
   return { value, lines: [say(language, "cli.source.added", { n: tried.people.length })] };
 }
 
@@ -155,7 +216,12 @@ async function ended(context: Context, begun: SourceView): Promise<Output> {
 const listed = (context: Context, sources: readonly SourceView[]): string[] => {
   const { language } = context;
   if (sources.length === 0) return [say(language, "cli.source.none")];
-  const head = [say(language, "thing.source"), say(language, "source.address"), say(language, "source.last"), ""];
+  const head = [
+    say(language, "thing.source"),
+    say(language, "source.address"),
+    say(language, "source.last"),
+    "",
+  ];
   const rows = sources.map(({ name, directory, list, run }) => [
     name,
     directory?.address ?? list?.file ?? "",

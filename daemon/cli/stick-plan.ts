@@ -10,7 +10,9 @@ const address = z.string().max(64);
 /** Contents of the file; every part may be left out. */
 const stickPlan = z.strictObject({
   /** Settings by their names: `language: fr`, `timeZone: Europe/Paris`. */
-  settings: z.record(z.string().max(100), z.union([z.string(), z.number(), z.boolean()]).transform(String)).optional(),
+  settings: z
+    .record(z.string().max(100), z.union([z.string(), z.number(), z.boolean()]).transform(String))
+    .optional(),
   network: z
     .strictObject({
       /** Address with the length of the prefix: 10.1.2.3/24. */
@@ -38,5 +40,7 @@ export type StickPlan = z.output<typeof stickPlan>;
 /** Answers what does not fit. */
 export function stickPlanIn(parsed: unknown): StickPlan | string {
   const read = stickPlan.safeParse(parsed);
-  return read.success ? read.data : read.error.issues.map(({ path, message }) => `${path.join(".")}: ${message}`).join("; ");
+  return read.success
+    ? read.data
+    : read.error.issues.map(({ path, message }) => `${path.join(".")}: ${message}`).join("; ");
 }

@@ -21,7 +21,8 @@ export const stickCommand = (cli: Cli, run: RunCommand, language: Language): Cli
       await answers(context);
       const names = await readdir(folder);
       const lines = names.includes(stickFile) ? [await setUp(context, join(folder, stickFile))] : [];
-      for (const name of names.filter((each) => each.endsWith(".update"))) lines.push(await update(context, join(folder, name)));
+      for (const name of names.filter((each) => each.endsWith(".update")))
+        lines.push(await update(context, join(folder, name)));
       return { value: { folder }, lines };
     }),
   );
@@ -53,12 +54,17 @@ async function setUp(context: Context, file: string): Promise<string> {
   return say(language, "stick.done");
 }
 
-async function apply({ client, data }: Context, { settings, network, join: token, code }: StickPlan): Promise<void> {
+async function apply(
+  { client, data }: Context,
+  { settings, network, join: token, code }: StickPlan,
+): Promise<void> {
   if (network) await applyNetwork(client, network);
   const codeFile = join(data, "secrets/setup-code");
   const hasNewCode = code !== undefined && (await readFile(codeFile, "utf8").catch(() => "")).trim() !== code;
   if (hasNewCode) await writeFor(codeFile, `${code}\n`);
-  const { waits } = settings ? await client.call("PATCH /api/v1/settings", { body: { values: settings } }) : { waits: false };
+  const { waits } = settings
+    ? await client.call("PATCH /api/v1/settings", { body: { values: settings } })
+    : { waits: false };
   // Joining restarts the box, too.
   if (token !== undefined) await client.call("POST /api/v1/cluster/membership", { body: { token } });
   else if (waits || hasNewCode) await client.call("POST /api/v1/box/restart", {});
@@ -77,9 +83,15 @@ async function applyNetwork(
   { address, gateway, vlan, ...servers }: NonNullable<StickPlan["network"]>,
 ): Promise<void> {
   const [host = "", prefix] = (address ?? "").split("/");
-  const fixed = address === undefined ? undefined : { address: host, prefix: Number(prefix), ...defined({ gateway }) };
-  const { confirm } = await client.call("PUT /api/v1/network", { body: { ...defined({ fixed, vlan }), ...servers } });
-  if (confirm) await client.call("POST /api/v1/network/confirmation", { body: { token: new URL(confirm.page).hash.slice(1) } });
+  const fixed =
+    address === undefined ? undefined : { address: host, prefix: Number(prefix), ...defined({ gateway }) };
+  const { confirm } = await client.call("PUT /api/v1/network", {
+    body: { ...defined({ fixed, vlan }), ...servers },
+  });
+  if (confirm)
+    await client.call("POST /api/v1/network/confirmation", {
+      body: { token: new URL(confirm.page).hash.slice(1) },
+    });
 }
 
 /** Left in, a stick must not bring the same release at every start, nor one that did not work. */

@@ -3,7 +3,11 @@
 export type Align = "left" | "right";
 
 /** The lines of a table: a head, then its rows; the last column is never padded. */
-export function table(head: readonly string[], rows: readonly (readonly string[])[], align: readonly Align[] = []): string[] {
+export function table(
+  head: readonly string[],
+  rows: readonly (readonly string[])[],
+  align: readonly Align[] = [],
+): string[] {
   const widths = head.map((title, i) => Math.max(width(title), ...rows.map((row) => width(row[i] ?? ""))));
   return [head, ...rows].map((row) =>
     row

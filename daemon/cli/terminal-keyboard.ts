@@ -16,7 +16,13 @@ const interrupt = "\u0003";
 const endOfInput = "\u0004";
 
 /** Enter, Backspace (two codes) and Escape, as keyboards send them, are keys of the pad. */
-const padKeys: Readonly<Record<string, string>> = { "\r": "#", "\n": "#", "\u007f": "*", "\b": "*", "\u001b": "*" };
+const padKeys: Readonly<Record<string, string>> = {
+  "\r": "#",
+  "\n": "#",
+  "\u007f": "*",
+  "\b": "*",
+  "\u001b": "*",
+};
 
 /** Returns the lines to print for a screen: its text, or its two lines of sixteen cells in brackets. */
 export const drawn = (screen: ScreenView, twoLines: boolean): readonly string[] =>
@@ -49,7 +55,11 @@ export class KeyboardTerminal {
     stdin.on("data", typed);
     try {
       const route = "GET /api/v1/terminals/{terminal}/live";
-      for await (const screen of this.#context.client.lines(route, { params: { terminal: this.#terminal } }, this.#left.signal)) {
+      for await (const screen of this.#context.client.lines(
+        route,
+        { params: { terminal: this.#terminal } },
+        this.#left.signal,
+      )) {
         this.#screen = screen;
         this.#draw();
       }
@@ -86,13 +96,19 @@ export class KeyboardTerminal {
   #press(keys: string): void {
     if (keys === "") return;
     this.#send(() =>
-      this.#context.client.call("POST /api/v1/terminals/{terminal}/keys", { params: { terminal: this.#terminal }, body: { keys } }),
+      this.#context.client.call("POST /api/v1/terminals/{terminal}/keys", {
+        params: { terminal: this.#terminal },
+        body: { keys },
+      }),
     );
   }
 
   #show(number: string): void {
     this.#send(() =>
-      this.#context.client.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal: this.#terminal }, body: { number } }),
+      this.#context.client.call("POST /api/v1/terminals/{terminal}/card", {
+        params: { terminal: this.#terminal },
+        body: { number },
+      }),
     );
   }
 
@@ -107,7 +123,15 @@ export class KeyboardTerminal {
   #draw(): void {
     const { language, io } = this.#context;
     const [first = "", ...rest] = this.#screen ? drawn(this.#screen, this.#twoLines) : [];
-    const foot = this.#card === undefined ? say(language, "cli.terminal-keys") : say(language, "cli.terminal-card", { number: this.#card });
-    io.stdout.write(clear + [bright(first), ...rest, "", ...(this.#problem === "" ? [] : [this.#problem]), dim(foot)].join("\r\n"));
+    const foot =
+      this.#card === undefined
+        ? say(language, "cli.terminal-keys")
+        : say(language, "cli.terminal-card", { number: this.#card });
+    io.stdout.write(
+      clear +
+        [bright(first), ...rest, "", ...(this.#problem === "" ? [] : [this.#problem]), dim(foot)].join(
+          "\r\n",
+        ),
+    );
   }
 }

@@ -26,7 +26,10 @@ export const terminalCommands = (cli: Cli, run: RunCommand, language: Language):
             }),
           run(async (context, { name, printer }) => {
             const printers = printer.flatMap(listed);
-            const value = await context.client.call("PUT /api/v1/terminals/{terminal}", { params: { terminal: name }, body: { printers } });
+            const value = await context.client.call("PUT /api/v1/terminals/{terminal}", {
+              params: { terminal: name },
+              body: { printers },
+            });
             return { value, lines: [say(context.language, "cli.terminal-added", { name })] };
           }),
         )
@@ -37,8 +40,14 @@ export const terminalCommands = (cli: Cli, run: RunCommand, language: Language):
           run(async (context) => {
             const { terminals } = await context.client.call("GET /api/v1/terminals", {});
             const rows = terminals.map((one) => [one.name, one.printers.join(" ")]);
-            const head = [say(context.language, "thing.terminal"), say(context.language, "cli.head.printers")];
-            return { value: { terminals }, lines: rows.length === 0 ? [say(context.language, "cli.no-terminals")] : table(head, rows) };
+            const head = [
+              say(context.language, "thing.terminal"),
+              say(context.language, "cli.head.printers"),
+            ];
+            return {
+              value: { terminals },
+              lines: rows.length === 0 ? [say(context.language, "cli.no-terminals")] : table(head, rows),
+            };
           }),
         )
         .command(
@@ -56,7 +65,8 @@ export const terminalCommands = (cli: Cli, run: RunCommand, language: Language):
     run(async (context, args) => {
       const name = args.name ?? (await onlyTerminal(context));
       const twoLines = args["two-lines"] ?? false;
-      if (!context.io.stdin.isTTY || !context.io.stdout.isTTY || context.json) return byLines(context, name, twoLines);
+      if (!context.io.stdin.isTTY || !context.io.stdout.isTTY || context.json)
+        return byLines(context, name, twoLines);
       await new KeyboardTerminal(context, name, twoLines).run();
       return { value: undefined, lines: [] };
     }),
@@ -67,7 +77,11 @@ async function onlyTerminal(context: Context): Promise<string> {
   const [first, ...others] = terminals;
   if (!first) throw new Usage(say(context.language, "cli.usage.no-terminal"));
   if (others.length > 0)
-    throw new Usage(say(context.language, "cli.usage.which-terminal", { names: terminals.map((one) => one.name).join(", ") }));
+    throw new Usage(
+      say(context.language, "cli.usage.which-terminal", {
+        names: terminals.map((one) => one.name).join(", "),
+      }),
+    );
   return first.name;
 }
 
@@ -85,8 +99,14 @@ async function byLines(context: Context, terminal: string, twoLines: boolean): P
     const params = { terminal };
     const screen =
       card === undefined
-        ? await context.client.call("POST /api/v1/terminals/{terminal}/keys", { params, body: { keys: typed } })
-        : await context.client.call("POST /api/v1/terminals/{terminal}/card", { params, body: { number: card } });
+        ? await context.client.call("POST /api/v1/terminals/{terminal}/keys", {
+            params,
+            body: { keys: typed },
+          })
+        : await context.client.call("POST /api/v1/terminals/{terminal}/card", {
+            params,
+            body: { number: card },
+          });
     show(screen);
   }
   return { value: undefined, lines: [] };

@@ -21,12 +21,18 @@ const keyed = <T>(y: Argv<T>, language: Language) =>
 const counted = <T>(y: Argv<T>, language: Language) =>
   y
     .option("cash", { type: "string", requiresArg: true, describe: say(language, "cli.option.till-cash") })
-    .option("cheque", { type: "string", requiresArg: true, describe: say(language, "cli.option.till-cheque") })
+    .option("cheque", {
+      type: "string",
+      requiresArg: true,
+      describe: say(language, "cli.option.till-cheque"),
+    })
     .option("card", { type: "string", requiresArg: true, describe: say(language, "cli.option.till-card") });
 
 type AmountOptions = Readonly<Partial<Record<(typeof payForms)[number], string | undefined>>>;
 const amounts = (context: Context, typed: AmountOptions): Partial<Record<(typeof payForms)[number], Money>> =>
-  Object.fromEntries(payForms.flatMap((form) => (typed[form] === undefined ? [] : [[form, amountOf(context, typed[form])]])));
+  Object.fromEntries(
+    payForms.flatMap((form) => (typed[form] === undefined ? [] : [[form, amountOf(context, typed[form])]])),
+  );
 
 const params = (name: string) => ({ till: name as TillName });
 const shown = (context: Context, amount: number): string => context.money(money(amount));
@@ -41,7 +47,10 @@ function settings(till: Cli, run: RunCommand, language: Language): Cli {
         const { tills } = await context.client.call("GET /api/v1/tills", {});
         return {
           value: { tills },
-          lines: tills.length === 0 ? [say(context.language, "cli.till.none")] : tills.map((one) => holds(context, one)),
+          lines:
+            tills.length === 0
+              ? [say(context.language, "cli.till.none")]
+              : tills.map((one) => holds(context, one)),
         };
       }),
     )
@@ -50,9 +59,21 @@ function settings(till: Cli, run: RunCommand, language: Language): Cli {
       say(language, "cli.help.till.add"),
       (y) =>
         named(y)
-          .option("title", { type: "string", requiresArg: true, describe: say(language, "cli.option.till-title") })
-          .option("most", { type: "string", requiresArg: true, describe: say(language, "cli.option.till-most") })
-          .option("most-a-day", { type: "string", requiresArg: true, describe: say(language, "cli.option.till-day") })
+          .option("title", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.till-title"),
+          })
+          .option("most", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.till-most"),
+          })
+          .option("most-a-day", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.till-day"),
+          })
           .option("pays-out", { type: "boolean", describe: say(language, "cli.option.till-pays-out") })
           .option("here", { type: "boolean", describe: say(language, "cli.option.till-here") }),
       run(async (context, { name, title, most, "most-a-day": mostADay, "pays-out": paysOut, here }) => {
@@ -85,12 +106,29 @@ function atDesk(till: Cli, run: RunCommand, language: Language): Cli {
       say(language, "cli.help.till.open"),
       (y) =>
         keyed(named(y), language)
-          .option("float", { type: "string", requiresArg: true, describe: say(language, "cli.option.till-float") })
-          .option("topped", { type: "string", requiresArg: true, describe: say(language, "cli.option.till-topped") }),
+          .option("float", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.till-float"),
+          })
+          .option("topped", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.till-topped"),
+          }),
       run(async (context, { name, float = "0", topped, key }) => {
-        const body = { float: amountOf(context, float), ...(topped === undefined ? {} : { topped: amountOf(context, topped) }) };
-        const value = await context.client.call("POST /api/v1/tills/{till}/opening", { ...asked(context, name, key), body });
-        return { value, lines: [say(context.language, "cli.till.opened", { name, float: shown(context, body.float) })] };
+        const body = {
+          float: amountOf(context, float),
+          ...(topped === undefined ? {} : { topped: amountOf(context, topped) }),
+        };
+        const value = await context.client.call("POST /api/v1/tills/{till}/opening", {
+          ...asked(context, name, key),
+          body,
+        });
+        return {
+          value,
+          lines: [say(context.language, "cli.till.opened", { name, float: shown(context, body.float) })],
+        };
       }),
     )
     .command(
@@ -99,7 +137,10 @@ function atDesk(till: Cli, run: RunCommand, language: Language): Cli {
       (y) => counted(keyed(named(y), language), language),
       run(async (context, { name, key, ...typed }) => {
         const body = amounts(context, typed);
-        const value = await context.client.call("POST /api/v1/tills/{till}/deposits", { ...asked(context, name, key), body });
+        const value = await context.client.call("POST /api/v1/tills/{till}/deposits", {
+          ...asked(context, name, key),
+          body,
+        });
         return { value, lines: [holds(context, value)] };
       }),
     )
@@ -122,15 +163,25 @@ function atDesk(till: Cli, run: RunCommand, language: Language): Cli {
           describe: say(language, "cli.option.till-left"),
         }),
       run(async (context, { name, key, left, ...typed }) => {
-        const body = { ...amounts(context, typed), ...(left === undefined ? {} : { left: amountOf(context, left) }) };
-        const value = await context.client.call("POST /api/v1/tills/{till}/count", { ...asked(context, name, key), body });
-        return { value, lines: [say(context.language, "cli.till.closed", { name, left: shown(context, value.held.cash) })] };
+        const body = {
+          ...amounts(context, typed),
+          ...(left === undefined ? {} : { left: amountOf(context, left) }),
+        };
+        const value = await context.client.call("POST /api/v1/tills/{till}/count", {
+          ...asked(context, name, key),
+          body,
+        });
+        return {
+          value,
+          lines: [say(context.language, "cli.till.closed", { name, left: shown(context, value.held.cash) })],
+        };
       }),
     )
     .command(
       "lines <name>",
       say(language, "cli.help.till.lines"),
-      (y) => named(y).option("closings", { type: "boolean", describe: say(language, "cli.option.till-closings") }),
+      (y) =>
+        named(y).option("closings", { type: "boolean", describe: say(language, "cli.option.till-closings") }),
       run((context, { name, closings = false }) => lines(context, name, closings)),
     );
 }
@@ -144,12 +195,24 @@ function payments(till: Cli, run: RunCommand, language: Language): Cli {
         keyed(named(y), language)
           .positional("login", { type: "string", demandOption: true })
           .positional("amount", { type: "string", demandOption: true })
-          .option("form", { choices: payForms, requiresArg: true, describe: say(language, "cli.option.till-form") }),
+          .option("form", {
+            choices: payForms,
+            requiresArg: true,
+            describe: say(language, "cli.option.till-form"),
+          }),
       run(async (context, { name, login, amount: typed, form = "cash", key }) => {
         const amount = amountOf(context, typed);
         const body = { login, amount, form };
-        const value = await context.client.call("POST /api/v1/tills/{till}/payments", { ...asked(context, name, key), body });
-        const told = { receipt: value.receipt, login, amount: context.money(amount), balance: shown(context, value.balance) };
+        const value = await context.client.call("POST /api/v1/tills/{till}/payments", {
+          ...asked(context, name, key),
+          body,
+        });
+        const told = {
+          receipt: value.receipt,
+          login,
+          amount: context.money(amount),
+          balance: shown(context, value.balance),
+        };
         return { value, lines: [say(context.language, "cli.till.paid", told)] };
       }),
     )
@@ -160,11 +223,24 @@ function payments(till: Cli, run: RunCommand, language: Language): Cli {
         keyed(named(y), language)
           .positional("login", { type: "string", demandOption: true })
           .positional("amount", { type: "string", demandOption: true })
-          .option("reason", { type: "string", demandOption: true, requiresArg: true, describe: say(language, "cli.option.reason") }),
+          .option("reason", {
+            type: "string",
+            demandOption: true,
+            requiresArg: true,
+            describe: say(language, "cli.option.reason"),
+          }),
       run(async (context, { name, login, amount, reason, key }) => {
         const body = { login, amount: amountOf(context, amount), reason };
-        const value = await context.client.call("POST /api/v1/tills/{till}/payouts", { ...asked(context, name, key), body });
-        const told = { receipt: value.receipt, login, amount: context.money(body.amount), balance: shown(context, value.balance) };
+        const value = await context.client.call("POST /api/v1/tills/{till}/payouts", {
+          ...asked(context, name, key),
+          body,
+        });
+        const told = {
+          receipt: value.receipt,
+          login,
+          amount: context.money(body.amount),
+          balance: shown(context, value.balance),
+        };
         return { value, lines: [say(context.language, "cli.till.paid", told)] };
       }),
     )
@@ -174,26 +250,46 @@ function payments(till: Cli, run: RunCommand, language: Language): Cli {
       (y) =>
         named(y)
           .positional("receipt", { type: "string", demandOption: true })
-          .option("reason", { type: "string", requiresArg: true, describe: say(language, "cli.option.reason") }),
+          .option("reason", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.reason"),
+          }),
       run(async (context, { name, receipt, reason }) => {
         const payment = receipt.includes("/") ? receipt : await findPayment(context, name, receipt);
         const body = { payment, ...defined({ reason }) };
-        const value = await context.client.call("POST /api/v1/tills/{till}/reversals", { params: params(name), body });
+        const value = await context.client.call("POST /api/v1/tills/{till}/reversals", {
+          params: params(name),
+          body,
+        });
         return {
           value,
-          lines: [say(context.language, "cli.till.back", { receipt: value.receipt, balance: shown(context, value.balance) })],
+          lines: [
+            say(context.language, "cli.till.back", {
+              receipt: value.receipt,
+              balance: shown(context, value.balance),
+            }),
+          ],
         };
       }),
     );
 }
 
-const asked = (context: Context, name: string, key: string | undefined) => ({ params: params(name), once: key ?? context.newKey() });
+const asked = (context: Context, name: string, key: string | undefined) => ({
+  params: params(name),
+  once: key ?? context.newKey(),
+});
 
 /** Returns the id of a receipt's row. Of a number that stands twice the operator has to name the row. */
 async function findPayment(context: Context, name: string, receipt: string): Promise<string> {
-  const { receipts } = await context.client.call("GET /api/v1/tills/{till}/receipts", { params: params(name), query: { receipt } });
+  const { receipts } = await context.client.call("GET /api/v1/tills/{till}/receipts", {
+    params: params(name),
+    query: { receipt },
+  });
   const payments = receipts.filter(({ amount }) => amount > 0);
-  const choices = payments.map(({ id, login, amount }) => `${id} (${login}, ${shown(context, amount)})`).join(", ");
+  const choices = payments
+    .map(({ id, login, amount }) => `${id} (${login}, ${shown(context, amount)})`)
+    .join(", ");
   if (payments.length > 1) throw new Usage(say(context.language, "cli.till.doubled", { receipt, choices }));
   return payments[0]?.id ?? receipt;
 }
@@ -207,7 +303,10 @@ async function tillNamed(context: Context, name: string): Promise<TillView> {
 
 const holds = (context: Context, { name, held }: TillView): string =>
   say(context.language, "cli.till.holds", {
-    ...{ name, cash: shown(context, held.cash), cheque: shown(context, held.cheque), card: shown(context, held.card) },
+    name,
+    cash: shown(context, held.cash),
+    cheque: shown(context, held.cheque),
+    card: shown(context, held.card),
   });
 
 async function lines(context: Context, name: string, closings: boolean): Promise<Output> {
@@ -216,9 +315,21 @@ async function lines(context: Context, name: string, closings: boolean): Promise
     query: { closings: String(closings) },
   });
   const { language } = context;
-  const row = ({ line, at, act, receipt = "", skipped, forms, closing, counted: work, by }: TillLineView): string[] => {
+  const row = ({
+    line,
+    at,
+    act,
+    receipt = "",
+    skipped,
+    forms,
+    closing,
+    counted: work,
+    by,
+  }: TillLineView): string[] => {
     const amount = closing ? closing.taken - closing.back : work ? work.taken - work.back : sum(forms ?? {});
-    const what = closing ? `${say(language, `till.span.${closing.span}`)} ${closing.start}` : say(language, `till.act.${act}`);
+    const what = closing
+      ? `${say(language, `till.span.${closing.span}`)} ${closing.start}`
+      : say(language, `till.act.${act}`);
     return [
       `${line}`,
       context.date(at),
@@ -228,9 +339,19 @@ async function lines(context: Context, name: string, closings: boolean): Promise
       shown(context, amount),
     ];
   };
-  const heads = ["", "cli.head.date", "cli.till.head.act", "cli.till.head.receipt", "cli.head.name", "cli.head.amount"] as const;
+  const heads = [
+    "",
+    "cli.head.date",
+    "cli.till.head.act",
+    "cli.till.head.receipt",
+    "cli.head.name",
+    "cli.head.amount",
+  ] as const;
   const head = heads.map((key) => (key === "" ? "#" : say(language, key)));
-  return { value, lines: table(head, value.lines.map(row), ["right", "left", "left", "left", "left", "right"]) };
+  return {
+    value,
+    lines: table(head, value.lines.map(row), ["right", "left", "left", "left", "left", "right"]),
+  };
 }
 
 const sum = (forms: Readonly<Partial<Record<string, number>>>): number =>

@@ -16,21 +16,29 @@ const mostShown = 1000;
 export const unitCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   (["group", "department", "activity", "site"] as const).reduce(
     (before, kind) =>
-      before.command([kind, nouns[kind]], say(language, `cli.help.${kind}`), (unit) => unitVerbs(unit, run, { kind, language })),
+      before.command([kind, nouns[kind]], say(language, `cli.help.${kind}`), (unit) =>
+        unitVerbs(unit, run, { kind, language }),
+      ),
     cli,
   );
 
 const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
 const withPeople = (y: Cli) => withWords(named(y), "logins");
 
-const unitVerbs = (unit: Cli, run: RunCommand, { kind, language }: { readonly kind: UnitKind; readonly language: Language }): Cli =>
+const unitVerbs = (
+  unit: Cli,
+  run: RunCommand,
+  { kind, language }: { readonly kind: UnitKind; readonly language: Language },
+): Cli =>
   unit
     .command(
       "list",
       say(language, "cli.help.unit.list"),
       (y) => y,
       run(async (context) => {
-        const { units } = await context.client.call(`GET /api/v1/${nouns[kind]}` as "GET /api/v1/groups", { query: { limit: 1000 } });
+        const { units } = await context.client.call(`GET /api/v1/${nouns[kind]}` as "GET /api/v1/groups", {
+          query: { limit: 1000 },
+        });
         return { value: { units }, lines: tableOf(context, units) };
       }),
     )
@@ -39,8 +47,13 @@ const unitVerbs = (unit: Cli, run: RunCommand, { kind, language }: { readonly ki
       say(language, "cli.help.unit.show"),
       named,
       run(async (context, { name }) => {
-        const found = await context.client.call(`GET /api/v1/${nouns[kind]}/{name}` as "GET /api/v1/groups/{name}", { params: { name } });
-        const { users } = await context.client.call("GET /api/v1/users", { query: { limit: mostShown, [kind]: name } });
+        const found = await context.client.call(
+          `GET /api/v1/${nouns[kind]}/{name}` as "GET /api/v1/groups/{name}",
+          { params: { name } },
+        );
+        const { users } = await context.client.call("GET /api/v1/users", {
+          query: { limit: mostShown, [kind]: name },
+        });
         return { value: { ...found, users }, lines: [...shown(context, found), ...people(users)] };
       }),
     )
@@ -49,18 +62,37 @@ const unitVerbs = (unit: Cli, run: RunCommand, { kind, language }: { readonly ki
       say(language, "cli.help.unit.set"),
       (y) =>
         named(y)
-          .option("title", { type: "string", requiresArg: true, describe: say(language, "cli.option.unit.title") })
-          .option("comment", { type: "string", requiresArg: true, describe: say(language, "cli.option.unit.comment") })
-          .option("manager", { type: "string", requiresArg: true, describe: say(language, "cli.option.unit.manager") })
+          .option("title", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.unit.title"),
+          })
+          .option("comment", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.unit.comment"),
+          })
+          .option("manager", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.unit.manager"),
+          })
           .option("closed", { type: "boolean", describe: say(language, "cli.option.unit.closed") })
-          .option("zone", { type: "string", requiresArg: true, describe: say(language, "cli.option.unit.zone") }),
+          .option("zone", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.unit.zone"),
+          }),
       run(async (context, { name, title, comment, manager, closed, zone }) => {
-        const saved = await context.client.call(`PUT /api/v1/${nouns[kind]}/{name}` as "PUT /api/v1/sites/{name}", {
-          params: { name },
-          body: {
-            ...defined({ title, comment, manager, closed, zone }),
+        const saved = await context.client.call(
+          `PUT /api/v1/${nouns[kind]}/{name}` as "PUT /api/v1/sites/{name}",
+          {
+            params: { name },
+            body: {
+              ...defined({ title, comment, manager, closed, zone }),
+            },
           },
-        });
+        );
         return { value: saved, lines: [say(context.language, "cli.unit.set", { name })] };
       }),
     )
@@ -92,9 +124,16 @@ interface Membership {
 async function changeMembers(context: Context, what: Membership, logins: readonly string[]): Promise<Output> {
   const { client, language } = context;
   const users: string[] = [];
-  for (const login of logins) users.push((await client.call("GET /api/v1/users/{login}", { params: { login } })).id);
-  const value = await client.call("POST /api/v1/users/acts", { body: { users, what }, once: context.newKey() });
-  const done = say(language, what.act === "join" ? "unit.joined" : "unit.left", { n: value.done.length, unit: what.unit });
+  for (const login of logins)
+    users.push((await client.call("GET /api/v1/users/{login}", { params: { login } })).id);
+  const value = await client.call("POST /api/v1/users/acts", {
+    body: { users, what },
+    once: context.newKey(),
+  });
+  const done = say(language, what.act === "join" ? "unit.joined" : "unit.left", {
+    n: value.done.length,
+    unit: what.unit,
+  });
   return {
     value,
     lines: [done, ...value.failed.map(({ name, sentence }) => `${name}: ${sentence}`)],
@@ -107,7 +146,12 @@ function tableOf({ language }: Context, units: readonly UnitView[]): string[] {
   const heads = ["unit.name", "unit.title", "unit.members", "unit.manager"] as const;
   return table(
     heads.map((head) => say(language, head)),
-    units.map(({ name, title = "", members, manager }) => [name, title, String(members), manager?.login ?? ""]),
+    units.map(({ name, title = "", members, manager }) => [
+      name,
+      title,
+      String(members),
+      manager?.login ?? "",
+    ]),
     ["left", "left", "right", "left"],
   );
 }
@@ -125,8 +169,11 @@ function shown({ language }: Context, unit: UnitDetails): string[] {
     fact("zone", zone),
     unit.closed ? [say(language, "unit.closed"), say(language, "cli.yes")] : undefined,
     [say(language, "unit.members"), String(members)],
-    ...prices.map(({ price, permille }) => [say(language, "unit.prices"), `${price} × ${permille / 1000}`] as const),
+    ...prices.map(
+      ({ price, permille }) => [say(language, "unit.prices"), `${price} × ${permille / 1000}`] as const,
+    ),
   ]);
 }
 
-const people = (users: readonly UserView[]): string[] => users.map(({ login, name }) => (login === name ? login : `${login}  ${name}`));
+const people = (users: readonly UserView[]): string[] =>
+  users.map(({ login, name }) => (login === name ? login : `${login}  ${name}`));

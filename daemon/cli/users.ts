@@ -49,12 +49,28 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
           })
           .option("hide-titles", { type: "boolean", describe: say(language, "cli.option.hide-titles") })
           .option("more-time", { type: "boolean", describe: say(language, "cli.option.more-time") })
-          .option("logins", { type: "string", requiresArg: true, describe: say(language, "cli.option.logins") })
-          .option("overdraft", { type: "string", requiresArg: true, describe: say(language, "cli.option.overdraft") })
+          .option("logins", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.logins"),
+          })
+          .option("overdraft", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.overdraft"),
+          })
           .option("administrator", { type: "boolean", describe: say(language, "cli.option.administrator") })
-          .option("roles", { type: "string", requiresArg: true, describe: say(language, "cli.option.roles", { roles: roles.join(", ") }) })
+          .option("roles", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.roles", { roles: roles.join(", ") }),
+          })
           .option("sites", { type: "string", requiresArg: true, describe: say(language, "cli.option.sites") })
-          .option("departments", { type: "string", requiresArg: true, describe: say(language, "cli.option.departments") }),
+          .option("departments", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.departments"),
+          }),
       run(async (context, args) => {
         const { release, administrator, logins, hideTitles, moreTime } = args;
         const limited = limitedOf(context, args);
@@ -64,7 +80,9 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
             ...profileOf(context, args),
             ...(logins === undefined ? {} : { logins: listed(logins) }),
             ...defined({ release, titlesHidden: hideTitles, moreTime }),
-            ...(administrator === undefined ? {} : { roles: administrator ? ["administrator" as const] : [] }),
+            ...(administrator === undefined
+              ? {}
+              : { roles: administrator ? ["administrator" as const] : [] }),
             ...givenRoles(context, args),
             ...(args.overdraft === undefined ? {} : { overdraft: amountOf(context, args.overdraft) }),
             ...defined({ limited }),
@@ -78,14 +96,20 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.user.show"),
       login,
       run(async (context, args) => {
-        const user = await context.client.call("GET /api/v1/users/{login}", { params: { login: args.login } });
+        const user = await context.client.call("GET /api/v1/users/{login}", {
+          params: { login: args.login },
+        });
         return { value: user, lines: shown(context, user) };
       }),
     )
     .command(
       "why <login>",
       say(language, "cli.help.user.why"),
-      (y) => narrowed(login(y), language).option("state", { choices: timelineStates, describe: say(language, "cli.option.state") }),
+      (y) =>
+        narrowed(login(y), language).option("state", {
+          choices: timelineStates,
+          describe: say(language, "cli.option.state"),
+        }),
       run(async (context, { login: who, state, ...narrow }) => {
         const found = await context.client.call("GET /api/v1/users/{login}/timeline", {
           params: { login: who },
@@ -99,7 +123,11 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.user.list"),
       (y) =>
         y
-          .option("search", { type: "string", requiresArg: true, describe: say(language, "cli.option.search") })
+          .option("search", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.search"),
+          })
           .option("closed", { type: "boolean", describe: say(language, "cli.option.closed") })
           .option("guests", { type: "boolean", describe: say(language, "cli.option.guests") })
           .option("group", unitOption(language, "group"))
@@ -128,13 +156,21 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
           after = page.next;
           if (after === undefined) break;
         }
-        return { value: { users }, lines: args.closed ? listedClosed(context, users) : tableOf(context, users) };
+        return {
+          value: { users },
+          lines: args.closed ? listedClosed(context, users) : tableOf(context, users),
+        };
       }),
     )
     .command(
       "remove <login>",
       say(language, "cli.help.user.remove"),
-      (y) => login(y).option("reason", { type: "string", requiresArg: true, describe: say(language, "cli.option.reason") }),
+      (y) =>
+        login(y).option("reason", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.reason"),
+        }),
       run(async (context, args) => {
         const closed = await context.client.call("DELETE /api/v1/users/{login}", {
           params: { login: args.login },
@@ -144,8 +180,14 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
           value: closed,
           lines: [
             closed.debt === undefined
-              ? say(context.language, "cli.user-removed", { login: closed.login, balance: context.money(closed.own) })
-              : say(context.language, "cli.user-removed.debt", { login: closed.login, amount: context.money(closed.debt) }),
+              ? say(context.language, "cli.user-removed", {
+                  login: closed.login,
+                  balance: context.money(closed.own),
+                })
+              : say(context.language, "cli.user-removed.debt", {
+                  login: closed.login,
+                  amount: context.money(closed.debt),
+                }),
           ],
         };
       }),
@@ -153,25 +195,33 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
     .demandCommand(1, say(language, "cli.usage.verb"));
 
 const unitOption = (language: Language, kind: UnitKind) =>
-  ({ type: "string", requiresArg: true, describe: say(language, "cli.option.unit", { kind: say(language, `thing.${kind}`) }) }) as const;
+  ({
+    type: "string",
+    requiresArg: true,
+    describe: say(language, "cli.option.unit", { kind: say(language, `thing.${kind}`) }),
+  }) as const;
 
 /** Table of a timeline. */
 function told(context: Context, entries: readonly TimelineEntry[]): string[] {
   const { language } = context;
   if (entries.length === 0) return [say(language, "timeline.none")];
-  const rows = entries.map(({ at, state, service, number = "", title = "", printer = "", price, amount, sentence = "", by }) => {
-    const moved = price ?? amount;
-    const why = [sentence, by === undefined ? "" : say(language, "timeline.by", { name: by })].filter((part) => part !== "").join(" · ");
-    return [
-      context.date(at),
-      say(language, service ? `copier.made.${service}` : `timeline.state.${state}`),
-      number,
-      title,
-      printer,
-      moved === undefined ? "" : context.money(moved),
-      why,
-    ];
-  });
+  const rows = entries.map(
+    ({ at, state, service, number = "", title = "", printer = "", price, amount, sentence = "", by }) => {
+      const moved = price ?? amount;
+      const why = [sentence, by === undefined ? "" : say(language, "timeline.by", { name: by })]
+        .filter((part) => part !== "")
+        .join(" · ");
+      return [
+        context.date(at),
+        say(language, service ? `copier.made.${service}` : `timeline.state.${state}`),
+        number,
+        title,
+        printer,
+        moved === undefined ? "" : context.money(moved),
+        why,
+      ];
+    },
+  );
   const heads = [
     "cli.head.date",
     "cli.head.state",
@@ -193,12 +243,24 @@ const profile = <T>(y: Argv<T>, language: Language) =>
     .option("name", { type: "string", requiresArg: true, describe: say(language, "cli.option.name") })
     .option("limited", { type: "boolean", describe: say(language, "cli.option.limited") })
     .option("unlimited", { type: "boolean", describe: say(language, "cli.option.unlimited") })
-    .option("department", { type: "string", requiresArg: true, describe: say(language, "cli.option.department") })
+    .option("department", {
+      type: "string",
+      requiresArg: true,
+      describe: say(language, "cli.option.department"),
+    })
     .option("groups", { type: "string", requiresArg: true, describe: say(language, "cli.option.groups") })
     .option("email", { type: "string", requiresArg: true, describe: say(language, "cli.option.email") })
     .option("comment", { type: "string", requiresArg: true, describe: say(language, "cli.option.comment") })
-    .option("home-folder", { type: "string", requiresArg: true, describe: say(language, "cli.option.home-folder") })
-    .option("activities", { type: "string", requiresArg: true, describe: say(language, "cli.option.activities") })
+    .option("home-folder", {
+      type: "string",
+      requiresArg: true,
+      describe: say(language, "cli.option.home-folder"),
+    })
+    .option("activities", {
+      type: "string",
+      requiresArg: true,
+      describe: say(language, "cli.option.activities"),
+    })
     .option("asks-activity", { type: "boolean", describe: say(language, "cli.option.asks-activity") })
     .option("site", { type: "string", requiresArg: true, describe: say(language, "cli.option.site") })
     .option("until", { type: "string", requiresArg: true, describe: say(language, "cli.option.until") });
@@ -237,7 +299,8 @@ interface TypedRoles {
 function givenRoles({ language }: Context, { roles: typed, sites, departments }: TypedRoles) {
   const wanted = typed === undefined ? undefined : listed(typed);
   const known = roles.filter((role) => wanted?.includes(role));
-  if (wanted && known.length < wanted.length) throw new Usage(say(language, "cli.option.roles", { roles: roles.join(", ") }));
+  if (wanted && known.length < wanted.length)
+    throw new Usage(say(language, "cli.option.roles", { roles: roles.join(", ") }));
   const scope = {
     ...(sites === undefined ? {} : { sites: listed(sites) }),
     ...(departments === undefined ? {} : { departments: listed(departments) }),
@@ -286,7 +349,10 @@ function shown(context: Context, user: UserView): string[] {
     fact(say(language, "admin.account.logins"), user.logins?.join(", ")),
     fact(say(language, "admin.account.homeFolder"), user.homeFolder),
     fact(say(language, "admin.account.comment"), user.comment),
-    fact(say(language, "admin.account.endsAt"), user.endsAt === undefined ? undefined : context.date(user.endsAt)),
+    fact(
+      say(language, "admin.account.endsAt"),
+      user.endsAt === undefined ? undefined : context.date(user.endsAt),
+    ),
     ...(user.sources ?? []).map(({ title }) => fact(say(language, "unit.source"), title)),
     [say(language, "cli.head.limited"), yes(user.limited)],
     user.asksActivity ? [say(language, "admin.account.asksActivity"), yes(true)] : undefined,
@@ -294,7 +360,9 @@ function shown(context: Context, user: UserView): string[] {
     user.roles.length === 0
       ? undefined
       : [say(language, "roles.title"), user.roles.map((role) => say(language, `roles.${role}`)).join(", ")],
-    user.scope === undefined ? undefined : ["", [...(user.scope.sites ?? []), ...(user.scope.departments ?? [])].join(", ")],
+    user.scope === undefined
+      ? undefined
+      : ["", [...(user.scope.sites ?? []), ...(user.scope.departments ?? [])].join(", ")],
     [say(language, "thing.balance"), context.money(user.balance)],
     user.debt === undefined ? undefined : [say(language, "debts.head"), context.money(user.debt)],
     user.reserved === 0 ? undefined : [say(language, "thing.reservation"), context.money(user.reserved)],

@@ -18,12 +18,21 @@ export const voucherCommands = (cli: Cli, run: RunCommand, language: Language): 
         (y) =>
           y
             .positional("code", { type: "string", demandOption: true })
-            .option("user", { type: "string", demandOption: true, requiresArg: true, describe: say(language, "cli.option.voucher-user") })
+            .option("user", {
+              type: "string",
+              demandOption: true,
+              requiresArg: true,
+              describe: say(language, "cli.option.voucher-user"),
+            })
             .option("key", { type: "string", requiresArg: true, describe: say(language, "cli.option.key") }),
         run(async (context, { code, user, key }) => {
           const asked = { params: { login: user }, body: { code }, once: key ?? context.newKey() };
           const value = await context.client.call("POST /api/v1/users/{login}/vouchers", asked);
-          const told = { login: user, amount: context.money(money(value.amount)), balance: context.money(money(value.balance)) };
+          const told = {
+            login: user,
+            amount: context.money(money(value.amount)),
+            balance: context.money(money(value.balance)),
+          };
           return { value, lines: [say(context.language, "cli.voucher.redeemed", told)] };
         }),
       )
@@ -40,9 +49,18 @@ function batches(voucher: Cli, run: RunCommand, language: Language): Cli {
       (y) =>
         y
           .positional("count", { type: "string", demandOption: true })
-          .option("amount", { type: "string", demandOption: true, requiresArg: true, describe: say(language, "cli.option.voucher-amount") })
+          .option("amount", {
+            type: "string",
+            demandOption: true,
+            requiresArg: true,
+            describe: say(language, "cli.option.voucher-amount"),
+          })
           .option("until", { type: "string", requiresArg: true, describe: say(language, "cli.option.until") })
-          .option("title", { type: "string", requiresArg: true, describe: say(language, "cli.option.voucher-title") }),
+          .option("title", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.voucher-title"),
+          }),
       run(async (context, { count, amount, until, title = say(context.language, "voucher.title") }) => {
         const end = until === undefined ? {} : { endsAt: untilOf(context, until) };
         const body = { title, amount: amountOf(context, amount), count: Number(count), ...end };
@@ -80,17 +98,33 @@ function batches(voucher: Cli, run: RunCommand, language: Language): Cli {
       (y) =>
         y
           .positional("file", { type: "string", demandOption: true })
-          .option("title", { type: "string", requiresArg: true, describe: say(language, "cli.option.voucher-title") })
-          .option("columns", { type: "string", requiresArg: true, describe: say(language, "cli.option.voucher-columns") })
-          .option("dates", { choices: dateOrders, requiresArg: true, describe: say(language, "cli.option.voucher-dates") })
+          .option("title", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.voucher-title"),
+          })
+          .option("columns", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.voucher-columns"),
+          })
+          .option("dates", {
+            choices: dateOrders,
+            requiresArg: true,
+            describe: say(language, "cli.option.voucher-dates"),
+          })
           .option("dry-run", { type: "boolean", describe: say(language, "cli.option.dry-run") }),
       run(async (context, { file, title, columns, dates, "dry-run": dryRun }) => {
         const document = await documentIn(context, file);
         const query = defined({ columns, dates });
         const value = dryRun
           ? await context.client.call("POST /api/v1/vouchers/preview", { document, query })
-          : await context.client.call("POST /api/v1/vouchers/file", { document, query: { ...query, ...defined({ title }) } });
-        const { count, open: total } = "batch" in value ? value.batch : { count: value.count, open: value.total };
+          : await context.client.call("POST /api/v1/vouchers/file", {
+              document,
+              query: { ...query, ...defined({ title }) },
+            });
+        const { count, open: total } =
+          "batch" in value ? value.batch : { count: value.count, open: value.total };
         const lines = [
           say(context.language, dryRun ? "voucher.would" : "voucher.brought", { n: count }),
           `${say(context.language, "import.voucher.sum")}: ${context.money(total)}`,
@@ -104,7 +138,10 @@ function batches(voucher: Cli, run: RunCommand, language: Language): Cli {
 async function list(context: Context): Promise<Output> {
   const value = await context.client.call("GET /api/v1/vouchers", {});
   const rows = value.batches.map(({ id, title, amount, count, used, endsAt }) => [
-    ...[id, title, amount === undefined ? "" : context.money(money(amount)), `${used} / ${count}`],
+    id,
+    title,
+    amount === undefined ? "" : context.money(money(amount)),
+    `${used} / ${count}`,
     endsAt === undefined ? "" : context.date(endsAt),
   ]);
   const { language } = context;
@@ -117,6 +154,9 @@ async function list(context: Context): Promise<Output> {
   ];
   return {
     value,
-    lines: rows.length === 0 ? [say(language, "cli.voucher.none")] : table(head, rows, ["left", "left", "right", "right", "left"]),
+    lines:
+      rows.length === 0
+        ? [say(language, "cli.voucher.none")]
+        : table(head, rows, ["left", "left", "right", "right", "left"]),
   };
 }

@@ -19,6 +19,9 @@ export const cloudClient =
     http.open(address, { ...request, timeoutMs }).catch((error: NodeJS.ErrnoException) => {
       const isOwn = error.code === "ERR_IP_BLOCKED";
       const { hostname: host } = new URL(address);
-      log.warn(isOwn ? "the cloud's address is not one to connect to" : "the cloud cannot be reached", { host, error });
+      log.warn(isOwn ? "the cloud's address is not one to connect to" : "the cloud cannot be reached", {
+        host,
+        error,
+      });
       return refuse(isOwn ? "cloud-address" : "cloud-silent");
     });

@@ -35,7 +35,9 @@ export class Clouds {
   }
 
   /** Clouds of the site, with the user's permission for each. */
-  of(user: UserId): readonly { readonly kind: CloudKind; readonly address: string; readonly access?: CloudAccess }[] {
+  of(
+    user: UserId,
+  ): readonly { readonly kind: CloudKind; readonly address: string; readonly access?: CloudAccess }[] {
     const given = this.#parts.accounting.ask({ name: "clouds", user });
     return cloudKinds.flatMap((kind) => {
       const address = this.#addressOf(kind);
@@ -45,7 +47,10 @@ export class Clouds {
     });
   }
 
-  async begin(user: UserId, kind: CloudKind): Promise<{ readonly page: string; readonly ticket: string } | Refusal> {
+  async begin(
+    user: UserId,
+    kind: CloudKind,
+  ): Promise<{ readonly page: string; readonly ticket: string } | Refusal> {
     const address = this.#addressOf(kind);
     if (address === undefined) return missing(kind);
     const begun = await this.#storages[kind].begin(address);
@@ -81,17 +86,27 @@ export class Clouds {
   async end(user: UserId, kind: CloudKind, by: Actor): Promise<Refusal | undefined> {
     const told = await this.#with(user, kind, (storage, access) => storage.end(access));
     const removed = await this.#parts.accounting.propose({ name: "remove-cloud-access", by, user, kind });
-    return isRefusal(removed) ? removed : told?.refused === "cloud-silent" ? refuse("cloud-not-told") : undefined;
+    return isRefusal(removed)
+      ? removed
+      : told?.refused === "cloud-silent"
+        ? refuse("cloud-not-told")
+        : undefined;
   }
 
   #addressOf(kind: CloudKind): string | undefined {
     return this.#parts.addressOf(kind)?.replace(/\/+$/, "");
   }
 
-  async #with<T>(user: UserId, kind: CloudKind, act: (storage: CloudStorage, access: OpenAccess) => Promise<T>): Promise<T | Refusal> {
+  async #with<T>(
+    user: UserId,
+    kind: CloudKind,
+    act: (storage: CloudStorage, access: OpenAccess) => Promise<T>,
+  ): Promise<T | Refusal> {
     const access = this.of(user).find((each) => each.kind === kind)?.access;
     const secret = access && this.#parts.secrets.unseal(access.secret);
-    return access && secret !== undefined ? act(this.#storages[kind], { ...access, secret }) : refuse("cloud-access-ended");
+    return access && secret !== undefined
+      ? act(this.#storages[kind], { ...access, secret })
+      : refuse("cloud-access-ended");
   }
 }
 

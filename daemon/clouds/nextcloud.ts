@@ -14,7 +14,10 @@ export const mostFiles = 2_000;
 /** So many files with long names; the answer about a larger folder is not read to its end. */
 const longestList = 2 * 1024 * 1024;
 
-const begun = z.object({ poll: z.object({ token: z.string().max(1000), endpoint: z.url() }), login: z.url({ protocol: /^https?$/ }) });
+const begun = z.object({
+  poll: z.object({ token: z.string().max(1000), endpoint: z.url() }),
+  login: z.url({ protocol: /^https?$/ }),
+});
 const granted = z.object({ loginName: z.string().min(1).max(500), appPassword: z.string().min(1).max(500) });
 const person = z.object({ ocs: z.object({ data: z.object({ id: z.string().min(1).max(500) }) }) });
 
@@ -27,9 +30,16 @@ const ocs = { "ocs-apirequest": "true", accept: "application/json" };
 
 /** Creates the storage for Nextcloud, whose requests go through `client`. */
 export function nextcloud(client: CloudClient): CloudStorage {
-  const asPerson = async ({ address, login, secret }: OpenAccess, path: string, request: HttpRequest): Promise<HttpStream | Refusal> => {
+  const asPerson = async (
+    { address, login, secret }: OpenAccess,
+    path: string,
+    request: HttpRequest,
+  ): Promise<HttpStream | Refusal> => {
     const authorization = `Basic ${Buffer.from(`${login}:${secret}`).toString("base64")}`;
-    const answer = await client(`${address}${path}`, { ...request, headers: { ...request.headers, authorization } });
+    const answer = await client(`${address}${path}`, {
+      ...request,
+      headers: { ...request.headers, authorization },
+    });
     if (isRefusal(answer) || answer.status < 300) return answer;
     answer.close();
     if (answer.status === 401) return refuse("cloud-access-ended");
@@ -57,17 +67,25 @@ export function nextcloud(client: CloudClient): CloudStorage {
       const given = await read(answer, granted);
       if (isRefusal(given)) return given;
       const access = { address, login: given.loginName, account: "", secret: given.appPassword };
-      const who = await asPerson(access, "/ocs/v2.php/cloud/user?format=json", { method: "GET", headers: ocs });
+      const who = await asPerson(access, "/ocs/v2.php/cloud/user?format=json", {
+        method: "GET",
+        headers: ocs,
+      });
       const known = isRefusal(who) ? who : await read(who, person);
       return isRefusal(known) ? known : { ...access, account: known.ocs.data.id };
     },
 
     list: async (access, path) => {
-      const answer = await asPerson(access, fileOf(access, path), { method: "PROPFIND", headers: { depth: "1" }, body: askedFor });
+      const answer = await asPerson(access, fileOf(access, path), {
+        method: "PROPFIND",
+        headers: { depth: "1" },
+        body: askedFor,
+      });
       if (isRefusal(answer)) return answer;
       const text = await readText(answer, longestList).catch(() => "");
       const files = text === undefined ? undefined : filesIn(text);
-      if (files === undefined || (!isRefusal(files) && files.length > mostFiles)) return refuse("cloud-folder-too-large", { n: mostFiles });
+      if (files === undefined || (!isRefusal(files) && files.length > mostFiles))
+        return refuse("cloud-folder-too-large", { n: mostFiles });
       return files;
     },
 
@@ -78,7 +96,10 @@ export function nextcloud(client: CloudClient): CloudStorage {
     },
 
     end: async (access) => {
-      const answer = await asPerson(access, "/ocs/v2.php/core/apppassword", { method: "DELETE", headers: ocs });
+      const answer = await asPerson(access, "/ocs/v2.php/core/apppassword", {
+        method: "DELETE",
+        headers: ocs,
+      });
       if (isRefusal(answer)) return answer.refused === "cloud-access-ended" ? undefined : answer;
       answer.close();
       return undefined;
@@ -87,10 +108,13 @@ export function nextcloud(client: CloudClient): CloudStorage {
 }
 
 const fileOf = ({ account }: OpenAccess, path: readonly string[]): string =>
-  ["/remote.php/dav/files", account, ...path].map((part, place) => (place === 0 ? part : encodeURIComponent(part))).join("/");
+  ["/remote.php/dav/files", account, ...path]
+    .map((part, place) => (place === 0 ? part : encodeURIComponent(part)))
+    .join("/");
 
 async function read<T>(answer: HttpStream, shape: z.ZodType<T>): Promise<T | Refusal> {
-  const text = answer.status === 200 ? await readText(answer, longestAnswer).catch(() => undefined) : undefined;
+  const text =
+    answer.status === 200 ? await readText(answer, longestAnswer).catch(() => undefined) : undefined;
   answer.close();
   try {
     return shape.parse(JSON.parse(text ?? ""));
@@ -107,7 +131,11 @@ function filesIn(text: string): readonly CloudFile[] | Refusal {
     const [href] = elementsNamed(response, "href");
     const [size] = elementsNamed(response, "getcontentlength");
     const [folder] = elementsNamed(response, "collection");
-    return { parts: partsOf(href?.text ?? ""), isFolder: folder !== undefined, bytes: folder ? undefined : size && Number(size.text) };
+    return {
+      parts: partsOf(href?.text ?? ""),
+      isFolder: folder !== undefined,
+      bytes: folder ? undefined : size && Number(size.text),
+    };
   });
   const own = Math.min(...found.map(({ parts }) => parts.length));
   return found.flatMap(({ parts, isFolder, bytes }) =>

@@ -21,7 +21,10 @@ export interface LookAt extends CounterLook {
 type PageOwner = Pick<UnbookedPages, "user" | "activity" | "review">;
 
 const unchecked: PageOwner = { review: "copied-unchecked" };
-const reviews = { nobody: "copied-by-nobody", two: "copied-by-two" } as const satisfies Record<string, CopierReview>;
+const reviews = { nobody: "copied-by-nobody", two: "copied-by-two" } as const satisfies Record<
+  string,
+  CopierReview
+>;
 
 /** Record after a look. Counters that went down or jumped are not counted from: they may come back. */
 export function afterLook(record: CopierRecord, look: LookAt): CopierRecord {
@@ -32,15 +35,21 @@ export function afterLook(record: CopierRecord, look: LookAt): CopierRecord {
   if (!before) return next;
   const made = madeBetween(comparable(before.counts, counts), counts, sizeRuleOf(look));
   // Without a good trial no look was believed: it may have been of another machine.
-  if (typeof made === "string") return control === "none" ? next : { ...next, ...doubted(record, { before, look, why: made }) };
+  if (typeof made === "string")
+    return control === "none" ? next : { ...next, ...doubted(record, { before, look, why: made }) };
   if (look.hasPrinted) return next;
   return { ...next, unbooked: withPages(record.unbooked, made, ownerOf(record, before, look), at) };
 }
 
 /** Returns the record after the operator's trial has shown that the counters are right. Pages counted while in doubt are listed. */
-export function afterTrial({ doubt, alarm: _cleared, ...record }: CopierRecord, before: CounterLook | undefined): CopierRecord {
+export function afterTrial(
+  { doubt, alarm: _cleared, ...record }: CopierRecord,
+  before: CounterLook | undefined,
+): CopierRecord {
   const made = doubt && before && madeBetween(doubt.first, before.counts);
-  return before && Array.isArray(made) ? { ...record, unbooked: withPages(record.unbooked, made, unchecked, before.at) } : record;
+  return before && Array.isArray(made)
+    ? { ...record, unbooked: withPages(record.unbooked, made, unchecked, before.at) }
+    : record;
 }
 
 /**
@@ -50,7 +59,12 @@ export function afterTrial({ doubt, alarm: _cleared, ...record }: CopierRecord, 
 function comparable(before: Counts, counts: Counts): Counts {
   if (before.layout !== undefined || counts.layout === undefined) return before;
   const { unchanged = [] } = layoutNamed(counts.layout) ?? {};
-  return { ...counts, ...defined(Object.fromEntries(unchanged.map((name) => [name, name in counts ? before[name] : undefined]))) };
+  return {
+    ...counts,
+    ...defined(
+      Object.fromEntries(unchanged.map((name) => [name, name in counts ? before[name] : undefined])),
+    ),
+  };
 }
 
 function sizeRuleOf({ a3, counts }: LookAt): SizeRule | undefined {
@@ -63,14 +77,24 @@ function doubted(
   { doubt, alarm, visits }: CopierRecord,
   { before, look, why }: { readonly before: CounterLook; readonly look: LookAt; readonly why: CounterAlarm },
 ): Pick<CopierRecord, "doubt" | "alarm"> {
-  const isMixed = look.hasPrinted || stillLate(visits, look.at, look.lateMs).length < visits.length || undefined;
-  return { alarm: { at: alarm?.at ?? look.at, why }, doubt: { believed: before, first: look.counts, ...doubt, ...defined({ isMixed }) } };
+  const isMixed =
+    look.hasPrinted || stillLate(visits, look.at, look.lateMs).length < visits.length || undefined;
+  return {
+    alarm: { at: alarm?.at ?? look.at, why },
+    doubt: { believed: before, first: look.counts, ...doubt, ...defined({ isMixed }) },
+  };
 }
 
-function ownerOf({ visits, doubt }: CopierRecord, before: CounterLook, { at, lateMs, control }: LookAt): PageOwner {
+function ownerOf(
+  { visits, doubt }: CopierRecord,
+  before: CounterLook,
+  { at, lateMs, control }: LookAt,
+): PageOwner {
   if (control === "none" || doubt?.isMixed) return unchecked;
   const maker = makerOf(visits, { since: before.at, until: at, lateMs, isLocked: control === "locked" });
-  return typeof maker === "string" ? { review: reviews[maker] } : defined({ user: maker.user, activity: maker.activity });
+  return typeof maker === "string"
+    ? { review: reviews[maker] }
+    : defined({ user: maker.user, activity: maker.activity });
 }
 
 /** Adds pages to those that wait. Pages of one owner that follow each other are one job, until they are being booked. */
@@ -79,11 +103,15 @@ export const withPages = (
   made: readonly MadePages[],
   owner: PageOwner,
   at: number,
-): readonly UnbookedPages[] => made.reduce((sum, pages) => added(sum, { ...pages, ...(pages.received ? {} : owner), at }), all);
+): readonly UnbookedPages[] =>
+  made.reduce((sum, pages) => added(sum, { ...pages, ...(pages.received ? {} : owner), at }), all);
 
 function added(all: readonly UnbookedPages[], pages: UnbookedPages): readonly UnbookedPages[] {
   const isSame = (one: UnbookedPages): boolean =>
-    one.job === undefined && (["service", "received", "user", "activity", "review"] as const).every((field) => one[field] === pages[field]);
+    one.job === undefined &&
+    (["service", "received", "user", "activity", "review"] as const).every(
+      (field) => one[field] === pages[field],
+    );
   const last = all.findLastIndex(isSame);
   if (last < 0) return [...all, pages];
   return all.map((one, place) => (place === last ? { ...one, ...addSides(one, pages), at: pages.at } : one));

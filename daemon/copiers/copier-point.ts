@@ -1,6 +1,12 @@
 // One copier beside a terminal of this box: looks at its counters, opens it for the user who is signed in, and books what came out.
 import type { Accounting } from "../accounting.ts";
-import { controlOf, type Copier, type CopierFunction, type CopierService, type CopierTerms } from "../domain/copier.ts";
+import {
+  controlOf,
+  type Copier,
+  type CopierFunction,
+  type CopierService,
+  type CopierTerms,
+} from "../domain/copier.ts";
 import { defined } from "../domain/defined.ts";
 import type { JobId, UserId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
@@ -177,7 +183,10 @@ export class CopierPoint {
     return this.#next(async () => {
       // Files were read at another box: only the next one tells the counters' values.
       if (this.#parts.copier.trial && !this.record.files) return;
-      await this.#write((record) => ({ ...record, codes: { ...Object.fromEntries(people.map((user) => [user, {}])), ...record.codes } }));
+      await this.#write((record) => ({
+        ...record,
+        codes: { ...Object.fromEntries(people.map((user) => [user, {}])), ...record.codes },
+      }));
     });
   }
 
@@ -199,7 +208,9 @@ export class CopierPoint {
   /** Acts follow each other: each reads and writes what the one before left. */
   #next<T>(act: () => Promise<T>): Promise<T> {
     const done = this.#turn.then(act);
-    this.#turn = done.catch((error: unknown) => this.#parts.log.warn("a copier was not followed", { copier: this.#name, error }));
+    this.#turn = done.catch((error: unknown) =>
+      this.#parts.log.warn("a copier was not followed", { copier: this.#name, error }),
+    );
     return done;
   }
 
@@ -254,7 +265,8 @@ export class CopierPoint {
       this.#silentSince = undefined;
       return this.#seen;
     } catch (error) {
-      if (this.#silentSince === undefined) log.info("a copier does not answer", { copier: this.#name, error });
+      if (this.#silentSince === undefined)
+        log.info("a copier does not answer", { copier: this.#name, error });
       this.#silentSince ??= clock.now();
       return undefined;
     }
@@ -291,7 +303,11 @@ export class CopierPoint {
     const { meter, clock } = this.#parts;
     // Waits until all pages of the visit before are counted; no longer where the clock was set back during the wait.
     const until = clock.monotonic() + meter.lateMs;
-    while (meter.open && clock.monotonic() < until && stillLate(this.record.visits, clock.now(), meter.lateMs).length > 0) {
+    while (
+      meter.open &&
+      clock.monotonic() < until &&
+      stillLate(this.record.visits, clock.now(), meter.lateMs).length > 0
+    ) {
       await clock.sleep(meter.lookMs);
       const late = await this.#read();
       if (late) await this.#account(late);
@@ -302,7 +318,14 @@ export class CopierPoint {
     if (counts) await this.#account(counts);
     await this.#write((record) => ({
       ...record,
-      visits: [...record.visits, { user: visitor.user, from: counts ? this.#lookedAt : from, ...defined({ activity: visitor.activity }) }],
+      visits: [
+        ...record.visits,
+        {
+          user: visitor.user,
+          from: counts ? this.#lookedAt : from,
+          ...defined({ activity: visitor.activity }),
+        },
+      ],
     }));
     await this.#allow();
     if (!this.#termsOf(visitor)?.asksActivity) this.#tell();
@@ -317,7 +340,9 @@ export class CopierPoint {
     await this.#write((record) => ({
       ...record,
       visits: record.visits.map((visit) =>
-        visit.to === undefined && visit.user === visitor.user ? { ...visit, ...defined({ activity: visitor.activity }) } : visit,
+        visit.to === undefined && visit.user === visitor.user
+          ? { ...visit, ...defined({ activity: visitor.activity }) }
+          : visit,
       ),
     }));
     await this.#allow();
@@ -326,7 +351,8 @@ export class CopierPoint {
 
   async #end(): Promise<void> {
     await this.#allow();
-    if (this.record.visits.some(({ to }) => to === undefined)) await this.#write((record) => ended(record, this.#parts.clock.now()));
+    if (this.record.visits.some(({ to }) => to === undefined))
+      await this.#write((record) => ended(record, this.#parts.clock.now()));
   }
 
   /** Opens what the visitor may use and can pay, and closes the rest. */
@@ -361,7 +387,13 @@ export class CopierPoint {
     const { accounting, copier } = this.#parts;
     const { user, activity } = visitor;
     const made = tallyOf(this.#copiesOf(visitor));
-    return accounting.ask({ name: "copier-terms", copier: copier.name, user, made, ...defined({ activity }) });
+    return accounting.ask({
+      name: "copier-terms",
+      copier: copier.name,
+      user,
+      made,
+      ...defined({ activity }),
+    });
   }
 
   /** Copies of this visit, also those that are not booked yet. */
@@ -381,7 +413,10 @@ export class CopierPoint {
     const terms = visitor && this.#termsOf(visitor);
     if (!terms) return;
     const { mono, color } = this.#copiesOf(visitor);
-    const amount = this.#waitingOf(visitor).reduce((sum, each) => sum + costOf(each, terms), visitor.charged as number);
+    const amount = this.#waitingOf(visitor).reduce(
+      (sum, each) => sum + costOf(each, terms),
+      visitor.charged as number,
+    );
     visitor.copied({ pages: mono + color, amount: money(amount) });
   }
 
@@ -408,16 +443,14 @@ export class CopierPoint {
     const sides = tallyOf(pages);
     const booked = await accounting
       .propose({
-        ...{
-          name: "book-copies" as const,
-          by,
-          copier: copier.name,
-          job: job.id,
-          number: job.number,
-          service,
-          title: titleOf(received ? "fax-in" : service),
-          sides,
-        },
+        name: "book-copies" as const,
+        by,
+        copier: copier.name,
+        job: job.id,
+        number: job.number,
+        service,
+        title: titleOf(received ? "fax-in" : service),
+        sides,
         ...defined({ user, activity, review, received }),
         madeAt: pages.at,
       })
@@ -435,7 +468,10 @@ export class CopierPoint {
       visitor.charged = money(visitor.charged + booked.charged);
       if (service === "copy") visitor.copies = addSides(visitor.copies, pages);
     }
-    await this.#write((record) => ({ ...record, unbooked: record.unbooked.filter((each) => each.job?.id !== job.id) }));
+    await this.#write((record) => ({
+      ...record,
+      unbooked: record.unbooked.filter((each) => each.job?.id !== job.id),
+    }));
     return true;
   }
 
@@ -444,11 +480,14 @@ export class CopierPoint {
   }
 }
 
-const isSame = (a: Counts | undefined, b: Counts | undefined): boolean => JSON.stringify(a) === JSON.stringify(b);
+const isSame = (a: Counts | undefined, b: Counts | undefined): boolean =>
+  JSON.stringify(a) === JSON.stringify(b);
 
 const ended = (record: CopierRecord, to: number): CopierRecord => ({
   ...record,
-  visits: record.visits.map((visit) => (visit.to === undefined ? { ...visit, to: Math.max(visit.from, to) } : visit)),
+  visits: record.visits.map((visit) =>
+    visit.to === undefined ? { ...visit, to: Math.max(visit.from, to) } : visit,
+  ),
 });
 
 const replaced = (record: CopierRecord, before: UnbookedPages, after: UnbookedPages): CopierRecord => ({

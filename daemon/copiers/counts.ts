@@ -9,7 +9,8 @@ export type CounterName = (typeof counterNames)[number];
  * Sides of one paper size, which are part of the counters above: copies in black, in colour and in either; then the same three for all
  * that the machine puts on paper, prints included.
  */
-export type SizeCounter = `${"copy" | "copy-color" | "copies" | "machine-black" | "machine-color" | "machine"}:${CountedSize}`;
+export type SizeCounter =
+  `${"copy" | "copy-color" | "copies" | "machine-black" | "machine-color" | "machine"}:${CountedSize}`;
 
 /** `machine`: all sides on paper, of any function and size. */
 export type AnyCounter = CounterName | SizeCounter | "machine";

@@ -11,7 +11,12 @@ import type { SnmpDeps } from "../printing/printers/snmp/line.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import type { Random } from "../runtime/random.ts";
-import { CopierPoint, type CopierPointParts, type CopierVisitHandle, type CopierVisitor } from "./copier-point.ts";
+import {
+  CopierPoint,
+  type CopierPointParts,
+  type CopierVisitHandle,
+  type CopierVisitor,
+} from "./copier-point.ts";
 import type { Maker } from "./makers/contract.ts";
 import { makerNamed } from "./makers/registry.ts";
 import { coinBoxMeter } from "./meters/coin-box.ts";
@@ -81,7 +86,9 @@ export class Copiers {
   visit(terminal: TerminalName, visitor: CopierVisitor): CopierVisitHandle | undefined {
     for (const copier of this.#elsewhere()) if (copier.terminal === terminal) this.#missed.add(copier.name);
     const { accounting, box } = this.#parts;
-    const isCounted = accounting.ask({ name: "copiers" }).some((copier) => copier.box === box && isOpenedAt(copier, terminal));
+    const isCounted = accounting
+      .ask({ name: "copiers" })
+      .some((copier) => copier.box === box && isOpenedAt(copier, terminal));
     if (!isCounted) return undefined;
     const visit: TerminalVisit = { terminal, visitor, handles: new Map() };
     this.#visits.add(visit);
@@ -101,7 +108,9 @@ export class Copiers {
   /** Says whether a copier beside a terminal opens only once this person has chosen an activity. */
   asksActivity(terminal: TerminalName, user: UserId): boolean {
     const { accounting } = this.#parts;
-    return this.#beside(terminal).some(({ copier }) => accounting.ask({ name: "copier-terms", copier: copier.name, user })?.asksActivity);
+    return this.#beside(terminal).some(
+      ({ copier }) => accounting.ask({ name: "copier-terms", copier: copier.name, user })?.asksActivity,
+    );
   }
 
   /** Copiers that a sign-in at this box did not reach, because another box counts them. */
@@ -123,7 +132,8 @@ export class Copiers {
     if (printer === undefined) return;
     if (now === undefined || hasEnded) this.#printing.delete(job.id);
     else this.#printing.set(job.id, now);
-    for (const { copier, point } of this.#running.values()) if (isSameMachine(this.#parts.accounting, copier, printer)) point.notePrint();
+    for (const { copier, point } of this.#running.values())
+      if (isSameMachine(this.#parts.accounting, copier, printer)) point.notePrint();
   }
 
   #beside(terminal: TerminalName): readonly RunningCopier[] {
@@ -143,7 +153,8 @@ export class Copiers {
 
   /** Panel of a simulated copier beside a terminal. */
   panel(terminal: TerminalName): CopierPanel | undefined {
-    return [...this.#running.values()].find(({ copier, panel }) => copier.terminal === terminal && panel)?.panel;
+    return [...this.#running.values()].find(({ copier, panel }) => copier.terminal === terminal && panel)
+      ?.panel;
   }
 
   /** Profile for the machine at an address. Rejects with a Fault where it does not answer. */
@@ -171,7 +182,8 @@ export class Copiers {
       for (const { handles } of this.#visits) handles.delete(name);
       this.#stopping.set(name, this.#end(name, running, wanted.has(name)));
     }
-    for (const copier of wanted.values()) if (!this.#running.has(copier.name) && !this.#stopping.has(copier.name)) this.#start(copier);
+    for (const copier of wanted.values())
+      if (!this.#running.has(copier.name) && !this.#stopping.has(copier.name)) this.#start(copier);
   }
 
   /** Stops a copier, and starts it again as it is set up by then. */
@@ -188,16 +200,25 @@ export class Copiers {
     const { meter, ...devices } = this.#meterOf(copier, file);
     const point = new CopierPoint({
       ...this.#parts,
-      ...{ copier, meter, file, log: log.child("copiers") },
+      copier,
+      meter,
+      file,
+      log: log.child("copiers"),
       by: { kind: "box", name: box },
-      isPrinting: () => accounting.ask({ name: "reservations" }).some(({ printer }) => isSameMachine(accounting, copier, printer)),
+      isPrinting: () =>
+        accounting
+          .ask({ name: "reservations" })
+          .some(({ printer }) => isSameMachine(accounting, copier, printer)),
     });
     const running = { set: setupOf(copier), copier, point, ...devices };
     this.#running.set(copier.name, running);
     for (const visit of this.#visits) open(running, visit);
   }
 
-  #meterOf(copier: Copier, file: CopierFile): { readonly meter: CopierMeter } & Pick<RunningCopier, "panel" | "module"> {
+  #meterOf(
+    copier: Copier,
+    file: CopierFile,
+  ): { readonly meter: CopierMeter } & Pick<RunningCopier, "panel" | "module"> {
     const { guard, simulated } = this.#parts;
     if (simulated && copier.address.startsWith("simulated:")) {
       const meter = simulatedMeter(file.record.look?.counts);
@@ -229,7 +250,10 @@ const setupOf = (copier: Copier | undefined): string => JSON.stringify({ ...copi
 const isOpenedAt = (copier: Copier, terminal: TerminalName): boolean =>
   copier.terminal === terminal && (copier.interface === "counters" || copier.interface === "coin-box");
 
-function open({ copier, point }: RunningCopier, { terminal, visitor, handles, activity }: TerminalVisit): void {
+function open(
+  { copier, point }: RunningCopier,
+  { terminal, visitor, handles, activity }: TerminalVisit,
+): void {
   if (!isOpenedAt(copier, terminal)) return;
   const handle = point.visit(visitor);
   handles.set(copier.name, handle);

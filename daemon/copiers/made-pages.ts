@@ -2,7 +2,14 @@
 import { type CopierService, type CountedSize, countedSizes, type LargeSteps } from "../domain/copier.ts";
 import { type Tally, tally } from "../domain/document.ts";
 import { isLarge } from "../domain/paper.ts";
-import { type AnyCounter, type CounterAlarm, counterNames, type Counts, maxPagesBetween, movement } from "./counts.ts";
+import {
+  type AnyCounter,
+  type CounterAlarm,
+  counterNames,
+  type Counts,
+  maxPagesBetween,
+  movement,
+} from "./counts.ts";
 
 /** Sides in black and in colour. */
 export interface Sides {
@@ -25,14 +32,19 @@ export type SizeRule = (LargeSteps & { readonly isAssumed?: true }) | "unused";
 const singleSteps: LargeSteps = { total: 1, size: 1 };
 
 /** Pages made between two looks, or the reason why the counters do not tell. */
-export function madeBetween(before: Counts, after: Counts, rule: SizeRule = singleSteps): readonly MadePages[] | CounterAlarm {
+export function madeBetween(
+  before: Counts,
+  after: Counts,
+  rule: SizeRule = singleSteps,
+): readonly MadePages[] | CounterAlarm {
   const moved = (name: AnyCounter): number => movement(before, after, name);
   const isOther = (name: AnyCounter): boolean =>
     (before[name] === undefined) !== (after[name] === undefined) || moved(name) > maxPagesBetween;
   if (before.layout !== after.layout || counterNames.some(isOther)) return "other";
   const black = moved("copy");
   const color = moved("copy-color");
-  if (black + color < 0 || counterNames.some((name) => name !== "copy" && moved(name) < 0)) return "backwards";
+  if (black + color < 0 || counterNames.some((name) => name !== "copy" && moved(name) < 0))
+    return "backwards";
   // A side is counted before its colour is: then one in black turns into one in colour.
   const copies = { mono: Math.max(0, black), color: color + Math.min(0, black) };
   const made: readonly MadePages[] = [
@@ -56,7 +68,9 @@ interface SizeMovement {
 export function sizeMovements(before: Counts, after: Counts): readonly SizeMovement[] {
   const moved = (name: AnyCounter): number => movement(before, after, name);
   const hasTotal = before.machine !== undefined && after.machine !== undefined;
-  const printed = hasTotal ? Math.max(0, moved("machine") - moved("copy") - moved("copy-color")) : Number.POSITIVE_INFINITY;
+  const printed = hasTotal
+    ? Math.max(0, moved("machine") - moved("copy") - moved("copy-color"))
+    : Number.POSITIVE_INFINITY;
   return countedSizes
     .map((size) => {
       const mono = Math.max(0, moved(`copy:${size}`), moved(`machine-black:${size}`) - printed);
@@ -92,7 +106,8 @@ function assignSizes(
     return moved - count * steps.size;
   };
   let unexplained = 0;
-  for (const { size, mono, color } of movements) unexplained += take(size, "mono", mono) + take(size, "color", color);
+  for (const { size, mono, color } of movements)
+    unexplained += take(size, "mono", mono) + take(size, "color", color);
   for (const { size, either } of movements) unexplained += take(size, "color", take(size, "mono", either));
   return { sides: sizes.length === 0 ? sides : { ...sides, sizes }, isExact: unexplained === 0 };
 }
@@ -108,7 +123,8 @@ export function addSides(a: Sides, b: Sides): Sides {
 
 /** Lists sides by colour and size. What has no known size is A4. */
 export function tallyOf({ mono, color, sizes = [] }: Sides): Tally {
-  const sized = (isColor: boolean): number => sizes.reduce((sum, each) => sum + (each.color === isColor ? each.count : 0), 0);
+  const sized = (isColor: boolean): number =>
+    sizes.reduce((sum, each) => sum + (each.color === isColor ? each.count : 0), 0);
   const a4: Tally = [
     { color: false, size: "a4", count: mono - sized(false) },
     { color: true, size: "a4", count: color - sized(true) },

@@ -1,5 +1,12 @@
 // Profiles of all interfaces, with what each counts and what proves it; and the same for one copier.
-import { type Copier, type CopierInterface, type CounterFeature, counterFeatures, largeStepsOf, type Proof } from "../domain/copier.ts";
+import {
+  type Copier,
+  type CopierInterface,
+  type CounterFeature,
+  counterFeatures,
+  largeStepsOf,
+  type Proof,
+} from "../domain/copier.ts";
 import { codeMakerNamed, codeMakers } from "./codes/registry.ts";
 import type { CounterLayout } from "./makers/contract.ts";
 import { layoutNamed, makerNamed, makers } from "./makers/registry.ts";
@@ -43,7 +50,12 @@ export function supportOf(copier: Setup): CounterSupport {
     if (!found) return proofs[feature] ?? "unknown";
     return found.features.includes(feature) ? (proofs[feature] ?? "none") : "unknown";
   };
-  return { proof, counters: Object.fromEntries(counterFeatures.map((each) => [each, stateOf(each)])) as CounterSupport["counters"] };
+  return {
+    proof,
+    counters: Object.fromEntries(
+      counterFeatures.map((each) => [each, stateOf(each)]),
+    ) as CounterSupport["counters"],
+  };
 }
 
 const listProfiles = (
@@ -61,7 +73,9 @@ const listProfiles = (
 export const copierProfiles: readonly CopierProfile[] = [
   ...listProfiles(
     "counters",
-    makers.toSorted((a, b) => Number(a.name === "standard") - Number(b.name === "standard") || a.name.localeCompare(b.name)),
+    makers.toSorted(
+      (a, b) => Number(a.name === "standard") - Number(b.name === "standard") || a.name.localeCompare(b.name),
+    ),
   ),
   ...listProfiles("codes", codeMakers),
   ...listProfiles("coin-box", wirings),
@@ -70,5 +84,7 @@ export const copierProfiles: readonly CopierProfile[] = [
 /** Finds a profile by its name, or by a brand that shares it, in any capitals. */
 export function findProfile(way: CopierInterface, text: string): CopierProfile | undefined {
   const slug = (name: string): string => name.toLowerCase().replaceAll(" ", "-");
-  return copierProfiles.find((each) => each.interface === way && [each.name, ...each.brands].some((name) => slug(name) === slug(text)));
+  return copierProfiles.find(
+    (each) => each.interface === way && [each.name, ...each.brands].some((name) => slug(name) === slug(text)),
+  );
 }

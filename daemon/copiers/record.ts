@@ -69,7 +69,8 @@ function toStored(record: CopierRecord): StoredRecord {
 }
 
 /** A look beside `current` was written after it, by the second release. */
-const fromStored = ({ current, ...record }: StoredRecord): CopierRecord => (record.look ? record : { ...record, ...current });
+const fromStored = ({ current, ...record }: StoredRecord): CopierRecord =>
+  record.look ? record : { ...record, ...current };
 
 export class CopierFile {
   readonly #path: string;
@@ -84,7 +85,10 @@ export class CopierFile {
   /** A file that is damaged stops the box: it may hold pages that people made. */
   static open(path: string): CopierFile {
     const text = existsSync(path) ? readFileSync(path, "utf8") : undefined;
-    return new CopierFile(path, text === undefined ? { visits: [], unbooked: [] } : fromStored(JSON.parse(text) as StoredRecord));
+    return new CopierFile(
+      path,
+      text === undefined ? { visits: [], unbooked: [] } : fromStored(JSON.parse(text) as StoredRecord),
+    );
   }
 
   get record(): CopierRecord {

@@ -1,5 +1,12 @@
 // Trial of a copier, like the calibration of a printer: the operator makes a few pages, and every price that they move is compared.
-import type { CopierFunction, CopierTrial, CounterFeature, TrialPart, TrialPrice, TrialResult } from "../domain/copier.ts";
+import type {
+  CopierFunction,
+  CopierTrial,
+  CounterFeature,
+  TrialPart,
+  TrialPrice,
+  TrialResult,
+} from "../domain/copier.ts";
 import { copierFunctions, trialPrices } from "../domain/copier.ts";
 import { defined } from "../domain/defined.ts";
 import { isLarge } from "../domain/paper.ts";
@@ -22,7 +29,11 @@ const firstWithinMs = 90_000;
 const stillMs = 4_000;
 
 /** Counters without which a part can show nothing. */
-const neededFeatures: Readonly<Partial<Record<TrialPart, CounterFeature>>> = { color: "color", scan: "scans", a3: "sizes" };
+const neededFeatures: Readonly<Partial<Record<TrialPart, CounterFeature>>> = {
+  color: "color",
+  scan: "scans",
+  a3: "sizes",
+};
 
 /** Prices that the pages of each part have to move. No other may. */
 const expectedPrices: Readonly<Record<TrialPart, readonly TrialPrice[]>> = {
@@ -49,9 +60,13 @@ function priceMovements(before: Counts, after: Counts): PriceMovements {
 const copiesIn = (moved: PriceMovements): number => moved.copy + moved["copy-color"];
 
 /** Runs one part of the trial. undefined: nothing was counted. */
-export async function tryCopier(meter: CopierMeter, request: TrialRequest): Promise<CopierTrial | Refusal | undefined> {
+export async function tryCopier(
+  meter: CopierMeter,
+  request: TrialRequest,
+): Promise<CopierTrial | Refusal | undefined> {
   const { part, made, clock, signal } = request;
-  const open = (functions: readonly CopierFunction[]): Promise<void> | undefined => meter.open?.(new Set(functions), signal);
+  const open = (functions: readonly CopierFunction[]): Promise<void> | undefined =>
+    meter.open?.(new Set(functions), signal);
   const first = await meter.read(signal);
   const needed = neededFeatures[part];
   if (needed && !featuresOf(first).includes(needed)) return refuse("copier-counter-unknown");
@@ -64,7 +79,8 @@ export async function tryCopier(meter: CopierMeter, request: TrialRequest): Prom
     const until = clock.monotonic() + firstWithinMs;
     let moved = await look();
     // A scan counter can move long before the first copy of a cold machine comes out.
-    while (copiesIn(moved) === 0 && !(part === "scan" && moved.scan !== 0) && clock.monotonic() < until) moved = await look();
+    while (copiesIn(moved) === 0 && !(part === "scan" && moved.scan !== 0) && clock.monotonic() < until)
+      moved = await look();
     if (trialPrices.every((price) => moved[price] === 0)) return undefined;
     if (part === "stopped") await open([]);
     const atStop = copiesIn(moved);
@@ -85,14 +101,27 @@ export async function tryCopier(meter: CopierMeter, request: TrialRequest): Prom
 function judgePart(part: TrialPart, moved: PriceMovements): Omit<TrialResult, "at" | "made"> {
   const others = trialPrices.filter((price) => moved[price] !== 0 && !expectedPrices[part].includes(price));
   const copies = copiesIn(moved);
-  const counted = { counted: copies, stopped: copies, color: moved["copy-color"], scan: moved.scan, a3: moved.a3 }[part];
-  return { counted, ...defined({ alsoMoved: others.length > 0 ? others : undefined, total: part === "a3" ? moved.copy : undefined }) };
+  const counted = {
+    counted: copies,
+    stopped: copies,
+    color: moved["copy-color"],
+    scan: moved.scan,
+    a3: moved.a3,
+  }[part];
+  return {
+    counted,
+    ...defined({
+      alsoMoved: others.length > 0 ? others : undefined,
+      total: part === "a3" ? moved.copy : undefined,
+    }),
+  };
 }
 
 /** The trial after one of its parts was run. Only new black copies forget another part: the test of the lock. */
 export function withPart(before: CopierTrial | undefined, part: TrialPart, result: CopierTrial): CopierTrial {
   if (before === undefined) return result;
-  if (part === "counted") return { ...result, ...defined({ color: before.color, scan: before.scan, a3: before.a3 }) };
+  if (part === "counted")
+    return { ...result, ...defined({ color: before.color, scan: before.scan, a3: before.a3 }) };
   if (part !== "stopped") return { ...before, [part]: result };
   const { locked: _locked, runsOn: _runsOn, ...kept } = before;
   return { ...kept, ...defined({ locked: result.locked, runsOn: result.runsOn }) };

@@ -23,7 +23,9 @@ export interface Between {
 /** Finds the only visit that can have made the pages; `two`: several can, or a person not signed in; `nobody`: none can. */
 export function makerOf(visits: readonly CopierVisit[], between: Between): CopierVisit | "nobody" | "two" {
   const { since, until, lateMs, isLocked } = between;
-  const able = visits.filter(({ from, to = Number.POSITIVE_INFINITY }) => from < until && to + lateMs > since);
+  const able = visits.filter(
+    ({ from, to = Number.POSITIVE_INFINITY }) => from < until && to + lateMs > since,
+  );
   const [first, ...others] = able;
   if (!first) return "nobody";
   if (others.some(({ user }) => user !== first.user)) return "two";
@@ -41,5 +43,8 @@ function isCovered(visits: readonly CopierVisit[], { since, until, lateMs }: Bet
 }
 
 /** Visits that may still have pages to come. */
-export const stillLate = (visits: readonly CopierVisit[], since: number, lateMs: number): readonly CopierVisit[] =>
-  visits.filter(({ to = Number.POSITIVE_INFINITY }) => to + lateMs > since);
+export const stillLate = (
+  visits: readonly CopierVisit[],
+  since: number,
+  lateMs: number,
+): readonly CopierVisit[] => visits.filter(({ to = Number.POSITIVE_INFINITY }) => to + lateMs > since);

@@ -45,7 +45,18 @@ export class DemoBox {
   async start(settings: string, host = "127.0.0.1"): Promise<void> {
     const config = join(this.data, "quoin.yaml");
     await writeFile(config, settings);
-    const args = [main, "run", "--data", this.data, "--config", config, "--http", `${host}:0`, "--ipp", `${host}:0`];
+    const args = [
+      main,
+      "run",
+      "--data",
+      this.data,
+      "--config",
+      config,
+      "--http",
+      `${host}:0`,
+      "--ipp",
+      `${host}:0`,
+    ];
     this.#process = spawn(this.#node, args, { stdio: ["ignore", "pipe", "pipe"] });
     this.#process.stderr?.pipe(createWriteStream(this.log, { flags: "a" }));
     for await (const line of createInterface({ input: this.#process.stdout as NodeJS.ReadableStream })) {
@@ -94,11 +105,18 @@ export class DemoBox {
   }
 
   async #quietly(...args: string[]): Promise<string> {
-    return (await run(this.#node, [main, ...args, "--data", this.data, "--json"], { maxBuffer: 64 * 1024 * 1024 })).stdout;
+    return (
+      await run(this.#node, [main, ...args, "--data", this.data, "--json"], { maxBuffer: 64 * 1024 * 1024 })
+    ).stdout;
   }
 
   /** Calls the API as an operator, by the box's token; or with a cookie, as a screen. */
-  async ask(method: string, path: string, body: object, cookie?: string): Promise<{ json: unknown; cookie: string }> {
+  async ask(
+    method: string,
+    path: string,
+    body: object,
+    cookie?: string,
+  ): Promise<{ json: unknown; cookie: string }> {
     const caller = cookie === undefined ? await this.#operator() : { cookie, "quoin-csrf": "kiosk" };
     const headers = { "content-type": "application/json", ...caller };
     const answer = await this.#request(path, { method, headers, body: JSON.stringify(body) });
@@ -139,7 +157,9 @@ export class DemoBox {
   /** Waits until so many held jobs have their price. */
   async priced(count: number): Promise<void> {
     await this.until("the price of what waits", async () => {
-      const { jobs } = JSON.parse(await this.#read("/api/v1/jobs?held=true")) as { jobs: { price?: number }[] };
+      const { jobs } = JSON.parse(await this.#read("/api/v1/jobs?held=true")) as {
+        jobs: { price?: number }[];
+      };
       return jobs.filter((job) => job.price !== undefined).length >= count || undefined;
     });
   }
@@ -165,7 +185,12 @@ export class DemoBox {
       nameValue("job-name", title),
       mime("document-format", "application/pdf"),
     ];
-    const message = { version: [2, 0] as const, code: operations.printJob, requestId: 1, groups: [group(tags.operation, attributes)] };
+    const message = {
+      version: [2, 0] as const,
+      code: operations.printJob,
+      requestId: 1,
+      groups: [group(tags.operation, attributes)],
+    };
     const answer = await ippCall(ipp, message, {
       clock: systemClock,
       signal: systemClock.timeout(patienceMs),
@@ -175,7 +200,8 @@ export class DemoBox {
       })(),
     });
     const number = numberOf(groupOf(answer, tags.job), "job-id");
-    if (number === undefined) throw new Error(`the box refused the job with IPP status 0x${answer.code.toString(16)}`);
+    if (number === undefined)
+      throw new Error(`the box refused the job with IPP status 0x${answer.code.toString(16)}`);
     return number;
   }
 }

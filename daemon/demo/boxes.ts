@@ -56,8 +56,11 @@ export async function startBoxes(data: string, tell: PrintLine): Promise<Boxes> 
 }
 
 async function settingsOf(name: Name, wires: CuttableLinks): Promise<string> {
-  const [listen, peers, client] = [await freePort(), await freePort(), await freePort()];
-  const [address, etcdAddress] = [await wires.lay(name, listen), await wires.lay(name, peers)];
+  const listen = await freePort();
+  const peers = await freePort();
+  const client = await freePort();
+  const address = await wires.lay(name, listen);
+  const etcdAddress = await wires.lay(name, peers);
   return `version: 1
 box: { name: ${name} }
 devices: { simulated: true }
@@ -86,7 +89,8 @@ function processesOf(box: DemoBox | undefined): readonly number[] {
 }
 
 /** Below those that the kernel gives to outgoing connections: one of these would have it when a box starts again. */
-const [firstPort, ports] = [10_000, 20_000];
+const firstPort = 10_000;
+const ports = 20_000;
 
 async function freePort(): Promise<number> {
   for (;;) {

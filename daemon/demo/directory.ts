@@ -11,8 +11,11 @@ import { groupOf, members } from "./school.ts";
 const base = "dc=lycee,dc=example";
 const reader = `cn=reader,${base}`;
 /** Debian's places. */
-const [programs, schemas, modules] = ["/usr/sbin", "/etc/ldap/schema", "/usr/lib/ldap"] as const;
-const [patienceMs, lookEveryMs] = [10_000, 50] as const;
+const programs = "/usr/sbin";
+const schemas = "/etc/ldap/schema";
+const modules = "/usr/lib/ldap";
+const patienceMs = 10_000;
+const lookEveryMs = 50;
 
 /** The administrator's account is the box's own: a directory that had the same login would be another person's. */
 const staff = members.filter(({ role }) => role === "teacher");
@@ -31,11 +34,19 @@ const entriesWith = (password: string): string =>
       encoded("userPassword", password),
     ],
     ...staff.map(({ login, name, department }) => [
-      ...[`dn: ${dnOf(login)}`, "objectClass: inetOrgPerson", `uid: ${login}`, encoded("userPassword", password)],
-      ...[encoded("cn", name), encoded("sn", name), encoded("departmentNumber", department), `mail: ${login}@lycee.example`],
+      `dn: ${dnOf(login)}`,
+      "objectClass: inetOrgPerson",
+      `uid: ${login}`,
+      encoded("userPassword", password),
+      encoded("cn", name),
+      encoded("sn", name),
+      encoded("departmentNumber", department),
+      `mail: ${login}@lycee.example`,
     ]),
     [
-      ...[`dn: cn=${groupOf.teacher},${base}`, "objectClass: groupOfNames", `cn: ${groupOf.teacher}`],
+      `dn: cn=${groupOf.teacher},${base}`,
+      "objectClass: groupOfNames",
+      `cn: ${groupOf.teacher}`,
       ...staff.map(({ login }) => `member: ${dnOf(login)}`),
     ],
   ]
@@ -45,9 +56,16 @@ const entriesWith = (password: string): string =>
 const settingsOf = (folder: string): string =>
   [
     ...["core", "cosine", "inetorgperson"].map((name) => `include ${schemas}/${name}.schema`),
-    ...[`modulepath ${modules}`, "moduleload back_mdb", `pidfile ${folder}/pid`],
-    ...["database mdb", `suffix "${base}"`, `directory ${folder}/entries`, "maxsize 16777216"],
-    ...["access to attrs=userPassword by anonymous auth by * none", `access to * by dn.exact="${reader}" read by * none`, ""],
+    `modulepath ${modules}`,
+    "moduleload back_mdb",
+    `pidfile ${folder}/pid`,
+    "database mdb",
+    `suffix "${base}"`,
+    `directory ${folder}/entries`,
+    "maxsize 16777216",
+    "access to attrs=userPassword by anonymous auth by * none",
+    `access to * by dn.exact="${reader}" read by * none`,
+    "",
   ].join("\n");
 
 const freePort = (): Promise<number> =>
@@ -73,7 +91,13 @@ export class DemoDirectory {
       this.stop();
       return false;
     }
-    const directory = { address: `ldap://127.0.0.1:${port}`, startTls: false, base, account: reader, preset: "openldap" };
+    const directory = {
+      address: `ldap://127.0.0.1:${port}`,
+      startTls: false,
+      base,
+      account: reader,
+      preset: "openldap",
+    };
     const source = "/api/v1/sources/personnel";
     await box.ask("PUT", source, { title: "Annuaire du lycée", directory, password });
     await box.ask("POST", `${source}/runs`, {});
@@ -88,11 +112,14 @@ export class DemoDirectory {
     const slapd = join(programs, "slapd");
     await access(slapd);
     await mkdir(join(folder, "entries"), { recursive: true });
-    const [settings, entries] = [join(folder, "slapd.conf"), join(folder, "school.ldif")];
+    const settings = join(folder, "slapd.conf");
+    const entries = join(folder, "school.ldif");
     await writeFile(settings, settingsOf(folder));
     await writeFile(entries, entriesWith(password), { mode: 0o600 });
     await promisify(execFile)(join(programs, "slapadd"), ["-q", "-f", settings, "-l", entries]);
-    const server = spawn(slapd, ["-f", settings, "-h", `ldap://127.0.0.1:${port}/`, "-d", "0"], { stdio: "ignore" });
+    const server = spawn(slapd, ["-f", settings, "-h", `ldap://127.0.0.1:${port}/`, "-d", "0"], {
+      stdio: "ignore",
+    });
     this.#server = server;
     // The server writes this file once it listens.
     for (let waited = 0; ; waited += lookEveryMs) {

@@ -52,7 +52,9 @@ function drawn({ heading, lines, color = false, a3 = false }: Leaf, page: number
     `${ink(0)} rg 64 ${top - 14} 6 34 re f 0 0 0 rg`,
     line("B", a3 ? 32 : 22, 80, top - 6, heading),
     ...lines.map((text, place) => line("R", a3 ? 18 : 12, 80, top - 60 - place * (a3 ? 28 : 20), text)),
-    ...bars.map((height, place) => `${ink(place)} rg ${90 + place * 80} ${floor} 48 ${a3 ? height * 2 : height} re f`),
+    ...bars.map(
+      (height, place) => `${ink(place)} rg ${90 + place * 80} ${floor} 48 ${a3 ? height * 2 : height} re f`,
+    ),
     `0 0 0 rg 80 ${floor - 2} ${bars.length * 80} 1 re f`,
     line("R", 9, 80, 60, `${page} / ${of}`),
   ].join("\n");

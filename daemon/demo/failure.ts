@@ -3,7 +3,10 @@ import type { PrintLine } from "./box.ts";
 
 /** A `quoin` command that failed says why as JSON on its output; any other error in its first line. */
 function whyOf(error: unknown): string {
-  const { stdout = "", message = String(error) } = error as { readonly stdout?: string; readonly message?: string };
+  const { stdout = "", message = String(error) } = error as {
+    readonly stdout?: string;
+    readonly message?: string;
+  };
   const [first = ""] = message.split("\n");
   try {
     return (JSON.parse(stdout) as { readonly detail?: string }).detail ?? first;

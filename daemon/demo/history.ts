@@ -29,7 +29,17 @@ import {
 } from "./days.ts";
 import { activitiesOf, limitSchool, planCredit, placePerson, printerGroupsOf } from "./limits.ts";
 import type { Past } from "./past-box.ts";
-import { ableTo, copier, groupOf, members, prices, printers, printRoom, type SchoolPrinter, queue } from "./school.ts";
+import {
+  ableTo,
+  copier,
+  groupOf,
+  members,
+  prices,
+  printers,
+  printRoom,
+  type SchoolPrinter,
+  queue,
+} from "./school.ts";
 
 export interface LifeParts {
   readonly past: Past;
@@ -63,7 +73,8 @@ const till = {
 const lowCredit = 20_000;
 const paidIn = 50_000;
 /** Duration of one side, and of the longest job. */
-const [sideMs, longestMs] = [2_500, 2 * minuteMs];
+const sideMs = 2_500;
+const longestMs = 2 * minuteMs;
 
 /** Returns the time at which the invented history begins: a day before its first school day. */
 export const begunBefore = (midnight: number): number => midnight - (daysBack + 1) * dayMs;
@@ -86,17 +97,35 @@ export async function live(parts: LifeParts): Promise<void> {
 async function furnish({ past, midnight, random, uriOf }: LifeParts): Promise<void> {
   const at = begunBefore(midnight) + 9 * hourMs;
   const box: Actor = { kind: "box", name: past.box };
-  await past.must(at, { name: "init-box", by: box, box: past.box, boxName: "lycee", incarnation: uuidv7(at, random), currency: "EUR" });
+  await past.must(at, {
+    name: "init-box",
+    by: box,
+    box: past.box,
+    boxName: "lycee",
+    incarnation: uuidv7(at, random),
+    currency: "EUR",
+  });
   for (const { name, mono, color, sizes } of prices) {
     const profile = { name: name as PriceName, mono: money(mono), color: money(color), sizes };
     await past.must(at, { name: "set-price", by: operator, profile });
   }
   for (const printer of printers) {
     const name = printer.name as PrinterName;
-    const set = { printer: name, uri: uriOf(printer), price: printer.price as PriceName, groups: printerGroupsOf[name] ?? [] };
+    const set = {
+      printer: name,
+      uri: uriOf(printer),
+      price: printer.price as PriceName,
+      groups: printerGroupsOf[name] ?? [],
+    };
     await past.must(at, { name: "set-printer", by: operator, ...set });
     const evidence = { perCopy: false, countsBlankBacks: false, calibratedAt: at };
-    await past.must(at, { name: "report-printer", by: box, printer: name, capabilities: ableTo(printer, at), evidence });
+    await past.must(at, {
+      name: "report-printer",
+      by: box,
+      printer: name,
+      capabilities: ableTo(printer, at),
+      evidence,
+    });
   }
   await past.must(at, { name: "set-print-room", by: operator, room: printRoom });
   await past.must(at, { name: "set-till", by: operator, till: { ...till, box: past.box } });
@@ -107,7 +136,11 @@ async function furnish({ past, midnight, random, uriOf }: LifeParts): Promise<vo
     queue: { name: queue as QueueName, mode: "pull", printers: names },
     makeDefault: true,
   });
-  await past.must(at, { name: "set-terminal", by: box, terminal: { name: copier.terminal, printers: names } });
+  await past.must(at, {
+    name: "set-terminal",
+    by: box,
+    terminal: { name: copier.terminal, printers: names },
+  });
   const trial = { at, made: 3, counted: 3, locked: true, runsOn: 1 } as const;
   await past.must(at, { name: "set-copier", by: operator, copier: { ...copier, box: past.box, trial } });
   await limitSchool(past, at, operator);
@@ -124,10 +157,26 @@ async function enrol({ past, midnight, random, password }: LifeParts): Promise<R
     const user = uuidv7(at, random) as UserId;
     users.set(login, user);
     if (role === "office") {
-      await past.must(at, { name: "claim-box", by: operator, user, login, displayName: name, password: hash, language: "fr" });
+      await past.must(at, {
+        name: "claim-box",
+        by: operator,
+        user,
+        login,
+        displayName: name,
+        password: hash,
+        language: "fr",
+      });
       await past.must(at, { name: "change-user", by: operator, user, change: { department } });
     } else {
-      await past.must(at, { name: "add-user", by: operator, user, login, displayName: name, limited: role === "pupil", department });
+      await past.must(at, {
+        name: "add-user",
+        by: operator,
+        user,
+        login,
+        displayName: name,
+        limited: role === "pupil",
+        department,
+      });
       await past.must(at, { name: "change-user", by: operator, user, change: { password: hash } });
     }
     await past.must(at, { name: "add-card", by: operator, user, index: past.secrets.cardIndex(card) });
@@ -140,7 +189,9 @@ class DemoSchool {
   readonly #parts: LifeParts;
   readonly #users: ReadonlyMap<string, UserId>;
   /** Remaining credit of each pupil. */
-  readonly #credit = new Map(members.filter(({ role }) => role === "pupil").map(({ login }) => [login, Number.POSITIVE_INFINITY]));
+  readonly #credit = new Map(
+    members.filter(({ role }) => role === "pupil").map(({ login }) => [login, Number.POSITIVE_INFINITY]),
+  );
   #number = 0;
   #payments = 0;
   #alerts = 0;
@@ -155,12 +206,22 @@ class DemoSchool {
   async day(morning: number, acts: readonly DemoEvent[]): Promise<void> {
     for (const [login, left] of this.#credit)
       if (left < lowCredit)
-        await this.#pay({ what: "paid", at: morning + 7.5 * hourMs, login, amount: paidIn, reason: "Caisse du secrétariat" });
+        await this.#pay({
+          what: "paid",
+          at: morning + 7.5 * hourMs,
+          login,
+          amount: paidIn,
+          reason: "Caisse du secrétariat",
+        });
     // Sent off together: a day is made durable at once, and is decided in the order it happened.
     await Promise.all(
       acts.map((act) => {
         if (act.what === "stood") return this.#stand(act);
-        return act.what === "paid" ? this.#pay(act) : act.what === "printed" ? this.#print(act) : this.#forget(act);
+        return act.what === "paid"
+          ? this.#pay(act)
+          : act.what === "printed"
+            ? this.#print(act)
+            : this.#forget(act);
       }),
     );
     if (morning < this.#parts.midnight) await this.#countTill(morning);
@@ -172,7 +233,14 @@ class DemoSchool {
     const isShort = Math.floor(morning / dayMs) % 7 === 3;
     const counted = { ...noAmounts, cash: money(this.#drawer - (isShort ? 5_000 : 0)) };
     const id = `demo.count.${++this.#payments}` as CommandId;
-    await this.#parts.past.must(morning + 17.5 * hourMs, { name: "close-till", by: operator, id, till: till.name, counted, left: float });
+    await this.#parts.past.must(morning + 17.5 * hourMs, {
+      name: "close-till",
+      by: operator,
+      id,
+      till: till.name,
+      counted,
+      left: float,
+    });
     this.#drawer = undefined;
   }
 
@@ -182,22 +250,41 @@ class DemoSchool {
     const paid = { by: operator, id, user: this.#userOf(login), amount: money(amount), reason };
     if (!correction && this.#drawer === undefined) {
       this.#drawer = float;
-      void past.must(at - minuteMs, { name: "open-till", by: operator, id: `${id}.till` as CommandId, till: till.name, float });
+      void past.must(at - minuteMs, {
+        name: "open-till",
+        by: operator,
+        id: `${id}.till` as CommandId,
+        till: till.name,
+        float,
+      });
     }
     if (!correction) this.#drawer = (this.#drawer ?? 0) + amount;
     const atTill = { name: till.name, form: "cash" } as const;
-    const { balance } = await past.must(at, correction ? { name: "adjust", ...paid } : { name: "top-up", ...paid, till: atTill });
+    const { balance } = await past.must(
+      at,
+      correction ? { name: "adjust", ...paid } : { name: "top-up", ...paid, till: atTill },
+    );
     if (this.#credit.has(login)) this.#credit.set(login, balance);
   }
 
   async #print(act: PrintedDocument): Promise<void> {
     const { past } = this.#parts;
-    const ticket: Ticket = { ...plainTicket, copies: act.copies, sides: act.twoSided ? "two-sided-long-edge" : "one-sided" };
+    const ticket: Ticket = {
+      ...plainTicket,
+      copies: act.copies,
+      sides: act.twoSided ? "two-sided-long-edge" : "one-sided",
+    };
     const { job, accepted } = this.#accept(act, act.at - act.waitedMs, ticket);
     const by: Actor = { kind: "user", name: act.login };
     const expected = impressionsInCopy(factsOf(act.pages), ticket) * act.copies;
     const began = act.at - Math.min(longestMs, expected * sideMs);
-    const reserved = past.tell(began, { name: "reserve", by, job, printer: act.printer as PrinterName, settler: past.box });
+    const reserved = past.tell(began, {
+      name: "reserve",
+      by,
+      job,
+      printer: act.printer as PrinterName,
+      settler: past.box,
+    });
     const impressions = Math.min(expected, act.jammedAfter ?? expected);
     const settled = past.tell(act.at, {
       name: "settle",
@@ -217,15 +304,29 @@ class DemoSchool {
     const outcome = await settled;
     const copied = this.#number % copiedEvery === 0 ? await this.#copy(act) : 0;
     const left = this.#credit.get(act.login);
-    if (left !== undefined && !isRefusal(outcome)) this.#credit.set(act.login, left - outcome.charged - copied);
+    if (left !== undefined && !isRefusal(outcome))
+      this.#credit.set(act.login, left - outcome.charged - copied);
   }
 
   async #stand({ what: _what, at, ms, printer, ...facts }: PastAlert): Promise<void> {
     const { past } = this.#parts;
-    const device = printer === undefined ? ({ kind: "box", name: past.box } as const) : ({ kind: "printer", name: printer } as const);
+    const device =
+      printer === undefined
+        ? ({ kind: "box", name: past.box } as const)
+        : ({ kind: "printer", name: printer } as const);
     const id = `demo.alert.${++this.#alerts}` as CommandId;
-    const [since, until] = [Math.floor(at - ms), Math.floor(at)];
-    await past.must(at, { name: "report-alert", by: { kind: "box", name: past.box }, id, box: past.box, device, ...facts, since, until });
+    const since = Math.floor(at - ms);
+    const until = Math.floor(at);
+    await past.must(at, {
+      name: "report-alert",
+      by: { kind: "box", name: past.box },
+      id,
+      box: past.box,
+      device,
+      ...facts,
+      since,
+      until,
+    });
   }
 
   /** A few copies, or a scan, made on the way. Answers their price. */
@@ -234,7 +335,11 @@ class DemoSchool {
     const number = ++this.#number;
     const service = number % 3 === 0 ? "scan" : "copy";
     const { charged } = await past.must(at, {
-      ...{ name: "book-copies", by: { kind: "box", name: past.box }, copier: copier.name, service, number },
+      name: "book-copies",
+      by: { kind: "box", name: past.box },
+      copier: copier.name,
+      service,
+      number,
       job: uuidv7(Math.floor(at), random) as JobId,
       title: service === "scan" ? "Scans" : "Copies",
       sides: [{ color: false, size: "a4", count: 1 + (number % 6) }],
@@ -271,7 +376,12 @@ class DemoSchool {
       state: "pending-held",
       reasons: ["job-release-wait"],
       ticket,
-      document: { format: "application/pdf", bytes: 20_000 + pages.length * 9_000, hash: "0".repeat(64), facts: factsOf(pages) },
+      document: {
+        format: "application/pdf",
+        bytes: 20_000 + pages.length * 9_000,
+        hash: "0".repeat(64),
+        facts: factsOf(pages),
+      },
       spoolBox: past.box,
       attempt: 0,
       resolved: [],
@@ -280,7 +390,10 @@ class DemoSchool {
       source: ways[this.#number % ways.length] ?? "ipp",
       ...defined({ activity }),
     };
-    return { job: job.id, accepted: past.must(at, { name: "accept-job", by: { kind: "box", name: past.box }, job }) };
+    return {
+      job: job.id,
+      accepted: past.must(at, { name: "accept-job", by: { kind: "box", name: past.box }, job }),
+    };
   }
 
   #userOf(login: string): UserId {

@@ -26,14 +26,29 @@ const quotas: readonly Omit<Quota, "zone">[] = [
 ];
 
 const rules: readonly Rule[] = [
-  { id: "recto-verso", title: "Longs documents recto verso", when: { pagesOver: 9 }, action: { do: "two-sided" } },
-  { id: "circulaires", title: "Circulaires en noir", when: { title: "Circulaire*", color: true }, action: { do: "black" } },
   {
-    ...{ id: "gros-tirages", title: "Gros tirages au CDI", when: { pagesOver: 200, color: false } },
+    id: "recto-verso",
+    title: "Longs documents recto verso",
+    when: { pagesOver: 9 },
+    action: { do: "two-sided" },
+  },
+  {
+    id: "circulaires",
+    title: "Circulaires en noir",
+    when: { title: "Circulaire*", color: true },
+    action: { do: "black" },
+  },
+  {
+    id: "gros-tirages",
+    title: "Gros tirages au CDI",
+    when: { pagesOver: 200, color: false },
     action: { do: "suggest", printer: "cdi" as PrinterName },
   },
   {
-    ...{ id: "menus", title: "Pas de menus en couleur", off: true, when: { title: "Menu*", color: true } },
+    id: "menus",
+    title: "Pas de menus en couleur",
+    off: true,
+    when: { title: "Menu*", color: true },
     action: { do: "refuse", message: "Le menu est sur le site du lycée." },
   },
 ];
@@ -41,17 +56,35 @@ const rules: readonly Rule[] = [
 /** Sets the school's quotas, the rights of pupils and teachers, and the print rules. */
 export async function limitSchool(past: Pick<Past, "must">, at: number, by: Actor): Promise<void> {
   for (const quota of quotas) await past.must(at, { name: "set-quota", by, quota: { ...quota, zone } });
-  const pupils = { print: true, "print-color": true, copy: true, "copy-color": false, "scan-mail": true, fax: false };
+  const pupils = {
+    print: true,
+    "print-color": true,
+    copy: true,
+    "copy-color": false,
+    "scan-mail": true,
+    fax: false,
+  };
   const teachers = { ...pupils, "copy-color": true, "scan-file": true, fax: true };
   await past.must(at, { name: "set-right", by, group: "élèves", ticks: pupils });
-  await past.must(at, { name: "set-right", by, group: "élèves", ticks: { "print-color": false }, printerGroup: adultsOnly });
+  await past.must(at, {
+    name: "set-right",
+    by,
+    group: "élèves",
+    ticks: { "print-color": false },
+    printerGroup: adultsOnly,
+  });
   await past.must(at, { name: "set-right", by, group: "professeurs", ticks: teachers });
   await past.must(at, { name: "set-rules", by, zone, rules });
 }
 
 /** Free credit of each pupil, from the first print of a month on. */
 export const planCredit = (past: Pick<Past, "must">, at: number, by: Actor): Promise<unknown> =>
-  past.must(at, { name: "set-grant-plan", by, group: "élèves", plan: { amount: money(10_000), span: "month", zone } });
+  past.must(at, {
+    name: "set-grant-plan",
+    by,
+    group: "élèves",
+    plan: { amount: money(10_000), span: "month", zone },
+  });
 
 /** Group of a person, and the projects that they print for. */
 export async function placePerson(

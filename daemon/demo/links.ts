@@ -6,7 +6,9 @@ import { printers } from "./school.ts";
 
 /** Says whether this machine has a network a phone could be on. */
 export const hasNetwork = (): boolean =>
-  Object.values(networkInterfaces()).some((all) => all?.some(({ family, internal }) => family === "IPv4" && !internal));
+  Object.values(networkInterfaces()).some((all) =>
+    all?.some(({ family, internal }) => family === "IPv4" && !internal),
+  );
 
 /** Opens a screen for the terminal; the jammed printer is jammed by its controls, which can also repair it. */
 export async function openScreen(box: DemoBox): Promise<string> {
@@ -36,7 +38,10 @@ Four documents wait for their owners' cards. The printer “profs” is jammed.`
     tell(
       `\nWhoever is on your network reaches this box as long as it runs. Amélie's portal on a phone:\n\n${renderUnicodeCompact(portal, { border: 2 })}`,
     );
-  } else tell(`\nOnly this machine reaches it. For a phone, a code to scan, and your network let in: npm run demo -- --lan`);
+  } else
+    tell(
+      `\nOnly this machine reaches it. For a phone, a code to scan, and your network let in: npm run demo -- --lan`,
+    );
   tell(`\nIn another shell:
   npx quoin terminal hall --data ${box.data}
   npx quoin ledger statement amelie --data ${box.data}

@@ -30,7 +30,11 @@ interface DatedCommand {
 }
 
 /** Opens a box of the past in a new data directory; its history starts at `begun`. */
-export async function openPast(data: string, begun: number, { clock, random }: { clock: Clock; random: Random }): Promise<Past> {
+export async function openPast(
+  data: string,
+  begun: number,
+  { clock, random }: { clock: Clock; random: Random },
+): Promise<Past> {
   const directory = join(data, "store");
   await makeDirectory(directory);
   const store = await openEmbeddedStore({ directory, failed: () => undefined });
@@ -45,7 +49,10 @@ export async function openPast(data: string, begun: number, { clock, random }: {
   });
   const tell = async <N extends CommandName>(at: number, command: Command<N>): Promise<Outcome<N>> =>
     (await executor.propose({ at: Math.floor(at), command: command as Command })) as Outcome<N>;
-  const must = async <N extends CommandName>(at: number, command: Command<N>): Promise<SuccessfulOutcome<N>> => {
+  const must = async <N extends CommandName>(
+    at: number,
+    command: Command<N>,
+  ): Promise<SuccessfulOutcome<N>> => {
     const outcome = await tell(at, command);
     if (isRefusal(outcome)) throw new Error(`the past refused ${command.name}: ${JSON.stringify(outcome)}`);
     return outcome as SuccessfulOutcome<N>;

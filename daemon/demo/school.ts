@@ -20,24 +20,110 @@ export interface Member {
 
 /** The first is the secretary, who runs the box. */
 export const members: readonly Member[] = [
-  { login: "bernard", name: "Bernard Petit", short: "M. Petit", department: "Secrétariat", role: "office", card: "04A1B2C301" },
-  { login: "amelie", name: "Amélie Brunel", short: "Amélie", department: "Terminale C", role: "pupil", card: "25F512BA" },
-  { login: "hugo", name: "Hugo Lambert", short: "Hugo", department: "Terminale C", role: "pupil", card: "04A1B2C303" },
-  { login: "ines", name: "Inès Morel", short: "Inès", department: "Première A", role: "pupil", card: "04A1B2C304" },
-  { login: "noe", name: "Noé Garnier", short: "Noé", department: "Première A", role: "pupil", card: "04A1B2C305" },
-  { login: "camille", name: "Camille Roche", short: "Camille", department: "Seconde B", role: "pupil", card: "04A1B2C306" },
-  { login: "yanis", name: "Yanis Benali", short: "Yanis", department: "Seconde B", role: "pupil", card: "04A1B2C307" },
-  { login: "lea", name: "Léa Fontaine", short: "Léa", department: "Seconde B", role: "pupil", card: "04A1B2C308" },
-  { login: "c.martin", name: "Claire Martin", short: "Mme Martin", department: "Lettres", role: "teacher", card: "04A1B2C309" },
-  { login: "o.faure", name: "Olivier Faure", short: "M. Faure", department: "Sciences", role: "teacher", card: "04A1B2C30A" },
-  { login: "s.nguyen", name: "Sophie Nguyen", short: "Mme Nguyen", department: "Histoire-géographie", role: "teacher", card: "04A1B2C30B" },
-  { login: "d.riviere", name: "Daniel Rivière", short: "M. Rivière", department: "Arts plastiques", role: "teacher", card: "04A1B2C30C" },
+  {
+    login: "bernard",
+    name: "Bernard Petit",
+    short: "M. Petit",
+    department: "Secrétariat",
+    role: "office",
+    card: "04A1B2C301",
+  },
+  {
+    login: "amelie",
+    name: "Amélie Brunel",
+    short: "Amélie",
+    department: "Terminale C",
+    role: "pupil",
+    card: "25F512BA",
+  },
+  {
+    login: "hugo",
+    name: "Hugo Lambert",
+    short: "Hugo",
+    department: "Terminale C",
+    role: "pupil",
+    card: "04A1B2C303",
+  },
+  {
+    login: "ines",
+    name: "Inès Morel",
+    short: "Inès",
+    department: "Première A",
+    role: "pupil",
+    card: "04A1B2C304",
+  },
+  {
+    login: "noe",
+    name: "Noé Garnier",
+    short: "Noé",
+    department: "Première A",
+    role: "pupil",
+    card: "04A1B2C305",
+  },
+  {
+    login: "camille",
+    name: "Camille Roche",
+    short: "Camille",
+    department: "Seconde B",
+    role: "pupil",
+    card: "04A1B2C306",
+  },
+  {
+    login: "yanis",
+    name: "Yanis Benali",
+    short: "Yanis",
+    department: "Seconde B",
+    role: "pupil",
+    card: "04A1B2C307",
+  },
+  {
+    login: "lea",
+    name: "Léa Fontaine",
+    short: "Léa",
+    department: "Seconde B",
+    role: "pupil",
+    card: "04A1B2C308",
+  },
+  {
+    login: "c.martin",
+    name: "Claire Martin",
+    short: "Mme Martin",
+    department: "Lettres",
+    role: "teacher",
+    card: "04A1B2C309",
+  },
+  {
+    login: "o.faure",
+    name: "Olivier Faure",
+    short: "M. Faure",
+    department: "Sciences",
+    role: "teacher",
+    card: "04A1B2C30A",
+  },
+  {
+    login: "s.nguyen",
+    name: "Sophie Nguyen",
+    short: "Mme Nguyen",
+    department: "Histoire-géographie",
+    role: "teacher",
+    card: "04A1B2C30B",
+  },
+  {
+    login: "d.riviere",
+    name: "Daniel Rivière",
+    short: "M. Rivière",
+    department: "Arts plastiques",
+    role: "teacher",
+    card: "04A1B2C30C",
+  },
 ];
 
 /** List of the pupils, as the school's own software exports it. */
 export const pupilsList: string = [
   "Identifiant;Nom complet;Classe;Carte",
-  ...members.filter(({ role }) => role === "pupil").map(({ login, name, department, card }) => `${login};${name};${department};${card}`),
+  ...members
+    .filter(({ role }) => role === "pupil")
+    .map(({ login, name, department, card }) => `${login};${name};${department};${card}`),
 ].join("\r\n");
 
 /** Amélie's card is the first in the strip: hers is the way the demonstration tells. */
@@ -79,14 +165,20 @@ export const printRoom = {
 
 /** Capabilities that a simulated printer will report once it is asked; the past was priced by the same. */
 export const ableTo = ({ query }: SchoolPrinter, askedAt: number): Capabilities => {
-  const [color, a3] = [!query.includes("color=no"), !query.includes("a3=no")];
+  const color = !query.includes("color=no");
+  const a3 = !query.includes("a3=no");
   return {
     makeModel: "Quoin simulated printer",
     formats: ["application/pdf", "image/jpeg", "image/pwg-raster", "image/urf"],
     color,
     duplex: true,
     copies: 999,
-    media: ["iso_a4_210x297mm", ...(a3 ? ["iso_a3_297x420mm"] : []), "iso_a5_148x210mm", "na_letter_8.5x11in"],
+    media: [
+      "iso_a4_210x297mm",
+      ...(a3 ? ["iso_a3_297x420mm"] : []),
+      "iso_a5_148x210mm",
+      "na_letter_8.5x11in",
+    ],
     colorModes: color ? ["auto", "monochrome", "color"] : ["monochrome"],
     numberUp: [1, 2, 4, 6, 9, 16],
     pageRanges: true,
@@ -127,7 +219,11 @@ export interface WaitingDocument {
   readonly leaves: readonly Leaf[];
 }
 
-const leaf = (heading: string, lines: readonly string[], more: Partial<Leaf> = {}): Leaf => ({ heading, lines, ...more });
+const leaf = (heading: string, lines: readonly string[], more: Partial<Leaf> = {}): Leaf => ({
+  heading,
+  lines,
+  ...more,
+});
 
 /** Four documents that wait for their owners' cards. */
 export const waiting: readonly WaitingDocument[] = [
@@ -183,10 +279,14 @@ export const waiting: readonly WaitingDocument[] = [
     login: "d.riviere",
     title: "Affiche - Fête du lycée (A3).pdf",
     leaves: [
-      leaf("Fête du lycée", ["Vendredi 19 décembre à 18 heures, dans la cour.", "Musique, crêpes, tombola.", "Entrée libre."], {
-        color: true,
-        a3: true,
-      }),
+      leaf(
+        "Fête du lycée",
+        ["Vendredi 19 décembre à 18 heures, dans la cour.", "Musique, crêpes, tombola.", "Entrée libre."],
+        {
+          color: true,
+          a3: true,
+        },
+      ),
     ],
   },
 ];

@@ -31,7 +31,8 @@ interface View {
   }[];
 }
 
-const view = async (box: DemoBox): Promise<View> => (await box.quietly("cluster", "status")) as unknown as View;
+const view = async (box: DemoBox): Promise<View> =>
+  (await box.quietly("cluster", "status")) as unknown as View;
 
 export async function tellStory(boxes: Boxes, tell: PrintLine): Promise<StoryResult> {
   await grow(boxes, tell);
@@ -42,7 +43,9 @@ export async function tellStory(boxes: Boxes, tell: PrintLine): Promise<StoryRes
 }
 
 async function grow({ at }: Boxes, tell: PrintLine): Promise<void> {
-  tell("Three boxes, each working alone. The one in the hall begins; the others join with a token, one line each:");
+  tell(
+    "Three boxes, each working alone. The one in the hall begins; the others join with a token, one line each:",
+  );
   await at("hall").quoin("cluster", "init");
   for (const name of ["library", "branch"] as const) {
     const { token } = await at("hall").quietly("cluster", "token");
@@ -50,50 +53,69 @@ async function grow({ at }: Boxes, tell: PrintLine): Promise<void> {
     tell(`  $ quoin cluster join quoin1.…                (at the ${name})`);
     await at(name).quietly("cluster", "join", String(token));
     await at("hall").quoin("cluster", "promote", name);
-    await at("hall").until(`the ${name} to decide with the others`, async () => allVote(await view(at("hall")), name));
+    await at("hall").until(`the ${name} to decide with the others`, async () =>
+      allVote(await view(at("hall")), name),
+    );
   }
-  for (const name of names) await at(name).until("everybody to be there", async () => isWhole(await view(at(name))));
+  for (const name of names)
+    await at(name).until("everybody to be there", async () => isWhole(await view(at(name))));
   tell(`  ${(await view(at("hall"))).sentence}`);
 }
 
 const allVote = ({ boxes }: View, name: string): true | undefined =>
   boxes.some((box) => box.name === name && box.role === "voter") || undefined;
-const isWhole = ({ linked, boxes }: View): true | undefined => (linked && boxes.every(({ state }) => state === "reached")) || undefined;
+const isWhole = ({ linked, boxes }: View): true | undefined =>
+  (linked && boxes.every(({ state }) => state === "reached")) || undefined;
 
 async function furnish({ at, paper }: Boxes, tell: PrintLine): Promise<void> {
-  tell("\nWhat is set up at one is there at all: a printer, a queue, prices, and Amélie with two euros and a card.");
+  tell(
+    "\nWhat is set up at one is there at all: a printer, a queue, prices, and Amélie with two euros and a card.",
+  );
   await at("library").quoin("price", "set", "default", "--mono", "0.05", "--color", "0.20");
   await at("branch").quoin("printer", "add", "school", "--uri", `folder:${paper}`);
   await at("hall").quoin("queue", "add", "school", "--pull", "school", "--default");
   await at("hall").quoin("user", "add", "amelie", "--name", "Amélie Brunel", "--limited");
   await at("library").quoin("card", "add", "amelie", card);
   await at("branch").quoin("topup", "amelie", "2.00", "--reason", "cash desk of the branch");
-  await at("hall").until("the credit at the hall", async () => (await credit(at("hall"))) === 20_000 || undefined);
+  await at("hall").until(
+    "the credit at the hall",
+    async () => (await credit(at("hall"))) === 20_000 || undefined,
+  );
 }
 
-const credit = async (box: DemoBox): Promise<number> => Number((await box.quietly("user", "show", "amelie"))["balance"]);
-const spendable = async (box: DemoBox): Promise<number> => Number((await box.quietly("user", "show", "amelie"))["spendable"]);
+const credit = async (box: DemoBox): Promise<number> =>
+  Number((await box.quietly("user", "show", "amelie"))["balance"]);
+const spendable = async (box: DemoBox): Promise<number> =>
+  Number((await box.quietly("user", "show", "amelie"))["spendable"]);
 
 /** Three sides, one of them in colour: 0.30. */
 const homework = (): Uint8Array => testDocument("Quoin demo");
 
 async function held(box: DemoBox): Promise<readonly { readonly id: string; readonly price?: number }[]> {
-  const { jobs } = (await box.quietly("job", "list", "--held")) as unknown as { jobs: { id: string; price?: number }[] };
+  const { jobs } = (await box.quietly("job", "list", "--held")) as unknown as {
+    jobs: { id: string; price?: number }[];
+  };
   return jobs.filter(({ price }) => price !== undefined);
 }
 
-const papers = ({ paper }: Boxes): number => readdirSync(paper).filter((name) => name.endsWith(".pdf")).length;
+const papers = ({ paper }: Boxes): number =>
+  readdirSync(paper).filter((name) => name.endsWith(".pdf")).length;
 
 async function elsewhere(boxes: Boxes, tell: PrintLine): Promise<void> {
   const { at } = boxes;
   tell("\nShe sends three pages at the hall, and shows her card at the library:");
   await at("hall").submit(homework(), "amelie", "Homework");
-  await at("library").until("the job at the library", async () => (await held(at("library"))).length === 1 || undefined);
+  await at("library").until(
+    "the job at the library",
+    async () => (await held(at("library"))).length === 1 || undefined,
+  );
   const before = papers(boxes);
   await visit(at("library"), "library", tell);
   await at("library").until("the paper", async () => papers(boxes) > before || undefined);
   await settled(at("library"), 17_000);
-  tell(`  The document came from the hall's box to the library's, was compared, printed once, and no copy is left.`);
+  tell(
+    `  The document came from the hall's box to the library's, was compared, printed once, and no copy is left.`,
+  );
   tell(`  She had 2.00 and has ${shown(await credit(at("branch")))}, which the branch knows as well.`);
 }
 
@@ -109,10 +131,16 @@ const settled = (box: DemoBox, balance: number): Promise<true> =>
 
 async function apart(boxes: Boxes, tell: PrintLine): Promise<StoryResult["printedWhileCut"]> {
   const { at, wires } = boxes;
-  tell("\nFive jobs of 0.30 wait at the hall, five at the branch. She has 1.70: enough for five of the ten, wherever she prints them.");
-  for (const name of ["hall", "branch"] as const) for (let i = 1; i <= 5; i++) await at(name).submit(homework(), "amelie", `${name} ${i}`);
+  tell(
+    "\nFive jobs of 0.30 wait at the hall, five at the branch. She has 1.70: enough for five of the ten, wherever she prints them.",
+  );
+  for (const name of ["hall", "branch"] as const)
+    for (let i = 1; i <= 5; i++) await at(name).submit(homework(), "amelie", `${name} ${i}`);
   await at("hall").until("ten priced jobs", async () => (await held(at("hall"))).length === 10 || undefined);
-  await at("branch").until("ten priced jobs", async () => (await held(at("branch"))).length === 10 || undefined);
+  await at("branch").until(
+    "ten priced jobs",
+    async () => (await held(at("branch"))).length === 10 || undefined,
+  );
   await at("branch").until("an amount set aside for the branch", async () =>
     (await setAside(at("hall"), "branch")) > 0 ? true : undefined,
   );
@@ -122,16 +150,20 @@ async function apart(boxes: Boxes, tell: PrintLine): Promise<StoryResult["printe
 
   tell("\nThe line to the branch is cut. Nobody can ask it anything, and it can ask nobody.");
   wires.cut("branch");
-  await at("branch").until("the branch to notice", async () => ((await view(at("branch"))).linked ? undefined : true));
+  await at("branch").until("the branch to notice", async () =>
+    (await view(at("branch"))).linked ? undefined : true,
+  );
   tell(`  The branch says: ${(await view(at("branch"))).sentence}`);
   const before = papers(boxes);
   const atHall = await printAll(at("hall"), boxes);
   const afterHall = papers(boxes);
   const atBranch = await printAll(at("branch"), boxes);
-  const [hall, branch] = [afterHall - before, papers(boxes) - afterHall];
+  const hall = afterHall - before;
+  const branch = papers(boxes) - afterHall;
   tell(`  At the hall she prints until it says no: ${hall} jobs. ${atHall}`);
   tell(`  At the branch likewise: ${branch} jobs. ${atBranch}`);
-  if ((hall + branch) * 3_000 > 17_000) throw new Error(`more was printed than there was: ${hall} and ${branch} jobs`);
+  if ((hall + branch) * 3_000 > 17_000)
+    throw new Error(`more was printed than there was: ${hall} and ${branch} jobs`);
   tell(`  Together ${shown((hall + branch) * 3_000)}, and never more than the 1.70 there were.`);
   return { hall, branch };
 }
@@ -160,7 +192,11 @@ function refusalIn(error: unknown): { readonly code: string; readonly detail: st
   return JSON.parse(stdout) as { code: string; detail: string };
 }
 
-async function together(boxes: Boxes, printedWhileCut: StoryResult["printedWhileCut"], tell: PrintLine): Promise<StoryResult> {
+async function together(
+  boxes: Boxes,
+  printedWhileCut: StoryResult["printedWhileCut"],
+  tell: PrintLine,
+): Promise<StoryResult> {
   const { at, wires } = boxes;
   tell("\nThe line is mended. What the branch wrote into its journal is booked, once and in order:");
   wires.mend("branch");
@@ -170,15 +206,22 @@ async function together(boxes: Boxes, printedWhileCut: StoryResult["printedWhile
     await at(name).until("everybody to be there", async () => isWhole(await view(at(name))));
   }
   for (const name of names)
-    tell(`  ${name.padEnd(8)} Amélie has ${shown(await credit(at(name)))}, to spend ${shown(await spendable(at(name)))}`);
+    tell(
+      `  ${name.padEnd(8)} Amélie has ${shown(await credit(at(name)))}, to spend ${shown(await spendable(at(name)))}`,
+    );
   const books = await at("hall").until("the same books everywhere", () => sameBooks(boxes));
   const rows = await at("hall").rows();
-  const charged = rows.flatMap((row) => (row.kind === "job" ? [row.charged] : [])).reduce((sum, amount) => sum + amount, 0);
+  const charged = rows
+    .flatMap((row) => (row.kind === "job" ? [row.charged] : []))
+    .reduce((sum, amount) => sum + amount, 0);
   for (const name of names) {
     const verified = await at(name).quietly("ledger", "verify");
-    if (verified["ok"] !== true) throw new Error(`the books of the ${name} do not verify: ${JSON.stringify(verified)}`);
+    if (verified["ok"] !== true)
+      throw new Error(`the books of the ${name} do not verify: ${JSON.stringify(verified)}`);
   }
-  tell(`\nThe books of all three, to the byte: ${rows.length} rows, SHA-256 ${books.slice(0, 16)}…, and every one of them adds up.`);
+  tell(
+    `\nThe books of all three, to the byte: ${rows.length} rows, SHA-256 ${books.slice(0, 16)}…, and every one of them adds up.`,
+  );
   tell(`  paid in 2.00 = printed ${shown(charged)} + left ${shown(left)}`);
   const printed = papers(boxes);
   if (charged + left !== 20_000 || printed * 3_000 !== charged)

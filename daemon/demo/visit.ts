@@ -18,7 +18,8 @@ export interface Result {
   readonly file: string;
 }
 
-const [login, card] = ["amelie", "25F512BA"];
+const login = "amelie";
+const card = "25F512BA";
 const homework = (): Uint8Array => testDocument("Quoin demo");
 
 /**
@@ -34,16 +35,25 @@ export async function printOnce(box: DemoBox, paper: string, tell: PrintLine): P
   tell("\nShe presents her card at the printer and presses print twice: all, then go.");
   const row = await releaseByCard(box, before);
   const balanceAfter = await box.credit(login);
-  const file = (await readdir(paper)).filter((name) => name.endsWith(".pdf")).map((name) => join(paper, name))[0];
+  const file = (await readdir(paper))
+    .filter((name) => name.endsWith(".pdf"))
+    .map((name) => join(paper, name))[0];
   if (file === undefined) throw new Error(`no page in ${paper}`);
   const { job, impressions, impressionsColor: color, charged } = row;
   tell(`  ${impressions} pages came out, ${color} in colour: ${file}`);
-  tell(`  charged ${showMoney(charged)}; she had ${showMoney(money(balanceBefore))}, she has ${showMoney(money(balanceAfter))}`);
+  tell(
+    `  charged ${showMoney(charged)}; she had ${showMoney(money(balanceBefore))}, she has ${showMoney(money(balanceAfter))}`,
+  );
   return { job, impressions, color, charged, balanceBefore, balanceAfter, file };
 }
 
 /** Prints the same document through CUPS's own client, where one is installed. */
-export async function printWithCups(box: DemoBox, queue: string, result: Result, tell: PrintLine): Promise<void> {
+export async function printWithCups(
+  box: DemoBox,
+  queue: string,
+  result: Result,
+  tell: PrintLine,
+): Promise<void> {
   const file = join(box.data, "homework.pdf");
   await writeFile(file, homework());
   const { host } = new URL(box.ready.ipp.replace(/^ipp:/, "http:"));

@@ -24,12 +24,15 @@ export class CuttableLinks {
   lay(box: string, port: number): Promise<number> {
     const server = createServer((socket) => this.#carry(socket, box, port));
     this.#servers.push(server);
-    return new Promise((resolve) => server.listen(0, "127.0.0.1", () => resolve((server.address() as { port: number }).port)));
+    return new Promise((resolve) =>
+      server.listen(0, "127.0.0.1", () => resolve((server.address() as { port: number }).port)),
+    );
   }
 
   cut(box: string): void {
     this.#cut.add(box);
-    for (const line of this.#lines) if (this.#isCut(line.to, line.from)) for (const end of line.ends) end.destroy();
+    for (const line of this.#lines)
+      if (this.#isCut(line.to, line.from)) for (const end of line.ends) end.destroy();
   }
 
   mend(box: string): void {
@@ -43,7 +46,9 @@ export class CuttableLinks {
 
   #isCut(to: string, from: string | undefined): boolean {
     // A connection whose process is not known for a moment is refused, and tried again.
-    return to !== from && (this.#cut.has(to) || (from === undefined ? this.#cut.size > 0 : this.#cut.has(from)));
+    return (
+      to !== from && (this.#cut.has(to) || (from === undefined ? this.#cut.size > 0 : this.#cut.has(from)))
+    );
   }
 
   #carry(socket: Socket, to: string, port: number): void {
@@ -65,7 +70,9 @@ export class CuttableLinks {
   /** The box one of whose processes holds this end. */
   #ownerOf(port: number, to: number): string | undefined {
     const inode = inodeOf(port, to);
-    return inode === undefined ? undefined : this.#boxes.find((box) => this.#processes(box).some((pid) => holds(pid, inode)));
+    return inode === undefined
+      ? undefined
+      : this.#boxes.find((box) => this.#processes(box).some((pid) => holds(pid, inode)));
   }
 
   #boxes: readonly string[] = [];
@@ -81,7 +88,9 @@ const established = "01";
 /** Inode of a connection from this port of loopback, as the kernel lists them (proc(5), /proc/net/tcp). */
 function inodeOf(port: number, to: number): string | undefined {
   // One port may have connections to several places.
-  const [local, remote] = [port, to].map((one) => `0100007F:${one.toString(16).toUpperCase().padStart(4, "0")}`);
+  const [local, remote] = [port, to].map(
+    (one) => `0100007F:${one.toString(16).toUpperCase().padStart(4, "0")}`,
+  );
   const lines = readFileSync("/proc/net/tcp", "utf8").split("\n").slice(1);
   return lines
     .map((line) => line.trim().split(/\s+/))

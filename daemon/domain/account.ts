@@ -1,7 +1,16 @@
 // An account: its balance, what is set aside of it, and what may still be spent. The balance is granted money plus own money; own money
 // below 0 is a debt, which granted money never pays.
 import { assert } from "./bug.ts";
-import { addGrants, firstOfGrants, type Grant, type GrantedMoney, leftOfGrants, limitGranted, removeGrants, sumOfGrants } from "./grant.ts";
+import {
+  addGrants,
+  firstOfGrants,
+  type Grant,
+  type GrantedMoney,
+  leftOfGrants,
+  limitGranted,
+  removeGrants,
+  sumOfGrants,
+} from "./grant.ts";
 import type { AccountId } from "./ids.ts";
 import { type Money, money } from "./money.ts";
 import { type Refusal, refuse } from "./refusal.ts";
@@ -41,7 +50,8 @@ export const openAccount = (id: AccountId, limited: boolean): Account => ({
 });
 
 /** Credit that is not set aside; below 0 only for unlimited users, and by what is `owed`. */
-export const left = ({ balance, reserved, allowances, overdraft }: Account): number => balance - reserved - allowances + overdraft;
+export const left = ({ balance, reserved, allowances, overdraft }: Account): number =>
+  balance - reserved - allowances + overdraft;
 
 /** Credit that a box may spend now, while `elsewhere` is set aside for other boxes; never below 0. */
 export const spendable = (account: Account, elsewhere: Money = account.allowances): Money =>
@@ -52,7 +62,10 @@ export function reserve(account: Account, amount: Money): Account | Refusal {
   assert(amount >= 0, "a reservation is never negative");
   // A payment goes to a debt first, so the missing amount includes it.
   if (account.limited && amount > spendable(account))
-    return refuse("account-limit-reached", { missing: amount - (account.lent ? spendable(account) : left(account)), account: account.id });
+    return refuse("account-limit-reached", {
+      missing: amount - (account.lent ? spendable(account) : left(account)),
+      account: account.id,
+    });
   return { ...account, reserved: money(account.reserved + amount) };
 }
 
@@ -70,7 +83,8 @@ export function capture(account: Account, reserved: Money, captured: Money): Acc
  */
 export function post(account: Account, amount: Money, pocket: "granted" | "own" = "granted"): Account {
   const moved = { ...account, balance: money(account.balance + amount), n: account.n + 1 };
-  if (amount < 0 && pocket === "granted") return limitGranted(moved, Math.max(0, (account.granted ?? 0) + amount));
+  if (amount < 0 && pocket === "granted")
+    return limitGranted(moved, Math.max(0, (account.granted ?? 0) + amount));
   return moved.limited ? owing(moved, (account.owed ?? 0) + Math.max(0, -amount)) : owing(moved, 0);
 }
 
@@ -98,7 +112,8 @@ export const takeMoney = (account: Account, amount: Money, parts: readonly Grant
   removeGrants(post(account, money(0 - amount), "own"), parts);
 
 /** Adds granted money. */
-export const grantMoney = (account: Account, grant: Grant): Account => addMoney(account, grant.amount, [grant]);
+export const grantMoney = (account: Account, grant: Grant): Account =>
+  addMoney(account, grant.amount, [grant]);
 
 /** Takes back the grants that are over. An amount that is set aside for a print or a box stays until it is spent or free again. */
 export function endGrants(account: Account, isOver: (grant: Grant) => boolean): Account {

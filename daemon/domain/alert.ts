@@ -36,7 +36,8 @@ export interface Alert extends AlertFacts {
 }
 
 /** Says whether two facts are about the same alert of a device. */
-export const isSameAlert = (one: AlertFacts, other: AlertFacts): boolean => one.cause === other.cause && one.supply === other.supply;
+export const isSameAlert = (one: AlertFacts, other: AlertFacts): boolean =>
+  one.cause === other.cause && one.supply === other.supply;
 
 interface Condition {
   readonly state: string;
@@ -44,14 +45,17 @@ interface Condition {
   readonly supplies?: readonly Supply[];
 }
 
-const [longestName, longestKeywords] = [60, 200];
+const longestName = 60;
+const longestKeywords = 200;
 
 /** Alerts of a printer in this condition. undefined: the condition is not known here. */
 export function alertsIn({ state, reasons, supplies = [] }: Condition): readonly AlertFacts[] | undefined {
   if (state === "unknown" || reasons.includes("printer-elsewhere")) return undefined;
   const low = supplies.filter((supply) => supply.low).map(({ name }) => name.slice(0, longestName));
   const isSaid = reasons.some((reason) => /^(?:toner|marker)-.*(?:low|empty|full)/.test(reason));
-  const supplied = [...new Set(low.length === 0 && isSaid ? [""] : low)].map((supply) => ({ cause: "supply", supply }) as const);
+  const supplied = [...new Set(low.length === 0 && isSaid ? [""] : low)].map(
+    (supply) => ({ cause: "supply", supply }) as const,
+  );
   const keywords = reasons.join(", ").slice(0, longestKeywords);
   const stop = (cause: AlertCause): AlertFacts => ({ cause, ...(keywords === "" ? {} : { keywords }) });
   if (state === "unreachable") return [stop("offline"), ...supplied];
@@ -74,10 +78,16 @@ export interface DeviceAlerts {
   readonly charged?: number;
 }
 
-export const noAlerts: Omit<DeviceAlerts, "device"> = { counts: { jam: 0, paper: 0, stopped: 0, supply: 0, offline: 0 }, outMs: 0 };
+export const noAlerts: Omit<DeviceAlerts, "device"> = {
+  counts: { jam: 0, paper: 0, stopped: 0, supply: 0, offline: 0 },
+  outMs: 0,
+};
 
 /** Sums by device. `alerts` reach into the period from `from` to `to`. */
-export function byDevice(alerts: readonly Alert[], { from, to }: { readonly from: number; readonly to: number }): DeviceAlerts[] {
+export function byDevice(
+  alerts: readonly Alert[],
+  { from, to }: { readonly from: number; readonly to: number },
+): DeviceAlerts[] {
   const devices = Map.groupBy(alerts, ({ device: { kind, name } }) => `${kind} ${name}`);
   return [...devices.values()].flatMap((own) => {
     const [first] = own;
@@ -90,9 +100,13 @@ export function byDevice(alerts: readonly Alert[], { from, to }: { readonly from
 
 /** Time that any of these took, each moment once. A low supply stops nothing. */
 function outOfOrder(alerts: readonly Alert[], from: number, to: number): number {
-  let [sum, last] = [0, from];
-  for (const { since, until = to } of alerts.filter(({ cause }) => cause !== "supply").toSorted((a, b) => a.since - b.since)) {
-    const [begin, end] = [Math.max(since, last), Math.min(until, to)];
+  let sum = 0;
+  let last = from;
+  for (const { since, until = to } of alerts
+    .filter(({ cause }) => cause !== "supply")
+    .toSorted((a, b) => a.since - b.since)) {
+    const begin = Math.max(since, last);
+    const end = Math.min(until, to);
     if (end <= begin) continue;
     sum += end - begin;
     last = end;

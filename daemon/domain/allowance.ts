@@ -38,8 +38,12 @@ export const openAllowance = (box: BoxId, account: AccountId, epoch: number, at:
 });
 
 /** Amount still set aside of `granted`, after what is known to have moved. */
-export const outstanding = ({ granted, paidIn, spent, returned }: AllowanceUse & Pick<Allowance, "granted">): Money =>
-  money(granted + paidIn - spent - returned);
+export const outstanding = ({
+  granted,
+  paidIn,
+  spent,
+  returned,
+}: AllowanceUse & Pick<Allowance, "granted">): Money => money(granted + paidIn - spent - returned);
 
 /** Size of a grant: enough for a few pages, more where more jobs wait, never most of a user's credit. */
 export const allowancePolicy = {
@@ -50,7 +54,15 @@ export const allowancePolicy = {
 } as const;
 
 /** Amount to grant to a box that holds `there`, while `free` is set aside for no box. `wanted`: the price of the user's jobs there. */
-export function grantOf({ free, there, wanted }: { readonly free: Money; readonly there: Money; readonly wanted: Money }): Money {
+export function grantOf({
+  free,
+  there,
+  wanted,
+}: {
+  readonly free: Money;
+  readonly there: Money;
+  readonly wanted: Money;
+}): Money {
   const { least, most, share: part } = allowancePolicy;
   const target = Math.max(least, Math.min(wanted, most, share(money(free + there), part)));
   return money(Math.max(0, Math.min(free, target - there)));

@@ -2,7 +2,13 @@
 import type { Role } from "./user.ts";
 
 /** Roles that a key can have. A head of a department is a person. */
-const roleScopes = ["administrator", "operator", "cashier", "technician", "auditor"] as const satisfies readonly Role[];
+const roleScopes = [
+  "administrator",
+  "operator",
+  "cashier",
+  "technician",
+  "auditor",
+] as const satisfies readonly Role[];
 /** `read`: whatever can be seen, changing nothing. `counting`: for computers that tell what they print by themselves. */
 export const keyScopes = ["read", "people", "jobs", "money", "counting", ...roleScopes] as const;
 export type KeyScope = (typeof keyScopes)[number];
@@ -34,4 +40,5 @@ export const keyOfActor = (actor: string): string | undefined =>
   actor.startsWith(actorPrefix) ? actor.slice(actorPrefix.length) : undefined;
 
 /** Says whether a key has expired at this time; one without an end never does. */
-export const isKeyOver = ({ endsAt }: Pick<ApiKey, "endsAt">, at: number): boolean => endsAt !== undefined && at >= endsAt;
+export const isKeyOver = ({ endsAt }: Pick<ApiKey, "endsAt">, at: number): boolean =>
+  endsAt !== undefined && at >= endsAt;

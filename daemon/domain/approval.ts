@@ -43,7 +43,10 @@ export const isLooser = (before: ApprovalRule, after: ApprovalRule): boolean =>
   );
 
 /** Says whether an act touches more users or more money than the rule allows without approval. */
-export const isOverLimit = ({ amount, people }: ApprovalRule, act: Pick<LargeAct, "people" | "amount">): boolean =>
+export const isOverLimit = (
+  { amount, people }: ApprovalRule,
+  act: Pick<LargeAct, "people" | "amount">,
+): boolean =>
   (people !== undefined && act.people > people) || (amount !== undefined && (act.amount ?? 0) > amount);
 
 /** Says whether an act still waits for approval and has not expired. */

@@ -21,5 +21,10 @@ export function billedFacts(facts: PackedFacts, ticket: Ticket): PackedFacts {
   const { blankBackEvery: length, ...driver } = facts.driver ?? {};
   if (length === undefined || !hasBlankBacks(facts, ticket)) return facts;
   const copies = facts.pages.length / length;
-  return { ...facts, driver, pages: facts.pages.slice(0, length - 1), copiesInside: facts.copiesInside * copies };
+  return {
+    ...facts,
+    driver,
+    pages: facts.pages.slice(0, length - 1),
+    copiesInside: facts.copiesInside * copies,
+  };
 }

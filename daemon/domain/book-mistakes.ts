@@ -3,7 +3,14 @@ import type { RowId, TillName } from "./ids.ts";
 import type { Money } from "./money.ts";
 import type { Vat } from "./vat.ts";
 
-export const mistakeKinds = ["vat-missing", "vat-rate", "receipt-doubled", "receipt-missing", "line-missing", "closing-wrong"] as const;
+export const mistakeKinds = [
+  "vat-missing",
+  "vat-rate",
+  "receipt-doubled",
+  "receipt-missing",
+  "line-missing",
+  "closing-wrong",
+] as const;
 export type MistakeKind = (typeof mistakeKinds)[number];
 
 export interface BookMistake {
@@ -21,7 +28,10 @@ export interface BookMistake {
 }
 
 /** The content of a correcting entry: VAT to be added, or the receipt whose number it explains. */
-export type BookCorrection = { readonly row: RowId } & ({ readonly vat: readonly Vat[] } | { readonly receipt: string });
+export type BookCorrection = { readonly row: RowId } & (
+  | { readonly vat: readonly Vat[] }
+  | { readonly receipt: string }
+);
 
 /** Corrections of one command: each is a row. */
 export const maxCorrectionsAtOnce = 100;

@@ -1,6 +1,13 @@
 // Reads a credited payment from the ledger's rows, which are kept long after the store has forgotten it.
 import { defined } from "./defined.ts";
-import { type CommandId, type ContractName, creditOf, type PaymentId, paymentTime, reversalsOf } from "./ids.ts";
+import {
+  type CommandId,
+  type ContractName,
+  creditOf,
+  type PaymentId,
+  paymentTime,
+  reversalsOf,
+} from "./ids.ts";
 import { isMoneyRow, type MoneyRow, type Row } from "./ledger.ts";
 import { money } from "./money.ts";
 import type { Payment } from "./payment.ts";
@@ -37,19 +44,28 @@ export function readBookedPayment(id: PaymentId, readRows: RowReader): Payment |
 }
 
 /** Completes the store's record of a credited payment, if there is one, with what the ledger knows. The record is never behind. */
-export function completePayment(id: PaymentId, stored: Payment | undefined, readRows: RowReader): Payment | undefined {
+export function completePayment(
+  id: PaymentId,
+  stored: Payment | undefined,
+  readRows: RowReader,
+): Payment | undefined {
   const booked = readBookedPayment(id, readRows);
   return stored ? { ...defined({ reversedByHand: booked?.reversedByHand }), ...stored } : booked;
 }
 
 function sumReversals(rows: readonly MoneyRow[]): Reversals {
   const sum: Reversals = {};
-  for (const row of rows) Object.assign(sum, changeReversed(sum, (sum.reversed ?? 0) - amountOf(row), row.by.kind !== "box"));
+  for (const row of rows)
+    Object.assign(sum, changeReversed(sum, (sum.reversed ?? 0) - amountOf(row), row.by.kind !== "box"));
   return sum;
 }
 
 /** Returns the fields of a payment that change when its reversed total becomes `total`. */
-export function changeReversed({ reversed = money(0), reinstatements = 0 }: Reversals, total: number, isByHand: boolean): Reversals {
+export function changeReversed(
+  { reversed = money(0), reinstatements = 0 }: Reversals,
+  total: number,
+  isByHand: boolean,
+): Reversals {
   const isLower = total < reversed;
   return {
     reversed: money(total),
@@ -59,5 +75,7 @@ export function changeReversed({ reversed = money(0), reinstatements = 0 }: Reve
 }
 
 /** Returns the round in which a reversed total is booked. Each decrease begins a round, so no total comes twice in one. */
-export const reversalRound = ({ reversed = money(0), reinstatements = 0 }: Reversals, total: number): number =>
-  reinstatements + (total < reversed ? 1 : 0);
+export const reversalRound = (
+  { reversed = money(0), reinstatements = 0 }: Reversals,
+  total: number,
+): number => reinstatements + (total < reversed ? 1 : 0);

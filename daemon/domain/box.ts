@@ -61,10 +61,14 @@ export function loggedNumber(number: number, box: BoxRecord | undefined): string
 /** Feature level of a box for which upgrades wait; undefined: they do not. */
 export const holdsAt = (box: BoxRecord): number | undefined => (isExpected(box) ? box.level : undefined);
 
-const isExpected = ({ removed, passedOver, awaited }: BoxRecord): boolean => !removed && !passedOver && !awaited;
+const isExpected = ({ removed, passedOver, awaited }: BoxRecord): boolean =>
+  !removed && !passedOver && !awaited;
 
 /** State of an upgrade: the newest level that a box can do, and the boxes that are still below it. */
-export function upgradeOf(boxes: readonly BoxRecord[]): { readonly newest: number; readonly late: readonly BoxRecord[] } {
+export function upgradeOf(boxes: readonly BoxRecord[]): {
+  readonly newest: number;
+  readonly late: readonly BoxRecord[];
+} {
   const expected = boxes.filter(isExpected);
   const newest = Math.max(1, ...expected.map(({ level = 1 }) => level));
   return { newest, late: expected.filter(({ level = 1 }) => level < newest) };
@@ -97,7 +101,9 @@ export interface JoinToken {
 }
 
 /** Time at which a join token expires, ms since 1970: an invitation from a list lasts longer. */
-export const endOfToken = ({ madeAt, invited }: JoinToken): number => madeAt + (invited ? invitationMs : joinTokenMs);
+export const endOfToken = ({ madeAt, invited }: JoinToken): number =>
+  madeAt + (invited ? invitationMs : joinTokenMs);
 
 /** Rejects tokens from the future, too: the clock of their maker was set. */
-export const isGoodToken = (token: JoinToken, now: number): boolean => now >= token.madeAt && now < endOfToken(token);
+export const isGoodToken = (token: JoinToken, now: number): boolean =>
+  now >= token.madeAt && now < endOfToken(token);

@@ -16,7 +16,8 @@ const formats = new Map<string, Intl.DateTimeFormat>();
 /** Date at a place: `2026-12-22`. */
 export function dateAt(at: number, zone: string): string {
   const known =
-    formats.get(zone) ?? new Intl.DateTimeFormat("en-CA", { timeZone: zone, year: "numeric", month: "2-digit", day: "2-digit" });
+    formats.get(zone) ??
+    new Intl.DateTimeFormat("en-CA", { timeZone: zone, year: "numeric", month: "2-digit", day: "2-digit" });
   formats.set(zone, known);
   return known.format(at);
 }
@@ -34,7 +35,9 @@ function dateOf(days: number): string {
   const shifted = days + 719_468;
   const era = Math.floor(shifted / 146_097);
   const day = shifted - era * 146_097;
-  const yearOfEra = Math.floor((day - Math.floor(day / 1_460) + Math.floor(day / 36_524) - Math.floor(day / 146_096)) / 365);
+  const yearOfEra = Math.floor(
+    (day - Math.floor(day / 1_460) + Math.floor(day / 36_524) - Math.floor(day / 146_096)) / 365,
+  );
   const dayOfYear = day - (365 * yearOfEra + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100));
   const m = Math.floor((5 * dayOfYear + 2) / 153);
   const month = m < 10 ? m + 3 : m - 9;
@@ -49,7 +52,10 @@ export function firstDay(span: Span, date: string): string {
   if (span === "week") return dateOf(dayOf(date) - ((dayOf(date) + 3) % 7));
   if (span === "month") return `${date.slice(0, 7)}-01`;
   const year = Number(date.slice(0, 4));
-  const starts = (span === "year" ? terms.slice(0, 1) : terms).flatMap((day) => [`${year - 1}-${day}`, `${year}-${day}`]);
+  const starts = (span === "year" ? terms.slice(0, 1) : terms).flatMap((day) => [
+    `${year - 1}-${day}`,
+    `${year}-${day}`,
+  ]);
   return starts.toSorted().findLast((start) => start <= date) ?? date;
 }
 
@@ -82,8 +88,13 @@ export interface Period {
 
 /** Period that another one is compared with: the same days of the months before where it begins with a month, else as many days. */
 export function periodBefore({ from, to }: Period): Period {
-  if (!from.endsWith("-01")) return { from: addDays(from, dayOf(from) - dayOf(to) - 1), to: addDays(from, -1) };
-  const months = (Number(to.slice(0, 4)) - Number(from.slice(0, 4))) * 12 + Number(to.slice(5, 7)) - Number(from.slice(5, 7)) + 1;
+  if (!from.endsWith("-01"))
+    return { from: addDays(from, dayOf(from) - dayOf(to) - 1), to: addDays(from, -1) };
+  const months =
+    (Number(to.slice(0, 4)) - Number(from.slice(0, 4))) * 12 +
+    Number(to.slice(5, 7)) -
+    Number(from.slice(5, 7)) +
+    1;
   const isWhole = dayAfter("month", firstDay("month", to)) === addDays(to, 1);
   return { from: monthsBefore(from, months), to: isWhole ? addDays(from, -1) : monthsBefore(to, months) };
 }

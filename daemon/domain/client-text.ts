@@ -26,7 +26,8 @@ function decodeShortenedUtf8(bytes: Uint8Array): string | undefined {
 
 /** Says whether a charset has one byte for each letter, and can be decoded here. */
 export function isLegacyCharset(charset: string): boolean {
-  if (!/^(iso[-_]?8859-\d{1,2}|latin[1-6]|(windows-|cp)125\d|koi8-[ru]|macintosh)$/i.test(charset)) return false;
+  if (!/^(iso[-_]?8859-\d{1,2}|latin[1-6]|(windows-|cp)125\d|koi8-[ru]|macintosh)$/i.test(charset))
+    return false;
   try {
     return new TextDecoder(charset).encoding !== "";
   } catch {

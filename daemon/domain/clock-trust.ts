@@ -45,25 +45,36 @@ export function judgeClock({ reading, synchronised, chip, anchor, last }: ClockF
   if (synchronised) return vouched("network");
   if (anchor) {
     const byMs = reading.now - anchor.now - (reading.up - anchor.up);
-    return Math.abs(byMs) <= clockToleranceMs ? { trusted: true, by: anchor.by, anchor } : { trusted: false, why: "stepped", byMs };
+    return Math.abs(byMs) <= clockToleranceMs
+      ? { trusted: true, by: anchor.by, anchor }
+      : { trusted: false, why: "stepped", byMs };
   }
-  if (last !== undefined && reading.now < last - clockToleranceMs) return { trusted: false, why: "back", byMs: reading.now - last };
+  if (last !== undefined && reading.now < last - clockToleranceMs)
+    return { trusted: false, why: "back", byMs: reading.now - last };
   // A battery clock is believed where this box has seen it right before.
-  return chip && last !== undefined && reading.now - last <= longestDarkMs ? vouched("chip") : { trusted: false, why: "unset" };
+  return chip && last !== undefined && reading.now - last <= longestDarkMs
+    ? vouched("chip")
+    : { trusted: false, why: "unset" };
 }
 
 /**
  * Current period, where the ledger is in `current` and the clock says `due` (both grow with time): never an earlier one, and a later one
  * only by a clock that can be trusted. Every change of period asks this.
  */
-export const periodToday = (current: number, due: number, trust: ClockTrust): number => (due > current && trust.trusted ? due : current);
+export const periodToday = (current: number, due: number, trust: ClockTrust): number =>
+  due > current && trust.trusted ? due : current;
 
 /**
  * Says whether data may be deleted because of its age. A clock that nothing vouches for may, where it has not left the box's `last` row further behind
  * than a box is ever off.
  */
-export const mayJudgeAge = (trust: ClockTrust, { now, up }: ClockReading, last: number | undefined): boolean =>
+export const mayJudgeAge = (
+  trust: ClockTrust,
+  { now, up }: ClockReading,
+  last: number | undefined,
+): boolean =>
   trust.trusted || (trust.byMs === undefined && (last === undefined || now - up - last <= longestDarkMs));
 
 /** Refuses to close a period while the clock cannot be trusted. */
-export const refusesClosing = (trust: ClockTrust): Refusal | undefined => (trust.trusted ? undefined : refuse("time-untrusted"));
+export const refusesClosing = (trust: ClockTrust): Refusal | undefined =>
+  trust.trusted ? undefined : refuse("time-untrusted");

@@ -21,7 +21,16 @@ import { finishesOf } from "./finishes.ts";
 import { forFormat, isStreamed, maxCopiesOf } from "./format-support.ts";
 import { fitsOn, isSameSize, mediaSize, type PaperSize, sheets, sizeOfMedia, usualPapers } from "./paper.ts";
 import { asTold, type Capabilities, type Feature, lacking, neverAsked, type SheetBack } from "./printing.ts";
-import { chooseDpi, chooseType, fitsPrinter, isColorType, isRaster, prefersUrf, type RasterType, sheetBackFor } from "./raster.ts";
+import {
+  chooseDpi,
+  chooseType,
+  fitsPrinter,
+  isColorType,
+  isRaster,
+  prefersUrf,
+  type RasterType,
+  sheetBackFor,
+} from "./raster.ts";
 
 /** Converters of a box: its own readers of rasters and pictures, and Ghostscript where it is installed. */
 export type Engine = "rasters" | "ghostscript";
@@ -122,7 +131,10 @@ export function wayToPrint(
   const [lack, ...others] = [first, ...more].filter((feature) => !makesUpFor(feature, request));
   if (lack !== undefined) return { lacks: chooseTarget(request) ? [lack, ...others] : [first, ...more] };
   const keepsPaper = isRaster(format) && able.formats.includes(format) && ticket.numberUp === 1;
-  const converted = planConversion(keepsPaper ? request : { ...request, ticket: onOnePaper(request) }, engines);
+  const converted = planConversion(
+    keepsPaper ? request : { ...request, ticket: onOnePaper(request) },
+    engines,
+  );
   return converted ? checkCollation(converted, able) : { lacks: [first, ...more] };
 }
 
@@ -142,10 +154,16 @@ function gainsByConversion(request: PrintRequest): boolean {
   // A picture has no size of its own to printers, and each of its copies should look like a single one.
   if (format === "image/jpeg") return false;
   // Printers cut what is larger than the paper they are told, or ask for another. A user may want just that.
-  const isCutOnPurpose = (ticket.scaling === "none" || ticket.scaling === "fill") && able.scalings?.includes(ticket.scaling) === true;
+  const isCutOnPurpose =
+    (ticket.scaling === "none" || ticket.scaling === "fill") &&
+    able.scalings?.includes(ticket.scaling) === true;
   if (isOnOtherPaper(ticket, facts)) return !isCutOnPurpose;
   // Printers announce ranges and layouts for the formats that they draw. Older records do not say how a raster was drawn.
-  if (isRaster(format) && (facts.raster === undefined || ticket.pageRanges !== undefined || ticket.numberUp > 1)) return true;
+  if (
+    isRaster(format) &&
+    (facts.raster === undefined || ticket.pageRanges !== undefined || ticket.numberUp > 1)
+  )
+    return true;
   return repeatsOf(request, format) > 1;
 }
 
@@ -153,31 +171,48 @@ function planConversion(request: PrintRequest, engines: readonly Engine[]): Prin
   const { ticket, facts, format, able } = request;
   const making = makingOf(request, engines);
   if (!making || !enginesFor(making, format).every((engine) => engines.includes(engine))) return undefined;
-  return { ticket, told: toldOf(making, ticket, facts, able), making, format: spelling(making.target, able) ?? making.target };
+  return {
+    ticket,
+    told: toldOf(making, ticket, facts, able),
+    making,
+    format: spelling(making.target, able) ?? making.target,
+  };
 }
 
 /** Copies in several jobs cannot come out uncollated. */
 function checkCollation(plan: PrintPlan, able: Capabilities): PrintPlan | MissingFeatures {
   const { told, format } = plan;
-  return told.uncollated && told.copies > maxCopiesOf(able, format) ? { lacks: ["multiple-document-handling"] } : plan;
+  return told.uncollated && told.copies > maxCopiesOf(able, format)
+    ? { lacks: ["multiple-document-handling"] }
+    : plan;
 }
 
 /**
  * A document in a printer's own language says itself how often and on which sides it is printed, so that it needs no printer that can be told: those who speak LPD cannot.
  * Copies are the printer's where it makes them, for then they come out one after the other.
  */
-function wayAsItCame(wanted: Ticket, facts: PackedFacts, format: DocumentFormat, able: Capabilities): PrintPlan | MissingFeatures {
+function wayAsItCame(
+  wanted: Ticket,
+  facts: PackedFacts,
+  format: DocumentFormat,
+  able: Capabilities,
+): PrintPlan | MissingFeatures {
   const willing = facts.ownSides === wanted.sides ? { ...able, duplex: true } : able;
   const ticket = asTold(wanted, facts, willing);
   const [first, ...more] = lacking({ ...ticket, copies: 1 }, format, willing);
   if (first !== undefined) return { lacks: [first, ...more] };
   // Larger pages would be cut, for nothing here draws them smaller.
   const sheet = sizeOfMedia(ticket.media ?? "");
-  if (sheet && pagesOf(facts, ticket).some(({ size }) => !fitsOn(size, facts.odd, sheet))) return { lacks: ["media"] };
+  if (sheet && pagesOf(facts, ticket).some(({ size }) => !fitsOn(size, facts.odd, sheet)))
+    return { lacks: ["media"] };
   const copies = copiesOf(facts, ticket);
   return {
     ticket,
-    told: { ...ticket, copies: copies > able.copies ? 1 : copies, sides: able.duplex ? ticket.sides : "one-sided" },
+    told: {
+      ...ticket,
+      copies: copies > able.copies ? 1 : copies,
+      sides: able.duplex ? ticket.sides : "one-sided",
+    },
     format,
   };
 }
@@ -239,7 +274,9 @@ function chooseTarget(request: PrintRequest): Target | undefined {
       (sides === "one-sided" || forFormat(able, target).duplex === able.duplex) &&
       (!isRaster(target) || chooseType(target, able, isGrayJob(request)) !== undefined),
   );
-  return usable[0] === "image/pwg-raster" && usable.includes("image/urf") && prefersUrf(able, sides) ? "image/urf" : usable[0];
+  return usable[0] === "image/pwg-raster" && usable.includes("image/urf") && prefersUrf(able, sides)
+    ? "image/urf"
+    : usable[0];
 }
 
 /**
@@ -261,10 +298,16 @@ function onOnePaper(request: PrintRequest): Ticket {
   }
   if (sides.size > 1 ? !isLaidOut : !isStrange) return ticket; // each has paper of its own, or all have the same
   const [most] = [...sides].toSorted(([, a], [, b]) => b - a)[0] ?? [];
-  const usual = [able.mediaDefault ?? "", ...usualPapers.filter((each) => able.media.includes(each)), ...usualPapers].filter(sizeOfMedia);
+  const usual = [
+    able.mediaDefault ?? "",
+    ...usualPapers.filter((each) => able.media.includes(each)),
+    ...usualPapers,
+  ].filter(sizeOfMedia);
   return {
     ...ticket,
-    media: [...usual, ...able.media.filter(sizeOfMedia)].find((each) => mediaSize(each) === most) ?? (usual[0] as string),
+    media:
+      [...usual, ...able.media.filter(sizeOfMedia)].find((each) => mediaSize(each) === most) ??
+      (usual[0] as string),
   };
 }
 
@@ -303,12 +346,17 @@ function layoutOf(request: PrintRequest, target: Target): Layout | undefined {
   const { numberUp } = ticket;
   const across = facts.across ? { across: true as const } : {};
   if (isBooklet(ticket)) {
-    const chosen = rangesOf(facts, ticket).flatMap(([from, to]) => Array.from({ length: to - from + 1 }, (_, i) => from + i));
+    const chosen = rangesOf(facts, ticket).flatMap(([from, to]) =>
+      Array.from({ length: to - from + 1 }, (_, i) => from + i),
+    );
     const order = bookletOrder(chosen.length).map((n) => chosen[n - 1] ?? 0);
     return { numberUp, pages: order.length, ...across, order };
   }
   // Left to the printer, the last side of a copy would be filled up with the first pages of the next.
-  const printerLaysOut = forFormat(able, target).numberUp?.includes(numberUp) && !isStreamed(target) && repeatsOf(request, target) === 1;
+  const printerLaysOut =
+    forFormat(able, target).numberUp?.includes(numberUp) &&
+    !isStreamed(target) &&
+    repeatsOf(request, target) === 1;
   if (numberUp === 1 || printerLaysOut) return undefined;
   return { numberUp, pages: impressionsInCopy(facts, { ...ticket, numberUp: 1 }), ...across };
 }
@@ -339,7 +387,14 @@ export function enginesFor(making: ConversionOrder, format: DocumentFormat): rea
   if (isRasterRewrite(making, format)) return ["rasters"];
   const { target, gray, pageRanges, layout, copies, sheet } = making;
   const isPicture = pictures.includes(format);
-  const isDone = isPicture && target === "application/pdf" && !gray && pageRanges === undefined && !layout && !sheet && copies === 1;
+  const isDone =
+    isPicture &&
+    target === "application/pdf" &&
+    !gray &&
+    pageRanges === undefined &&
+    !layout &&
+    !sheet &&
+    copies === 1;
   return [...(isPicture ? (["rasters"] as const) : []), ...(isDone ? [] : (["ghostscript"] as const))];
 }
 

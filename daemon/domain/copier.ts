@@ -60,7 +60,15 @@ export interface FoundCounters {
 }
 
 /** Paper other than A4 that copiers count apart, the dearest first. */
-export const countedSizes = ["large", "a3", "ledger", "legal", "letter", "a5", "other"] as const satisfies readonly SizeClass[];
+export const countedSizes = [
+  "large",
+  "a3",
+  "ledger",
+  "legal",
+  "letter",
+  "a5",
+  "other",
+] as const satisfies readonly SizeClass[];
 export type CountedSize = (typeof countedSizes)[number];
 
 /** Prices that a page of a trial can move. */
@@ -110,7 +118,9 @@ export function largeStepsOf({ made, counted, total = 0 }: TrialResult): LargeSt
 /** Says whether no part of a trial has failed. A3 that is counted as A4 overcharges nobody, and is no failure. */
 function hasPassed(trial: CopierTrial): boolean {
   const exact = [trial, trial.color, trial.scan].filter((part) => part !== undefined);
-  return exact.every(({ made, counted, alsoMoved }) => made === counted && !alsoMoved) && !trial.a3?.alsoMoved;
+  return (
+    exact.every(({ made, counted, alsoMoved }) => made === counted && !alsoMoved) && !trial.a3?.alsoMoved
+  );
 }
 
 /** Control of a copier: locked only where its trial copies showed it. */
@@ -147,7 +157,12 @@ export type CopierService = (typeof copierServices)[number];
  * Reason to list a copier's pages: no user was signed in, two people could have made them, the credit or the right of the person did not
  * cover them, or the count itself is in doubt.
  */
-export type CopierReview = "copied-by-nobody" | "copied-by-two" | "copied-beyond-credit" | "copied-without-right" | "copied-unchecked";
+export type CopierReview =
+  | "copied-by-nobody"
+  | "copied-by-two"
+  | "copied-beyond-credit"
+  | "copied-without-right"
+  | "copied-unchecked";
 
 /** Counters by code that the operator has set to 0 on a copier since its last file: all, or those that are lower now. */
 export const codeResets = ["all", "lower"] as const;

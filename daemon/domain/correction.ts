@@ -32,7 +32,10 @@ export function splitCorrection(account: Account, amount: Money, today: number):
   const grants =
     amount > 0
       ? firstOfGrants(running.toReversed(), money(Math.max(0, amount - takenOwn)))
-      : firstOfGrants(leftOfGrants(account).filter(isRunning), money(Math.max(0, -amount - ownMoney(account))));
+      : firstOfGrants(
+          leftOfGrants(account).filter(isRunning),
+          money(Math.max(0, -amount - ownMoney(account))),
+        );
   const rest = (amount > 0 ? removeGrants(takenGrants, grants) : addGrants(takenGrants, grants)).grants;
   const own = money(Math.max(0, amount > 0 ? takenOwn - amount : takenOwn - amount - sumOfGrants(grants)));
   return { grants, corrected: rest && { own, grants: rest } };

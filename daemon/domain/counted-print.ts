@@ -23,7 +23,14 @@ export interface CountedPrint {
 export const maxEarlierLines = 100;
 
 /** Reasons why a line of a log is not counted; each has its sentence. */
-export const skipReasons = ["not-understood", "no-pages", "too-old", "in-the-future", "through-box", "other-event"] as const;
+export const skipReasons = [
+  "not-understood",
+  "no-pages",
+  "too-old",
+  "in-the-future",
+  "through-box",
+  "other-event",
+] as const;
 export type SkipReason = (typeof skipReasons)[number];
 
 /** Prints in one command: each leaves a row. */

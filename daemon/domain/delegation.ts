@@ -20,5 +20,9 @@ export const isInForce = (delegation: Delegation | undefined, now: number): dele
   delegation !== undefined && now < delegation.endsAt;
 
 /** Says whether others may be allowed to release a job: not one that its owner keeps to themselves, or that needs a PIN. */
-export const isShareable = ({ confidential, pin, sender }: Pick<Job, "confidential" | "pin" | "sender">): boolean =>
+export const isShareable = ({
+  confidential,
+  pin,
+  sender,
+}: Pick<Job, "confidential" | "pin" | "sender">): boolean =>
   confidential !== true && pin === undefined && sender.user !== undefined;

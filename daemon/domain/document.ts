@@ -44,10 +44,14 @@ const becomePdf: ReadonlySet<DocumentFormat> = new Set<DocumentFormat>([
 ]);
 
 /** Format that a document has by the time a printer is chosen for it. */
-export const printedAs = (format: DocumentFormat): DocumentFormat => (becomePdf.has(format) ? "application/pdf" : format);
+export const printedAs = (format: DocumentFormat): DocumentFormat =>
+  becomePdf.has(format) ? "application/pdf" : format;
 
 /** Languages of printers that nothing here can draw: counted, and sent only as they came. */
-export const drawnByPrinters: readonly DocumentFormat[] = ["application/vnd.hp-PCL", "application/vnd.hp-PCLXL"];
+export const drawnByPrinters: readonly DocumentFormat[] = [
+  "application/vnd.hp-PCL",
+  "application/vnd.hp-PCLXL",
+];
 
 export type { SizeClass } from "./paper.ts";
 
@@ -129,19 +133,32 @@ export interface OriginalFacts {
 export const mostPages = 20_000;
 
 const letterOf: Readonly<Record<SizeClass, string>> = {
-  ...{ a4: "a", a3: "b", a5: "c", letter: "l", other: "o" },
-  ...{ a2: "d", a1: "e", a0: "f", legal: "g", ledger: "t", large: "x" },
+  a4: "a",
+  a3: "b",
+  a5: "c",
+  letter: "l",
+  other: "o",
+  a2: "d",
+  a1: "e",
+  a0: "f",
+  legal: "g",
+  ledger: "t",
+  large: "x",
 };
 
 /** Packs the pages of a document into one letter each: the letter names the size, a capital means colour. */
 export const pack = (facts: DocumentFacts): PackedFacts => ({
   ...facts,
-  pages: facts.pages.map(({ color, size }) => (color ? letterOf[size].toUpperCase() : letterOf[size])).join(""),
+  pages: facts.pages
+    .map(({ color, size }) => (color ? letterOf[size].toUpperCase() : letterOf[size]))
+    .join(""),
 });
 
 /** Pages of so many of each kind, packed. */
 export const packCounts = (counts: Tally): PackedFacts["pages"] =>
-  counts.map(({ color, size, count }) => (color ? letterOf[size].toUpperCase() : letterOf[size]).repeat(count)).join("");
+  counts
+    .map(({ color, size, count }) => (color ? letterOf[size].toUpperCase() : letterOf[size]).repeat(count))
+    .join("");
 
 /** Letter → page. Shared objects: a thick book is priced without making one per page. */
 const pageOf = new Map<string, Page>(
@@ -152,7 +169,8 @@ const pageOf = new Map<string, Page>(
 );
 
 /** Page of a letter in packed facts; a letter of a later version is priced as its colour says. */
-const page = (letter: string): Page => pageOf.get(letter) ?? { color: letter !== letter.toLowerCase(), size: "other" };
+const page = (letter: string): Page =>
+  pageOf.get(letter) ?? { color: letter !== letter.toLowerCase(), size: "other" };
 
 export type Sides = "one-sided" | "two-sided-long-edge" | "two-sided-short-edge";
 export type ColorMode = "auto" | "monochrome" | "color";
@@ -187,7 +205,11 @@ export const mostCopies = 999;
 /** One printed side. */
 export type Impression = Page;
 
-const folded = { numberUp: 2, sides: "two-sided-short-edge", booklet: true } as const satisfies Partial<Ticket>;
+const folded = {
+  numberUp: 2,
+  sides: "two-sided-short-edge",
+  booklet: true,
+} as const satisfies Partial<Ticket>;
 
 /** The same ticket with the settings of a folded booklet. */
 export const asBooklet = (ticket: Ticket): Ticket => ({ ...ticket, ...folded });
@@ -207,7 +229,8 @@ export const layouts = ["1", "2", "4", "6", "9", "16", "booklet"] as const;
 export type PageLayout = (typeof layouts)[number];
 
 /** Layout of a ticket as users choose it: a booklet, or the number of pages on a side. */
-export const layoutOf = (ticket: Ticket): PageLayout => (isBooklet(ticket) ? "booklet" : (`${ticket.numberUp}` as PageLayout));
+export const layoutOf = (ticket: Ticket): PageLayout =>
+  isBooklet(ticket) ? "booklet" : (`${ticket.numberUp}` as PageLayout);
 
 /** The same ticket with another layout. */
 export const laidOut = (ticket: Ticket, layout: PageLayout): Ticket =>
@@ -217,19 +240,25 @@ export const laidOut = (ticket: Ticket, layout: PageLayout): Ticket =>
 export function bookletOrder(pages: number): readonly number[] {
   const all = Math.ceil(pages / 4) * 4;
   const order: number[] = [];
-  for (let first = 1; first <= all / 2; first += 2) order.push(all + 1 - first, first, first + 1, all - first);
+  for (let first = 1; first <= all / 2; first += 2)
+    order.push(all + 1 - first, first, first + 1, all - first);
   // A single page has nothing on its back.
   return order.slice(0, pages === 1 ? 2 : undefined).map((page) => (page <= pages ? page : 0));
 }
 
 /** The sides a job really gets: in older records raster pages carry their own, unless they are laid on other sheets. */
-export const sidesOf = (facts: PackedFacts, ticket: Ticket): Sides => (isBooklet(ticket) ? undefined : facts.sidesInside) ?? ticket.sides;
+export const sidesOf = (facts: PackedFacts, ticket: Ticket): Sides =>
+  (isBooklet(ticket) ? undefined : facts.sidesInside) ?? ticket.sides;
 
 /**
  * Makes what the document asks for itself a part of its job, once: where its client asked for copies, both sides or paper, that holds, else what the document says. From
  * here on only the ticket counts, people may change it, and the document's own words are left away on the way to the printer. PCL goes on saying its paper itself.
  */
-export function asAsked(ticket: Ticket, format: DocumentFormat, facts: PackedFacts): { ticket: Ticket; facts: PackedFacts } {
+export function asAsked(
+  ticket: Ticket,
+  format: DocumentFormat,
+  facts: PackedFacts,
+): { ticket: Ticket; facts: PackedFacts } {
   const { copiesInside, sidesInside = "one-sided", mediaInside, ...rest } = facts;
   const isOwn = ticket.sides === "one-sided" && sidesInside !== "one-sided";
   const saysPaper = drawnByPrinters.includes(format);
@@ -291,7 +320,13 @@ const mostTallies = 8;
 
 /** One copy's impressions by kind, of which there are ten at most. */
 export function tallyOfCopy(facts: PackedFacts, ticket: Ticket): Tally {
-  const way = [ticket.numberUp, isBooklet(ticket), ticket.color === "monochrome", ticket.media, ticket.pageRanges].join();
+  const way = [
+    ticket.numberUp,
+    isBooklet(ticket),
+    ticket.color === "monochrome",
+    ticket.media,
+    ticket.pageRanges,
+  ].join();
   const known = tallies.get(facts) ?? new Map<string, Tally>();
   const before = known.get(way);
   if (before) return before;
@@ -318,12 +353,16 @@ export function tally(counts: Tally, impressions: readonly Impression[], times: 
 
 function chosenPages(facts: PackedFacts, ticket: Ticket): readonly Page[] {
   const chosen: Page[] = [];
-  for (const [from, to] of rangesOf(facts, ticket)) for (let i = from - 1; i < to; i++) chosen.push(page(facts.pages.charAt(i)));
+  for (const [from, to] of rangesOf(facts, ticket))
+    for (let i = from - 1; i < to; i++) chosen.push(page(facts.pages.charAt(i)));
   return chosen;
 }
 
 /** The ranges of pages that are there, in order, none twice. */
-export function rangesOf({ pages }: PackedFacts, { pageRanges }: Ticket): readonly (readonly [number, number])[] {
+export function rangesOf(
+  { pages }: PackedFacts,
+  { pageRanges }: Ticket,
+): readonly (readonly [number, number])[] {
   if (pageRanges === undefined) return [[1, pages.length]];
   const merged: [number, number][] = [];
   for (const [from, to] of pageRanges.toSorted(([a], [b]) => a - b)) {

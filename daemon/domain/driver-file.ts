@@ -2,11 +2,21 @@
 import type { Finish } from "./finishes.ts";
 
 /** Options that only the printer of a driver carries out. They are lost when the box converts the file. */
-export const driverOptions = ["user-code", "tray", "paper-type", "output-bin", "finishing", "locked-print"] as const;
+export const driverOptions = [
+  "user-code",
+  "tray",
+  "paper-type",
+  "output-bin",
+  "finishing",
+  "locked-print",
+] as const;
 export type DriverOption = (typeof driverOptions)[number];
 
 /** Names under which people are told before a print that one of these options, or storing, is left out. */
-export const driverOmissions = [...driverOptions.map((option) => `driver-${option}` as const), "driver-storing"] as const;
+export const driverOmissions = [
+  ...driverOptions.map((option) => `driver-${option}` as const),
+  "driver-storing",
+] as const;
 
 /**
  * Commands that never reach a printer. `storing` keeps the job there for free reprints, `extra-pages` makes pages that nobody pays for,

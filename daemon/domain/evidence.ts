@@ -76,10 +76,15 @@ export type ReviewReason =
   | ("printer-lost" | "never-confirmed" | "may-come-out");
 
 /** The whole table. `completed` without a count charges the quote, unverified; stopped without a count charges nothing and is listed. */
-export function judge(evidence: Evidence, expected: ExpectedPages, counting: CountingProfile | undefined): Verdict {
+export function judge(
+  evidence: Evidence,
+  expected: ExpectedPages,
+  counting: CountingProfile | undefined,
+): Verdict {
   if (!evidence.sent) return { impressions: 0, verified: true, none: true };
   // A printer's job counter and its life counter need not run alike.
-  const isOtherCounter = evidence.source === "snmp" && counting !== "none" && (counting?.source ?? "snmp") !== "snmp";
+  const isOtherCounter =
+    evidence.source === "snmp" && counting !== "none" && (counting?.source ?? "snmp") !== "snmp";
   const profile = counting === "none" || isOtherCounter ? undefined : counting;
   const trusted = profile !== undefined || evidence.source === "paper-log";
   const counted = countedImpressions(evidence, expected, profile, trusted);
@@ -92,15 +97,26 @@ export function judge(evidence: Evidence, expected: ExpectedPages, counting: Cou
         ...(isUsual(evidence, counting) ? {} : { review: "no-count" }),
       };
     if (evidence.final === "unknown")
-      return { impressions: 0, verified: false, none: false, review: evidence.keeps ? "may-come-out" : "printer-lost" };
+      return {
+        impressions: 0,
+        verified: false,
+        none: false,
+        review: evidence.keeps ? "may-come-out" : "printer-lost",
+      };
     return { impressions: 0, verified: false, none: false, review: "stopped-without-count" };
   }
   const verified = trusted && counted.exact;
   const impressions = Math.min(counted.sides, expected.impressions);
-  if (counted.sides > expected.impressions) return { impressions, verified, none: false, review: "more-than-sent" };
+  if (counted.sides > expected.impressions)
+    return { impressions, verified, none: false, review: "more-than-sent" };
   // Counted so far, then lost: more may have come out since.
   if (evidence.final === "unknown")
-    return { impressions, verified: false, none: false, review: evidence.keeps ? "may-come-out" : "never-confirmed" };
+    return {
+      impressions,
+      verified: false,
+      none: false,
+      review: evidence.keeps ? "may-come-out" : "never-confirmed",
+    };
   if (evidence.final === "completed" && impressions < expected.impressions)
     return { impressions, verified, none: false, review: "fewer-than-sent" };
   return { impressions, verified, none: counted.shown === 0 };
@@ -140,9 +156,18 @@ function countedImpressions(
   // Until it is calibrated, a life counter may include blank backs.
   const assumed = evidence.source === "snmp" ? { perCopy: false, countsBlankBacks: true } : undefined;
   if (isCount(sides)) return provenBy(sides, evidence, expected, profile ?? assumed);
-  if (isCount(sheets)) return provenBy(withoutBlanks(expected.duplex ? 2 * sheets : sheets, expected, true), evidence, expected, undefined);
+  if (isCount(sheets))
+    return provenBy(
+      withoutBlanks(expected.duplex ? 2 * sheets : sheets, expected, true),
+      evidence,
+      expected,
+      undefined,
+    );
   // Some count their sheets only, and leave the other number at 0.
-  const zeroProves = trusted && (final === "aborted" || final === "canceled") && (evidence.impressions === 0 || evidence.sheets === 0);
+  const zeroProves =
+    trusted &&
+    (final === "aborted" || final === "canceled") &&
+    (evidence.impressions === 0 || evidence.sheets === 0);
   return zeroProves && sides === 0 && sheets === 0 ? { shown: 0, sides: 0, exact: true } : undefined;
 }
 
@@ -161,7 +186,9 @@ function provenBy(
   const backs = blanks ? blankBacks(expected) : 0;
   // A whole job shows how A3 is counted, and its counter may yet be late by the last backs.
   const wholeAs = (each: 1 | 2): number => expected.impressions + (each - 1) * large;
-  const whole = completed && ([1, 2] as const).some((each) => all >= wholeAs(each) && all <= wholeAs(each) + each * backs);
+  const whole =
+    completed &&
+    ([1, 2] as const).some((each) => all >= wholeAs(each) && all <= wholeAs(each) + each * backs);
   if (whole) return { shown, sides: expected.impressions, exact: true };
   if (large === 0) return { shown, sides: withoutBlanks(all, expected, blanks), exact: whichCopy };
   // Each A3 side of a partial job may be two in the count.
@@ -170,7 +197,8 @@ function provenBy(
 }
 
 /** The fewest sides that can show this number when up to `large` of them count twice. */
-const undoubled = (all: number, large: number): number => (all <= 2 * large ? Math.ceil(all / 2) : all - large);
+const undoubled = (all: number, large: number): number =>
+  all <= 2 * large ? Math.ceil(all / 2) : all - large;
 
 /**
  * The sides among what was counted, each finished copy with its blank back. Printed copy by copy this is exact; printed sheet by sheet the
@@ -182,4 +210,5 @@ function withoutBlanks(all: number, expected: ExpectedPages, counted: boolean): 
 }
 
 /** Number of blank backs in an odd duplex job: one for each copy. */
-const blankBacks = ({ impressions, copies, duplex }: ExpectedPages): number => (duplex && (impressions / copies) % 2 === 1 ? copies : 0);
+const blankBacks = ({ impressions, copies, duplex }: ExpectedPages): number =>
+  duplex && (impressions / copies) % 2 === 1 ? copies : 0;

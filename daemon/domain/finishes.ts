@@ -78,10 +78,21 @@ export type Finish = keyof typeof finishNumbers;
 export const allFinishes = Object.keys(finishNumbers) as [Finish, ...Finish[]];
 
 /** Finds the finish that has this number in IPP. */
-export const finishByNumber = (number: number): Finish | undefined => allFinishes.find((finish) => finishNumbers[finish] === number);
+export const finishByNumber = (number: number): Finish | undefined =>
+  allFinishes.find((finish) => finishNumbers[finish] === number);
 
 /** Kinds of finishes. A copy gets at most one finish of each kind, and each kind has its own price. */
-export const finishKinds = ["staple", "punch", "fold", "booklet", "bind", "trim", "laminate", "cover", "stack"] as const;
+export const finishKinds = [
+  "staple",
+  "punch",
+  "fold",
+  "booklet",
+  "bind",
+  "trim",
+  "laminate",
+  "cover",
+  "stack",
+] as const;
 export type FinishKind = (typeof finishKinds)[number];
 
 const kindsByFirstWord: Readonly<Record<string, FinishKind>> = {
@@ -99,10 +110,12 @@ export function kindOfFinish(finish: Finish): FinishKind {
 }
 
 /** Says whether a finish holds the sheets of a copy together. */
-export const bindsSheets = (finish: Finish): boolean => ["staple", "booklet", "bind"].includes(kindOfFinish(finish));
+export const bindsSheets = (finish: Finish): boolean =>
+  ["staple", "booklet", "bind"].includes(kindOfFinish(finish));
 
 /** Says whether no two of the finishes are of one kind. */
-export const areCompatible = (finishes: readonly Finish[]): boolean => new Set(finishes.map(kindOfFinish)).size === finishes.length;
+export const areCompatible = (finishes: readonly Finish[]): boolean =>
+  new Set(finishes.map(kindOfFinish)).size === finishes.length;
 
 /** Staples and holes in short, wherever on the paper they go. */
 export const finishings = ["none", "staple", "punch", "staple-punch"] as const;

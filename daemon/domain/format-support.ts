@@ -36,12 +36,15 @@ export const maxCopiesOf = (printer: FormatCapabilities, format: string): number
   printer.singleCopies ? 1 : forFormat(printer, format).copies;
 
 /** Says whether a calibration counted one copy of two, and took that for the printer's way of counting without looking at its sheets. */
-export const hasUnprovenCopies = (profile: EvidenceProfile | undefined): boolean => profile?.perCopy === true && !profile.copiesProven;
+export const hasUnprovenCopies = (profile: EvidenceProfile | undefined): boolean =>
+  profile?.perCopy === true && !profile.copiesProven;
 
 /** Returns a printer's capabilities, without copies where its calibration did not see them come out. */
 export function trustedCapabilities<T extends FormatCapabilities>(
   printer: { readonly capabilities?: T; readonly evidence?: EvidenceProfile } | undefined,
 ): T | undefined {
   const { capabilities, evidence } = printer ?? {};
-  return capabilities && (evidence?.singleCopies || hasUnprovenCopies(evidence)) ? { ...capabilities, singleCopies: true } : capabilities;
+  return capabilities && (evidence?.singleCopies || hasUnprovenCopies(evidence))
+    ? { ...capabilities, singleCopies: true }
+    : capabilities;
 }

@@ -42,7 +42,11 @@ export function sumGiven(record: readonly GivenDays[], days: Days): Money {
 }
 
 /** Adds an entry to a record, and drops those that no period of `today` reaches. */
-export function addGiven(record: readonly GivenDays[], entry: GivenDays, today: string): readonly GivenDays[] {
+export function addGiven(
+  record: readonly GivenDays[],
+  entry: GivenDays,
+  today: string,
+): readonly GivenDays[] {
   const last = record.at(-1);
   const isWhole = last?.kept === undefined && entry.kept === undefined;
   const continues =

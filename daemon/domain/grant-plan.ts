@@ -20,9 +20,14 @@ export interface GrantPlan extends GrantTerms {
 export type GrantPlans = Readonly<Record<string, GrantPlan>>;
 
 /** Plan of a person: of several groups the most generous. */
-export function planFor(plans: GrantPlans | undefined, groups: readonly string[] = []): GrantPlan | undefined {
+export function planFor(
+  plans: GrantPlans | undefined,
+  groups: readonly string[] = [],
+): GrantPlan | undefined {
   if (!plans || groups.length === 0) return undefined;
-  const theirs = groups.map(plain).flatMap((group) => (Object.hasOwn(plans, group) ? (plans[group] ?? []) : []));
+  const theirs = groups
+    .map(plain)
+    .flatMap((group) => (Object.hasOwn(plans, group) ? (plans[group] ?? []) : []));
   return theirs.toSorted((a, b) => b.amount / daysIn[b.span] - a.amount / daysIn[a.span])[0];
 }
 

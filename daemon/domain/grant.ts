@@ -18,7 +18,8 @@ export interface GrantedMoney {
 }
 
 /** Sums up the amounts of grants. */
-export const sumOfGrants = (grants: readonly Grant[]): Money => money(grants.reduce((sum, { amount }) => sum + amount, 0));
+export const sumOfGrants = (grants: readonly Grant[]): Money =>
+  money(grants.reduce((sum, { amount }) => sum + amount, 0));
 
 /** Rest of each grant: the first to end is spent first. */
 export function leftOfGrants({ granted = zero, grants = [] }: GrantedMoney): readonly Grant[] {
@@ -41,7 +42,9 @@ export function withGrants<A extends GrantedMoney>(account: A, grants: readonly 
 /** The account with at most so much granted money. */
 export function limitGranted<A extends GrantedMoney>(account: A, most: number): A {
   const { granted } = account;
-  return granted === undefined ? account : withGrants(account, leftOfGrants({ ...account, granted: money(Math.min(granted, most)) }));
+  return granted === undefined
+    ? account
+    : withGrants(account, leftOfGrants({ ...account, granted: money(Math.min(granted, most)) }));
 }
 
 /** The account with these grants besides its own. Those that end on the same day are one. */
@@ -97,7 +100,12 @@ export function firstOfGrants(grants: readonly Grant[], amount: Money): readonly
  * Part of a refund of `amount` that goes back to the grants that paid the charge. The money spent last comes back first, so own money
  * before any grant. `refundedBefore`: the sum of earlier refunds of the same charge.
  */
-export function givenBackToGrants(taken: readonly Grant[], paid: Money, amount: Money, refundedBefore: Money = zero): readonly Grant[] {
+export function givenBackToGrants(
+  taken: readonly Grant[],
+  paid: Money,
+  amount: Money,
+  refundedBefore: Money = zero,
+): readonly Grant[] {
   const own = paid - sumOfGrants(taken);
   const returnedAfter = (refunded: number): GrantedMoney =>
     withGrants({}, firstOfGrants(taken.toReversed(), money(Math.max(0, refunded - own))));
@@ -109,4 +117,5 @@ export const endTogether = (a: Pick<Grant, "next" | "zone">, b: Pick<Grant, "nex
   a.next === b.next && a.zone === b.zone;
 
 /** Says whether a grant can no longer be spent, by the date in its own time zone. */
-export const hasEnded = ({ next, zone }: Pick<Grant, "next" | "zone">, today: number): boolean => dateAt(today, zone) >= next;
+export const hasEnded = ({ next, zone }: Pick<Grant, "next" | "zone">, today: number): boolean =>
+  dateAt(today, zone) >= next;

@@ -20,7 +20,13 @@ const formats = new Map<string, Intl.DateTimeFormat>();
 
 /** Weekday (1 is Monday) and time of day, as HH:MM, of a moment in a time zone. */
 export function localTime(at: number, zone: string): LocalTime {
-  const options = { timeZone: zone, weekday: "short", hour: "2-digit", minute: "2-digit", hourCycle: "h23" } as const;
+  const options = {
+    timeZone: zone,
+    weekday: "short",
+    hour: "2-digit",
+    minute: "2-digit",
+    hourCycle: "h23",
+  } as const;
   const format = formats.get(zone) ?? new Intl.DateTimeFormat("en-GB", options);
   formats.set(zone, format);
   const parts = Object.fromEntries(format.formatToParts(at).map(({ type, value }) => [type, value]));

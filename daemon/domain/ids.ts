@@ -93,13 +93,15 @@ export const copyingOf = (job: JobId): ReservationId => `copy.${job}` as Reserva
 export const unreservedChargeOf = (job: JobId): ReservationId => `job.${job}` as ReservationId;
 
 /** Extracts the job's id from a charge's id, which may begin with `copy.` or `job.`. */
-export const jobOfCharge = (id: ReservationId): JobId => id.replace(/^(copy|job)\./, "").split(".")[0] as JobId;
+export const jobOfCharge = (id: ReservationId): JobId =>
+  id.replace(/^(copy|job)\./, "").split(".")[0] as JobId;
 
 /** The only id under which an order of the print room is charged. */
 export const chargingOf = (order: OrderId): CommandId => `order.${order}` as CommandId;
 
 /** Reservation made while cut off: the number of its journal entry tells it from one that was requested and never answered. */
-export const journalledReservation = (id: ReservationId, sequence: number): ReservationId => `${id}.${sequence}` as ReservationId;
+export const journalledReservation = (id: ReservationId, sequence: number): ReservationId =>
+  `${id}.${sequence}` as ReservationId;
 
 /** The only id under which a charge is refunded: once, for ever, at any box. */
 export const refundOf = (reservation: ReservationId): CommandId => `refund.${reservation}` as CommandId;
@@ -118,13 +120,16 @@ export const reversalOf = (payment: PaymentId, total: number, round = 0): Comman
 export const isAllReversals = (act: string): boolean => /^reversal\.\w+\.$/.test(act);
 
 /** Returns the time at which a payment began, ms since 1970; 0 for an id that holds none. */
-export const paymentTime = (id: string): number => (/^QN[\dA-F]{26}$/.test(id) ? Number.parseInt(id.slice(2, 14), 16) : 0);
+export const paymentTime = (id: string): number =>
+  /^QN[\dA-F]{26}$/.test(id) ? Number.parseInt(id.slice(2, 14), 16) : 0;
 
 /** Returns the prefix of the ids of payments that began at a time. Earlier ones sort before it. */
-export const paymentPrefixAt = (at: number): string => `QN${Math.max(0, Math.floor(at)).toString(16).padStart(12, "0").toUpperCase()}`;
+export const paymentPrefixAt = (at: number): string =>
+  `QN${Math.max(0, Math.floor(at)).toString(16).padStart(12, "0").toUpperCase()}`;
 
 /** Makes the id of a payment from a UUIDv7: PayFiP takes 6 to 30 letters and digits. */
-export const paymentId = (uuid: string): PaymentId => `QN${uuid.replaceAll("-", "").slice(0, 26).toUpperCase()}` as PaymentId;
+export const paymentId = (uuid: string): PaymentId =>
+  `QN${uuid.replaceAll("-", "").slice(0, 26).toUpperCase()}` as PaymentId;
 
 /** The only id under which a payment is taken back. */
 export const takenBackOf = (payment: RowId): CommandId => `back.${payment}` as CommandId;

@@ -27,7 +27,8 @@ export function refusesValues(fields: readonly JobField[], change: JobFieldValue
   for (const [name, value] of Object.entries(change)) {
     const field = fields.find((each) => each.name === name);
     if (!field) return refuse("no-such-thing", { kind: "job-field", name });
-    const fits = value === "" || (field.choices ? field.choices.includes(value) : value.length <= longestFieldValue);
+    const fits =
+      value === "" || (field.choices ? field.choices.includes(value) : value.length <= longestFieldValue);
     if (!fits) return refuse("bad-input", { field: field.title, detail: "choice" });
   }
   return undefined;

@@ -7,7 +7,14 @@ import type { JobFieldValues } from "./job-field.ts";
 import type { HoldPeriod } from "./period.ts";
 import type { RefusalCode } from "./refusal.ts";
 
-export type JobState = "pending" | "pending-held" | "processing" | "processing-stopped" | "canceled" | "aborted" | "completed";
+export type JobState =
+  | "pending"
+  | "pending-held"
+  | "processing"
+  | "processing-stopped"
+  | "canceled"
+  | "aborted"
+  | "completed";
 
 /** Certainty about the sender of a job, weakest first. */
 export type IdentityStrength = "none" | "named" | "bound" | "proven";
@@ -118,7 +125,8 @@ export interface Job {
 export const firstDocumentOf = ({ id, partOf }: Pick<Job, "id" | "partOf">): JobId => partOf ?? id;
 
 /** Says whether a job is being deleted, and that can still be undone. */
-export const isLeaving = ({ leaving }: Job, now: number): boolean => leaving !== undefined && now < leaving.until;
+export const isLeaving = ({ leaving }: Job, now: number): boolean =>
+  leaving !== undefined && now < leaving.until;
 
 /** Secret that is needed before a job can be printed, besides being its owner. */
 export type Lock = "document" | "pin";
@@ -127,10 +135,21 @@ export type Lock = "document" | "pin";
 export const lockOf = ({ document, pin }: Pick<Job, "document" | "pin">): Lock | undefined =>
   document?.problem === "document-password-error" ? "document" : pin === undefined ? undefined : "pin";
 
-type CarriedFields = Pick<Job, "activity" | "fields" | "pin" | "confidential" | "coverSheet" | "holdUntil" | "source">;
+type CarriedFields = Pick<
+  Job,
+  "activity" | "fields" | "pin" | "confidential" | "coverSheet" | "holdUntil" | "source"
+>;
 
 /** Fields that go with a document when another job is made of it. */
-export const alongWith = ({ activity, fields, pin, confidential, coverSheet, holdUntil, source }: CarriedFields): CarriedFields => ({
+export const alongWith = ({
+  activity,
+  fields,
+  pin,
+  confidential,
+  coverSheet,
+  holdUntil,
+  source,
+}: CarriedFields): CarriedFields => ({
   ...defined({ activity, fields, pin }),
   ...(confidential ? { confidential } : {}),
   ...(coverSheet ? { coverSheet } : {}),
@@ -139,7 +158,9 @@ export const alongWith = ({ activity, fields, pin, confidential, coverSheet, hol
 });
 
 /** job-state-reasons of a job that waits: for an owner, for its client, for a card, for its PIN (RFC 8011, PWG 5100.11). */
-export const waitingReasons = (job: Pick<Job, "sender" | "heldByClient" | "document" | "pin" | "holdUntil">): readonly string[] => [
+export const waitingReasons = (
+  job: Pick<Job, "sender" | "heldByClient" | "document" | "pin" | "holdUntil">,
+): readonly string[] => [
   ...(job.sender.user === undefined ? ["account-info-needed"] : ["job-release-wait"]),
   ...(job.heldByClient || job.holdUntil ? ["job-hold-until-specified"] : []),
   ...(job.pin === undefined ? [] : ["job-password-wait"]),
@@ -150,7 +171,8 @@ export const waitingReasons = (job: Pick<Job, "sender" | "heldByClient" | "docum
 export const unexplained = "deleted by an operator";
 
 /** Says whether a state is final: canceled, aborted or completed. */
-export const isEnded = (state: JobState): boolean => state === "canceled" || state === "aborted" || state === "completed";
+export const isEnded = (state: JobState): boolean =>
+  state === "canceled" || state === "aborted" || state === "completed";
 
 /** Says whether a job has no known owner: its title is hidden, and only its sender or an administrator can claim it. */
 export const isUnowned = (job: Job): boolean => job.sender.user === undefined;
@@ -159,4 +181,5 @@ export const isUnowned = (job: Job): boolean => job.sender.user === undefined;
 export const isHeld = (job: Job): boolean => job.state === "pending-held" && job.reservation === undefined;
 
 /** An engine gave up on its document; another look may find it a quieter machine. */
-export const mayReadBetter = ({ document }: Job): boolean => document?.problem === "document-unreadable" && !document.facts;
+export const mayReadBetter = ({ document }: Job): boolean =>
+  document?.problem === "document-unreadable" && !document.facts;

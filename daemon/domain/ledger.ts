@@ -1,6 +1,17 @@
 // Rows of the ledger: double entry. A row is immutable; its legs sum to zero per currency; a correction is a new row naming the old one.
 import type { Alert } from "./alert.ts";
-import type { AccountId, BoxId, ContractName, JobId, PaymentId, PrinterName, QueueName, ReservationId, RowId, UserId } from "./ids.ts";
+import type {
+  AccountId,
+  BoxId,
+  ContractName,
+  JobId,
+  PaymentId,
+  PrinterName,
+  QueueName,
+  ReservationId,
+  RowId,
+  UserId,
+} from "./ids.ts";
 import type { DocumentFormat, SizeClass } from "./document.ts";
 import type { Grant } from "./grant.ts";
 import type { JobSource, IdentityStrength } from "./job.ts";
@@ -184,7 +195,11 @@ export const jobEnds = ["printed", "partly-printed", "not-printed", "deleted", "
 export type JobEnd = (typeof jobEnds)[number];
 
 /** End of a job as people read it: printed, partly printed, not printed, expired or deleted. */
-export function endOfJob({ ended, impressions, reason }: Pick<JobRow, "ended" | "impressions" | "reason">): JobEnd {
+export function endOfJob({
+  ended,
+  impressions,
+  reason,
+}: Pick<JobRow, "ended" | "impressions" | "reason">): JobEnd {
   if (ended === "completed") return "printed";
   if (impressions > 0) return "partly-printed";
   if (ended === "aborted") return "not-printed";
@@ -192,7 +207,16 @@ export function endOfJob({ ended, impressions, reason }: Pick<JobRow, "ended" | 
 }
 
 /** States in a user's timeline. */
-export const timelineStates = ["waiting", "printing", ...jobEnds, "refused", "stopped", "top-up", "refund", "adjustment"] as const;
+export const timelineStates = [
+  "waiting",
+  "printing",
+  ...jobEnds,
+  "refused",
+  "stopped",
+  "top-up",
+  "refund",
+  "adjustment",
+] as const;
 export type TimelineState = (typeof timelineStates)[number];
 
 /** Act of an administrator that moved no money. */
@@ -233,7 +257,12 @@ export interface AlertRow extends RowBase, Alert {
 
 export type Row = MoneyRow | TillRow | JobRow | AuditRow | AttemptRow | AlertRow;
 
-const moneyKinds: ReadonlySet<Row["kind"]> = new Set<MoneyRow["kind"]>(["charge", "refund", "top-up", "adjustment"]);
+const moneyKinds: ReadonlySet<Row["kind"]> = new Set<MoneyRow["kind"]>([
+  "charge",
+  "refund",
+  "top-up",
+  "adjustment",
+]);
 /** Says whether a row is of a kind that moves credit. */
 export const isMoneyRow = (row: Row): row is MoneyRow => moneyKinds.has(row.kind);
 

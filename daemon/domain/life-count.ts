@@ -9,9 +9,9 @@ export interface CountingWay {
   readonly large: 1 | 2;
 }
 
-export const countingWays: readonly CountingWay[] = (["sheets", "sides", "backs", "all-backs"] as const).flatMap((counts) =>
-  ([1, 2] as const).map((large) => ({ counts, large })),
-);
+export const countingWays: readonly CountingWay[] = (
+  ["sheets", "sides", "backs", "all-backs"] as const
+).flatMap((counts) => ([1, 2] as const).map((large) => ({ counts, large })));
 
 /** Paper that came out for one job. */
 export interface JobPaper {
@@ -31,7 +31,10 @@ export const paperOf = ({ impressions, copies, duplex, large = 0 }: ExpectedPage
 });
 
 /** Number by which a job moves a counter that runs this way. For a job of mixed sizes it is the highest possible. */
-export function countOf({ counts, large: timesLarge }: CountingWay, { sides, sheets, large, duplex }: JobPaper): number {
+export function countOf(
+  { counts, large: timesLarge }: CountingWay,
+  { sides, sheets, large, duplex }: JobPaper,
+): number {
   const countsBacks = duplex && (counts === "all-backs" || (counts === "backs" && sheets < sides));
   const units = counts === "sheets" ? sheets : Math.max(sides, countsBacks ? 2 * sheets : 0);
   const largeUnits = large === 0 ? 0 : Math.min(units, large + Math.max(0, units - sides));

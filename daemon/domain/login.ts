@@ -36,7 +36,10 @@ export interface PeopleByName<Person> {
 }
 
 /** The person with this login. An exact spelling comes first, for logins that differ only by capitals. */
-export function personWithLogin<Person>(typed: string, { byLogin }: Pick<PeopleByName<Person>, "byLogin">): Person | undefined {
+export function personWithLogin<Person>(
+  typed: string,
+  { byLogin }: Pick<PeopleByName<Person>, "byLogin">,
+): Person | undefined {
   const exact = spelled(typed);
   if (!isLogin(exact)) return undefined;
   return byLogin(exact) ?? byLogin(loginOf(exact));
@@ -46,21 +49,32 @@ export function personWithLogin<Person>(typed: string, { byLogin }: Pick<PeopleB
  * The person whom a name means: `amelie`, `SCHOOL\amelie` and `amelie@school.example` are all amelie. The whole name is a login first, then a mail
  * address, then a login with its domain.
  */
-export function personNamed<Person>(typed: string, domains: Domains, people: PeopleByName<Person>): Person | undefined {
+export function personNamed<Person>(
+  typed: string,
+  domains: Domains,
+  people: PeopleByName<Person>,
+): Person | undefined {
   if (typed.length > longestName) return undefined;
   const [, windowsDomain, rest = ""] = /^([^\\]*)\\([^\\]+)$/.exec(typed.trim()) ?? [];
   // AzureAD\amelie@school.example: the address says where she is from.
   if (windowsDomain !== undefined && rest.includes("@")) return personNamed(rest, domains, people);
   if (windowsDomain !== undefined)
-    return people.byDomain?.(loginOf(rest), windowsDomain) ?? (counts(windowsDomain, domains) ? personWithLogin(rest, people) : undefined);
+    return (
+      people.byDomain?.(loginOf(rest), windowsDomain) ??
+      (counts(windowsDomain, domains) ? personWithLogin(rest, people) : undefined)
+    );
   const whole = personWithLogin(typed, people);
   if (whole !== undefined) return whole;
   const at = typed.lastIndexOf("@");
   if (at < 1) return undefined;
   const byEmail = people.byEmail(emailOf(typed));
   if (byEmail !== undefined) return byEmail;
-  const [login, domain] = [typed.slice(0, at), typed.slice(at + 1)];
-  return people.byDomain?.(loginOf(login), domain) ?? (counts(domain, domains) ? personWithLogin(login, people) : undefined);
+  const login = typed.slice(0, at);
+  const domain = typed.slice(at + 1);
+  return (
+    people.byDomain?.(loginOf(login), domain) ??
+    (counts(domain, domains) ? personWithLogin(login, people) : undefined)
+  );
 }
 
 /** Mail addresses are compared without capitals. */

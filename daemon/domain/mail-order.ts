@@ -12,7 +12,12 @@ export type MailOrder = {
   readonly takenAt?: number;
 } & (
   | { readonly kind: "message" | "push"; readonly user: UserId; readonly message: Message }
-  | { readonly kind: "incident"; readonly texts: IncidentTexts; readonly since: number; readonly isOver: boolean }
+  | {
+      readonly kind: "incident";
+      readonly texts: IncidentTexts;
+      readonly since: number;
+      readonly isOver: boolean;
+    }
 );
 
 /** Time after which another box writes the mails of a box that was lost while it wrote them. */
@@ -39,5 +44,7 @@ export interface Incident {
 export const mailPauseMs = 60 * 60_000;
 
 /** Says whether an incident is to be mailed now: this occurrence was not, and the pause after the last mail is over. */
-export const isDue = ({ isMailed, mailedAt }: Pick<Incident, "isMailed" | "mailedAt">, now: number): boolean =>
-  !isMailed && (mailedAt === undefined || now - mailedAt >= mailPauseMs);
+export const isDue = (
+  { isMailed, mailedAt }: Pick<Incident, "isMailed" | "mailedAt">,
+  now: number,
+): boolean => !isMailed && (mailedAt === undefined || now - mailedAt >= mailPauseMs);

@@ -54,7 +54,10 @@ export const isFresh = ({ notice, at, event, job }: Message, now: number): boole
 /** Adds a message to a user's list; the oldest make room. */
 export function withMessage(before: readonly Message[], message: Message, now: number): readonly Message[] {
   const title = message.title === undefined ? {} : { title: message.title.slice(0, longestTitle) };
-  const all = [...before.filter((one) => one.id !== message.id && isFresh(one, now)), { ...message, ...title }];
+  const all = [
+    ...before.filter((one) => one.id !== message.id && isFresh(one, now)),
+    { ...message, ...title },
+  ];
   const infos = all.filter(({ notice }) => notice === "info").slice(-mostInfos);
   return all.filter((one) => one.notice === "confirm" || infos.includes(one)).slice(-mostMessages);
 }

@@ -21,7 +21,8 @@ const mostShare = 1_000_000_000_000n;
 
 /** `amount` × each `permille` / 1000, rounded once per job line. Limited: a mistyped price must not stop all printing. */
 export function share(amount: Money, ...permilles: readonly number[]): Money {
-  let [product, whole] = [BigInt(amount), 1n];
+  let product = BigInt(amount);
+  let whole = 1n;
   for (const permille of permilles) {
     assert(Number.isSafeInteger(permille) && permille >= 0, `not a share in permille: ${permille}`);
     product *= BigInt(permille);

@@ -110,5 +110,7 @@ export const isOverdue = ({ files, since, paused }: NightlyBackup, now: number):
   !paused && now - Math.max(since, files[0]?.at ?? 0) > overdueMs;
 
 /** Files that go: beyond the number to keep, and those whose time is over; never the newest. */
-export const outlived = ({ files, keep }: Pick<NightlyBackup, "files" | "keep">, until: number): readonly BackupFile[] =>
-  files.filter(({ at }, place) => place > 0 && (place >= keep || at < until));
+export const outlived = (
+  { files, keep }: Pick<NightlyBackup, "files" | "keep">,
+  until: number,
+): readonly BackupFile[] => files.filter(({ at }, place) => place > 0 && (place >= keep || at < until));

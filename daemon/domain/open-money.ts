@@ -20,7 +20,11 @@ export const isOpenPayment = (payment: Payment, now: number): boolean => {
 };
 
 /** Names the first thing that has to be settled before a person can be erased. undefined: there is none. */
-export function refusesOpenMoney(name: string, { own, reserved, lent, payments }: OpenMoney, now: number): Refusal | undefined {
+export function refusesOpenMoney(
+  name: string,
+  { own, reserved, lent, payments }: OpenMoney,
+  now: number,
+): Refusal | undefined {
   const open = payments.find((payment) => isOpenPayment(payment, now));
   if (own < 0) return refuse("credit-left", { balance: own, name, debt: -own });
   if (open) return refuse("credit-left", { balance: own, name, payment: open.id, total: open.amount });

@@ -1,13 +1,29 @@
 // Print options as people choose them: one value for each named option. The portal, terminals, the command line and a queue's defaults all use
 // these names, so that an option is added in one place.
-import { allFinishes, type Finish, type FinishKind, finishesOf, finishKinds, kindOfFinish, withFinishes } from "./finishes.ts";
+import {
+  allFinishes,
+  type Finish,
+  type FinishKind,
+  finishesOf,
+  finishKinds,
+  kindOfFinish,
+  withFinishes,
+} from "./finishes.ts";
 import { finishesAt, type OptionCapabilities, plainPaper, type PrintOptions } from "./print-options.ts";
 import { type Refusal, refuse } from "./refusal.ts";
 
 const fieldNames = ["paperType", "tray", "outputBin", "orientation", "scaling"] as const;
 
 /** In the order in which they are shown. */
-export const optionNames = ["paperType", "tray", ...finishKinds, "outputBin", "collation", "orientation", "scaling"] as const;
+export const optionNames = [
+  "paperType",
+  "tray",
+  ...finishKinds,
+  "outputBin",
+  "collation",
+  "orientation",
+  "scaling",
+] as const;
 export type OptionName = (typeof optionNames)[number];
 
 /** Values by option. An option that is not named stays as it is. */
@@ -21,15 +37,19 @@ export interface OptionChoice {
 }
 
 /** Says whether an option is a kind of finish. */
-export const isFinishKind = (name: OptionName): name is FinishKind => finishKinds.some((kind) => kind === name);
+export const isFinishKind = (name: OptionName): name is FinishKind =>
+  finishKinds.some((kind) => kind === name);
 
 /** Returns the value of an option that a ticket does not set. */
-export const unsetValue = (name: OptionName): string => (isFinishKind(name) ? "none" : name === "collation" ? "collated" : "auto");
+export const unsetValue = (name: OptionName): string =>
+  isFinishKind(name) ? "none" : name === "collation" ? "collated" : "auto";
 
 /** Returns the value that a ticket has for an option. */
 export function optionValue(ticket: PrintOptions, name: OptionName): string {
   if (name === "collation") return ticket.uncollated ? "uncollated" : "collated";
-  const value = isFinishKind(name) ? finishesOf(ticket).find((finish) => kindOfFinish(finish) === name) : ticket[name];
+  const value = isFinishKind(name)
+    ? finishesOf(ticket).find((finish) => kindOfFinish(finish) === name)
+    : ticket[name];
   return value ?? unsetValue(name);
 }
 
@@ -44,7 +64,9 @@ export function withOptionValues<T extends PrintOptions>(ticket: T, values: Opti
   if (values.collation === "collated") delete changed["uncollated"];
   if (values.collation === "uncollated") changed["uncollated"] = true;
   if (finishKinds.every((kind) => values[kind] === undefined)) return changed as T;
-  const finishes = finishKinds.map((kind) => values[kind] ?? optionValue(ticket, kind)).filter((value) => value !== "none");
+  const finishes = finishKinds
+    .map((kind) => values[kind] ?? optionValue(ticket, kind))
+    .filter((value) => value !== "none");
   return withFinishes(changed as T, finishes as Finish[]);
 }
 
@@ -52,21 +74,29 @@ export function withOptionValues<T extends PrintOptions>(ticket: T, values: Opti
 export function finishesOffered(printers: readonly OptionCapabilities[]): readonly Finish[] {
   const own = printers.flatMap((printer) => finishesAt(printer));
   const kinds: readonly string[] = own.map(kindOfFinish);
-  return allFinishes.filter((finish) => own.includes(finish) || ((finish === "staple" || finish === "punch") && kinds.includes(finish)));
+  return allFinishes.filter(
+    (finish) =>
+      own.includes(finish) || ((finish === "staple" || finish === "punch") && kinds.includes(finish)),
+  );
 }
 
 /** Lists the values of an option that any of these printers has, without the unset one. */
 export function valuesOffered(printers: readonly OptionCapabilities[], name: OptionName): readonly string[] {
   if (isFinishKind(name)) return finishesOffered(printers).filter((finish) => kindOfFinish(finish) === name);
   const values = new Set<string>(printers.flatMap((printer) => printer[`${name}s`] ?? []));
-  return [...values].filter((value) => value !== unsetValue(name) && !(name === "paperType" && value === plainPaper));
+  return [...values].filter(
+    (value) => value !== unsetValue(name) && !(name === "paperType" && value === plainPaper),
+  );
 }
 
 /** Lists the options that are worth showing for a ticket at these printers. A value that the ticket has is listed, so that it can be removed. */
 export function optionChoices(ticket: PrintOptions, printers: readonly OptionCapabilities[]): OptionChoice[] {
   return optionNames.flatMap((name) => {
     // A printer's only tray or bin is no choice.
-    const relevant = name === "tray" || name === "outputBin" ? printers.filter((each) => (each[`${name}s`]?.length ?? 0) > 1) : printers;
+    const relevant =
+      name === "tray" || name === "outputBin"
+        ? printers.filter((each) => (each[`${name}s`]?.length ?? 0) > 1)
+        : printers;
     const value = optionValue(ticket, name);
     const values = [...new Set([unsetValue(name), ...valuesOffered(relevant, name), value])];
     return values.length > 1 ? [{ name, value, values }] : [];
@@ -74,7 +104,10 @@ export function optionChoices(ticket: PrintOptions, printers: readonly OptionCap
 }
 
 /** Refuses the first of `values` that none of these printers has, and names the values that they do have. */
-export function checkOptionValues(values: OptionValues, printers: readonly OptionCapabilities[]): Refusal | undefined {
+export function checkOptionValues(
+  values: OptionValues,
+  printers: readonly OptionCapabilities[],
+): Refusal | undefined {
   for (const name of optionNames) {
     const value = values[name];
     const available = [unsetValue(name), ...valuesOffered(printers, name)];
@@ -86,4 +119,6 @@ export function checkOptionValues(values: OptionValues, printers: readonly Optio
 
 /** Says whether a ticket has options beyond the bare staple and punch, which are all that boxes of earlier releases know. */
 export const hasExactOptions = (ticket: PrintOptions): boolean =>
-  ticket.finishes !== undefined || ticket.uncollated === true || fieldNames.some((name) => ticket[name] !== undefined);
+  ticket.finishes !== undefined ||
+  ticket.uncollated === true ||
+  fieldNames.some((name) => ticket[name] !== undefined);

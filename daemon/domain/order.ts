@@ -7,7 +7,15 @@ import type { Attribution } from "./quota-usage.ts";
 import type { QuotaHold } from "./reservation.ts";
 
 /** `refused`: by the print room; `canceled`: by the person. */
-export const orderStates = ["asked", "quoted", "accepted", "printed", "collected", "refused", "canceled"] as const;
+export const orderStates = [
+  "asked",
+  "quoted",
+  "accepted",
+  "printed",
+  "collected",
+  "refused",
+  "canceled",
+] as const;
 export type OrderState = (typeof orderStates)[number];
 
 /** Paper or binding that the print room offers, with what it costs beside the print: for each sheet, or for each copy. */
@@ -63,7 +71,11 @@ export const isOpenOrder = ({ state }: Pick<PrintRoomOrder, "state">): boolean =
   state === "asked" || state === "quoted" || state === "accepted";
 
 /** Price by the lists: the print, the paper of each sheet, and the binding of each copy. */
-export function estimateOf({ total, sheets }: Pick<Quote, "total" | "sheets">, wish: OrderWish, { papers, bindings }: PrintRoom): Money {
+export function estimateOf(
+  { total, sheets }: Pick<Quote, "total" | "sheets">,
+  wish: OrderWish,
+  { papers, bindings }: PrintRoom,
+): Money {
   const priceOf = (options: readonly PrintRoomOption[], name: string | undefined): number =>
     options.find((option) => option.name === name)?.price ?? 0;
   return money(total + sheets * priceOf(papers, wish.paper) + wish.copies * priceOf(bindings, wish.binding));

@@ -34,7 +34,8 @@ export interface OriginalPlan {
 const uncountedFacts: PackedFacts = { pages: "o", copiesInside: 1, engine: "none", estimated: true };
 
 /** Says whether a queue passes on documents that cannot be counted. */
-export const passesUncounted = ({ raw, driver, mode }: Queue): boolean => raw === true || (Boolean(driver) && mode === "tracked");
+export const passesUncounted = ({ raw, driver, mode }: Queue): boolean =>
+  raw === true || (Boolean(driver) && mode === "tracked");
 
 const unknownFormat = "application/octet-stream";
 
@@ -43,13 +44,23 @@ const isInDriverLanguage = ({ driver }: Queue, format: DocumentFormat): boolean 
   driver ? [driver.language, unknownFormat, ...drawnByPrinters].includes(format) : false;
 
 /** Formats whose pages are counted on a raw queue. Text is not among them: there it is the commands of a label or a receipt. */
-const countedWhenRaw: readonly DocumentFormat[] = [...driverLanguages, "image/jpeg", "image/pwg-raster", "image/urf"];
+const countedWhenRaw: readonly DocumentFormat[] = [
+  ...driverLanguages,
+  "image/jpeg",
+  "image/pwg-raster",
+  "image/urf",
+];
 
 /** The format in which a queue takes a document for its printers as it is; undefined: it is judged as on any queue. */
-export function formatAsOriginal(queue: Queue, recognized: DocumentFormat | Refusal): DocumentFormat | undefined {
+export function formatAsOriginal(
+  queue: Queue,
+  recognized: DocumentFormat | Refusal,
+): DocumentFormat | undefined {
   if (queue.raw) return countedWhenRaw.find((format) => format === recognized) ?? unknownFormat;
   if (queue.driver && recognized === queue.driver.language) return recognized;
-  return passesUncounted(queue) && isRefusal(recognized) && recognized.refused === "document-format-not-supported"
+  return passesUncounted(queue) &&
+    isRefusal(recognized) &&
+    recognized.refused === "document-format-not-supported"
     ? unknownFormat
     : undefined;
 }
@@ -57,7 +68,11 @@ export function formatAsOriginal(queue: Queue, recognized: DocumentFormat | Refu
 /** Adds the grey, finishes and paper type that a driver's file asks for, where the client chose nothing. */
 export function withDriverSettings(ticket: Ticket, { driver = {} }: PackedFacts): Ticket {
   const { gray, finishes, paperType } = driver;
-  const chosen = { ...defined({ paperType }), ...ticket, ...(gray && ticket.color === "auto" ? { color: "monochrome" as const } : {}) };
+  const chosen = {
+    ...defined({ paperType }),
+    ...ticket,
+    ...(gray && ticket.color === "auto" ? { color: "monochrome" as const } : {}),
+  };
   return finishes && finishesOf(ticket).length === 0 ? withFinishes(chosen, finishes) : chosen;
 }
 
@@ -74,7 +89,12 @@ export function describeArrival(
   queue: Queue | undefined,
 ): { readonly ticket: Ticket; readonly facts: PackedFacts } | undefined {
   const isRaw = queue?.raw === true && (printedAs(format) === format || format === "application/postscript");
-  if (found === undefined && !isRaw && !(queue && passesUncounted(queue) && isInDriverLanguage(queue, format))) return undefined;
+  if (
+    found === undefined &&
+    !isRaw &&
+    !(queue && passesUncounted(queue) && isInDriverLanguage(queue, format))
+  )
+    return undefined;
   const counted = found ?? uncountedFacts;
   const included = counted.driver?.copiesIncluded ? { ...client, copies: 1 } : client;
   const merged = asAsked(withDriverSettings(included, counted), format, counted);
@@ -84,12 +104,21 @@ export function describeArrival(
     const sent = { ...merged.ticket, copies: client.copies * own.copies };
     return { ticket: sent, facts: { ...merged.facts, original: { own, sent, ...uncounted } } };
   }
-  if (!queue?.driver || (found !== undefined && !(format === queue.driver.language && mayPassAsOriginal(format, found)))) return merged;
+  if (
+    !queue?.driver ||
+    (found !== undefined && !(format === queue.driver.language && mayPassAsOriginal(format, found)))
+  )
+    return merged;
   // A print server names by IPP what the driver has put into the file already, and a queue's defaults are for clients without a driver.
   const isPlain = client.numberUp === 1 && client.pageRanges === undefined;
-  const fileDecides = found === undefined || (isPlain && counted.driver?.hasHeader) || hasSameEffect(client, defaultTicket(queue), counted);
+  const fileDecides =
+    found === undefined ||
+    (isPlain && counted.driver?.hasHeader) ||
+    hasSameEffect(client, defaultTicket(queue), counted);
   const { asSent, confidential } = client;
-  const ticket = fileDecides ? { ...own, copies: merged.ticket.copies, ...defined({ asSent, confidential }) } : merged.ticket;
+  const ticket = fileDecides
+    ? { ...own, copies: merged.ticket.copies, ...defined({ asSent, confidential }) }
+    : merged.ticket;
   const { facts } = fileDecides ? asAsked(plainTicket, format, counted) : merged;
   return { ticket, facts: { ...facts, original: { driver: queue.driver.name, own, ...uncounted } } };
 }
@@ -103,10 +132,25 @@ export const mayPassAsOriginal = (format: DocumentFormat, { driver }: PackedFact
 /** Says whether two tickets print a document the same way, copies aside. */
 function hasSameEffect(first: Ticket, second: Ticket, facts: PackedFacts): boolean {
   const effectOf = (ticket: Ticket): string => {
-    const { copies: _1, quality: _2, asSent: _3, confidential: _4, finishing: _5, finishes: _6, color, sides, ...rest } = ticket;
+    const {
+      copies: _1,
+      quality: _2,
+      asSent: _3,
+      confidential: _4,
+      finishing: _5,
+      finishes: _6,
+      color,
+      sides,
+      ...rest
+    } = ticket;
     const isGray = color === "monochrome" && pagesOf(facts, ticket).some((page) => page.color);
     const options = Object.entries(rest).toSorted(([a], [b]) => (a < b ? -1 : 1));
-    return JSON.stringify([isGray, impressionsInCopy(facts, ticket) > 1 ? sides : "", finishesOf(ticket), options]);
+    return JSON.stringify([
+      isGray,
+      impressionsInCopy(facts, ticket) > 1 ? sides : "",
+      finishesOf(ticket),
+      options,
+    ]);
   };
   return effectOf(first) === effectOf(second);
 }
@@ -121,21 +165,30 @@ interface OriginalRequest {
 }
 
 /** Plans the print of the original, with the ticket by which it is priced. Undefined: the job has to be converted. */
-export function planOriginal(request: OriginalRequest): { readonly ticket: Ticket; readonly original: OriginalPlan } | undefined {
+export function planOriginal(
+  request: OriginalRequest,
+): { readonly ticket: Ticket; readonly original: OriginalPlan } | undefined {
   const { ticket, facts, queue, printer, canConvert } = request;
   if (facts.original === undefined || (facts.original.uncounted && !passesUncounted(queue))) return undefined;
   const { own, sent = own } = facts.original;
   const times = ticket.copies / own.copies;
   if (!Number.isInteger(times) || !hasSameEffect(ticket, sent, facts)) return undefined;
-  const priced = (isGray: boolean): Ticket => ({ ...own, copies: ticket.copies, color: isGray ? "monochrome" : "auto" });
+  const priced = (isGray: boolean): Ticket => ({
+    ...own,
+    copies: ticket.copies,
+    color: isGray ? "monochrome" : "auto",
+  });
   const { color = true, colorModes = [] } = printer.capabilities ?? {};
-  if (facts.original.driver === undefined) return queue.raw ? { ticket: priced(!color), original: { raw: true, times } } : undefined;
-  if (!queue.driver || queue.driver.name !== facts.original.driver || !isTiedTo(queue.driver, printer)) return undefined;
+  if (facts.original.driver === undefined)
+    return queue.raw ? { ticket: priced(!color), original: { raw: true, times } } : undefined;
+  if (!queue.driver || queue.driver.name !== facts.original.driver || !isTiedTo(queue.driver, printer))
+    return undefined;
   const { colors = color ? "color" : "black" } = queue.driver;
   const wantsGray = own.color === "monochrome" && pagesOf(facts, own).some((page) => page.color);
   if (colors === "black" || !wantsGray) return { ticket: priced(colors === "black"), original: { times } };
   // The file's own word for grey may be one that this printer ignores.
-  if (colors === "color-or-gray" || colorModes.includes("monochrome")) return { ticket: priced(true), original: { times, gray: true } };
+  if (colors === "color-or-gray" || colorModes.includes("monochrome"))
+    return { ticket: priced(true), original: { times, gray: true } };
   return canConvert ? undefined : { ticket: priced(false), original: { times } };
 }
 
@@ -143,7 +196,11 @@ const isTiedTo = ({ printers }: QueueDriver, { name, capabilities }: Printer): b
   printers.some((tied) => tied.name === name && isSameModel(tied.makeModel, capabilities?.makeModel ?? ""));
 
 /** Removes the finishes or the paper type from a ticket, where they came from the driver's file and not from a person. */
-export function withoutDriverOption(ticket: Ticket, { driver = {} }: PackedFacts, feature: string): Ticket | undefined {
+export function withoutDriverOption(
+  ticket: Ticket,
+  { driver = {} }: PackedFacts,
+  feature: string,
+): Ticket | undefined {
   const { finishes = [], paperType } = driver;
   if (feature === "finishings" && finishesOf(ticket).some((finish) => finishes.includes(finish)))
     return withFinishes(
@@ -155,7 +212,11 @@ export function withoutDriverOption(ticket: Ticket, { driver = {} }: PackedFacts
 }
 
 /** Lists the options of a driver's file that a conversion loses. `printed` keeps, or replaces, those that a ticket can express. */
-export function lostOptions({ driver = {} }: PackedFacts, wanted: Ticket, printed: Ticket): readonly DriverOption[] {
+export function lostOptions(
+  { driver = {} }: PackedFacts,
+  wanted: Ticket,
+  printed: Ticket,
+): readonly DriverOption[] {
   const isKept: Readonly<Partial<Record<DriverOption, boolean>>> = {
     finishing: finishesOf(printed).length === finishesOf(wanted).length,
     "paper-type": driver.paperType !== undefined && printed.paperType === wanted.paperType,
@@ -171,6 +232,9 @@ export function omissionsOf(
   facts: PackedFacts,
   differences: readonly OmittedOption[],
 ): readonly OmittedOption[] {
-  const storing = facts.driver?.removed?.includes("storing") && facts.original?.sent === undefined ? (["driver-storing"] as const) : [];
+  const storing =
+    facts.driver?.removed?.includes("storing") && facts.original?.sent === undefined
+      ? (["driver-storing"] as const)
+      : [];
   return [...(original ? [] : differences), ...lost.map((option) => `driver-${option}` as const), ...storing];
 }

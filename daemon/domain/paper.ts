@@ -1,7 +1,18 @@
 // Paper sizes, and the choice of a printer's paper for a document: the one that the printer is told, the user reads, and the price counts.
 
 /** Sizes that change a price, or are told by their name. `large`: another that is larger than Legal. `other`: anything else, priced as A4. */
-export type SizeClass = "a5" | "letter" | "a4" | "legal" | "ledger" | "a3" | "a2" | "a1" | "a0" | "large" | "other";
+export type SizeClass =
+  | "a5"
+  | "letter"
+  | "a4"
+  | "legal"
+  | "ledger"
+  | "a3"
+  | "a2"
+  | "a1"
+  | "a0"
+  | "large"
+  | "other";
 
 /** Paper for plans and posters, smallest first: none costs less than the one before. */
 export const largeSizes = ["ledger", "a3", "large", "a2", "a1", "a0"] as const satisfies readonly SizeClass[];
@@ -27,27 +38,23 @@ export const sheets: Readonly<Partial<Record<SizeClass, PaperSize>>> = {
 
 /** Paper larger than Legal that has no price of its own: B4 to B0, SRA3 and A3+, ANSI C to E, Arch B to E. */
 const largeSheets: readonly PaperSize[] = [
-  ...([
-    [709, 1001],
-    [729, 1032],
-    [1001, 1417],
-    [1417, 2004],
-    [2004, 2835],
-    [2835, 4008],
-  ] as const),
-  ...([
-    [907, 1276],
-    [932, 1369],
-    [1224, 1584],
-    [1584, 2448],
-    [2448, 3168],
-  ] as const),
-  ...([
-    [864, 1296],
-    [1296, 1728],
-    [1728, 2592],
-    [2592, 3456],
-  ] as const),
+  [709, 1001],
+  [729, 1032],
+  [1001, 1417],
+  [1417, 2004],
+  [2004, 2835],
+  [2835, 4008],
+
+  [907, 1276],
+  [932, 1369],
+  [1224, 1584],
+  [1584, 2448],
+  [2448, 3168],
+
+  [864, 1296],
+  [1296, 1728],
+  [1728, 2592],
+  [2592, 3456],
 ];
 
 /** Tolerance for rounding and cutting: no two sizes on sale are closer. */
@@ -117,7 +124,8 @@ const pointsPer: Readonly<Record<string, number>> = { mm: 72 / 25.4, in: 72 };
 
 /** Size in a self-describing name such as iso_a4_210x297mm (PWG 5101.1 §5). */
 export function sizeOfMedia(name: string): PaperSize | undefined {
-  const [, width, height, unit = ""] = /_(\d{1,4}(?:\.\d{1,4})?)x(\d{1,4}(?:\.\d{1,4})?)(mm|in)$/.exec(name) ?? [];
+  const [, width, height, unit = ""] =
+    /_(\d{1,4}(?:\.\d{1,4})?)x(\d{1,4}(?:\.\d{1,4})?)(mm|in)$/.exec(name) ?? [];
   const points = pointsPer[unit];
   return points === undefined ? undefined : [Number(width) * points, Number(height) * points];
 }
@@ -146,7 +154,11 @@ interface PagesOfSize {
 /** Papers of which every printer has one, in their order. */
 export const usualPapers: readonly string[] = ["iso_a4_210x297mm", "na_letter_8.5x11in"];
 const largePapers: readonly string[] = [
-  ...["na_ledger_11x17in", "iso_a3_297x420mm", "iso_a2_420x594mm", "iso_a1_594x841mm", "iso_a0_841x1189mm"],
+  "na_ledger_11x17in",
+  "iso_a3_297x420mm",
+  "iso_a2_420x594mm",
+  "iso_a1_594x841mm",
+  "iso_a0_841x1189mm",
 ];
 
 /**
@@ -154,7 +166,11 @@ const largePapers: readonly string[] = [
  * printer's usual paper. Pages of several sizes use the paper that most of them have. undefined: the printer has them all, or does not say.
  * `odd`: the size of `other` and `large`.
  */
-export function paperInstead(pages: readonly PagesOfSize[], odd: PaperSize | undefined, here: PrinterPaper): string | undefined {
+export function paperInstead(
+  pages: readonly PagesOfSize[],
+  odd: PaperSize | undefined,
+  here: PrinterPaper,
+): string | undefined {
   if (here.media.length === 0) return undefined;
   const own = (size: SizeClass): string | undefined => here.media.find((each) => isPaperFor(each, size, odd));
   if (pages.every(({ size }) => own(size) !== undefined)) return undefined;
@@ -169,7 +185,7 @@ function isPaperFor(media: string, size: SizeClass, odd: PaperSize | undefined):
 }
 
 function largestFor(size: SizeClass, { media }: PrinterPaper): string | undefined {
-  const rank = (one: SizeClass): number => largeSizes.findIndex((each) => each === one);
+  const rank = (one: SizeClass): number => largeSizes.indexOf(one);
   const all = largePapers.filter((each) => media.includes(each));
   return all.find((each) => rank(mediaSize(each)) >= rank(size)) ?? all.at(-1);
 }

@@ -58,4 +58,9 @@ export const maxPaymentFindings = 2_000;
 export const findingId = (subject: string, kind: PaymentFindingKind): string => `${subject}.${kind}`;
 
 /** Findings that end when their payment is credited. */
-export const uncreditedKinds: readonly PaymentFindingKind[] = ["unknown", "account", "mismatch", "unconfirmed"];
+export const uncreditedKinds: readonly PaymentFindingKind[] = [
+  "unknown",
+  "account",
+  "mismatch",
+  "unconfirmed",
+];

@@ -84,7 +84,11 @@ export interface PaymentReport {
 type Verdict = Pick<Payment, "state" | "doubt" | "reported">;
 
 /** State of a payment by its provider's report. Another amount, currency or mode is never believed. */
-export function judgePayment(payment: Pick<Payment, "id" | "amount" | "mode">, report: PaymentReport, currency: string): Verdict {
+export function judgePayment(
+  payment: Pick<Payment, "id" | "amount" | "mode">,
+  report: PaymentReport,
+  currency: string,
+): Verdict {
   if (report.state !== "paid") return { state: report.state };
   if (report.payment !== payment.id) return { state: "doubt", doubt: "payment" };
   if (report.mode !== payment.mode) return { state: "doubt", doubt: "mode" };
@@ -94,7 +98,10 @@ export function judgePayment(payment: Pick<Payment, "id" | "amount" | "mode">, r
 }
 
 /** Says whether a credited payment was canceled before its capture: it is no longer paid, and its whole amount has gone back. */
-export const isPaymentUndone = (payment: Pick<Payment, "id" | "amount" | "mode" | "state">, report: PaymentReport): boolean =>
+export const isPaymentUndone = (
+  payment: Pick<Payment, "id" | "amount" | "mode" | "state">,
+  report: PaymentReport,
+): boolean =>
   payment.state === "paid" &&
   payment.mode === "live" &&
   report.state !== "paid" &&
@@ -102,7 +109,9 @@ export const isPaymentUndone = (payment: Pick<Payment, "id" | "amount" | "mode" 
   report.mode === payment.mode &&
   (report.reversed ?? 0) >= payment.amount;
 
-const [secondMs, minuteMs, hourMs] = [1_000, 60_000, 60 * 60_000];
+const secondMs = 1_000;
+const minuteMs = 60_000;
+const hourMs = 60 * 60_000;
 /** Banks answer for a debit within two weeks. */
 const debitMs = 14 * 24 * hourMs;
 /** A result may come a moment after the page's end. */

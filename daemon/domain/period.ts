@@ -11,7 +11,14 @@ const hours = {
 
 export type HoldPeriod = keyof typeof hours | "weekend";
 
-export const periods = ["day-time", "evening", "night", "second-shift", "third-shift", "weekend"] as const satisfies readonly HoldPeriod[];
+export const periods = [
+  "day-time",
+  "evening",
+  "night",
+  "second-shift",
+  "third-shift",
+  "weekend",
+] as const satisfies readonly HoldPeriod[];
 
 /** `weekday`: 0 is Sunday. Both by the clock of the place. */
 export function isIn(period: HoldPeriod, hour: number, weekday: number): boolean {

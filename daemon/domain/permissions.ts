@@ -46,15 +46,33 @@ export const permissions = Object.keys(holders) as readonly Permission[];
 
 /** Permissions that change nothing. */
 const seeing: ReadonlySet<Permission> = new Set<Permission>([
-  ...(["console.open", "people.see", "money.see", "jobs.see", "printers.see", "prices.see", "reports.see"] as const),
-  ...(["reports.devices", "ledger.see", "ledger.verify", "box.see"] as const),
+  "console.open",
+  "people.see",
+  "money.see",
+  "jobs.see",
+  "printers.see",
+  "prices.see",
+  "reports.see",
+  "reports.devices",
+  "ledger.see",
+  "ledger.verify",
+  "box.see",
 ]);
 
 /** Permissions of API keys by resource. */
 const ofResource: Readonly<Record<"people" | "jobs" | "money", readonly Permission[]>> = {
   people: ["console.open", "people.see", "people.change", "people.import", "cards.change"],
   jobs: ["console.open", "jobs.see", "jobs.release", "jobs.change", "printers.see", "prices.see"],
-  money: ["console.open", "people.see", "money.see", "money.add", "money.refund", "money.correct", "prices.see", "ledger.see"],
+  money: [
+    "console.open",
+    "people.see",
+    "money.see",
+    "money.add",
+    "money.refund",
+    "money.correct",
+    "prices.see",
+    "ledger.see",
+  ],
 };
 
 /** Says whether a key with these scopes has a permission, to look (`reads`) or to act. */
@@ -63,15 +81,31 @@ export const scopesHave = (scopes: readonly KeyScope[], permission: Permission, 
     if (scope === "administrator") return true;
     if (scope === "read") return reads && seeing.has(permission);
     if (scope === "counting") return permission === "prints.count";
-    if (scope === "people" || scope === "jobs" || scope === "money") return ofResource[scope].includes(permission);
+    if (scope === "people" || scope === "jobs" || scope === "money")
+      return ofResource[scope].includes(permission);
     return (holders[permission] as readonly Role[]).includes(scope);
   });
 
 /** Permissions that concern people or the printers of a site, or that their work needs: roles with a scope have no others. */
 const withinScope: ReadonlySet<Permission> = new Set<Permission>([
-  ...(["console.open", "people.see", "people.change", "cards.change", "roles.give"] as const),
-  ...(["money.see", "money.add", "money.refund", "money.correct", "jobs.see", "jobs.release", "jobs.change"] as const),
-  ...(["printers.see", "printers.change", "prices.see", "reports.see", "reports.devices", "ledger.see"] as const),
+  "console.open",
+  "people.see",
+  "people.change",
+  "cards.change",
+  "roles.give",
+  "money.see",
+  "money.add",
+  "money.refund",
+  "money.correct",
+  "jobs.see",
+  "jobs.release",
+  "jobs.change",
+  "printers.see",
+  "printers.change",
+  "prices.see",
+  "reports.see",
+  "reports.devices",
+  "ledger.see",
 ]);
 
 /**
@@ -87,7 +121,9 @@ type Member = Pick<User, "site" | "department">;
 
 function rolesWith(user: User, permission: Permission): readonly Role[] {
   if (programs.has(user.login) && !isAdministrator(user)) return [];
-  return (user.roles ?? []).filter((role) => role === "administrator" || (holders[permission] as readonly Role[]).includes(role));
+  return (user.roles ?? []).filter(
+    (role) => role === "administrator" || (holders[permission] as readonly Role[]).includes(role),
+  );
 }
 
 /** A department's head answers for the departments that name them. */
@@ -98,7 +134,8 @@ export const hasPermission = (user: User, permission: Permission): boolean =>
   rolesWith(user, permission).some((role) => !isLimited(user, role) || withinScope.has(permission));
 
 /** Lists all permissions that a user's roles give. */
-export const permissionsOf = (user: User): Permission[] => permissions.filter((permission) => hasPermission(user, permission));
+export const permissionsOf = (user: User): Permission[] =>
+  permissions.filter((permission) => hasPermission(user, permission));
 
 /** `headed`: departments that name this user as their manager. */
 export function reachOf(user: User, permission: Permission, headed: readonly string[]): Reach {
@@ -127,6 +164,9 @@ export const mayChangePrinter = (reach: Reach, { site }: { readonly site?: strin
 export function isPartOf(scope: RoleScope | undefined, whole: RoleScope | undefined): boolean {
   if (whole === undefined) return true;
   const { sites = [], departments = [] } = scope ?? {};
-  const isIn = (some: readonly string[], all: readonly string[] = []): boolean => some.every((name) => all.includes(name));
-  return sites.length + departments.length > 0 && isIn(sites, whole.sites) && isIn(departments, whole.departments);
+  const isIn = (some: readonly string[], all: readonly string[] = []): boolean =>
+    some.every((name) => all.includes(name));
+  return (
+    sites.length + departments.length > 0 && isIn(sites, whole.sites) && isIn(departments, whole.departments)
+  );
 }

@@ -8,7 +8,8 @@ const plainOf = (text: string): string =>
 
 /** Names of groups and the like, which each release compares with those of prices, rights and rules. */
 const known = new Map<string, string>();
-const [mostKnown, longestKnown] = [10_000, 100];
+const mostKnown = 10_000;
+const longestKnown = 100;
 
 /** Without accents, without capitals: "amelie" finds "Amélie". */
 export function plain(text: string): string {

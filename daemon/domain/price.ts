@@ -88,17 +88,28 @@ export function comingAfter<P extends Prices>(was: Prices, now: Prices, coming: 
     vat: of(({ vat = 0 }) => vat),
     sizes: sharesAfter(was.sizes, now.sizes, coming.sizes, 1000),
     groups: sharesAfter(was.groups, now.groups, coming.groups),
-    ...(now.finishes || coming.finishes ? { finishes: sharesAfter(was.finishes, now.finishes, coming.finishes) } : {}),
-    ...(now.paperTypes || coming.paperTypes ? { paperTypes: sharesAfter(was.paperTypes, now.paperTypes, coming.paperTypes) } : {}),
+    ...(now.finishes || coming.finishes
+      ? { finishes: sharesAfter(was.finishes, now.finishes, coming.finishes) }
+      : {}),
+    ...(now.paperTypes || coming.paperTypes
+      ? { paperTypes: sharesAfter(was.paperTypes, now.paperTypes, coming.paperTypes) }
+      : {}),
     ...(JSON.stringify(coming.copier) === JSON.stringify(was.copier) ? { copier: now.copier ?? {} } : {}),
   };
 }
 
 type Shares<N extends number> = Readonly<Record<string, N>>;
 
-function sharesAfter<N extends number>(was: Shares<N> = {}, now: Shares<N> = {}, coming: Shares<N> = {}, absent?: number): Shares<N> {
+function sharesAfter<N extends number>(
+  was: Shares<N> = {},
+  now: Shares<N> = {},
+  coming: Shares<N> = {},
+  absent?: number,
+): Shares<N> {
   const names = new Set([...Object.keys(now), ...Object.keys(coming)]);
-  const shares = [...names].map((name) => [name, (coming[name] ?? absent) === (was[name] ?? absent) ? now[name] : coming[name]] as const);
+  const shares = [...names].map(
+    (name) => [name, (coming[name] ?? absent) === (was[name] ?? absent) ? now[name] : coming[name]] as const,
+  );
   return Object.fromEntries(shares.flatMap(([name, share]) => (share === undefined ? [] : [[name, share]])));
 }
 
@@ -119,7 +130,12 @@ export function pricesFor(profile: PriceProfile, at: number, groups: readonly st
 }
 
 /** Price of a side of A4, and of its sheet. */
-export function sidePrices({ mono, color, sheet = zero, group }: OwnPrices): Required<Pick<Prices, "mono" | "color" | "sheet">> {
+export function sidePrices({
+  mono,
+  color,
+  sheet = zero,
+  group,
+}: OwnPrices): Required<Pick<Prices, "mono" | "color" | "sheet">> {
   const permille = group?.permille ?? 1000;
   return { mono: share(mono, permille), color: share(color, permille), sheet: share(sheet, permille) };
 }
@@ -192,7 +208,10 @@ export function quote(document: PackedFacts, ticket: Ticket, profile: OwnPrices)
 export function quoteCopies(service: "copy" | "scan" | "fax", sides: Tally, profile: OwnPrices): Quote {
   const { copier = {}, mono, color, sheet: _sheet, finishing: _finishing, ...prices } = profile;
   const each = service === "copy" ? zero : (copier[service] ?? zero);
-  const own = service === "copy" ? { mono: copier.mono ?? mono, color: copier.color ?? color } : { mono: each, color: each };
+  const own =
+    service === "copy"
+      ? { mono: copier.mono ?? mono, color: copier.color ?? color }
+      : { mono: each, color: each };
   const sheets = service === "copy" ? sides.reduce((sum, { count }) => sum + count, 0) : 0;
   return priced(sides, { sheets, finished: 0, finishes: [] }, { ...prices, ...own }, false);
 }
@@ -246,25 +265,25 @@ export function quoteCheapest(document: PackedFacts, ticket: Ticket, profile: Ow
   return priced(counts, paper, profile, onBothSides(facts, ticket));
 }
 
-const unitPrice = (impression: Impression, profile: OwnPrices): Money => (impression.color ? profile.color : profile.mono);
+const unitPrice = (impression: Impression, profile: OwnPrices): Money =>
+  impression.color ? profile.color : profile.mono;
 /** Larger paper costs what the next smaller one with a price of its own does, and no less than any other size. */
 function permille({ size }: Impression, { sizes }: OwnPrices): number {
   const own = sizes[size];
   if (own !== undefined || !isLarge(size)) return own ?? 1000;
-  const smaller = [
-    "a3" as const,
-    ...largeSizes.slice(
-      0,
-      largeSizes.findIndex((each) => each === size),
-    ),
-  ];
-  return Math.max(smaller.map((each) => sizes[each]).findLast((each) => each !== undefined) ?? 1000, sizes.other ?? 0);
+  const smaller = ["a3" as const, ...largeSizes.slice(0, largeSizes.indexOf(size))];
+  return Math.max(
+    smaller.map((each) => sizes[each]).findLast((each) => each !== undefined) ?? 1000,
+    sizes.other ?? 0,
+  );
 }
 /** Exact, in 1/1000 of Money: for comparing, never for charging. */
-const costOf = (impression: Impression, profile: OwnPrices): number => unitPrice(impression, profile) * permille(impression, profile);
+const costOf = (impression: Impression, profile: OwnPrices): number =>
+  unitPrice(impression, profile) * permille(impression, profile);
 
 const noImpressions = { color: false, size: "other", impressions: 0 } as const;
-const sumOf = (lines: readonly PriceLine[]): Money => money(lines.reduce((sum, { amount }) => sum + amount, 0));
+const sumOf = (lines: readonly PriceLine[]): Money =>
+  money(lines.reduce((sum, { amount }) => sum + amount, 0));
 
 interface Paper {
   readonly sheets: number;
@@ -278,14 +297,27 @@ interface Paper {
 const stapledOrPunched: readonly FinishKind[] = ["staple", "punch", "booklet"];
 
 /** Lines for the sheets, their paper type, and the finishes. What costs nothing has no line. */
-function paperLines({ sheets, paperType, finished, finishes }: Paper, prices: OwnPrices): readonly PriceLine[] {
-  const line = (unitPrice: Money | undefined, count: number, subject: Partial<PriceLine>): readonly PriceLine[] =>
-    unitPrice && count > 0 ? [{ ...noImpressions, unitPrice, permille: 1000, ...subject, amount: share(unitPrice, 1000 * count) }] : [];
+function paperLines(
+  { sheets, paperType, finished, finishes }: Paper,
+  prices: OwnPrices,
+): readonly PriceLine[] {
+  const line = (
+    unitPrice: Money | undefined,
+    count: number,
+    subject: Partial<PriceLine>,
+  ): readonly PriceLine[] =>
+    unitPrice && count > 0
+      ? [{ ...noImpressions, unitPrice, permille: 1000, ...subject, amount: share(unitPrice, 1000 * count) }]
+      : [];
   const { paperTypes = {} } = prices;
-  const hasCommonPrice = finishes.some((kind) => stapledOrPunched.includes(kind) && prices.finishes?.[kind] === undefined);
+  const hasCommonPrice = finishes.some(
+    (kind) => stapledOrPunched.includes(kind) && prices.finishes?.[kind] === undefined,
+  );
   return [
     ...line(prices.sheet, sheets, { sheets }),
-    ...(paperType !== undefined && Object.hasOwn(paperTypes, paperType) ? line(paperTypes[paperType], sheets, { sheets, paperType }) : []),
+    ...(paperType !== undefined && Object.hasOwn(paperTypes, paperType)
+      ? line(paperTypes[paperType], sheets, { sheets, paperType })
+      : []),
     ...(hasCommonPrice ? line(prices.finishing, finished, { finished }) : []),
     ...finishes.flatMap((finish) => line(prices.finishes?.[finish], finished, { finished, finish })),
   ];
@@ -296,7 +328,8 @@ function priced(counts: Tally, paper: Paper, profile: OwnPrices, bothSides: bool
   const lines = counts
     .filter((entry) => entry.count > 0)
     .map((entry): PriceLine => {
-      const [price, factor] = [unitPrice(entry, profile), permille(entry, profile)];
+      const price = unitPrice(entry, profile);
+      const factor = permille(entry, profile);
       return {
         color: entry.color,
         size: entry.size,
@@ -308,10 +341,17 @@ function priced(counts: Tally, paper: Paper, profile: OwnPrices, bothSides: bool
       };
     });
   lines.push(...paperLines(paper, profile));
-  const [everybodys, { group }] = [sumOf(lines), profile];
+  const everybodys = sumOf(lines);
+  const { group } = profile;
   if (group && group.permille !== 1000 && everybodys > 0) {
     const amount = money(share(everybodys, group.permille) - everybodys);
-    lines.push({ ...noImpressions, unitPrice: everybodys, permille: group.permille, group: group.name, amount });
+    lines.push({
+      ...noImpressions,
+      unitPrice: everybodys,
+      permille: group.permille,
+      group: group.name,
+      amount,
+    });
   }
   return {
     lines,

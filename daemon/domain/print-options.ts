@@ -1,7 +1,14 @@
 // Options of a job that only the printer can carry out: tray, paper type, output bin, finishes, orientation, scaling and the order of copies.
 // Values are IPP's keywords, or a maker's own as its printer announces them.
 import { defined } from "./defined.ts";
-import { type Finish, finishByNumber, type Finisher, finishesOf, type FinishingOptions, resolveFinish } from "./finishes.ts";
+import {
+  type Finish,
+  finishByNumber,
+  type Finisher,
+  finishesOf,
+  type FinishingOptions,
+  resolveFinish,
+} from "./finishes.ts";
 
 /** In the order of IPP's `orientation-requested`, which numbers them from 3. */
 export const orientations = ["portrait", "landscape", "reverse-landscape", "reverse-portrait"] as const;
@@ -55,7 +62,13 @@ export interface OptionCapabilities {
 }
 
 /** IPP's names of the options without which a job is not printed. */
-export const optionFeatures = ["finishings", "media-source", "media-type", "output-bin", "multiple-document-handling"] as const;
+export const optionFeatures = [
+  "finishings",
+  "media-source",
+  "media-type",
+  "output-bin",
+  "multiple-document-handling",
+] as const;
 export type OptionFeature = (typeof optionFeatures)[number];
 
 /** Says whether a text can name a tray, a paper type or a bin: a keyword, or a short name that a site gave it. */
@@ -90,11 +103,17 @@ export function missingOptions(
   const lacks = (value: string | undefined, available: readonly string[] = []): boolean =>
     value !== undefined && !available.includes(value);
   const checks: readonly [feature: OptionFeature, isMissing: boolean][] = [
-    ["finishings", finishesOf(ticket).some((finish) => resolveFinish(finish, finishesAt(printer)) === undefined)],
+    [
+      "finishings",
+      finishesOf(ticket).some((finish) => resolveFinish(finish, finishesAt(printer)) === undefined),
+    ],
     ["media-source", lacks(ticket.tray, printer.trays)],
     ["media-type", ticket.paperType !== plainPaper && lacks(ticket.paperType, printer.paperTypes)],
     ["output-bin", lacks(ticket.outputBin, printer.outputBins)],
-    ["multiple-document-handling", ticket.uncollated === true && ticket.copies > 1 && lacks("uncollated", collations)],
+    [
+      "multiple-document-handling",
+      ticket.uncollated === true && ticket.copies > 1 && lacks("uncollated", collations),
+    ],
   ];
   return checks.filter(([, isMissing]) => isMissing).map(([feature]) => feature);
 }

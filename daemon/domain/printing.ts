@@ -57,7 +57,9 @@ export interface Capabilities extends OptionCapabilities, FormatCapabilities {
   /** Resolutions for PCLm, and the lines in each of its strips. */
   readonly pclm?: { readonly dpi: readonly number[]; readonly stripHeight?: number };
   /** Orientation of the back of a sheet in a raster; absent: as the front. */
-  readonly backs?: Partial<Readonly<Record<"image/pwg-raster" | "image/urf" | "application/PCLm", SheetBack>>>;
+  readonly backs?: Partial<
+    Readonly<Record<"image/pwg-raster" | "image/urf" | "application/PCLm", SheetBack>>
+  >;
   /** A print server (CUPS): its count is of what it passed on, never of what came out. */
   readonly passesOn?: true;
   /** 0: it takes documents and never said a word, so this is what is believed of it. */
@@ -66,7 +68,9 @@ export interface Capabilities extends OptionCapabilities, FormatCapabilities {
 
 /** Finishing that all of these printers offer. */
 export const finishingsOf = (able: readonly (Capabilities | undefined)[]): readonly Finishing[] =>
-  finishings.filter((finishing) => able.some((each) => missingOptions({ copies: 1, finishing }, each ?? {}).length === 0));
+  finishings.filter((finishing) =>
+    able.some((each) => missingOptions({ copies: 1, finishing }, each ?? {}).length === 0),
+  );
 
 /** PWG 5102.4, sheet-back; Apple's DM1, 2, 3 and 4. */
 export type SheetBack = "normal" | "flipped" | "rotated" | "manual-tumble";
@@ -156,17 +160,21 @@ export interface OpeningHours {
 export const displayName = ({ name, title }: Pick<Printer, "name" | "title">): string => title ?? name;
 
 /** Way in which a printer counts pages: `none` if it counts nothing, undefined if that is not known. */
-export const countingOf = (printer: Pick<Printer, "evidence" | "countsNothing"> | undefined): CountingProfile | undefined =>
-  printer?.countsNothing ? "none" : printer?.evidence;
+export const countingOf = (
+  printer: Pick<Printer, "evidence" | "countsNothing"> | undefined,
+): CountingProfile | undefined => (printer?.countsNothing ? "none" : printer?.evidence);
 
 /** Says whether two names may mean one model: a printer's port, its SNMP agent and IPP each write it their own way. */
 export function isSameModel(first: string, second: string): boolean {
-  const [one = "", other = ""] = [first, second].map((name) => name.toLowerCase().replaceAll(/[^a-z0-9]/g, ""));
+  const [one = "", other = ""] = [first, second].map((name) =>
+    name.toLowerCase().replaceAll(/[^a-z0-9]/g, ""),
+  );
   return one.includes(other) || other.includes(one);
 }
 
 /** Printers at one host are one device with one counter; "" where there is none. */
-export const deviceOf = ({ uri }: Pick<Printer, "uri">): string => (URL.canParse(uri) ? new URL(uri).hostname.toLowerCase() : "");
+export const deviceOf = ({ uri }: Pick<Printer, "uri">): string =>
+  URL.canParse(uri) ? new URL(uri).hostname.toLowerCase() : "";
 
 /** direct: prints at once; pull: waits for a card at any of its printers; tracked: recorded, never held. */
 export type QueueMode = "direct" | "pull" | "tracked";
@@ -211,8 +219,10 @@ export interface Queue {
 export const personalName = (queue: string, login: string): string => `${queue} (${login})`;
 
 /** Says whether a queue's pause holds a job back: it does for jobs that came since it began. */
-export const isPaused = ({ pausedSince = false }: Queue, { createdAt }: { readonly createdAt: number }): boolean =>
-  pausedSince !== false && createdAt >= pausedSince;
+export const isPaused = (
+  { pausedSince = false }: Queue,
+  { createdAt }: { readonly createdAt: number },
+): boolean => pausedSince !== false && createdAt >= pausedSince;
 
 export interface Terminal {
   readonly name: TerminalName;
@@ -258,7 +268,11 @@ export const neverAsked: Capabilities = {
 /**
  * Features of a ticket that the printer lacks; empty when it has all. A capability that an older record does not mention counts as missing.
  */
-export function lacking(ticket: Ticket, format: string, printer: Capabilities = neverAsked): readonly Feature[] {
+export function lacking(
+  ticket: Ticket,
+  format: string,
+  printer: Capabilities = neverAsked,
+): readonly Feature[] {
   const able = forFormat(printer, format);
   const lacks: readonly [feature: Feature, lacking: boolean][] = [
     ["document-format", !able.formats.includes(format)],
@@ -270,7 +284,10 @@ export function lacking(ticket: Ticket, format: string, printer: Capabilities = 
     ["page-ranges", ticket.pageRanges !== undefined && !choosesPages(ticket, able)],
     ["media", ticket.media !== undefined && !able.media.includes(ticket.media)],
   ];
-  return [...lacks.filter(([, lacking]) => lacking).map(([feature]) => feature), ...missingOptions(ticket, able)];
+  return [
+    ...lacks.filter(([, lacking]) => lacking).map(([feature]) => feature),
+    ...missingOptions(ticket, able),
+  ];
 }
 
 /** CUPS takes page-ranges for the sides that number-up leaves, not for the document's pages. */
@@ -293,14 +310,18 @@ export function asTold(ticket: Ticket, facts: PackedFacts, able: Capabilities = 
   const pages = pagesOf(facts, ticket);
   // A tray gives the paper that it holds, and the job is priced as that.
   const inTray = paperInTray(ticket, able);
-  const media = (asked === undefined ? inTray.media : undefined) ?? loadedInstead(mediaTold(asked, pages, facts, able), pages, able);
+  const media =
+    (asked === undefined ? inTray.media : undefined) ??
+    loadedInstead(mediaTold(asked, pages, facts, able), pages, able);
   const wantsColor = ticket.color === "color" && pages.some(({ color }) => color);
   return {
     ...rest,
     ...defined({ media, paperType: ticket.paperType ?? inTray.paperType }),
     ...(uncollated && hasOrderOfCopies(ticket, facts) ? { uncollated } : {}),
     ...(able.color || wantsColor ? {} : { color: "monochrome" }),
-    ...(able.duplex || (impressionsInCopy(facts, ticket) > 1 && facts.ownSides !== ticket.sides) ? {} : { sides: "one-sided" }),
+    ...(able.duplex || (impressionsInCopy(facts, ticket) > 1 && facts.ownSides !== ticket.sides)
+      ? {}
+      : { sides: "one-sided" }),
   };
 }
 
@@ -334,7 +355,8 @@ export function leftOut(
   format: DocumentFormat = "application/pdf",
 ): readonly OmittedOption[] {
   const instead = asTold(ticket, facts, able);
-  const [wanted, told] = [tallyOfCopy(facts, ticket), tallyOfCopy(facts, instead)];
+  const wanted = tallyOfCopy(facts, ticket);
+  const told = tallyOfCopy(facts, instead);
   const color = wanted.some((each) => each.color) && !told.some((each) => each.color);
   return [
     ...(color ? (["color"] as const) : []),
@@ -344,16 +366,25 @@ export function leftOut(
 }
 
 /** `ticket`: with the paper that the printer is told. */
-function layoutLeftOut(ticket: Ticket, facts: PackedFacts, able: Capabilities, format: DocumentFormat): readonly OmittedOption[] {
+function layoutLeftOut(
+  ticket: Ticket,
+  facts: PackedFacts,
+  able: Capabilities,
+  format: DocumentFormat,
+): readonly OmittedOption[] {
   const { orientation = "portrait", scaling = "auto-fit" } = ticket;
   const rasters: readonly string[] = ["image/urf", "image/pwg-raster"];
   // The client has turned and scaled the pages of a raster already.
   const isRaster = rasters.includes(format);
   // Pages that the box draws for a printer are not turned, and are fitted where they are not of the paper's size.
   const isDrawnThere = able.formats.includes(printedAs(format)) || able.formats.includes("application/pdf");
-  const hasPaperSize = pagesOf(facts, ticket).every(({ size }) => size !== "other" && size === (mediaSize(ticket.media) ?? size));
+  const hasPaperSize = pagesOf(facts, ticket).every(
+    ({ size }) => size !== "other" && size === (mediaSize(ticket.media) ?? size),
+  );
   const turns = orientation === "portrait" || (isDrawnThere && able.orientations?.includes(orientation));
-  const scales = scaling === "auto-fit" || (isDrawnThere ? able.scalings?.includes(scaling) : scaling === "fit" || hasPaperSize);
+  const scales =
+    scaling === "auto-fit" ||
+    (isDrawnThere ? able.scalings?.includes(scaling) : scaling === "fit" || hasPaperSize);
   // The box makes the copies of a raster itself, one after the other.
   const getsRaster = isRaster || (!isDrawnThere && able.formats.some((each) => rasters.includes(each)));
   const makesCopies = able.copies > 1 && !getsRaster && hasOrderOfCopies(ticket, facts);
@@ -365,7 +396,11 @@ function layoutLeftOut(ticket: Ticket, facts: PackedFacts, able: Capabilities, f
   ];
 }
 
-function paperLeftOut(asked: string | undefined, wanted: Tally, told: string | undefined): readonly OmittedOption[] {
+function paperLeftOut(
+  asked: string | undefined,
+  wanted: Tally,
+  told: string | undefined,
+): readonly OmittedOption[] {
   if (told === undefined || told === asked) return [];
   const size = mediaSize(told);
   if (wanted.every((each) => each.size === size && size !== "other")) return [];
@@ -377,7 +412,11 @@ function paperLeftOut(asked: string | undefined, wanted: Tally, told: string | u
  * Loaded paper for A4 and Letter, which replace each other: a printer that is asked for the missing one waits for it, and so do all jobs
  * behind it. Other sizes are not exchanged.
  */
-function loadedInstead(told: string | undefined, pages: Tally, { media, mediaReady }: Capabilities): string | undefined {
+function loadedInstead(
+  told: string | undefined,
+  pages: Tally,
+  { media, mediaReady }: Capabilities,
+): string | undefined {
   const ready = mediaReady?.filter((each) => media.includes(each)) ?? [];
   const [own, another] = new Set(pages.map(({ size }) => size));
   const size = told === undefined && another === undefined ? own : mediaSize(told);
@@ -390,9 +429,16 @@ function loadedInstead(told: string | undefined, pages: Tally, { media, mediaRea
  * A medium that the printer does not announce is left away where the pages have that size already, for then nothing changes; another that was asked for by name is
  * lacking there.
  */
-function mediaTold(asked: string | undefined, pages: Tally, { odd }: PackedFacts, able: Capabilities): string | undefined {
+function mediaTold(
+  asked: string | undefined,
+  pages: Tally,
+  { odd }: PackedFacts,
+  able: Capabilities,
+): string | undefined {
   const instead = paperInstead(pages, odd, able);
   if (asked === undefined) return instead;
   const size = mediaSize(asked);
-  return !able.media.includes(asked) && instead === undefined && pages.every((page) => page.size === size) ? undefined : asked;
+  return !able.media.includes(asked) && instead === undefined && pages.every((page) => page.size === size)
+    ? undefined
+    : asked;
 }

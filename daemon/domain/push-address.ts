@@ -9,7 +9,13 @@ export interface PushAddress {
 }
 
 /** Push services of Chrome, Chromium as distributions build it, Firefox, Safari and Edge. A box sends nowhere else, whatever a page says. */
-const services = ["fcm.googleapis.com", "jmt17.google.com", "push.services.mozilla.com", "push.apple.com", "notify.windows.com"] as const;
+const services = [
+  "fcm.googleapis.com",
+  "jmt17.google.com",
+  "push.services.mozilla.com",
+  "push.apple.com",
+  "notify.windows.com",
+] as const;
 
 /** `url`: `https://fcm.googleapis.com/fcm/send/…` */
 export function isPushService(url: string): boolean {

@@ -11,7 +11,13 @@ export interface QueueDefaults {
 }
 
 /** Returns the ticket of a job whose sender chose nothing. A raw queue changes no byte, so its defaults would be priced and not printed. */
-export function defaultTicket({ defaults = {}, raw }: { readonly defaults?: QueueDefaults; readonly raw?: boolean }): Ticket {
+export function defaultTicket({
+  defaults = {},
+  raw,
+}: {
+  readonly defaults?: QueueDefaults;
+  readonly raw?: boolean;
+}): Ticket {
   if (raw) return plainTicket;
   const { color, sides, options = {} } = defaults;
   return withOptionValues({ ...plainTicket, ...defined({ color, sides }) }, options);

@@ -2,7 +2,12 @@
 import type { PrinterName } from "./ids.ts";
 
 /** Languages of drivers whose files a box counts. */
-export const driverLanguages = ["application/postscript", "application/pdf", "application/vnd.hp-PCL", "application/vnd.hp-PCLXL"] as const;
+export const driverLanguages = [
+  "application/postscript",
+  "application/pdf",
+  "application/vnd.hp-PCL",
+  "application/vnd.hp-PCLXL",
+] as const;
 
 /** Colour of a driver's printers: black only; colour; colour, and grey when they are told so. */
 export const driverColors = ["black", "color", "color-or-gray"] as const;

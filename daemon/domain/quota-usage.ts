@@ -81,7 +81,8 @@ export function addUse(usage: QuotaUsage, counted: CountedQuota, use: QuotaUse):
     for (const span of spans) {
       const first = firstDay(span, countedDay(counted, unitOf(measure)));
       const before = usedIn({ ...usage, periods }, span, first);
-      if (before) periods[span] = { ...before, first, [measure]: Math.max(0, before[measure] + use[measure]) };
+      if (before)
+        periods[span] = { ...before, first, [measure]: Math.max(0, before[measure] + use[measure]) };
     }
   }
   return { ...usage, periods };
@@ -95,8 +96,12 @@ export function forgetUse(usage: QuotaUsage, unit: QuotaUnit, span: Span, day: s
   for (const each of spans) {
     const period = periods[each];
     if (period === undefined || dayAfter(each, period.first) <= first) continue;
-    const rest = (measure: Measure): number => (period.first >= first ? 0 : Math.max(0, period[measure] - forgotten[measure]));
-    periods[each] = { ...period, ...mapUse((measure) => (unitOf(measure) === unit ? rest(measure) : period[measure])) };
+    const rest = (measure: Measure): number =>
+      period.first >= first ? 0 : Math.max(0, period[measure] - forgotten[measure]);
+    periods[each] = {
+      ...period,
+      ...mapUse((measure) => (unitOf(measure) === unit ? rest(measure) : period[measure])),
+    };
   }
   return { ...usage, periods };
 }

@@ -55,22 +55,34 @@ export const quotaAccount = ({ kind, name }: QuotaOwner, quota: QuotaUnit, first
   `${prefix}${kind}.${encodeURIComponent(plain(name).toWellFormed())}.${quota}.${first}` as AccountId;
 
 /** Unit, owner and first day in the id of a quota's account. */
-export function partsOfQuota(id: AccountId): { readonly owner: QuotaOwner; readonly unit: QuotaUnit; readonly first: string } | undefined {
+export function partsOfQuota(
+  id: AccountId,
+): { readonly owner: QuotaOwner; readonly unit: QuotaUnit; readonly first: string } | undefined {
   const [, kind, name, unit, first] = /^quota\.([a-z]+)\.(.*)\.([a-z]+)\.([\d-]+)$/.exec(id) ?? [];
   if (kind === undefined || name === undefined || unit === undefined || first === undefined) return undefined;
   return { owner: { kind, name: decodeURIComponent(name) } as QuotaOwner, unit: unit as QuotaUnit, first };
 }
 
 /** First days of the span that holds this time, and of the next one. */
-export function spanAt({ span, zone }: Pick<Quota, "span" | "zone">, at: number): { readonly first: string; readonly next: string } {
+export function spanAt(
+  { span, zone }: Pick<Quota, "span" | "zone">,
+  at: number,
+): { readonly first: string; readonly next: string } {
   const first = firstDay(span, dateAt(at, zone));
   return { first, next: dayAfter(span, first) };
 }
 
 /** Makes the account of a quota for one span, with the whole limit left. */
 export const openQuotaAccount = (id: AccountId, limit: number, next: string): QuotaAccount => ({
-  ...{ id, limited: true, balance: money(limit), reserved: zero, allowances: zero, overdraft: zero, n: 0 },
-  ...{ limit, next },
+  id,
+  limited: true,
+  balance: money(limit),
+  reserved: zero,
+  allowances: zero,
+  overdraft: zero,
+  n: 0,
+  limit,
+  next,
 });
 
 type QuotaTerms = Pick<QuotaAccount, "limit" | "sheets" | "source">;
@@ -79,15 +91,23 @@ type QuotaTerms = Pick<QuotaAccount, "limit" | "sheets" | "source">;
  * Terms of a limit in the span that ends before `next`. An account keeps its terms while its own quota changes for later spans; another
  * quota, another span and a change with `now` hold at once.
  */
-export function termsOf({ unit, limit, quota }: OwnLimit, next: string, account: QuotaAccount | undefined): QuotaTerms {
+export function termsOf(
+  { unit, limit, quota }: OwnLimit,
+  next: string,
+  account: QuotaAccount | undefined,
+): QuotaTerms {
   const { owner, immediate } = quota;
-  const source = { quota: `${owner.kind}/${plain(owner.name)}`, change: immediate ? `${immediate.at}/${immediate.limits[unit]}` : "" };
+  const source = {
+    quota: `${owner.kind}/${plain(owner.name)}`,
+    change: immediate ? `${immediate.at}/${immediate.limits[unit]}` : "",
+  };
   const terms = (size: number, { sheets }: Pick<Quota, "sheets">): QuotaTerms => ({
     limit: size,
     ...(sheets && unit === "pages" ? { sheets } : {}),
     source,
   });
-  if (quota.now || account?.next !== next || (account.source && account.source.quota !== source.quota)) return terms(limit, quota);
+  if (quota.now || account?.next !== next || (account.source && account.source.quota !== source.quota))
+    return terms(limit, quota);
   if (account.source?.change === source.change) return terms(account.limit, account);
   if (immediate) return terms(immediate.limits[unit] ?? limit, immediate);
   // An earlier version did not record the source. A person may have changed groups since; a department has had only this quota.
@@ -95,11 +115,18 @@ export function termsOf({ unit, limit, quota }: OwnLimit, next: string, account:
 }
 
 /** The terms that hold at once after a change of a quota. */
-export function immediateTerms(before: Quota | undefined, after: Quota, at: number): NonNullable<Quota["immediate"]> {
+export function immediateTerms(
+  before: Quota | undefined,
+  after: Quota,
+  at: number,
+): NonNullable<Quota["immediate"]> {
   const sheetsOf = ({ sheets }: Pick<Quota, "sheets">): Pick<Quota, "sheets"> => (sheets ? { sheets } : {});
-  if (!before || after.now || before.span !== after.span) return { limits: after.limits, ...sheetsOf(after), at };
+  if (!before || after.now || before.span !== after.span)
+    return { limits: after.limits, ...sheetsOf(after), at };
   const kept = before.immediate ?? { limits: before.limits, ...sheetsOf(before), at };
-  const limits = Object.fromEntries(limitsIn(after).map(({ unit, limit }) => [unit, kept.limits[unit] ?? limit]));
+  const limits = Object.fromEntries(
+    limitsIn(after).map(({ unit, limit }) => [unit, kept.limits[unit] ?? limit]),
+  );
   // A limit of pages that is new counts sides or sheets as it says, whatever an earlier one did.
   return { at: kept.at, limits, ...sheetsOf(kept.limits.pages === undefined ? after : kept) };
 }
@@ -113,7 +140,10 @@ export interface PrintUse {
 }
 
 /** Part of a print that counts in a quota. */
-export const usedOf = (unit: QuotaUnit | "sheets", { impressions, impressionsColor, sheets, total }: PrintUse): Money =>
+export const usedOf = (
+  unit: QuotaUnit | "sheets",
+  { impressions, impressionsColor, sheets, total }: PrintUse,
+): Money =>
   unit === "amount" ? total : money({ pages: impressions, color: impressionsColor, sheets }[unit]);
 
 /** A limit of one person, from their own quota or from one of their groups. */
@@ -143,13 +173,17 @@ export function limitsOf(own: Quota | undefined, groups: readonly Quota[]): read
   if (own) return limitsIn(own);
   const limits = quotaUnits.flatMap((unit) => {
     const named = groups.filter(({ limits }) => limits[unit] !== undefined);
-    const [best] = named.toSorted((a, b) => (b.limits[unit] ?? 0) / daysIn[b.span] - (a.limits[unit] ?? 0) / daysIn[a.span]);
+    const [best] = named.toSorted(
+      (a, b) => (b.limits[unit] ?? 0) / daysIn[b.span] - (a.limits[unit] ?? 0) / daysIn[a.span],
+    );
     const limit = best?.limits[unit];
     return best && limit !== undefined ? [{ unit, limit, quota: best }] : [];
   });
   // One midnight counts for all limits of a person.
   const zone = limits[0]?.quota.zone ?? "UTC";
-  return limits.map((each) => (each.quota.zone === zone ? each : { ...each, quota: { ...each.quota, zone } }));
+  return limits.map((each) =>
+    each.quota.zone === zone ? each : { ...each, quota: { ...each.quota, zone } },
+  );
 }
 
 /** Lists the limits of a quota, one for each unit that it limits. */
@@ -163,7 +197,10 @@ export const limitsIn = (quota: Quota): readonly OwnLimit[] =>
 const pagesLent = { least: 10, most: 100, share: 250 } as const;
 
 /** Amount to lend to a box that holds `there`, while `free` is lent to none. */
-export function quotaGrantOf({ id }: Pick<Account, "id">, { free, there }: { readonly free: number; readonly there: number }): Money {
+export function quotaGrantOf(
+  { id }: Pick<Account, "id">,
+  { free, there }: { readonly free: number; readonly there: number },
+): Money {
   const isMoney = partsOfQuota(id)?.unit === "amount";
   const [least, most] = isMoney ? [moneyUnit, 5 * moneyUnit] : [pagesLent.least, pagesLent.most];
   const target = Math.max(least, Math.min(most, share(money(free + there), pagesLent.share)));

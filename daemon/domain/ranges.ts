@@ -19,7 +19,12 @@ export function parseRanges(text: string): Ranges | undefined {
   for (const part of parts) {
     const found = /^(\d{1,6})?\s*([-–]?)\s*(\d{1,6})?$/.exec(part);
     const [, from, dash, to] = found ?? [];
-    if (!found || (from === undefined && to === undefined) || (dash === "" && from !== undefined && to !== undefined)) return undefined;
+    if (
+      !found ||
+      (from === undefined && to === undefined) ||
+      (dash === "" && from !== undefined && to !== undefined)
+    )
+      return undefined;
     const first = Number(from ?? (dash === "" ? to : 1));
     const last = to !== undefined ? Number(to) : dash === "" ? first : highest;
     if (first < 1 || last < first) return undefined;

@@ -5,7 +5,8 @@ import type { Capabilities, SheetBack } from "./printing.ts";
 /** The two formats that the box reads and writes itself. */
 export type RasterFormat = "image/pwg-raster" | "image/urf";
 
-export const isRaster = (format: string): format is RasterFormat => format === "image/pwg-raster" || format === "image/urf";
+export const isRaster = (format: string): format is RasterFormat =>
+  format === "image/pwg-raster" || format === "image/urf";
 
 /** Pixel types that the box writes, by IPP's keywords. */
 export type RasterType = "sgray_8" | "black_8" | "black_1" | "srgb_8" | "rgb_8" | "adobe-rgb_8";
@@ -34,7 +35,11 @@ function supportFor(format: string, printer: Capabilities): RasterSupport {
 }
 
 /** Chooses the pixel type for a printer; undefined where it takes none that the box can write. */
-export function chooseType(format: RasterFormat, printer: Capabilities, isGray: boolean): RasterType | undefined {
+export function chooseType(
+  format: RasterFormat,
+  printer: Capabilities,
+  isGray: boolean,
+): RasterType | undefined {
   const { types } = supportFor(format, printer);
   return (isGray ? grayTypes : colorTypes).find((type) => types.length === 0 || types.includes(type));
 }
@@ -57,8 +62,12 @@ export const sheetBackFor = (format: string, printer: Capabilities): SheetBack =
 /** Says whether a printer describes its Apple raster, and leaves open what this job needs to know of its PWG raster. */
 export function prefersUrf(printer: Capabilities, sides: Sides): boolean {
   if (!printer.formats.includes("image/urf")) return false;
-  const hasOnlyUrfBack = printer.backs?.["image/pwg-raster"] === undefined && printer.backs?.["image/urf"] !== undefined;
-  return (printer.raster === undefined && printer.urfDpi !== undefined) || (sides !== "one-sided" && hasOnlyUrfBack);
+  const hasOnlyUrfBack =
+    printer.backs?.["image/pwg-raster"] === undefined && printer.backs?.["image/urf"] !== undefined;
+  return (
+    (printer.raster === undefined && printer.urfDpi !== undefined) ||
+    (sides !== "one-sided" && hasOnlyUrfBack)
+  );
 }
 
 /** Direction of a page's pixels and of its lines: 1 as on a front, -1 reversed. PWG's CrossFeedTransform and FeedTransform. */
@@ -74,7 +83,8 @@ const backTransforms: Readonly<Record<SheetBack, Readonly<Partial<Record<Sides, 
 };
 
 /** Returns the transform of every second side of a job. */
-export const backTransform = (back: SheetBack, sides: Sides): Transform => backTransforms[back][sides] ?? upright;
+export const backTransform = (back: SheetBack, sides: Sides): Transform =>
+  backTransforms[back][sides] ?? upright;
 
 interface RasterJob {
   readonly sides: Sides;
@@ -82,12 +92,20 @@ interface RasterJob {
 }
 
 /** Says whether a printer prints this raster as the job is priced, without a change to its bytes. */
-export function fitsPrinter(raster: RasterFacts, format: RasterFormat, printer: Capabilities, { sides, isGray }: RasterJob): boolean {
+export function fitsPrinter(
+  raster: RasterFacts,
+  format: RasterFormat,
+  printer: Capabilities,
+  { sides, isGray }: RasterJob,
+): boolean {
   const { types, dpi } = supportFor(format, printer);
-  const hasUprightBacks = !raster.irregular && backTransform(sheetBackFor(format, printer), sides) === upright;
+  const hasUprightBacks =
+    !raster.irregular && backTransform(sheetBackFor(format, printer), sides) === upright;
   return (
     (dpi.length === 0 || (raster.dpi !== undefined && dpi.includes(raster.dpi))) &&
-    raster.types.every((type) => (types.length === 0 || types.includes(type)) && !(isGray && isColorType(type))) &&
+    raster.types.every(
+      (type) => (types.length === 0 || types.includes(type)) && !(isGray && isColorType(type)),
+    ) &&
     raster.sides === sides &&
     raster.copies === 1 &&
     hasUprightBacks

@@ -1,6 +1,13 @@
 // The size of a refund: money and pages of a job, whichever of them was asked for.
 import { defined } from "./defined.ts";
-import { type OrderId, type ReservationId, revenue, unreservedChargeOf, userAccount, type UserId } from "./ids.ts";
+import {
+  type OrderId,
+  type ReservationId,
+  revenue,
+  unreservedChargeOf,
+  userAccount,
+  type UserId,
+} from "./ids.ts";
 import type { JobRow, MoneyRow } from "./ledger.ts";
 import { type Money, money, rounded } from "./money.ts";
 import type { QuotaUse } from "./quota-usage.ts";
@@ -50,7 +57,10 @@ export interface RefundedPages {
 }
 
 /** Pages of a refund. Without `pages` they are the share of `amount` in the price; without `colorPages` their share. Both round down. */
-export function refundedPages(whole: Refundable, request: { readonly amount: number } & Partial<RefundedPages>): RefundedPages {
+export function refundedPages(
+  whole: Refundable,
+  request: { readonly amount: number } & Partial<RefundedPages>,
+): RefundedPages {
   const pages = request.pages ?? shareOf(whole.pages, request.amount, whole.paid);
   return { pages, colorPages: request.colorPages ?? shareOf(whole.colorPages, pages, whole.pages) };
 }
@@ -60,12 +70,19 @@ export function priceOfPages(rows: ChargeRows, whole: Refundable, pages: number,
   const { paid } = whole;
   const monoPages = whole.pages - whole.colorPages;
   const cost = (color: boolean): bigint =>
-    BigInt((rows.charge?.lines ?? []).reduce((sum, line) => sum + (line.impressions > 0 && line.color === color ? line.amount : 0), 0));
+    BigInt(
+      (rows.charge?.lines ?? []).reduce(
+        (sum, line) => sum + (line.impressions > 0 && line.color === color ? line.amount : 0),
+        0,
+      ),
+    );
   const total = cost(true) + cost(false);
   if (pages >= whole.pages) return paid;
   if (colorPages === undefined || monoPages === 0 || whole.colorPages === 0 || total <= 0n)
     return rounded(BigInt(paid) * BigInt(pages), BigInt(whole.pages));
-  const weight = cost(true) * BigInt(colorPages * monoPages) + cost(false) * BigInt((pages - colorPages) * whole.colorPages);
+  const weight =
+    cost(true) * BigInt(colorPages * monoPages) +
+    cost(false) * BigInt((pages - colorPages) * whole.colorPages);
   return money(Math.min(paid, rounded(BigInt(paid) * weight, total * BigInt(monoPages * whole.colorPages))));
 }
 
@@ -76,7 +93,8 @@ export function refundedUse(
   whole: Refundable,
   refund: RefundedPages & { amount: number },
 ): QuotaUse {
-  const ofPages = (all: number): number => (refund.pages === 0 && whole.pages > 0 ? 0 : shareOf(all, refund.pages, whole.pages));
+  const ofPages = (all: number): number =>
+    refund.pages === 0 && whole.pages > 0 ? 0 : shareOf(all, refund.pages, whole.pages);
   const charged = charge?.legs.find(({ account }) => account === revenue)?.amount ?? 0;
   return {
     pages: ofPages(counted.pages),
@@ -88,4 +106,7 @@ export function refundedUse(
 
 /** Department and activity of a charge, which its refund keeps whatever became of the person. */
 export const unitsOfCharge = ({ charge, ending }: ChargeRows): Pick<MoneyRow, "department" | "activity"> =>
-  defined({ department: charge ? charge.department : ending?.report?.department, activity: charge?.activity ?? ending?.activity });
+  defined({
+    department: charge ? charge.department : ending?.report?.department,
+    activity: charge?.activity ?? ending?.activity,
+  });

@@ -180,7 +180,8 @@ export interface Refusal {
 }
 
 /** Makes a refusal; `facts` fill in its sentence. */
-export const refuse = (code: RefusalCode, facts?: Refusal["with"]): Refusal => (facts ? { refused: code, with: facts } : { refused: code });
+export const refuse = (code: RefusalCode, facts?: Refusal["with"]): Refusal =>
+  facts ? { refused: code, with: facts } : { refused: code };
 
 /** Says whether an outcome is a refusal. */
 export const isRefusal = (value: unknown): value is Refusal =>

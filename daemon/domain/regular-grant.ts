@@ -36,7 +36,11 @@ export interface Entitlement {
 }
 
 /** Changes that are due on an account. One of a box that is cut off shows what was lent to it, and is left alone. */
-export function dueGrants(account: GrantedAccount, { plan, closed, keepsRecord }: Entitlement, now: number): readonly GrantStep[] {
+export function dueGrants(
+  account: GrantedAccount,
+  { plan, closed, keepsRecord }: Entitlement,
+  now: number,
+): readonly GrantStep[] {
   if (account.lent || (plan === undefined && account.granted === undefined)) return [];
   const ended = endGrants(account, (grant) => closed || hasEnded(grant, now));
   const steps: GrantStep[] = ended === account ? [] : [{ before: account, after: ended }];
@@ -61,7 +65,11 @@ function followPlan(account: GrantedAccount, terms: GrantTerms, today: string): 
   const due = grantOf(terms, amountDue(terms, earlier, period), today);
   // A grant that begins or changes in the middle of a period stands for the days that are left of it.
   const from = account.nextGrant === period.from ? period.from : today;
-  const regular: RegularGrants = { terms, earlier, ...(due.amount > 0 ? { current: { ...period, from, amount: due.amount } } : {}) };
+  const regular: RegularGrants = {
+    terms,
+    earlier,
+    ...(due.amount > 0 ? { current: { ...period, from, amount: due.amount } } : {}),
+  };
 
   // Grants with one end need one row, for their difference.
   const common = unspent && endTogether(unspent, due) ? Math.min(unspent.amount, due.amount) : 0;
@@ -146,7 +154,12 @@ const grantOf = (terms: GrantTerms, amount: Money, day: string): Grant => ({
   zone: terms.zone,
 });
 
-const termsOf = ({ amount, span, zone, adds }: GrantTerms): GrantTerms => ({ amount, span, zone, ...defined({ adds }) });
+const termsOf = ({ amount, span, zone, adds }: GrantTerms): GrantTerms => ({
+  amount,
+  span,
+  zone,
+  ...defined({ adds }),
+});
 
 const areEqual = (a: GrantTerms, b: GrantTerms): boolean =>
   a.amount === b.amount && a.span === b.span && a.zone === b.zone && a.adds === b.adds;

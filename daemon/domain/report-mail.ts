@@ -7,7 +7,13 @@ export const mailSpans = ["day", "week", "month"] as const;
 export type MailSpan = (typeof mailSpans)[number];
 
 /** Heads of departments are chosen by themselves: each gets the own department. */
-export const mailedRoles = ["administrator", "operator", "cashier", "technician", "auditor"] as const satisfies readonly Role[];
+export const mailedRoles = [
+  "administrator",
+  "operator",
+  "cashier",
+  "technician",
+  "auditor",
+] as const satisfies readonly Role[];
 
 export interface ReportMail {
   readonly id: string;
@@ -39,11 +45,15 @@ export interface ReportMail {
 const sendingMs = 10 * 60_000;
 
 /** Says whether the period that begins on this day is still to be mailed. */
-export const isToSend = ({ sent, sending }: Pick<ReportMail, "sent" | "sending">, first: string, now: number): boolean =>
-  sent < first || (sent === first && sending !== undefined && now - sending.at >= sendingMs);
+export const isToSend = (
+  { sent, sending }: Pick<ReportMail, "sent" | "sending">,
+  first: string,
+  now: number,
+): boolean => sent < first || (sent === first && sending !== undefined && now - sending.at >= sendingMs);
 
 /** First day of the last period that is over. */
-export const lastEnded = (span: MailSpan, at: number, zone: string): string => firstBefore(span, firstDay(span, dateAt(at, zone)));
+export const lastEnded = (span: MailSpan, at: number, zone: string): string =>
+  firstBefore(span, firstDay(span, dateAt(at, zone)));
 
 /** Last day of the period that begins on this day. */
 export const lastDay = (span: MailSpan, first: string): string => firstBefore("day", dayAfter(span, first));

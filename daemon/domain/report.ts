@@ -5,7 +5,9 @@ export const reportKeys = ["department", "user", "printer", "activity", "group",
 export type ReportKey = (typeof reportKeys)[number];
 
 /** Facts that lead from a line of a report to its jobs. "": none. */
-export type JobFacts = Readonly<Partial<Record<"group" | "department" | "activity" | "format" | "source", string>>>;
+export type JobFacts = Readonly<
+  Partial<Record<"group" | "department" | "activity" | "format" | "source", string>>
+>;
 
 export interface ReportSums {
   /** Jobs of which something came out. */
@@ -36,12 +38,27 @@ export interface ReportSums {
 }
 
 export const noSums: ReportSums = {
-  ...{ jobs: 0, mono: 0, color: 0, a4: 0, twoSided: 0, sheets: 0, copies: 0, scans: 0, charged: 0, unprinted: 0 },
-  ...{ savedNotReleased: 0, savedBlack: 0, savedTwoSided: 0, savedCheaper: 0, savedSheets: 0, declined: 0 },
+  jobs: 0,
+  mono: 0,
+  color: 0,
+  a4: 0,
+  twoSided: 0,
+  sheets: 0,
+  copies: 0,
+  scans: 0,
+  charged: 0,
+  unprinted: 0,
+  savedNotReleased: 0,
+  savedBlack: 0,
+  savedTwoSided: 0,
+  savedCheaper: 0,
+  savedSheets: 0,
+  declined: 0,
 };
 
 /** Money saved by all causes together. */
-export const savedBy = (sums: ReportSums): number => sums.savedNotReleased + sums.savedBlack + sums.savedTwoSided + sums.savedCheaper;
+export const savedBy = (sums: ReportSums): number =>
+  sums.savedNotReleased + sums.savedBlack + sums.savedTwoSided + sums.savedCheaper;
 
 /** Pages in black and in colour together. */
 export const pagesOf = ({ mono, color }: Pick<ReportSums, "mono" | "color">): number => mono + color;
@@ -109,8 +126,18 @@ export interface TransactionsQuery extends Pick<SumsQuery, "from" | "to" | "user
 
 /** Reports about jobs, and those about money. */
 export const jobReports = [
-  ...(["departments", "users", "printers", "activities", "groups", "formats", "sources"] as const),
-  ...(["comparison", "largest-users", "rarely-used", "savings", "environment"] as const),
+  "departments",
+  "users",
+  "printers",
+  "activities",
+  "groups",
+  "formats",
+  "sources",
+  "comparison",
+  "largest-users",
+  "rarely-used",
+  "savings",
+  "environment",
 ] as const;
 export type JobReportName = (typeof jobReports)[number];
 /** About printers and boxes: they hold nothing about people. */
@@ -123,9 +150,11 @@ export type ReportName = (typeof reportNames)[number];
 export const mailedReports = [...jobReports, "transactions", ...deviceReports] as const;
 
 /** Says whether a report sums jobs. */
-export const isJobReport = (name: ReportName): name is JobReportName => jobReports.some((each) => each === name);
+export const isJobReport = (name: ReportName): name is JobReportName =>
+  jobReports.some((each) => each === name);
 /** Says whether a report is about printers and boxes. */
-export const isDeviceReport = (name: ReportName): name is DeviceReportName => deviceReports.some((each) => each === name);
+export const isDeviceReport = (name: ReportName): name is DeviceReportName =>
+  deviceReports.some((each) => each === name);
 
 export const reportFormats = ["csv", "xlsx", "pdf"] as const;
 export type ReportFormat = (typeof reportFormats)[number];

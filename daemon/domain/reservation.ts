@@ -1,7 +1,14 @@
 // A reservation: money set aside for one release, with the prices at that time. The charge is calculated from these, never from today's
 // list.
 import type { PackedFacts, Ticket } from "./document.ts";
-import { type AccountId, type BoxId, type JobId, type PrinterName, type ReservationId, reservationId } from "./ids.ts";
+import {
+  type AccountId,
+  type BoxId,
+  type JobId,
+  type PrinterName,
+  type ReservationId,
+  reservationId,
+} from "./ids.ts";
 import type { Actor } from "./ledger.ts";
 import type { Money } from "./money.ts";
 import type { OriginalPlan } from "./original.ts";

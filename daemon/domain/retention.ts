@@ -25,7 +25,8 @@ export const longestRetention = 36_525;
 export const shortestStay = 90;
 
 /** Days for which the record of a closed person without money stays: as long as the history of jobs names them. */
-export const daysOfLeavers = ({ history }: Pick<Retention, "history">): number => Math.max(history, shortestStay);
+export const daysOfLeavers = ({ history }: Pick<Retention, "history">): number =>
+  Math.max(history, shortestStay);
 
 const dayMs = 24 * 60 * 60_000;
 /** Time so many days of 24 hours before `now`, ms since 1970. */

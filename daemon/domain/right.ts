@@ -51,11 +51,19 @@ export interface GroupedPrinter {
 }
 
 /** One yes among the groups of a person is enough. `printer` absent: what holds everywhere. */
-export function judgeRight(rights: Rights, groups: readonly string[], wanted: PrinterFunction, printer?: GroupedPrinter): RightVerdict {
+export function judgeRight(
+  rights: Rights,
+  groups: readonly string[],
+  wanted: PrinterFunction,
+  printer?: GroupedPrinter,
+): RightVerdict {
   const theirs = new Set(groups.map(plain));
   const named = Object.keys(rights).filter((group) => group !== everybody && theirs.has(plain(group)));
   const rows = named.length > 0 ? named : Object.hasOwn(rights, everybody) ? [everybody] : [];
-  const ticks = rows.map((group) => ({ group, allowed: tickOf(rights[group] ?? { all: {} }, wanted, printer) }));
+  const ticks = rows.map((group) => ({
+    group,
+    allowed: tickOf(rights[group] ?? { all: {} }, wanted, printer),
+  }));
   const yes = ticks.find(({ allowed }) => allowed === true);
   if (yes) return { allowed: true, group: yes.group };
   const no = ticks.find(({ allowed }) => allowed === false);
@@ -63,18 +71,29 @@ export function judgeRight(rights: Rights, groups: readonly string[], wanted: Pr
 }
 
 /** Says whether a person may have back the colours that a rule took away: a tick of one of their groups says so. */
-export function keepsColor(rights: Rights, groups: readonly string[] = [], printer?: GroupedPrinter): boolean {
+export function keepsColor(
+  rights: Rights,
+  groups: readonly string[] = [],
+  printer?: GroupedPrinter,
+): boolean {
   const { allowed, group } = judgeRight(rights, groups, "print-color", printer);
   return allowed && group !== undefined;
 }
 
 /** The nearest tick counts: that of the printer, of its groups, of all printers. One yes among its groups is enough. */
-function tickOf({ all, printers, printerGroups }: GroupRights, wanted: PrinterFunction, printer?: GroupedPrinter): boolean | undefined {
+function tickOf(
+  { all, printers, printerGroups }: GroupRights,
+  wanted: PrinterFunction,
+  printer?: GroupedPrinter,
+): boolean | undefined {
   const own = printer && ownTick(printers, printer.name, wanted);
   if (own !== undefined) return own;
   const ticks = printerGroups && printer?.groups?.map((group) => ownTick(printerGroups, group, wanted));
   return ticks?.includes(true) ? true : ticks?.includes(false) ? false : all[wanted];
 }
 
-const ownTick = (ticks: Readonly<Record<string, Ticks>> = {}, name: string, wanted: PrinterFunction): boolean | undefined =>
-  Object.hasOwn(ticks, name) ? ticks[name]?.[wanted] : undefined;
+const ownTick = (
+  ticks: Readonly<Record<string, Ticks>> = {},
+  name: string,
+  wanted: PrinterFunction,
+): boolean | undefined => (Object.hasOwn(ticks, name) ? ticks[name]?.[wanted] : undefined);

@@ -5,7 +5,15 @@ import { localTime } from "./hours.ts";
 import type { PrinterName } from "./ids.ts";
 import type { JobReport, JobRow } from "./ledger.ts";
 import { type PriceProfile, pricesFor, quote } from "./price.ts";
-import { inBlack, onBothSides, type Rule, type RuledJob, type RuleOutcome, type RulePrinter, runRules } from "./rule.ts";
+import {
+  inBlack,
+  onBothSides,
+  type Rule,
+  type RuledJob,
+  type RuleOutcome,
+  type RulePrinter,
+  runRules,
+} from "./rule.ts";
 import { type Saving, savingOf, type Savings } from "./saving.ts";
 
 /** Savings of each rule that changed the ticket, on what those before it left. */
@@ -17,7 +25,10 @@ export function savingsOf({ applied }: RuleOutcome, asked: Ticket, priced: RuleP
     const before = priced(ticket);
     ticket = action.do === "black" ? inBlack(ticket) : onBothSides(ticket);
     const after = priced(ticket);
-    const sides = action.do === "black" ? before.impressionsColor - after.impressionsColor : 2 * (before.sheets - after.sheets);
+    const sides =
+      action.do === "black"
+        ? before.impressionsColor - after.impressionsColor
+        : 2 * (before.sheets - after.sheets);
     const saving = savingOf(before, after, sides);
     if (saving) savings[action.do] = saving;
   }
@@ -48,17 +59,23 @@ export interface RuleTrial {
 const mostNamed = 20;
 
 /** Judges prints as they came out, at today's prices. Of those without facts for reports nothing is known. */
-export function tryRule({ rule: { off: _off, ...rule }, zone, prices }: TrialQuery, rows: Iterable<JobRow>): RuleTrial {
+export function tryRule(
+  { rule: { off: _off, ...rule }, zone, prices }: TrialQuery,
+  rows: Iterable<JobRow>,
+): RuleTrial {
   const saved = { amount: 0, sheets: 0 };
   const jobs: JobRow[] = [];
-  let [looked, touched] = [0, 0];
+  let looked = 0;
+  let touched = 0;
   for (const row of rows) {
     const { printer, report } = row;
     const profile = printer && prices[printer];
-    if (!printer || !report || !profile || row.impressions === 0 || (row.service ?? "print") !== "print") continue;
+    if (!printer || !report || !profile || row.impressions === 0 || (row.service ?? "print") !== "print")
+      continue;
     looked++;
     const job = printedJob(row, printer, report);
-    const pricedBy = (by: PriceProfile) => (ticket: Ticket) => quote(job.facts, ticket, pricesFor(by, row.at, job.groups));
+    const pricedBy = (by: PriceProfile) => (ticket: Ticket) =>
+      quote(job.facts, ticket, pricesFor(by, row.at, job.groups));
     const at = { priced: pricedBy(profile), can: () => true };
     const outcome = runRules([rule], job, localTime(row.at, zone), at);
     if (outcome.applied.length === 0) continue;
@@ -80,14 +97,22 @@ export function tryRule({ rule: { off: _off, ...rule }, zone, prices }: TrialQue
 }
 
 /** The print as a document that is sent once more: its sides are the pages. */
-function printedJob(row: JobRow, printer: PrinterName, { sides, twoSided, groups, department, format }: JobReport): RuledJob {
+function printedJob(
+  row: JobRow,
+  printer: PrinterName,
+  { sides, twoSided, groups, department, format }: JobReport,
+): RuledJob {
   const counts = Object.entries(sides).flatMap(([size, [mono, color]]) => [
     { size: size as keyof typeof sides, color: false, count: mono },
     { size: size as keyof typeof sides, color: true, count: color },
   ]);
   const facts: PackedFacts = { pages: packCounts(counts), copiesInside: 1, engine: "" };
   return {
-    ...{ title: row.title, queue: row.queue, printer, groups, facts },
+    title: row.title,
+    queue: row.queue,
+    printer,
+    groups,
+    facts,
     ticket: twoSided > 0 ? onBothSides(plainTicket) : plainTicket,
     ...defined({ login: row.login, department, format }),
   };

@@ -105,7 +105,12 @@ export interface RulePrinter {
 }
 
 /** Runs the rules. One that asks the printer for what it cannot do leaves the job as it is. */
-export function runRules(rules: readonly Rule[], job: RuledJob, time: LocalTime, { priced: price, can }: RulePrinter): RuleOutcome {
+export function runRules(
+  rules: readonly Rule[],
+  job: RuledJob,
+  time: LocalTime,
+  { priced: price, can }: RulePrinter,
+): RuleOutcome {
   let outcome: RuleOutcome = { ticket: job.ticket, applied: [] };
   // Priced once for each ticket: most rules change none.
   let last: { readonly ticket: Ticket; readonly quote: Quote } | undefined;
@@ -149,10 +154,21 @@ function act(before: RuleOutcome, action: RuleAction, printer: PrinterName): Rul
   }
 }
 
-function holds(when: RuleCondition, job: RuledJob, time: LocalTime, priced: (ticket: Ticket) => Quote): boolean {
+function holds(
+  when: RuleCondition,
+  job: RuledJob,
+  time: LocalTime,
+  priced: (ticket: Ticket) => Quote,
+): boolean {
   const isOne = (wanted: readonly string[] | undefined, ...own: readonly (string | undefined)[]): boolean =>
-    wanted === undefined || own.some((each) => each !== undefined && wanted.some((one) => plain(one) === plain(each)));
-  if (!isOne(when.groups, ...job.groups) || !isOne(when.departments, job.department) || !isOne(when.logins, job.login)) return false;
+    wanted === undefined ||
+    own.some((each) => each !== undefined && wanted.some((one) => plain(one) === plain(each)));
+  if (
+    !isOne(when.groups, ...job.groups) ||
+    !isOne(when.departments, job.department) ||
+    !isOne(when.logins, job.login)
+  )
+    return false;
   if (
     !isOne(when.queues, job.queue) ||
     !isOne(when.printers, job.printer) ||
@@ -162,7 +178,12 @@ function holds(when: RuleCondition, job: RuledJob, time: LocalTime, priced: (tic
   if (when.hours && !isWithin(when.hours, time)) return false;
   if (when.twoSided !== undefined && when.twoSided === (job.ticket.sides === "one-sided")) return false;
   if (when.title !== undefined && !isLike(when.title, job.title)) return false;
-  if ([when.pagesOver, when.colorPagesOver, when.costOver, when.color, when.size].every((each) => each === undefined)) return true;
+  if (
+    [when.pagesOver, when.colorPagesOver, when.costOver, when.color, when.size].every(
+      (each) => each === undefined,
+    )
+  )
+    return true;
   const { impressions, impressionsColor, total, lines } = priced(job.ticket);
   return (
     impressions > (when.pagesOver ?? -1) &&
@@ -179,7 +200,8 @@ export function isLike(pattern: string, text: string): boolean {
   const found = plain(text);
   if (parts.length === 1) return found === parts[0];
   const [first = "", last = ""] = [parts.at(0), parts.at(-1)];
-  if (!found.startsWith(first) || !found.endsWith(last) || found.length < first.length + last.length) return false;
+  if (!found.startsWith(first) || !found.endsWith(last) || found.length < first.length + last.length)
+    return false;
   let from = first.length;
   const end = found.length - last.length;
   for (const part of parts.slice(1, -1)) {

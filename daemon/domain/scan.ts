@@ -53,7 +53,11 @@ const MB = 1_000_000;
 export const noScanning: Scanning = { scanners: [], to: "portal", mailBytes: 10 * MB };
 
 /** Column of the matrix of rights for each destination. */
-export const functionOf: Readonly<Record<ScanTarget, PrinterFunction>> = { portal: "scan-efile", mail: "scan-mail", folder: "scan-file" };
+export const functionOf: Readonly<Record<ScanTarget, PrinterFunction>> = {
+  portal: "scan-efile",
+  mail: "scan-mail",
+  folder: "scan-file",
+};
 
 /** Sizes of originals. `any`: all of the glass or the feeder, up to A3 and Ledger. */
 export const scanSizes = ["any", "a4", "a3", "letter", "legal"] as const;
@@ -108,14 +112,22 @@ export function targetsOf(
   printer?: GroupedPrinter,
 ): readonly ScanTarget[] {
   const isSetUp = (target: ScanTarget): boolean => target !== "folder" || scanning.folder !== undefined;
-  return scanTargets.filter((target) => isSetUp(target) && judgeRight(rights, groups, functionOf[target], printer).allowed);
+  return scanTargets.filter(
+    (target) => isSetUp(target) && judgeRight(rights, groups, functionOf[target], printer).allowed,
+  );
 }
 
 /** Destination of a scan whose owner chose none, among those that are allowed; undefined: their groups may not scan. */
-export function usualTarget(scanning: Scanning, allowed: readonly ScanTarget[], groups: readonly string[] = []): ScanTarget | undefined {
+export function usualTarget(
+  scanning: Scanning,
+  allowed: readonly ScanTarget[],
+  groups: readonly string[] = [],
+): ScanTarget | undefined {
   const theirs = new Set(groups.map(plain));
   const [, named] = Object.entries(scanning.groups ?? {}).find(([group]) => theirs.has(plain(group))) ?? [];
-  return [named, scanning.to].find((target) => target !== undefined && allowed.includes(target)) ?? allowed[0];
+  return (
+    [named, scanning.to].find((target) => target !== undefined && allowed.includes(target)) ?? allowed[0]
+  );
 }
 
 /** Folder of one person; undefined: their login cannot be the name of a folder. */
@@ -126,7 +138,11 @@ export function folderOf(
   if (path.includes("{login}") && !/^(?!\.+$)[^\\/:*?"<>|;\p{Cc}]{1,64}$/u.test(login)) return undefined;
   const [, server, port = "445", share, folder = ""] = folderPath.exec(path) ?? [];
   if (server === undefined) return undefined;
-  return { share: `//${server}/${share?.replaceAll("{login}", login)}`, port: Number(port), folder: folder.replaceAll("{login}", login) };
+  return {
+    share: `//${server}/${share?.replaceAll("{login}", login)}`,
+    port: Number(port),
+    folder: folder.replaceAll("{login}", login),
+  };
 }
 
 /** `//server/share`, where a port may follow the server, and folders below it. */

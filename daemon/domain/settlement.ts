@@ -3,7 +3,14 @@
 import { billedFacts, hasBlankBacks } from "./blank-backs.ts";
 import { defined } from "./defined.ts";
 import { copiesOf, sidesOf } from "./document.ts";
-import { type CountingProfile, type Evidence, type ExpectedPages, judge, type ReviewReason, type Verdict } from "./evidence.ts";
+import {
+  type CountingProfile,
+  type Evidence,
+  type ExpectedPages,
+  judge,
+  type ReviewReason,
+  type Verdict,
+} from "./evidence.ts";
 import type { AccountId } from "./ids.ts";
 import { type Money, money } from "./money.ts";
 import { maxExplainedCount } from "./overrun.ts";
@@ -48,21 +55,38 @@ export const isLockedPrint = ({ original, facts }: Reservation): boolean =>
   original !== undefined && facts.driver?.options?.includes("locked-print") === true;
 
 /** Count of a printer that got an original and reports more than it can explain. */
-function overrunOf(reservation: Reservation, { impressions, sheets }: Evidence, expected: ExpectedPages): number | undefined {
+function overrunOf(
+  reservation: Reservation,
+  { impressions, sheets }: Evidence,
+  expected: ExpectedPages,
+): number | undefined {
   const counted = impressions || sheets || 0;
   const isCounted = reservation.original !== undefined && !reservation.facts.original?.uncounted;
   return isCounted && counted > maxExplainedCount(expected) ? counted : undefined;
 }
 
 /** A locked print comes out later, and nothing counts an uncounted document: both are charged as the box counted them, unverified. */
-function verdictOf(reservation: Reservation, evidence: Evidence, counting: CountingProfile | undefined): Verdict {
+function verdictOf(
+  reservation: Reservation,
+  evidence: Evidence,
+  counting: CountingProfile | undefined,
+): Verdict {
   const expected = expectedPagesOf(reservation);
   const isUnverifiable = isLockedPrint(reservation) || reservation.facts.original?.uncounted;
-  if (isUnverifiable && evidence.sent && evidence.final === "completed" && overrunOf(reservation, evidence, expected) === undefined)
+  if (
+    isUnverifiable &&
+    evidence.sent &&
+    evidence.final === "completed" &&
+    overrunOf(reservation, evidence, expected) === undefined
+  )
     return { impressions: expected.impressions, verified: false, none: false };
   // Copies that the driver drew are one copy to the printer.
   const isOneCopy = expected.drawnBacks && reservation.ticket.copies === 1;
-  return judge(evidence, expected, isOneCopy && typeof counting === "object" ? { ...counting, perCopy: false } : counting);
+  return judge(
+    evidence,
+    expected,
+    isOneCopy && typeof counting === "object" ? { ...counting, perCopy: false } : counting,
+  );
 }
 
 /** Number of sides of A3 and larger paper. */
@@ -70,7 +94,11 @@ export const largeSidesOf = (lines: readonly PriceLine[]): number =>
   lines.reduce((sum, line) => sum + (isLarge(line.size) ? line.impressions : 0), 0);
 
 /** `counting`: of that printer. */
-export function settlementOf(reservation: Reservation, evidence: Evidence, counting: CountingProfile | undefined): Settlement {
+export function settlementOf(
+  reservation: Reservation,
+  evidence: Evidence,
+  counting: CountingProfile | undefined,
+): Settlement {
   const { facts, ticket } = reservation;
   const expected = expectedPagesOf(reservation);
   const { large = 0 } = expected;
@@ -79,16 +107,31 @@ export function settlementOf(reservation: Reservation, evidence: Evidence, count
   // cheapest.
   const orderKnown = expected.copies === 1 && (verdict.verified || large === 0);
   const priceOf = orderKnown ? quoteFirst : quoteCheapest;
-  const { total, lines, impressionsColor, sheets } = priceOf(facts, ticket, reservation.profile, verdict.impressions);
+  const { total, lines, impressionsColor, sheets } = priceOf(
+    facts,
+    ticket,
+    reservation.profile,
+    verdict.impressions,
+  );
   return {
     evidence,
     impressions: verdict.impressions,
     impressionsColor,
     sheets,
     lines,
-    charges: reservation.holds.map(({ account, amount }) => ({ account, amount: money(Math.min(amount, total)) })),
+    charges: reservation.holds.map(({ account, amount }) => ({
+      account,
+      amount: money(Math.min(amount, total)),
+    })),
     ...(reservation.quotas
-      ? { used: usedOfQuotas(reservation.quotas, { impressions: verdict.impressions, impressionsColor, sheets, total }) }
+      ? {
+          used: usedOfQuotas(reservation.quotas, {
+            impressions: verdict.impressions,
+            impressionsColor,
+            sheets,
+            total,
+          }),
+        }
       : {}),
     verified: verdict.verified && !facts.estimated,
     none: verdict.none,
@@ -99,4 +142,7 @@ export function settlementOf(reservation: Reservation, evidence: Evidence, count
 }
 
 const usedOfQuotas = (quotas: readonly QuotaHold[], use: PrintUse): NonNullable<Settlement["used"]> =>
-  quotas.map(({ account, amount, counts }) => ({ account, amount: money(Math.min(amount, usedOf(counts, use))) }));
+  quotas.map(({ account, amount, counts }) => ({
+    account,
+    amount: money(Math.min(amount, usedOf(counts, use))),
+  }));

@@ -8,6 +8,8 @@ export function percentages(counts: readonly number[]): number[] {
   const floors = exact.map(Math.floor);
   const missing = 100 - floors.reduce((sum, floor) => sum + floor, 0);
   const remainder = (i: number): number => (exact[i] ?? 0) - (floors[i] ?? 0);
-  const raised = new Set([...counts.keys()].sort((a, b) => remainder(b) - remainder(a) || a - b).slice(0, missing));
+  const raised = new Set(
+    [...counts.keys()].sort((a, b) => remainder(b) - remainder(a) || a - b).slice(0, missing),
+  );
   return floors.map((floor, i) => floor + (raised.has(i) ? 1 : 0));
 }

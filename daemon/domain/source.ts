@@ -59,6 +59,16 @@ export interface RunCounts {
 export type SyncedFields = Partial<
   Pick<
     User,
-    "name" | "email" | "department" | "groups" | "activities" | "asksActivity" | "site" | "homeFolder" | "comment" | "limited" | "endsAt"
+    | "name"
+    | "email"
+    | "department"
+    | "groups"
+    | "activities"
+    | "asksActivity"
+    | "site"
+    | "homeFolder"
+    | "comment"
+    | "limited"
+    | "endsAt"
   >
 >;

@@ -18,4 +18,6 @@ export interface DayTakings {
 
 /** A clock that was set back gives nothing back. */
 export const takenNow = (before: DayTakings | undefined, now: number): Money =>
-  before === undefined ? money(0) : money(Math.max(0, before.amount - Math.floor((mostTakenADay * Math.max(0, now - before.at)) / dayMs)));
+  before === undefined
+    ? money(0)
+    : money(Math.max(0, before.amount - Math.floor((mostTakenADay * Math.max(0, now - before.at)) / dayMs)));

@@ -27,8 +27,16 @@ export function addPart(parts: readonly CreditPart[], part: CreditPart): readonl
 }
 
 /** Returns the parts between two depths of a balance, counted from the latest payment. `oldestRate` holds below the last known part. */
-export function sliceParts(parts: readonly CreditPart[], from: number, to: number, oldestRate: number | undefined): CreditPart[] {
-  const oldest = { amount: money(Math.max(0, to)), ...(oldestRate === undefined ? {} : { permille: oldestRate }) };
+export function sliceParts(
+  parts: readonly CreditPart[],
+  from: number,
+  to: number,
+  oldestRate: number | undefined,
+): CreditPart[] {
+  const oldest = {
+    amount: money(Math.max(0, to)),
+    ...(oldestRate === undefined ? {} : { permille: oldestRate }),
+  };
   const slice: CreditPart[] = [];
   let depth = 0;
   for (const part of [...parts, oldest]) {
@@ -40,7 +48,10 @@ export function sliceParts(parts: readonly CreditPart[], from: number, to: numbe
 }
 
 /** Takes an amount out of the latest parts of its rate. */
-export function removePart(parts: readonly CreditPart[], { amount, permille }: CreditPart): readonly CreditPart[] {
+export function removePart(
+  parts: readonly CreditPart[],
+  { amount, permille }: CreditPart,
+): readonly CreditPart[] {
   let rest: number = amount;
   return parts.flatMap((part) => {
     const taken = part.permille === permille ? Math.min(rest, part.amount) : 0;
@@ -52,6 +63,7 @@ export function removePart(parts: readonly CreditPart[], { amount, permille }: C
 /** Returns the VAT that goes back with these parts, one amount for each rate. */
 export function vatOfPayOut(parts: readonly CreditPart[]): Vat[] {
   const byRate = new Map<number, number>();
-  for (const { permille, amount } of parts) if (permille) byRate.set(permille, (byRate.get(permille) ?? 0) + amount);
+  for (const { permille, amount } of parts)
+    if (permille) byRate.set(permille, (byRate.get(permille) ?? 0) + amount);
   return [...byRate].map(([permille, amount]) => vatGivenBack(money(amount), permille));
 }

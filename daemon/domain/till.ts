@@ -13,7 +13,8 @@ export type Amounts = Readonly<Record<PayForm, Money>>;
 
 export const noAmounts: Amounts = { cash: zero, cheque: zero, card: zero };
 /** Sum of cash, cheques and card slips. */
-export const sumOf = (amounts: Amounts): Money => money(payForms.reduce((sum, form) => sum + amounts[form], 0));
+export const sumOf = (amounts: Amounts): Money =>
+  money(payForms.reduce((sum, form) => sum + amounts[form], 0));
 /** Says whether every form is 0. */
 export const isNothing = (amounts: Amounts): boolean => payForms.every((form) => amounts[form] === 0);
 /** `sign` -1 takes the second away from the first. */
@@ -207,14 +208,29 @@ export const noTotals: TillTotals = { receipts: 0, taken: zero, back: zero };
 
 /** State of a till that was never used: no money, no lines, the first series of receipts. */
 export const newTillState = (till: TillName, life: string): TillState => ({
-  ...{ till, held: noAmounts, lines: 0, receipts: 0, life, series: 1, totals: noTotals, periods: {}, recent: [] },
+  till,
+  held: noAmounts,
+  lines: 0,
+  receipts: 0,
+  life,
+  series: 1,
+  totals: noTotals,
+  periods: {},
+  recent: [],
 });
 
 /** Opens an automatic till by itself, as it is. */
-export const openedByItself = (till: Pick<Till, "name" | "automatic">, state: TillState, at: number): TillState =>
+export const openedByItself = (
+  till: Pick<Till, "name" | "automatic">,
+  state: TillState,
+  at: number,
+): TillState =>
   !till.automatic || state.open
     ? state
-    : { ...state, open: { by: till.name, at, first: state.lines + 1, float: state.held.cash, totals: noTotals } };
+    : {
+        ...state,
+        open: { by: till.name, at, first: state.lines + 1, float: state.held.cash, totals: noTotals },
+      };
 
 /** Id of a till's account in the ledger. */
 export const tillAccount = (till: TillName): AccountId => `till.${till}` as AccountId;
@@ -226,7 +242,8 @@ export function periodStart(span: ClosingSpan, at: number, zone: string): string
 }
 
 /** `desk-12`; after a move `desk-B13`, since `desk-13` may be on paper already. */
-export const receiptNumber = (state: Pick<TillState, "till" | "series" | "tag">, n: number): string => `${seriesPrefix(state)}${n}`;
+export const receiptNumber = (state: Pick<TillState, "till" | "series" | "tag">, n: number): string =>
+  `${seriesPrefix(state)}${n}`;
 
 const seriesPrefix = ({ till, series, tag = "" }: Pick<TillState, "till" | "series" | "tag">): string =>
   `${till}-${series === 1 ? "" : seriesLetters(series)}${tag}`;
@@ -238,14 +255,19 @@ export const receiptPrefix = (receipt: string): string => receipt.replace(/\d+$/
 export function lifeTag(life: string): string | undefined {
   const random = /-([0-9a-f]{12})$/.exec(life)?.[1];
   if (random === undefined) return undefined;
-  return [1, 26, 26 * 26].map((place) => String.fromCharCode(65 + (Math.floor(Number.parseInt(random, 16) / place) % 26))).join("");
+  return [1, 26, 26 * 26]
+    .map((place) => String.fromCharCode(65 + (Math.floor(Number.parseInt(random, 16) / place) % 26)))
+    .join("");
 }
 
 const maxEndedSeries = 20;
 
 const withEndedSeries = (state: TillState, ended: EndedSeries): TillState => ({
   ...state,
-  endedSeries: [ended, ...(state.endedSeries ?? []).filter(({ prefix }) => prefix !== ended.prefix)].slice(0, maxEndedSeries),
+  endedSeries: [ended, ...(state.endedSeries ?? []).filter(({ prefix }) => prefix !== ended.prefix)].slice(
+    0,
+    maxEndedSeries,
+  ),
 });
 
 /** Begins the next series of receipts. Numbers go on. */
@@ -258,7 +280,8 @@ export function withNextSeries(state: TillState): TillState {
 
 /** Returns the highest number of a series; undefined: it has no receipt yet, and may begin anywhere. */
 function lastOfSeries(state: TillState, prefix: string): number | undefined {
-  if (prefix !== seriesPrefix(state)) return state.endedSeries?.find((ended) => ended.prefix === prefix)?.last;
+  if (prefix !== seriesPrefix(state))
+    return state.endedSeries?.find((ended) => ended.prefix === prefix)?.last;
   return state.receipts > (state.seriesAfter ?? 0) ? state.receipts : undefined;
 }
 
@@ -268,7 +291,8 @@ function withReceipt(state: TillState, receipt: string): { state: TillState; ski
   const n = receiptCount(receipt);
   const last = lastOfSeries(state, prefix);
   const skipped = last === undefined ? 0 : Math.max(0, n - last - 1);
-  if (prefix === seriesPrefix(state)) return { state: { ...state, receipts: Math.max(state.receipts, n) }, skipped };
+  if (prefix === seriesPrefix(state))
+    return { state: { ...state, receipts: Math.max(state.receipts, n) }, skipped };
   return { state: withEndedSeries(state, { prefix, last: Math.max(last ?? 0, n) }), skipped };
 }
 
@@ -278,19 +302,29 @@ const maxDeposits = 50;
 export function withDeposit(state: TillState, line: number, amounts: Amounts): TillState {
   const { open, held: left } = state;
   if (!open || amounts.cheque + amounts.card === 0) return state;
-  return { ...state, open: { ...open, deposits: [{ line, amounts, left }, ...(open.deposits ?? [])].slice(0, maxDeposits) } };
+  return {
+    ...state,
+    open: { ...open, deposits: [{ line, amounts, left }, ...(open.deposits ?? [])].slice(0, maxDeposits) },
+  };
 }
 
 /**
  * Says whether the money of a payment can be given back from the drawer. Any cash will do. A cheque or slip has left with a count, or
  * with a later deposit that was large enough, unless exactly its amount stayed behind.
  */
-export function isInDrawer({ held, open }: TillState, { line, form, amount }: Pick<TillReceipt, "line" | "form" | "amount">): boolean {
+export function isInDrawer(
+  { held, open }: TillState,
+  { line, form, amount }: Pick<TillReceipt, "line" | "form" | "amount">,
+): boolean {
   if (held[form] < amount) return false;
   if (form === "cash") return true;
   const hasTaken = ({ amounts, left }: TillDeposit): boolean =>
     amounts[form] === amount || (amounts[form] > amount && left[form] !== amount);
-  return open !== undefined && line >= open.first && !open.deposits?.some((deposit) => deposit.line > line && hasTaken(deposit));
+  return (
+    open !== undefined &&
+    line >= open.first &&
+    !open.deposits?.some((deposit) => deposit.line > line && hasTaken(deposit))
+  );
 }
 
 /** 2 is B, 27 is AA. */
@@ -310,7 +344,8 @@ export const counted = <T extends TillTotals>(totals: T, amount: number): T => (
 });
 
 /** Cash beyond what the till may hold. */
-export const beyondHeld = ({ mostHeld }: Till, { held }: TillState): Money => money(mostHeld ? Math.max(0, held.cash - mostHeld) : 0);
+export const beyondHeld = ({ mostHeld }: Till, { held }: TillState): Money =>
+  money(mostHeld ? Math.max(0, held.cash - mostHeld) : 0);
 
 /** Movement at a till. Amounts have the sign by which its content changes. */
 export interface TillMovement {
@@ -328,17 +363,32 @@ export interface TillStep {
 }
 
 /** Adds a line, in the day, month and year of this time. */
-export function withLine(before: TillState, { zone }: Pick<Till, "zone">, at: number, movement: TillMovement): TillStep {
+export function withLine(
+  before: TillState,
+  { zone }: Pick<Till, "zone">,
+  at: number,
+  movement: TillMovement,
+): TillStep {
   const { act, forms, receipt, after = 0 } = movement;
   const line = before.lines + 1;
   const given = receipt === true ? receiptNumber(before, Math.max(before.receipts, after) + 1) : receipt;
-  const { state: numbered, skipped } = given === undefined ? { state: before, skipped: 0 } : withReceipt(before, given);
+  const { state: numbered, skipped } =
+    given === undefined ? { state: before, skipped: 0 } : withReceipt(before, given);
   const amount = forms === undefined ? 0 : sumOf(added(noAmounts, forms));
-  const count = <T extends TillTotals>(totals: T): T => (receipt === undefined ? totals : counted(totals, amount));
+  const count = <T extends TillTotals>(totals: T): T =>
+    receipt === undefined ? totals : counted(totals, amount);
   const periods = Object.fromEntries(
     closingSpans.map((span): [ClosingSpan, TillPeriod] => {
-      const under = before.periods[span] ?? { start: periodStart(span, at, zone), first: line, ...noTotals, forms: noAmounts };
-      return [span, { ...count(under), forms: receipt === undefined ? under.forms : added(under.forms, forms ?? {}) }];
+      const under = before.periods[span] ?? {
+        start: periodStart(span, at, zone),
+        first: line,
+        ...noTotals,
+        forms: noAmounts,
+      };
+      return [
+        span,
+        { ...count(under), forms: receipt === undefined ? under.forms : added(under.forms, forms ?? {}) },
+      ];
     }),
   );
   const isLate = periodStart("day", at, zone) < (before.periods.day?.start ?? "");

@@ -2,7 +2,9 @@
 import { type Money, money, unit } from "./money.ts";
 
 /** `either`: the text means one of both, as "1,000" does: one with decimals, or a thousand. */
-export type TypedAmount = { readonly amount: Money } | { readonly either: readonly [decimal: Money, thousands: Money] };
+export type TypedAmount =
+  | { readonly amount: Money }
+  | { readonly either: readonly [decimal: Money, thousands: Money] };
 
 const currencies: ReadonlySet<string> = new Set(Intl.supportedValuesOf("currency"));
 
@@ -14,7 +16,9 @@ function withoutCurrency(text: string): string {
     .trim()
     .replace(/^[-\u2212\u2013]\s*/, "-");
   const bare = plain
-    .replace(/^(-?)(\p{Sc}|[A-Z]{3}(?= |\d|-))\s*/u, (whole, sign: string, mark: string) => (isCurrency(mark) ? sign : whole))
+    .replace(/^(-?)(\p{Sc}|[A-Z]{3}(?= |\d|-))\s*/u, (whole, sign: string, mark: string) =>
+      isCurrency(mark) ? sign : whole,
+    )
     .replace(/\s*(\p{Sc}|[A-Z]{3})$/u, (whole, mark: string) => (isCurrency(mark) ? "" : whole));
   return bare.replace(/^[\u2212\u2013]/, "-");
 }
@@ -40,7 +44,9 @@ export function readTypedAmount(text: string): TypedAmount | undefined {
     // One group behind a point or comma may as well be decimals, unless nothing or a zero comes before it.
     const unclear = decimals !== "" && /[.,]/.test(separator) && point === undefined;
     if (unclear)
-      return whole.startsWith("0") ? { amount: amountOf(whole, decimals) } : { either: [amountOf(whole, decimals), amountOf(groups)] };
+      return whole.startsWith("0")
+        ? { amount: amountOf(whole, decimals) }
+        : { either: [amountOf(whole, decimals), amountOf(groups)] };
     return { amount: amountOf(groups, fraction) };
   }
   return decimals === "" ? undefined : { amount: amountOf(whole, decimals) };

@@ -37,7 +37,12 @@ export interface ExplainedPaper extends JobPaper {
 }
 
 /** After these, more may have come out than was charged. */
-const openEnded: ReadonlySet<string | undefined> = new Set(["stopped-without-count", "printer-lost", "never-confirmed", "may-come-out"]);
+const openEnded: ReadonlySet<string | undefined> = new Set([
+  "stopped-without-count",
+  "printer-lost",
+  "never-confirmed",
+  "may-come-out",
+]);
 
 /** Reads the paper of a row; undefined: it took none, as scans and sent faxes do. */
 export function explainedBy(row: JobRow): ExplainedPaper | undefined {
@@ -47,7 +52,8 @@ export function explainedBy(row: JobRow): ExplainedPaper | undefined {
   const reported = evidence?.impressions ?? evidence?.sheets ?? 0;
   const possible = review === "more-than-sent" ? reported : openEnded.has(review) ? (row.expected ?? 0) : 0;
   const uncharged = Math.max(0, possible - row.impressions);
-  const largeSides = (place: 0 | 1): number => largeSizes.reduce((sum, size) => sum + (report?.sides[size]?.[place] ?? 0), 0);
+  const largeSides = (place: 0 | 1): number =>
+    largeSizes.reduce((sum, size) => sum + (report?.sides[size]?.[place] ?? 0), 0);
   const large = largeSides(0) + largeSides(1);
   const drawnBacks = row.blankBacks === "drawn" ? Math.max(0, 2 * row.sheets - row.impressions) : 0;
   return {
@@ -101,7 +107,10 @@ export function unexplainedByDay(
 }
 
 /** Gives an uncounted job all that the counter showed at its end. Of several in one interval, the first takes it. */
-function withUncountedPages(papers: readonly ExplainedPaper[], { stretches, moves = [] }: CountedPages): readonly ExplainedPaper[] {
+function withUncountedPages(
+  papers: readonly ExplainedPaper[],
+  { stretches, moves = [] }: CountedPages,
+): readonly ExplainedPaper[] {
   const intervals = [...moves, ...stretches];
   let takenUntil = 0;
   return papers.map((paper) => {
@@ -116,7 +125,8 @@ function withUncountedPages(papers: readonly ExplainedPaper[], { stretches, move
 
 function explain(way: CountingWay, papers: readonly ExplainedPaper[], box: BoxId): Explanation {
   const count = (paper: ExplainedPaper): number =>
-    Math.max(countOf(way, paper), paper.measured) + (paper.coverSheetAt === undefined || paper.coverSheetAt === box ? 0 : 1);
+    Math.max(countOf(way, paper), paper.measured) +
+    (paper.coverSheetAt === undefined || paper.coverSheetAt === box ? 0 : 1);
   const color = (paper: ExplainedPaper): number => paper.color + (way.large - 1) * paper.largeColor;
   const sumsOf = (of: (paper: ExplainedPaper) => number): Sums => {
     const sum = (time: ExplainedPaper["booked"]): Sum =>
@@ -146,20 +156,31 @@ function sumOf(papers: readonly ExplainedPaper[], count: (paper: ExplainedPaper)
 }
 
 /** The ways of counting that explain the most intervals to the page; all of them where nothing tells them apart. */
-function mostLikely(explanations: readonly Explanation[], { stretches, moves = [] }: CountedPages): readonly Explanation[] {
+function mostLikely(
+  explanations: readonly Explanation[],
+  { stretches, moves = [] }: CountedPages,
+): readonly Explanation[] {
   const intervals = [
     ...stretches,
-    ...moves.filter((move) => !stretches.some(({ since, until }) => since === move.since && until === move.until)),
+    ...moves.filter(
+      (move) => !stretches.some(({ since, until }) => since === move.since && until === move.until),
+    ),
   ];
   const matches = explanations.map(
     ({ pages: sums }) =>
-      intervals.filter(({ since, until, pages }) => sums["on-time"](since, until) + sums.late(since, until) === pages).length,
+      intervals.filter(
+        ({ since, until, pages }) => sums["on-time"](since, until) + sums.late(since, until) === pages,
+      ).length,
   );
   const best = Math.max(...matches);
   return explanations.filter((_, i) => matches[i] === best);
 }
 
-function compare(counted: CountedPages, explanation: Explanation, days: readonly number[]): UnexplainedPages[] {
+function compare(
+  counted: CountedPages,
+  explanation: Explanation,
+  days: readonly number[],
+): UnexplainedPages[] {
   const periods = periodsOf(counted, days);
   const pages = leftOver(periods, "pages", explanation.pages);
   const color = leftOver(periods, "color", explanation.color);
@@ -178,19 +199,31 @@ function periodsOf({ stretches, watchedSince = 0 }: CountedPages, days: readonly
     const day = days.findLastIndex((from) => from <= stretch.since);
     const last = periods.at(-1);
     if (last?.day === day)
-      periods.splice(-1, 1, { ...last, until: stretch.until, pages: last.pages + stretch.pages, color: last.color + stretch.color });
+      periods.splice(-1, 1, {
+        ...last,
+        until: stretch.until,
+        pages: last.pages + stretch.pages,
+        color: last.color + stretch.color,
+      });
     else
       periods.push({
         ...stretch,
         day,
-        since: Math.min(stretch.since, Math.max(stretch.since - maxCounterLagMs, last?.until ?? watchedSince)),
+        since: Math.min(
+          stretch.since,
+          Math.max(stretch.since - maxCounterLagMs, last?.until ?? watchedSince),
+        ),
       });
   }
   return periods;
 }
 
 /** Copies that a day has no pages for were made before it; locked prints that it has no pages for come out after it. */
-function leftOver(periods: readonly Period[], of: "pages" | "color", sums: Sums): ReadonlyMap<number, number> {
+function leftOver(
+  periods: readonly Period[],
+  of: "pages" | "color",
+  sums: Sums,
+): ReadonlyMap<number, number> {
   const left = new Map<number, number>();
   let spareCopies = 0;
   let nextSince = Number.POSITIVE_INFINITY;

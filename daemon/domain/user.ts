@@ -4,7 +4,14 @@ import type { NoticeChoices, NoticeEvent } from "./message.ts";
 import type { Money } from "./money.ts";
 
 /** Roles over the affairs of others. Every user may do everything for themselves. */
-export const roles = ["administrator", "operator", "cashier", "department-head", "technician", "auditor"] as const;
+export const roles = [
+  "administrator",
+  "operator",
+  "cashier",
+  "department-head",
+  "technician",
+  "auditor",
+] as const;
 export type Role = (typeof roles)[number];
 
 /** Units within which the roles of a user hold. A department's head needs none: the department names its head. */
@@ -124,7 +131,8 @@ export interface CardOf {
 }
 
 /** Says whether a card is still worth something. */
-export const isCardValid = ({ endsAt }: Pick<CardOf, "endsAt">, now: number): boolean => endsAt === undefined || now < endsAt;
+export const isCardValid = ({ endsAt }: Pick<CardOf, "endsAt">, now: number): boolean =>
+  endsAt === undefined || now < endsAt;
 
 /** A browser in which a user signed in. */
 export interface BrowserSession {

@@ -82,7 +82,11 @@ export interface VatTotal extends Vat {
 }
 
 /** Adds a receipt, or what was given back of one, to the others of its rate: a year of them is never in memory at once. */
-export function addVat(totals: Map<number, VatTotal>, { permille, net, amount }: Vat, isReceipt = net >= 0): void {
+export function addVat(
+  totals: Map<number, VatTotal>,
+  { permille, net, amount }: Vat,
+  isReceipt = net >= 0,
+): void {
   const before = totals.get(permille) ?? { net: zero, amount: zero, receipts: 0 };
   totals.set(permille, {
     permille,

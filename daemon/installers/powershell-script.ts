@@ -2,7 +2,8 @@
 import type { PrinterScript } from "./shell-script.ts";
 
 /** PowerShell takes typographic quotes for plain ones. */
-const quoted = (text: string): string => `'${text.replaceAll(/['‘’‚‛]/g, "$&$&").replaceAll(/[\r\n]+/g, " ")}'`;
+const quoted = (text: string): string =>
+  `'${text.replaceAll(/['‘’‚‛]/g, "$&$&").replaceAll(/[\r\n]+/g, " ")}'`;
 
 /** Windows PowerShell reads a file without this mark in the computer's old code page. */
 const byteOrderMark = "\uFEFF";
@@ -23,7 +24,9 @@ if (-not $me.IsInRole([Security.Principal.WindowsBuiltInRole]::Administrator)) {
 `;
 
 /** Lines that make the computer trust an authority, given in DER. */
-export const trust = (certificate: Buffer): string => `$bytes = [Convert]::FromBase64String(${quoted(certificate.toString("base64"))})
+export const trust = (
+  certificate: Buffer,
+): string => `$bytes = [Convert]::FromBase64String(${quoted(certificate.toString("base64"))})
 $authority = New-Object Security.Cryptography.X509Certificates.X509Certificate2 (, $bytes)
 $store = New-Object Security.Cryptography.X509Certificates.X509Store 'Root', 'LocalMachine'
 $store.Open('ReadWrite')

@@ -2,12 +2,18 @@
 // documents. Pure.
 import { decodeClientText } from "../domain/client-text.ts";
 
-export const [yes, no] = ["\0", "\x01"] as const;
+export const yes = "\0";
+export const no = "\x01";
 
 export type Command =
   | { readonly wants: "wake" | "receive" | "remove"; readonly queue: string }
   /** `about`: numbers of jobs and names of people; none: everything. */
-  | { readonly wants: "state"; readonly queue: string; readonly long: boolean; readonly about: readonly string[] };
+  | {
+      readonly wants: "state";
+      readonly queue: string;
+      readonly long: boolean;
+      readonly about: readonly string[];
+    };
 
 /** Parses a daemon command (RFC 1179 §5); undefined: nothing this protocol knows. */
 export function readCommand(line: string): Command | undefined {
@@ -42,7 +48,11 @@ export function readPart(line: string): Part | undefined {
   const [, kind, digits, name] = /^([\x02\x03])(\d{1,20})\s+(\S.*?)\s*$/.exec(line) ?? [];
   if (name === undefined) return undefined;
   const bytes = Number(digits);
-  return { part: kind === "\x02" ? "control" : "document", name, bytes: bytes === 0 || bytes >= uncounted ? undefined : bytes };
+  return {
+    part: kind === "\x02" ? "control" : "document",
+    name,
+    bytes: bytes === 0 || bytes >= uncounted ? undefined : bytes,
+  };
 }
 
 /** Description of one document in a control file. */
@@ -57,9 +67,12 @@ export interface ControlFile {
 /** Parses a control file (RFC 1179 §7), by the name of each document. One that is to be printed several times is named as often. */
 export function readControl(bytes: Uint8Array): Map<string, ControlFile> {
   const files = new Map<string, { title: string; copies: number }>();
-  let [user, job, last] = ["", "", ""];
+  let user = "";
+  let job = "";
+  let last = "";
   for (const line of decodeLines(bytes)) {
-    const [kind, value] = [line.charAt(0), line.slice(1).trim()];
+    const kind = line.charAt(0);
+    const value = line.slice(1).trim();
     if (kind === "P") user = value;
     else if (kind === "J") job = value;
     else if (kind === "N") files.set(last, { copies: 0, ...files.get(last), title: value });
@@ -72,7 +85,9 @@ export function readControl(bytes: Uint8Array): Map<string, ControlFile> {
   files.delete(""); // a name before any document
   // Several documents each have their own name: the job's is the first one's.
   const titled = (title: string): string => (files.size > 1 ? title || job : job || title);
-  return new Map([...files].map(([name, { title, copies }]) => [name, { user, title: titled(title), copies }]));
+  return new Map(
+    [...files].map(([name, { title, copies }]) => [name, { user, title: titled(title), copies }]),
+  );
 }
 
 /** Decodes each line by itself: a title in Latin-1 must not spoil a user name in UTF-8. */

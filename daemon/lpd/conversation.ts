@@ -10,11 +10,19 @@ export interface LpdService {
   /** Says whether there is such a queue that takes documents. */
   takes(queue: string): boolean;
   /** undefined: refused. What reading the document throws is thrown on, and nothing is left of it. */
-  submit(queue: string, described: LpdDocument, document: AsyncIterable<Uint8Array>, address: string): Promise<JobId | undefined>;
+  submit(
+    queue: string,
+    described: LpdDocument,
+    document: AsyncIterable<Uint8Array>,
+    address: string,
+  ): Promise<JobId | undefined>;
   /** undefined: too large to be kept. */
   keep(document: AsyncIterable<Uint8Array>, bytes: number): Promise<BufferedDocument | undefined>;
   /** Describes a queue and its jobs as text. */
-  state(queue: string, asked: { readonly long: boolean; readonly about: readonly string[]; readonly address: string }): string;
+  state(
+    queue: string,
+    asked: { readonly long: boolean; readonly about: readonly string[]; readonly address: string },
+  ): string;
 }
 
 /** Some hundred documents with long names; CUPS sends a line for each copy. */

@@ -49,7 +49,11 @@ export class ReceivedJobs {
     return files.size > 0 && (this.#missing().length > 0 || this.#submitKept());
   }
 
-  async takeDocument(sentName: string, bytes: number | undefined, file: AsyncIterable<Uint8Array>): Promise<boolean> {
+  async takeDocument(
+    sentName: string,
+    bytes: number | undefined,
+    file: AsyncIterable<Uint8Array>,
+  ): Promise<boolean> {
     const missing = this.#missing();
     // Not every client calls its document as it said.
     const name = this.#awaited.has(sentName) ? sentName : missing[0];
@@ -128,7 +132,10 @@ export class ReceivedJobs {
 
   async #submit(described: ControlFile, document: AsyncIterable<Uint8Array>): Promise<boolean> {
     const partOf = this.#firstJob;
-    const job = await this.#receiver.submit(partOf === undefined ? described : { ...described, partOf }, document);
+    const job = await this.#receiver.submit(
+      partOf === undefined ? described : { ...described, partOf },
+      document,
+    );
     this.#firstJob ??= job;
     return this.#firstJob !== undefined;
   }

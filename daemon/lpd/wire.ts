@@ -47,7 +47,8 @@ export class LpdConnection {
       if (chunk === undefined) throw new ClientGone("it ended amid a line");
       line = Buffer.concat([line, chunk]);
       const end = line.indexOf("\n");
-      if (end > longestLine || (end < 0 && line.length > longestLine)) throw new ClientGone("that is no command");
+      if (end > longestLine || (end < 0 && line.length > longestLine))
+        throw new ClientGone("that is no command");
       if (end < 0) continue;
       this.#rest = line.subarray(end + 1);
       return decodeClientText(line.subarray(0, end));
@@ -76,7 +77,8 @@ export class LpdConnection {
       [Symbol.asyncIterator]: () => ({ next }),
       drain: async () => {
         const until = this.#clock.monotonic() + drainMs;
-        while (!(await next()).done) if (this.#clock.monotonic() > until) throw new ClientGone("it sends without end");
+        while (!(await next()).done)
+          if (this.#clock.monotonic() > until) throw new ClientGone("it sends without end");
       },
     };
   }

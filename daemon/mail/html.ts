@@ -7,9 +7,12 @@ export const escaped = (text: string): string => text.replaceAll(/[&<>"]/g, (sig
 
 /** Turns the text of a mail into an HTML page, escaped, with a paragraph for each block of lines. */
 export function htmlOf(text: string, language: string): string {
-  const paragraphs = text.split(/\n{2,}/).map((paragraph) => `<p>${linked(escaped(paragraph)).replaceAll("\n", "<br>")}</p>`);
+  const paragraphs = text
+    .split(/\n{2,}/)
+    .map((paragraph) => `<p>${linked(escaped(paragraph)).replaceAll("\n", "<br>")}</p>`);
   return `<!doctype html><html lang="${escaped(language)}"><body>\n${paragraphs.join("\n")}\n</body></html>`;
 }
 
 /** Makes links of addresses that are a line of their own: one within a sentence may be a title that a user chose. */
-const linked = (text: string): string => text.replaceAll(/^https?:\/\/\S+$/gm, (address) => `<a href="${address}">${address}</a>`);
+const linked = (text: string): string =>
+  text.replaceAll(/^https?:\/\/\S+$/gm, (address) => `<a href="${address}">${address}</a>`);

@@ -95,7 +95,8 @@ export class Mailer {
   /** Tries everything again that is not delivered. */
   async retry(): Promise<void> {
     await this.#ready;
-    for (const { failedAt: _, ...mail } of this.pending()) await this.#keep({ ...mail, tries: 0, nextAt: this.#parts.clock.now() });
+    for (const { failedAt: _, ...mail } of this.pending())
+      await this.#keep({ ...mail, tries: 0, nextAt: this.#parts.clock.now() });
     void this.#task.soon();
   }
 
@@ -125,7 +126,13 @@ export class Mailer {
     const isOver = failure.isFinal || pause === undefined;
     const now = clock.now();
     log.warn("a mail was not delivered", { mail: pending.id, problem: failure.problem, isOver });
-    await this.#keep({ ...pending, failure, tries: pending.tries + 1, nextAt: now + (pause ?? 0), ...(isOver ? { failedAt: now } : {}) });
+    await this.#keep({
+      ...pending,
+      failure,
+      tries: pending.tries + 1,
+      nextAt: now + (pause ?? 0),
+      ...(isOver ? { failedAt: now } : {}),
+    });
   }
 
   async #keep(mail: PendingMail): Promise<void> {
@@ -146,7 +153,9 @@ export class Mailer {
     const { directory, secrets, log } = this.#parts;
     try {
       // A box that never sent one has no folder for them.
-      for (const name of (await readdir(directory).catch(() => [])).filter((each) => each.endsWith(".json")).toSorted()) {
+      for (const name of (await readdir(directory).catch(() => []))
+        .filter((each) => each.endsWith(".json"))
+        .toSorted()) {
         const text = await readFile(join(directory, name), "utf8");
         try {
           // Earlier versions wrote them in clear.

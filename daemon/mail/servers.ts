@@ -15,10 +15,11 @@ const avoidedMs = 5 * 60_000;
 
 /** Lists the mail servers that have an address and a sender, each with its number in the settings. */
 export const mailServers = (mail: Config["mail"]): readonly NumberedServer[] =>
-  [mail, mail.second, mail.third].flatMap(({ server, port, encryption, user, password, sender = mail.sender }, i) =>
-    server === undefined || sender === undefined
-      ? []
-      : [{ number: (i + 1) as ServerNumber, server, port, encryption, user, password, sender }],
+  [mail, mail.second, mail.third].flatMap(
+    ({ server, port, encryption, user, password, sender = mail.sender }, i) =>
+      server === undefined || sender === undefined
+        ? []
+        : [{ number: (i + 1) as ServerNumber, server, port, encryption, user, password, sender }],
   );
 
 /** Sender of mail through the configured servers; it remembers the last failure of each. */
@@ -34,7 +35,11 @@ export class MailServers {
   }
 
   /** Lists the servers in the order of the settings, each with its last answer where it failed. */
-  list(): readonly { readonly number: ServerNumber; readonly server: string; readonly failure?: MailFailure }[] {
+  list(): readonly {
+    readonly number: ServerNumber;
+    readonly server: string;
+    readonly failure?: MailFailure;
+  }[] {
     return mailServers(this.#config.mail).map(({ number, server }) => {
       const failed = this.#failures.get(number);
       return { number, server, ...(failed ? { failure: failed.failure } : {}) };
@@ -64,7 +69,8 @@ export class MailServers {
 
   #inTurn(): readonly NumberedServer[] {
     const now = this.#clock.monotonic();
-    const isAvoided = ({ number }: NumberedServer): boolean => now - (this.#failures.get(number)?.at ?? -avoidedMs) < avoidedMs;
+    const isAvoided = ({ number }: NumberedServer): boolean =>
+      now - (this.#failures.get(number)?.at ?? -avoidedMs) < avoidedMs;
     const servers = mailServers(this.#config.mail);
     return [...servers.filter((each) => !isAvoided(each)), ...servers.filter(isAvoided)];
   }

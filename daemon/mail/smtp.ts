@@ -27,7 +27,14 @@ export interface Attachment {
   readonly data: string;
 }
 
-export type MailProblem = "not-set-up" | "unreachable" | "certificate" | "no-tls" | "sign-in" | "address" | "rejected";
+export type MailProblem =
+  | "not-set-up"
+  | "unreachable"
+  | "certificate"
+  | "no-tls"
+  | "sign-in"
+  | "address"
+  | "rejected";
 
 export interface MailFailure {
   readonly problem: MailProblem;
@@ -70,10 +77,19 @@ export async function deliver(
   try {
     const { to, subject, text, html, language, attachments = [] } = mail;
     await transport.sendMail({
-      ...{ from: sender, to: { name: "", address: to }, subject, text, messageId: `<${id}@${domainOf(sender)}>` },
+      from: sender,
+      to: { name: "", address: to },
+      subject,
+      text,
+      messageId: `<${id}@${domainOf(sender)}>`,
       html: html ?? htmlOf(text, language),
       headers: { "Content-Language": language, "Auto-Submitted": "auto-generated" },
-      attachments: attachments.map(({ name, type, data }) => ({ filename: name, contentType: type, content: data, encoding: "base64" })),
+      attachments: attachments.map(({ name, type, data }) => ({
+        filename: name,
+        contentType: type,
+        content: data,
+        encoding: "base64",
+      })),
     });
     return undefined;
   } catch (error) {
@@ -96,8 +112,10 @@ function failureOf({ code = "", responseCode = 0, response, message }: SmtpError
   const told = (response ?? message).slice(0, 300);
   if (code === "EAUTH") return { problem: "sign-in", told, isFinal: false };
   if (code === "ETLS" || /STARTTLS/i.test(message)) return { problem: "no-tls", told, isFinal: false };
-  if (responseCode >= 500) return { problem: code === "EENVELOPE" ? "address" : "rejected", told, isFinal: true };
-  if (/certificate|self.signed|altnames/i.test(message)) return { problem: "certificate", told, isFinal: false };
+  if (responseCode >= 500)
+    return { problem: code === "EENVELOPE" ? "address" : "rejected", told, isFinal: true };
+  if (/certificate|self.signed|altnames/i.test(message))
+    return { problem: "certificate", told, isFinal: false };
   if (code === "EENVELOPE" && responseCode === 0) return { problem: "address", told, isFinal: true };
   return { problem: responseCode >= 400 ? "rejected" : "unreachable", told, isFinal: false };
 }

@@ -24,9 +24,16 @@ export async function networkFacts(): Promise<NetworkFacts> {
   const within = async (directory: string): Promise<string[]> =>
     (await readdir(directory).catch(() => [])).sort().map((name) => `${directory}/${name}`);
   const resolved = nameServersIn(await text("/run/systemd/resolve/resolv.conf"));
-  const times = ["/etc/systemd/timesyncd.conf", "/etc/chrony/chrony.conf", "/etc/ntp.conf", "/etc/ntpsec/ntp.conf"];
+  const times = [
+    "/etc/systemd/timesyncd.conf",
+    "/etc/chrony/chrony.conf",
+    "/etc/ntp.conf",
+    "/etc/ntpsec/ntp.conf",
+  ];
   const more = (
-    await Promise.all(["/etc/systemd/timesyncd.conf.d", "/run/systemd/timesyncd.conf.d", "/etc/chrony/sources.d"].map(within))
+    await Promise.all(
+      ["/etc/systemd/timesyncd.conf.d", "/run/systemd/timesyncd.conf.d", "/etc/chrony/sources.d"].map(within),
+    )
   ).flat();
   const gateway = gatewayIn(await text("/proc/net/route"));
   return {
@@ -43,7 +50,9 @@ export const interfacesOf = (all: ReturnType<typeof networkInterfaces>): Network
   Object.entries(all).flatMap(([name, addresses = []]) => {
     const outside = addresses.filter(({ internal, address }) => !internal && !/^fe80:/i.test(address));
     const [first] = outside;
-    return first ? [{ name, mac: first.mac, addresses: outside.map(({ cidr, address }) => cidr ?? address) }] : [];
+    return first
+      ? [{ name, mac: first.mac, addresses: outside.map(({ cidr, address }) => cidr ?? address) }]
+      : [];
   });
 
 /** /proc/net/route: the route to 0.0.0.0, its gateway in hexadecimal, least significant byte first. */
@@ -58,12 +67,18 @@ export function gatewayIn(routes: string): string | undefined {
 
 /** resolv.conf(5). 127.0.0.53 is systemd-resolved itself, which has others behind it. */
 export const nameServersIn = (text: string): string[] =>
-  unique(Array.from(text.matchAll(/^\s*nameserver\s+(\S+)/gm), ([, server = ""]) => server).filter((server) => server !== "127.0.0.53"));
+  unique(
+    Array.from(text.matchAll(/^\s*nameserver\s+(\S+)/gm), ([, server = ""]) => server).filter(
+      (server) => server !== "127.0.0.53",
+    ),
+  );
 
 /** timesyncd.conf(5) `NTP=`, chrony.conf(5) and ntp.conf(5) `server`, `pool`, `peer`. */
 export const timeServersIn = (text: string): string[] =>
   unique([
-    ...Array.from(text.matchAll(/^\s*(?:NTP|FallbackNTP)\s*=\s*(.*)$/gm), ([, servers = ""]) => servers.trim().split(/\s+/)).flat(),
+    ...Array.from(text.matchAll(/^\s*(?:NTP|FallbackNTP)\s*=\s*(.*)$/gm), ([, servers = ""]) =>
+      servers.trim().split(/\s+/),
+    ).flat(),
     ...Array.from(text.matchAll(/^\s*(?:server|pool|peer)\s+(\S+)/gm), ([, server = ""]) => server),
   ]).filter((server) => server !== "");
 

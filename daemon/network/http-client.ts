@@ -55,9 +55,14 @@ const redirectStatuses: ReadonlySet<number> = new Set([301, 302, 303, 307, 308])
 const errorWith = (code: string, message: string): Error => Object.assign(new Error(message), { code });
 
 export function createHttpClient(parts: HttpClientParts): HttpClient {
-  const withDeadline = async <T>(request: HttpRequest, act: (signal: AbortSignal) => Promise<T>): Promise<T> => {
+  const withDeadline = async <T>(
+    request: HttpRequest,
+    act: (signal: AbortSignal) => Promise<T>,
+  ): Promise<T> => {
     const deadline = new AbortController();
-    const expired = new Promise<never>((_, reject) => deadline.signal.addEventListener("abort", () => reject(deadline.signal.reason)));
+    const expired = new Promise<never>((_, reject) =>
+      deadline.signal.addEventListener("abort", () => reject(deadline.signal.reason)),
+    );
     const cancel = parts.clock.after(request.timeoutMs ?? defaultTimeoutMs, () =>
       deadline.abort(errorWith("ETIMEDOUT", "the server does not answer in time")),
     );
@@ -65,7 +70,8 @@ export function createHttpClient(parts: HttpClientParts): HttpClient {
     return Promise.race([act(deadline.signal), expired]).finally(cancel);
   };
   return {
-    open: (address, request) => withDeadline(request, (signal) => followRedirects(parts, new URL(address), request, signal)),
+    open: (address, request) =>
+      withDeadline(request, (signal) => followRedirects(parts, new URL(address), request, signal)),
     send: (address, request) =>
       withDeadline(request, async (signal) => {
         const stream = await followRedirects(parts, new URL(address), request, signal);
@@ -106,7 +112,12 @@ export const asFetch =
     return new Response(text === "" ? null : text, { status, headers });
   };
 
-async function followRedirects(parts: RouteParts, url: URL, request: HttpRequest, signal: AbortSignal): Promise<HttpStream> {
+async function followRedirects(
+  parts: RouteParts,
+  url: URL,
+  request: HttpRequest,
+  signal: AbortSignal,
+): Promise<HttpStream> {
   const stream = await exchange(parts, url, request, signal);
   const { method, maxRedirects = 0 } = request;
   const location = redirectStatuses.has(stream.status) ? stream.headers["location"] : undefined;
@@ -117,8 +128,14 @@ async function followRedirects(parts: RouteParts, url: URL, request: HttpRequest
   return followRedirects(parts, next, { ...request, headers, maxRedirects: maxRedirects - 1 }, signal);
 }
 
-async function exchange(parts: RouteParts, url: URL, request: HttpRequest, signal: AbortSignal): Promise<HttpStream> {
-  if (url.protocol !== "https:" && url.protocol !== "http:") throw errorWith("ERR_INVALID_PROTOCOL", `${url.protocol} is not the web's`);
+async function exchange(
+  parts: RouteParts,
+  url: URL,
+  request: HttpRequest,
+  signal: AbortSignal,
+): Promise<HttpStream> {
+  if (url.protocol !== "https:" && url.protocol !== "http:")
+    throw errorWith("ERR_INVALID_PROTOCOL", `${url.protocol} is not the web's`);
   if (url.protocol === "https:") loadSiteAuthorities();
   const dispatcher = await dispatcherFor(await chooseRoute(parts, url), request);
   const close = (): void => void dispatcher.destroy().catch(() => undefined);
@@ -137,7 +154,12 @@ async function exchange(parts: RouteParts, url: URL, request: HttpRequest, signa
     });
     body.on("error", () => undefined).once("close", close);
     const joined = Object.entries(headers).map(([name, value]) => [name, [value ?? []].flat().join(", ")]);
-    return { status: statusCode, headers: Object.fromEntries(joined), body, close: () => void body.destroy() };
+    return {
+      status: statusCode,
+      headers: Object.fromEntries(joined),
+      body,
+      close: () => void body.destroy(),
+    };
   } catch (error) {
     close();
     throw explainProxyError(error as Error);
@@ -153,15 +175,21 @@ function credentialsOf({ username, password }: URL): HttpHeaders {
 
 function explainProxyError(error: Error): Error {
   const status = /^Proxy (?:response|Authentication Required) \((\d+)\)/.exec(error.message)?.[1];
-  return status === undefined ? error : errorWith("ERR_PROXY_REFUSED", `the proxy refuses this address (status ${status})`);
+  return status === undefined
+    ? error
+    : errorWith("ERR_PROXY_REFUSED", `the proxy refuses this address (status ${status})`);
 }
 
-async function dispatcherFor(route: Route, { authority, timeoutMs = defaultTimeoutMs }: HttpRequest): Promise<Dispatcher> {
+async function dispatcherFor(
+  route: Route,
+  { authority, timeoutMs = defaultTimeoutMs }: HttpRequest,
+): Promise<Dispatcher> {
   // Loaded with the first request: many boxes make none.
   const { Agent, ProxyAgent } = await import("undici");
   const trust = authority === undefined ? {} : { ca: [...getCACertificates(), authority] };
   const options = { allowH2: false, connectTimeout: timeoutMs };
   if ("proxy" in route) return new ProxyAgent({ ...options, uri: route.proxy, requestTls: trust });
-  const lookup: LookupFunction = (_host, _options, found) => queueMicrotask(() => found(null, [...route.addresses]));
+  const lookup: LookupFunction = (_host, _options, found) =>
+    queueMicrotask(() => found(null, [...route.addresses]));
   return new Agent({ ...options, connect: { ...trust, lookup, autoSelectFamily: true } });
 }

@@ -48,7 +48,8 @@ export async function chooseRoute(parts: RouteParts, url: URL): Promise<Route> {
   const { proxy, withoutProxy } = parts.settings();
   const host = url.hostname.replace(/^\[|\]$|\.$/g, "");
   const closed = parts.closedAt(Number(url.port) || (url.protocol === "https:" ? 443 : 80));
-  const isLocalName = isIP(host) === 0 && (localName.test(host) || withoutProxy.some((domain) => isWithin(host, domain)));
+  const isLocalName =
+    isIP(host) === 0 && (localName.test(host) || withoutProxy.some((domain) => isWithin(host, domain)));
   const mayUseProxy = proxy !== undefined && !isLocalName;
   const found = mayUseProxy ? await resolveBriefly(parts, host) : await resolveHost(parts, host);
   const addresses = found.filter((address) => !contains(closed, address));
@@ -80,11 +81,14 @@ function isWithin(host: string, entry: string): boolean {
   return host === domain || host.endsWith(`.${domain}`);
 }
 
-const contains = (list: BlockList, { address, family }: LookupAddress): boolean => list.check(address, family === 6 ? "ipv6" : "ipv4");
+const contains = (list: BlockList, { address, family }: LookupAddress): boolean =>
+  list.check(address, family === 6 ? "ipv6" : "ipv4");
 
 /** Private networks, those of the box's own interfaces, and those that the settings name. */
 function siteNetworks(withoutProxy: readonly string[]): BlockList {
-  const attached = Object.values(networkInterfaces()).flatMap((all) => (all ?? []).flatMap(({ cidr }) => cidr ?? []));
+  const attached = Object.values(networkInterfaces()).flatMap((all) =>
+    (all ?? []).flatMap(({ cidr }) => cidr ?? []),
+  );
   const list = new BlockList();
   for (const network of [...privateNetworks, ...attached, ...withoutProxy]) {
     const [address = "", prefix] = network.split("/");

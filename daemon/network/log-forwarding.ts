@@ -25,7 +25,9 @@ export function forwardLog(config: Pick<Config, "log" | "box">, clock: Clock): L
       if (address === undefined) return;
       current ??= {
         address,
-        sender: import("./syslog.ts").then(({ openSyslog }) => openSyslog({ address, boxName: () => config.box.name, clock })),
+        sender: import("./syslog.ts").then(({ openSyslog }) =>
+          openSyslog({ address, boxName: () => config.box.name, clock }),
+        ),
       };
       void current.sender.then((sender) => sender.write(line));
     },

@@ -9,7 +9,16 @@ import type { Clock } from "../runtime/clock.ts";
 import { replaceFile } from "../runtime/files.ts";
 import type { Log } from "../runtime/log.ts";
 import type { Random } from "../runtime/random.ts";
-import { isSameAddress, linkFile, linkText, type NetworkPlan, planIn, refusesPlan, timeFile, timeText } from "./plan.ts";
+import {
+  isSameAddress,
+  linkFile,
+  linkText,
+  type NetworkPlan,
+  planIn,
+  refusesPlan,
+  timeFile,
+  timeText,
+} from "./plan.ts";
 
 /** Time for a person to follow a link, and for a browser to find the new address. */
 export const confirmMs = 90_000;
@@ -55,7 +64,8 @@ interface Parts {
 export async function openNetwork({ directory, clock, random, log }: Parts): Promise<Network> {
   if (directory === undefined) return fixedNetwork;
   const path = (name: string): string => join(directory, name);
-  const textOf = (name: string): Promise<string | undefined> => readFile(path(name), "utf8").catch(() => undefined);
+  const textOf = (name: string): Promise<string | undefined> =>
+    readFile(path(name), "utf8").catch(() => undefined);
   let pending = await readPending(path(pendingFile));
   let cancel = (): void => {};
 
@@ -96,12 +106,17 @@ export async function openNetwork({ directory, clock, random, log }: Parts): Pro
       await replaceFile(path(linkFile), after);
       cancel();
       const withinMs = plan.fixed ? confirmMs : confirmAutomaticMs;
-      cancel = clock.after(withinMs, () => void goBack().catch((error: unknown) => log.error("the network did not go back", { error })));
+      cancel = clock.after(
+        withinMs,
+        () => void goBack().catch((error: unknown) => log.error("the network did not go back", { error })),
+      );
       return { confirm: { ...defined({ address: plan.fixed?.address }), token, withinMs } };
     },
     confirm: async (token) => {
-      const [given, wanted] = [Buffer.from(token), Buffer.from(pending?.token ?? "")];
-      if (pending === undefined || given.length !== wanted.length || !timingSafeEqual(given, wanted)) return refuse("network-not-pending");
+      const given = Buffer.from(token);
+      const wanted = Buffer.from(pending?.token ?? "");
+      if (pending === undefined || given.length !== wanted.length || !timingSafeEqual(given, wanted))
+        return refuse("network-not-pending");
       await settle();
       return undefined;
     },

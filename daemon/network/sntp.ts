@@ -16,18 +16,29 @@ export function ntpRequest(sentAt: number): Buffer {
 
 export type NtpAnswer =
   /** ms by which the server is ahead of this clock. */
-  { readonly offsetMs: number; readonly stratum: number } | { readonly wrong: "no-answer-to-this" | "not-synchronised" | "refuses" };
+  | { readonly offsetMs: number; readonly stratum: number }
+  | { readonly wrong: "no-answer-to-this" | "not-synchronised" | "refuses" };
 
 /** Reads a time server's answer to `request`: the offset of this clock, or the reason why the answer is of no use. */
-export function readNtp(packet: Uint8Array, request: Uint8Array, sentAt: number, receivedAt: number): NtpAnswer {
+export function readNtp(
+  packet: Uint8Array,
+  request: Uint8Array,
+  sentAt: number,
+  receivedAt: number,
+): NtpAnswer {
   const answer = Buffer.from(packet);
-  if (answer.length < size || ((answer[0] ?? 0) & 7) !== 4 || !answer.subarray(24, 32).equals(Buffer.from(request).subarray(40, 48)))
+  if (
+    answer.length < size ||
+    ((answer[0] ?? 0) & 7) !== 4 ||
+    !answer.subarray(24, 32).equals(Buffer.from(request).subarray(40, 48))
+  )
     return { wrong: "no-answer-to-this" };
   const stratum = answer[1] ?? 0;
   // RFC 4330 §8: a kiss of death.
   if (stratum === 0) return { wrong: "refuses" };
   if (stratum > 15 || (answer[0] ?? 0) >> 6 === 3) return { wrong: "not-synchronised" };
-  const [heard, told] = [readTime(answer, 32), readTime(answer, 40)];
+  const heard = readTime(answer, 32);
+  const told = readTime(answer, 40);
   return { offsetMs: Math.round((heard - sentAt + (told - receivedAt)) / 2), stratum };
 }
 
@@ -46,7 +57,12 @@ function readTime(packet: Buffer, at: number): number {
 }
 
 /** undefined: no answer in time. Throws what the system says about a name that is none. */
-export function askTime(host: string, port: number, clock: Clock, limitMs: number): Promise<NtpAnswer | undefined> {
+export function askTime(
+  host: string,
+  port: number,
+  clock: Clock,
+  limitMs: number,
+): Promise<NtpAnswer | undefined> {
   return new Promise((resolve, reject) => {
     const socket = createSocket(host.includes(":") ? "udp6" : "udp4");
     const stop = clock.after(limitMs, () => end(() => resolve(undefined)));

@@ -37,14 +37,21 @@ const daemonFacility = 3;
 const severities: Readonly<Record<number, number>> = { 20: 7, 30: 6, 40: 4, 50: 3 };
 
 /** Field of the header: printable ASCII without spaces. */
-const field = (text: string | undefined, most: number): string => text?.replaceAll(/[^!-~]/g, "-").slice(0, most) || "-";
+const field = (text: string | undefined, most: number): string =>
+  text?.replaceAll(/[^!-~]/g, "-").slice(0, most) || "-";
 
 /** Makes a message of a log line, which stays JSON, in ASCII and on one line; its part of the box is the MSGID. */
 export function syslogMessage(line: string, boxName: string): string {
   const { level, time, room } = JSON.parse(line) as { level: number; time: string; room?: string };
-  const text = withoutLogins(line.trim()).replaceAll(/[^ -~]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`);
+  const text = withoutLogins(line.trim()).replaceAll(
+    /[^ -~]/g,
+    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
   const priority = daemonFacility * 8 + (severities[level] ?? 6);
-  return `<${priority}>1 ${time} ${field(boxName, 255)} quoin - ${field(room, 32)} - ${text}`.slice(0, mostBytes);
+  return `<${priority}>1 ${time} ${field(boxName, 255)} quoin - ${field(room, 32)} - ${text}`.slice(
+    0,
+    mostBytes,
+  );
 }
 
 const ownLine = (clock: Clock, level: number, facts: object): string =>
@@ -58,7 +65,8 @@ interface Connection {
 }
 
 const isTcp = (address: string): boolean => /^tcp:/i.test(address);
-const serverOf = (address: string): { host: string; port: number } => hostAndPort(address.replace(/^\w+:\/\//, ""), 514);
+const serverOf = (address: string): { host: string; port: number } =>
+  hostAndPort(address.replace(/^\w+:\/\//, ""), 514);
 
 const taken = (send: (done: (error?: Error | null) => void) => void): Promise<void> =>
   new Promise((resolve, reject) => send((error) => (error ? reject(error) : resolve())));
@@ -70,13 +78,23 @@ async function connectTo(address: string, clock: Clock, signal: AbortSignal): Pr
   signal.throwIfAborted();
   const inTime = { signal: AbortSignal.any([signal, clock.timeout(connectMs)]) };
   if (isTcp(address)) {
-    const socket = connect({ host: found.address, port, signal, keepAlive: true, keepAliveInitialDelay: 60_000 });
-    const ended = new Promise<void>((resolve) => socket.on("error", () => resolve()).on("close", () => resolve()));
+    const socket = connect({
+      host: found.address,
+      port,
+      signal,
+      keepAlive: true,
+      keepAliveInitialDelay: 60_000,
+    });
+    const ended = new Promise<void>((resolve) =>
+      socket.on("error", () => resolve()).on("close", () => resolve()),
+    );
     await once(socket.resume(), "connect", inTime);
     return { ended, send: (message) => taken((done) => socket.write(`${message.length} ${message}`, done)) };
   }
   const socket = createSocket({ type: found.family === 6 ? "udp6" : "udp4", signal });
-  const ended = new Promise<void>((resolve) => socket.on("error", () => resolve()).on("close", () => resolve()));
+  const ended = new Promise<void>((resolve) =>
+    socket.on("error", () => resolve()).on("close", () => resolve()),
+  );
   socket.connect(port, found.address);
   await once(socket, "connect", inTime);
   return { ended, send: (message) => taken((done) => socket.send(message, done)) };
@@ -96,7 +114,10 @@ export function openSyslog({ address, boxName, clock }: SyslogParts): Syslog {
       wake();
     });
     while (isOpen) {
-      const line = lost > 0 ? ownLine(clock, 40, { lines: lost, msg: "lines of the log were not sent" }) : waiting.shift();
+      const line =
+        lost > 0
+          ? ownLine(clock, 40, { lines: lost, msg: "lines of the log were not sent" })
+          : waiting.shift();
       lost = 0;
       if (line === undefined) await new Promise<void>((resolve) => (wake = resolve));
       else await send(syslogMessage(line, boxName()));
@@ -142,7 +163,9 @@ export async function trySyslog({ address, boxName, clock }: SyslogParts): Promi
     return { ok: true, said: isTcp(address) ? "syslog-taken" : "syslog-sent", facts };
   } catch (error) {
     const isUnknown = (error as NodeJS.ErrnoException).syscall === "getaddrinfo";
-    return isUnknown ? { ok: false, said: "host-unknown", facts: { name: host } } : { ok: false, said: "syslog-silent", facts };
+    return isUnknown
+      ? { ok: false, said: "host-unknown", facts: { name: host } }
+      : { ok: false, said: "syslog-silent", facts };
   } finally {
     attempt.abort();
   }

@@ -39,13 +39,20 @@ export type NetworkTestCode =
 export async function tryName(name: string, server: string | undefined): Promise<NetworkTestResult> {
   try {
     const addresses =
-      server === undefined ? (await lookup(name, { all: true })).map(({ address }) => address) : await resolveAt(server, name);
+      server === undefined
+        ? (await lookup(name, { all: true })).map(({ address }) => address)
+        : await resolveAt(server, name);
     return addresses.length > 0
       ? { ok: true, said: "name-found", facts: { name, address: addresses.slice(0, 3).join(", ") } }
       : { ok: false, said: "name-unknown", facts: { name } };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    const silent = code === "ETIMEOUT" || code === "ECONNREFUSED" || code === "EAI_AGAIN" || code === "ESERVFAIL" || code === "EREFUSED";
+    const silent =
+      code === "ETIMEOUT" ||
+      code === "ECONNREFUSED" ||
+      code === "EAI_AGAIN" ||
+      code === "ESERVFAIL" ||
+      code === "EREFUSED";
     return { ok: false, said: silent ? "name-silent" : "name-unknown", facts: { name } };
   }
 }
@@ -57,7 +64,11 @@ export async function tryBoxName(name: string, hosts: readonly string[]): Promis
   const ours = new Set(await Promise.all(hosts.map(addressOf)));
   const addresses = found.map(({ address }) => address);
   const ok = addresses.some((address) => ours.has(address));
-  return { ok, said: ok ? "name-of-box" : "name-elsewhere", facts: { name, address: addresses.slice(0, 3).join(", ") } };
+  return {
+    ok,
+    said: ok ? "name-of-box" : "name-elsewhere",
+    facts: { name, address: addresses.slice(0, 3).join(", ") },
+  };
 }
 
 async function resolveAt(server: string, name: string): Promise<string[]> {
@@ -80,16 +91,22 @@ export async function tryTime(server: string, clock: Clock): Promise<NetworkTest
   if (address === undefined) return { ok: false, said: "host-unknown", facts: { name: host } };
   const answer = await askTime(address, port, clock, limitMs).catch(() => undefined);
   if (answer === undefined) return { ok: false, said: "time-silent", facts };
-  if ("wrong" in answer) return { ok: false, said: answer.wrong === "refuses" ? "time-refuses" : "time-unsynchronised", facts };
+  if ("wrong" in answer)
+    return { ok: false, said: answer.wrong === "refuses" ? "time-refuses" : "time-unsynchronised", facts };
   const { offsetMs } = answer;
-  return { ok: true, said: Math.abs(offsetMs) <= rightMs ? "time-right" : "time-off", facts: { ...facts, offset: offsetMs } };
+  return {
+    ok: true,
+    said: Math.abs(offsetMs) <= rightMs ? "time-right" : "time-off",
+    facts: { ...facts, offset: offsetMs },
+  };
 }
 
 /** Asks it for a page of `target`; that it answers at all is what counts, also where the page is not to be had. */
 export async function tryProxy(proxy: string, target: string, clock: Clock): Promise<NetworkTestResult> {
   const { host, port } = hostAndPort(proxy.replace(/^https?:\/\//i, "").replace(/\/.*$/s, ""), 80);
   const facts = { proxy: `${host}:${port}` };
-  if ((await addressOf(host)) === undefined) return { ok: false, said: "host-unknown", facts: { name: host } };
+  if ((await addressOf(host)) === undefined)
+    return { ok: false, said: "host-unknown", facts: { name: host } };
   const status = await new Promise<number | undefined>((resolve) => {
     const asked = request({
       host,

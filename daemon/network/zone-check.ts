@@ -33,13 +33,16 @@ export async function checkZone(
   if (servers) resolver.setServers(servers);
   const pointers = new Map<string, Promise<readonly string[]>>();
   const pointersOf = (name: string): Promise<readonly string[]> => {
-    const known = pointers.get(name) ?? resolver.resolvePtr(name).then((all) => all.map(plainName), noRecords);
+    const known =
+      pointers.get(name) ?? resolver.resolvePtr(name).then((all) => all.map(plainName), noRecords);
     pointers.set(name, known);
     return known;
   };
   try {
     const browse = await pointersOf(`lb._dns-sd._udp.${domain}`);
-    const found = await Promise.all(services.map((service) => checkService(resolver, domain, service, pointersOf)));
+    const found = await Promise.all(
+      services.map((service) => checkService(resolver, domain, service, pointersOf)),
+    );
     return [browse.includes(plainName(domain)) ? {} : { problem: "browse" }, ...found];
   } catch {
     return [{ problem: "silent" }];
@@ -57,12 +60,15 @@ async function checkService(
   // AirPrint asks for the subtype only.
   const lists = await Promise.all([pointersOf(type), pointersOf(`_universal._sub.${type}`)]);
   const [server] = await resolver.resolveSrv(instance).catch(noRecords);
-  if (!server || lists.some((list) => !list.includes(plainName(instance)))) return { service, problem: "missing" };
+  if (!server || lists.some((list) => !list.includes(plainName(instance))))
+    return { service, problem: "missing" };
   const host = server.name;
   if (server.port !== service.port) return { service, problem: "port", host };
   const text = (await resolver.resolveTxt(instance).catch(noRecords)).flat();
   if (!text.includes(`rp=${service.path}`)) return { service, problem: "path", host };
-  const addresses = await resolver.resolve4(host).catch((error) => noRecords(error) && resolver.resolve6(host).catch(noRecords));
+  const addresses = await resolver
+    .resolve4(host)
+    .catch((error) => noRecords(error) && resolver.resolve6(host).catch(noRecords));
   return addresses.length > 0 ? { service, host } : { service, problem: "host", host };
 }
 
@@ -76,5 +82,7 @@ function noRecords(error: NodeJS.ErrnoException): [] {
 const plainName = (name: string): string =>
   name
     .replace(/\.$/, "")
-    .replaceAll(/\\(\d{3}|.)/g, (_, sign: string) => (sign.length === 3 ? String.fromCharCode(Number(sign)) : sign))
+    .replaceAll(/\\(\d{3}|.)/g, (_, sign: string) =>
+      sign.length === 3 ? String.fromCharCode(Number(sign)) : sign,
+    )
     .toLowerCase();

@@ -67,7 +67,8 @@ export class AllowanceKeeper {
       const wish = wanted(user);
       const free = money(Math.max(0, left(account)));
       const there = localCredit.available(account.id, executor.own);
-      if (grantOf({ free, there, wanted: wish }) > 0) void this.#exclusive(account.id, () => this.#ask(account.id, wish));
+      if (grantOf({ free, there, wanted: wish }) > 0)
+        void this.#exclusive(account.id, () => this.#ask(account.id, wish));
     }
     const person = records.get(keys.user(user));
     const activity = person && (activityOf(records, person, person.lastActivity) ?? person.activities?.at(0));
@@ -83,7 +84,11 @@ export class AllowanceKeeper {
   #mayAsk(id: AccountId): boolean {
     const { clock, flows, needed } = this.#parts;
     this.#seen.set(id, clock.monotonic());
-    return flows() && needed() && clock.monotonic() - (this.#gaveBack.get(id) ?? Number.NEGATIVE_INFINITY) >= pauseMs;
+    return (
+      flows() &&
+      needed() &&
+      clock.monotonic() - (this.#gaveBack.get(id) ?? Number.NEGATIVE_INFINITY) >= pauseMs
+    );
   }
 
   async #ask(account: AccountId, wanted: Money): Promise<void> {
@@ -151,9 +156,13 @@ export class AllowanceKeeper {
       if (record.epoch < epoch && outstanding(record) > 0) {
         void this.#exclusive(
           account,
-          async () => void (await online({ name: "recall-allowance", by: { kind: "box", name: box }, box, account })),
+          async () =>
+            void (await online({ name: "recall-allowance", by: { kind: "box", name: box }, box, account })),
         );
-      } else if (this.#recalled.has(account) || (localCredit.available(account, executor.own) > 0 && (isIdle || this.#isNeedless(account))))
+      } else if (
+        this.#recalled.has(account) ||
+        (localCredit.available(account, executor.own) > 0 && (isIdle || this.#isNeedless(account)))
+      )
         this.giveBack(account);
     }
   }

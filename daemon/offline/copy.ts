@@ -61,6 +61,11 @@ export interface OfflineContext {
 
 /** Progress of booking this box's journal, as its copy of the state shows. */
 export function epochIn(copy: Pick<Copy, "get">, box: BoxId): Required<Omit<Epoch, "held">> {
-  const { epoch = 1, drained = 0, head = "", safe = 0 } = JSON.parse(copy.get(keys.epoch(box))?.value ?? "{}") as Partial<Epoch>;
+  const {
+    epoch = 1,
+    drained = 0,
+    head = "",
+    safe = 0,
+  } = JSON.parse(copy.get(keys.epoch(box))?.value ?? "{}") as Partial<Epoch>;
   return { epoch, drained, head, safe };
 }

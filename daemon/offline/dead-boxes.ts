@@ -25,15 +25,25 @@ export interface DeadBox {
 const atOnce = 40;
 
 /** Declares a box dead. May be begun again where it was cut short. Throws Fault store-*. */
-export async function declareDead({ copy, propose }: DeadParts, death: DeadBox): Promise<Refusal | undefined> {
+export async function declareDead(
+  { copy, propose }: DeadParts,
+  death: DeadBox,
+): Promise<Refusal | undefined> {
   const { box, by, reason, epoch = epochIn(copy, box).epoch } = death;
   const reservations = records<Reservation>(copy, "/q/reservation/").filter(({ settler }) => settler === box);
   const allowances = records<Allowance>(copy, keys.allowance(box, "" as never));
-  const listed = [...reservations.map(({ id }) => ({ reservation: id })), ...allowances.map(({ account }) => ({ account }))];
+  const listed = [
+    ...reservations.map(({ id }) => ({ reservation: id })),
+    ...allowances.map(({ account }) => ({ account })),
+  ];
   for (let from = 0; from === 0 || from < listed.length; from += atOnce) {
     const part = listed.slice(from, from + atOnce);
     const outcome = await propose({
-      ...{ name: "declare-dead", by, box, epoch, reason },
+      name: "declare-dead",
+      by,
+      box,
+      epoch,
+      reason,
       reservations: part.flatMap((one) => ("reservation" in one ? [one.reservation] : [])),
       accounts: part.flatMap((one) => ("account" in one ? [one.account] : [])),
     });
@@ -42,4 +52,5 @@ export async function declareDead({ copy, propose }: DeadParts, death: DeadBox):
   return undefined;
 }
 
-const records = <T>(copy: Pick<Copy, "scan">, prefix: string): T[] => Array.from(copy.scan(prefix), ({ value }) => JSON.parse(value) as T);
+const records = <T>(copy: Pick<Copy, "scan">, prefix: string): T[] =>
+  Array.from(copy.scan(prefix), ({ value }) => JSON.parse(value) as T);

@@ -56,7 +56,9 @@ export class Holdings {
       case "reserved":
         this.#open.set(
           fact.reservation.id,
-          [...fact.reservation.holds, ...(fact.reservation.quotas ?? [])].filter((hold) => hold.allowance === this.#epoch),
+          [...fact.reservation.holds, ...(fact.reservation.quotas ?? [])].filter(
+            (hold) => hold.allowance === this.#epoch,
+          ),
         );
         return;
       case "settled": {
@@ -90,7 +92,8 @@ export class Holdings {
   /** Sums up what releases under way hold of an account's allowance. */
   held(account: AccountId): Money {
     let held = 0;
-    for (const holds of this.#open.values()) for (const hold of holds) if (hold.account === account) held += hold.amount - (hold.owed ?? 0);
+    for (const holds of this.#open.values())
+      for (const hold of holds) if (hold.account === account) held += hold.amount - (hold.owed ?? 0);
     return money(held);
   }
 

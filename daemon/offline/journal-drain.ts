@@ -109,7 +109,11 @@ export class JournalDrain {
     const { journal, clock, log } = this.#parts;
     let again: number = askAgainMs.least;
     let mustAsk = asking;
-    while (!this.#stop.signal.aborted && !journal.quarantine && (mustAsk || !this.#linked || this.undrained > 0)) {
+    while (
+      !this.#stop.signal.aborted &&
+      !journal.quarantine &&
+      (mustAsk || !this.#linked || this.undrained > 0)
+    ) {
       let pauseMs = 0;
       try {
         pauseMs = await this.#step();
@@ -152,7 +156,8 @@ export class JournalDrain {
     await journal.heard({ sequence: drained, hash: head });
     if (journal.quarantine) return;
     this.#drained = drained;
-    if (this.#queue[0] && this.#queue[0].sequence <= drained) this.#queue = this.#queue.filter(({ sequence }) => sequence > drained);
+    if (this.#queue[0] && this.#queue[0].sequence <= drained)
+      this.#queue = this.#queue.filter(({ sequence }) => sequence > drained);
     if (this.undrained === 0) this.#parts.turned();
     const reached = this.#waiting.filter(({ sequence }) => sequence <= drained);
     this.#waiting = this.#waiting.filter(({ sequence }) => sequence > drained);

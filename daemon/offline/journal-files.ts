@@ -31,7 +31,10 @@ export async function journalDirectory(path: string): Promise<JournalFiles> {
   await makeDirectory(path);
   const at = (name: string): string => join(path, name);
   return {
-    names: async () => (await readdir(path, { withFileTypes: true })).filter((entry) => entry.isFile()).map(({ name }) => name),
+    names: async () =>
+      (await readdir(path, { withFileTypes: true }))
+        .filter((entry) => entry.isFile())
+        .map(({ name }) => name),
     read: (name) => readFile(at(name)),
     grow: (name, length) => growing(path, at(name), length),
     replace: (name, text) => replaceFile(at(name), text),

@@ -31,7 +31,10 @@ export const beginning: ChainPosition = { sequence: 0, hash: "" };
 export const hashText = (text: string): string => createHash("sha256").update(text).digest("hex");
 
 /** Makes entries of facts: numbers them from `before` on, and binds each to the hash of the one before. */
-export function chained<Fact>(before: ChainPosition, told: readonly Pick<Entry<Fact>, "epoch" | "at" | "fact">[]): readonly Entry<Fact>[] {
+export function chained<Fact>(
+  before: ChainPosition,
+  told: readonly Pick<Entry<Fact>, "epoch" | "at" | "fact">[],
+): readonly Entry<Fact>[] {
   let { sequence, hash: after } = before;
   return told.map(({ epoch, at, fact }) => {
     const entry = { epoch, sequence: ++sequence, after, at, fact };
@@ -93,7 +96,10 @@ function* linesOf(bytes: Buffer): Generator<{ readonly text: string | undefined;
   }
 }
 
-function readLine<Fact>(line: string, texts?: EntryTexts): { readonly entry: Entry<Fact>; readonly group: number } | undefined {
+function readLine<Fact>(
+  line: string,
+  texts?: EntryTexts,
+): { readonly entry: Entry<Fact>; readonly group: number } | undefined {
   const [, hash = "", group, written = ""] = linePattern.exec(line) ?? [];
   const text = texts?.open(written) ?? written;
   if (hash === "" || hashText(text) !== hash) return undefined;

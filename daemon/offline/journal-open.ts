@@ -2,8 +2,21 @@
 import { defined } from "../domain/defined.ts";
 import type { Log } from "../runtime/log.ts";
 import type { JournalFiles } from "./journal-files.ts";
-import { beginning, type ChainPosition, type EntryTexts, type ReadLines, readLines } from "./journal-lines.ts";
-import { checkpointName, type Quarantine, quarantineName, readCheckpoint, readWitness, witnessName } from "./journal-records.ts";
+import {
+  beginning,
+  type ChainPosition,
+  type EntryTexts,
+  type ReadLines,
+  readLines,
+} from "./journal-lines.ts";
+import {
+  checkpointName,
+  type Quarantine,
+  quarantineName,
+  readCheckpoint,
+  readWitness,
+  witnessName,
+} from "./journal-records.ts";
 
 /** One file of entries. */
 export interface Part {
@@ -31,8 +44,11 @@ const ending = ".journal";
 export const partName = (first: number): string => `${String(first).padStart(12, "0")}${ending}`;
 
 /** Reads the entries of the part that begins with entry `first`. */
-export const readPart = async <Fact>({ files, texts }: JournalDisk, first: number, before: ChainPosition): Promise<ReadLines<Fact>> =>
-  readLines<Fact>(await files.read(partName(first)), before, texts);
+export const readPart = async <Fact>(
+  { files, texts }: JournalDisk,
+  first: number,
+  before: ChainPosition,
+): Promise<ReadLines<Fact>> => readLines<Fact>(await files.read(partName(first)), before, texts);
 
 export interface JournalDisk {
   readonly files: JournalFiles;
@@ -54,7 +70,8 @@ export async function openFiles<Fact, S extends { add(entry: never): void }>({
 }: Opening<Fact, S>): Promise<OpenedJournal<S>> {
   const { files } = disk;
   const names = await files.names();
-  const text = async (name: string): Promise<string> => (names.includes(name) ? (await files.read(name)).toString("utf8") : "");
+  const text = async (name: string): Promise<string> =>
+    names.includes(name) ? (await files.read(name)).toString("utf8") : "";
   const saved = await text(checkpointName);
   const checkpoint = saved === "" ? undefined : readCheckpoint(saved);
   const { sequence, hash } = checkpoint ?? beginning;

@@ -4,8 +4,21 @@ import { Fault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
 import type { GrowingFile } from "./journal-files.ts";
 import { chained, type Entry, type ChainPosition, writeGroup } from "./journal-lines.ts";
-import { type JournalDisk, openFiles, type OpenedJournal, type Part, partName, readPart } from "./journal-open.ts";
-import { checkpointName, checkpointText, type Quarantine, quarantineName, witnessName } from "./journal-records.ts";
+import {
+  type JournalDisk,
+  openFiles,
+  type OpenedJournal,
+  type Part,
+  partName,
+  readPart,
+} from "./journal-open.ts";
+import {
+  checkpointName,
+  checkpointText,
+  type Quarantine,
+  quarantineName,
+  witnessName,
+} from "./journal-records.ts";
 
 /** Sum of all entries; kept when they are deleted. */
 export interface Sum<Fact> {
@@ -76,7 +89,8 @@ export class Journal<Fact, S extends Sum<Fact>> {
    */
   append(told: readonly Pick<Entry<Fact>, "epoch" | "at" | "fact">[]): Promise<readonly Entry<Fact>[]> {
     return this.#exclusive(async () => {
-      if (this.#quarantine) throw new Fault("data-damaged", "the journal is in quarantine", { retry: "never" });
+      if (this.#quarantine)
+        throw new Fault("data-damaged", "the journal is in quarantine", { retry: "never" });
       if (this.#broken) throw this.#broken;
       const entries = chained(this.#last, told);
       await this.#write(writeGroup(entries, this.#options.texts), this.#last.sequence + entries.length);
@@ -131,7 +145,10 @@ export class Journal<Fact, S extends Sum<Fact>> {
 
   #fail(cause: unknown): Fault {
     const why = cause instanceof Error ? cause.message : String(cause);
-    this.#broken = new Fault("store-unavailable", `the disk failed under the journal: ${why}`, { retry: "later", cause });
+    this.#broken = new Fault("store-unavailable", `the disk failed under the journal: ${why}`, {
+      retry: "later",
+      cause,
+    });
     this.#options.failed?.(this.#broken);
     return this.#broken;
   }
@@ -159,8 +176,13 @@ export class Journal<Fact, S extends Sum<Fact>> {
     for (const [i, { first }] of this.#parts.entries()) {
       const next = this.#parts[i + 1];
       if (next && next.first <= after + 1) continue;
-      const read = await readPart<Fact>(this.#options, first, { sequence: first - 1, hash: this.#hashAt(first - 1) });
-      const entries = read.entries.filter(({ sequence }) => sequence > after && sequence <= this.#last.sequence);
+      const read = await readPart<Fact>(this.#options, first, {
+        sequence: first - 1,
+        hash: this.#hashAt(first - 1),
+      });
+      const entries = read.entries.filter(
+        ({ sequence }) => sequence > after && sequence <= this.#last.sequence,
+      );
       if (entries.length > 0) yield entries;
     }
   }
@@ -185,13 +207,18 @@ export class Journal<Fact, S extends Sum<Fact>> {
   /** A backup holds what is booked up to this number: whole files of such entries are forgotten, never what they come to. */
   safe(upTo: number): Promise<void> {
     return this.#exclusive(async () => {
-      const old = this.#parts.filter((_, i) => (this.#parts[i + 1]?.first ?? Number.POSITIVE_INFINITY) <= upTo + 1);
+      const old = this.#parts.filter(
+        (_, i) => (this.#parts[i + 1]?.first ?? Number.POSITIVE_INFINITY) <= upTo + 1,
+      );
       const next = this.#parts[old.length];
       if (this.#quarantine || old.length === 0 || !next) return;
       const { files, sum: open } = this.#options;
       const before = open(this.#saved);
       for (const { first } of old) {
-        const read = await readPart<Fact>(this.#options, first, { sequence: first - 1, hash: this.#hashAt(first - 1) });
+        const read = await readPart<Fact>(this.#options, first, {
+          sequence: first - 1,
+          hash: this.#hashAt(first - 1),
+        });
         for (const entry of read.entries) before.add(entry);
       }
       const base = { sequence: next.first - 1, hash: this.#hashAt(next.first - 1) };
@@ -217,8 +244,13 @@ export class Journal<Fact, S extends Sum<Fact>> {
       await files.setAside(`before-${from.sequence}-${this.#last.sequence}`);
       this.#saved = sum().save();
       await files.replace(checkpointName, checkpointText({ ...from, sum: this.#saved }));
-      [this.#sum, this.#base, this.#last, this.#parts, this.#hashes] = [sum(), from, from, [], [from.hash]];
-      [this.#quarantine, this.#broken] = [undefined, undefined];
+      this.#sum = sum();
+      this.#base = from;
+      this.#last = from;
+      this.#parts = [];
+      this.#hashes = [from.hash];
+      this.#quarantine = undefined;
+      this.#broken = undefined;
     });
   }
 
@@ -236,6 +268,8 @@ export class Journal<Fact, S extends Sum<Fact>> {
   }
 }
 
-const isFull = (error: unknown): boolean => ["ENOSPC", "EDQUOT"].includes((error as NodeJS.ErrnoException).code ?? "");
+const isFull = (error: unknown): boolean =>
+  ["ENOSPC", "EDQUOT"].includes((error as NodeJS.ErrnoException).code ?? "");
 
-const diskFull = (cause: unknown): Fault => new Fault("disk-full", "there is no room for the journal", { retry: "later", cause });
+const diskFull = (cause: unknown): Fault =>
+  new Fault("disk-full", "there is no room for the journal", { retry: "later", cause });

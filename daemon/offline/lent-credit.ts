@@ -7,7 +7,11 @@ import { recall, recallAll } from "./recalls.ts";
 import type { ReservingParts } from "./remote-reservation.ts";
 
 /** Has the executor decide a command, and again after a recall where it was refused only for credit that boxes hold. */
-export async function proposeWithRecall(parts: ReservingParts, command: Command, shown?: string): Promise<ProposalAnswer> {
+export async function proposeWithRecall(
+  parts: ReservingParts,
+  command: Command,
+  shown?: string,
+): Promise<ProposalAnswer> {
   // A voucher and an erasure take the whole account, and so never name an amount that is missing.
   if (command.name === "give-voucher" || command.name === "erase-user") {
     const account = userAccount(command.user);
@@ -23,9 +27,19 @@ export async function proposeWithRecall(parts: ReservingParts, command: Command,
   return lack && (await recall(parts, lack.account, lack.missing)) ? parts.online(command, shown) : answer;
 }
 
-function lackOf({ outcome }: ProposalAnswer): { readonly account: AccountId; readonly missing: number } | undefined {
-  if (!isRefusal(outcome) || outcome.refused !== "account-limit-reached" || outcome.with?.["lent"] === undefined) return undefined;
-  return { account: outcome.with["account"] as AccountId, missing: Number(outcome.with["toRecall"] ?? outcome.with["missing"]) };
+function lackOf({
+  outcome,
+}: ProposalAnswer): { readonly account: AccountId; readonly missing: number } | undefined {
+  if (
+    !isRefusal(outcome) ||
+    outcome.refused !== "account-limit-reached" ||
+    outcome.with?.["lent"] === undefined
+  )
+    return undefined;
+  return {
+    account: outcome.with["account"] as AccountId,
+    missing: Number(outcome.with["toRecall"] ?? outcome.with["missing"]),
+  };
 }
 
 /** Gives back this box's own allowance. Answers whether there was one. */

@@ -62,7 +62,9 @@ export class LocalCredit {
     return (key) => {
       const found = read(key);
       const id = accountOf(key);
-      return found && id !== undefined ? { ...found, value: this.#mine(JSON.parse(found.value) as Account, own) } : found;
+      return found && id !== undefined
+        ? { ...found, value: this.#mine(JSON.parse(found.value) as Account, own) }
+        : found;
     };
   }
 

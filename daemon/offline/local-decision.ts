@@ -47,7 +47,9 @@ const jobAct = <N extends Extract<PlainAct, `${string}-job` | "describe-document
 ): LocalDecision => {
   const id = "job" in command ? (typeof command.job === "string" ? command.job : command.job.id) : undefined;
   const job = id && record<Job>(situation.read, keys.job(id));
-  return job && !situation.isHere(job) ? refused(refuse("box-cut-off")) : plain(command as Command<PlainAct>, situation);
+  return job && !situation.isHere(job)
+    ? refused(refuse("box-cut-off"))
+    : plain(command as Command<PlainAct>, situation);
 };
 
 function plain(command: Command<PlainAct>, situation: DecisionContext): LocalDecision {
@@ -87,12 +89,15 @@ export const canBeDoneHere = (command: Command): boolean => acts[command.name] !
 
 /** Decides a command without a voter; one that needs a voter is refused as `box-cut-off`. */
 export const localDecisionOf = (command: Command, situation: DecisionContext): LocalDecision =>
-  (acts[command.name] as Act<CommandName> | undefined)?.(command, situation) ?? refused(refuse("box-cut-off"));
+  (acts[command.name] as Act<CommandName> | undefined)?.(command, situation) ??
+  refused(refuse("box-cut-off"));
 
 const refused = (outcome: Refusal): LocalDecision => ({ outcome, facts: [] });
 
-const decided = (command: Command, { decide, localCredit, read, own, stamp }: DecisionContext): ReturnType<Decide> =>
-  decide(command, localCredit.deciding(read, own), stamp);
+const decided = (
+  command: Command,
+  { decide, localCredit, read, own, stamp }: DecisionContext,
+): ReturnType<Decide> => decide(command, localCredit.deciding(read, own), stamp);
 
 const record = <T>(read: ReadText, key: string): T | undefined => {
   const found = read(key);
@@ -111,7 +116,14 @@ function payIn(command: Command<"top-up">, situation: DecisionContext): LocalDec
     facts:
       writes.size === 0
         ? []
-        : [{ kind: "paid-in", command, here: !situation.doubt && account?.limited === true, ...defined({ receipt: paid.receipt }) }],
+        : [
+            {
+              kind: "paid-in",
+              command,
+              here: !situation.doubt && account?.limited === true,
+              ...defined({ receipt: paid.receipt }),
+            },
+          ],
   };
 }
 
@@ -141,9 +153,14 @@ function reserve(command: Command<"reserve">, situation: DecisionContext): Local
 }
 
 /** The reservation this attempt would be if it was made elsewhere. */
-const insteadOf = ({ id, attempt }: Job, { box, own }: DecisionContext) => reservationId(id, box, own.epoch, attempt + 1);
+const insteadOf = ({ id, attempt }: Job, { box, own }: DecisionContext) =>
+  reservationId(id, box, own.epoch, attempt + 1);
 
-const voided = ({ by }: Command<"reserve">, { id: job }: Job, reservation: Reservation["id"]): JournalFact => ({
+const voided = (
+  { by }: Command<"reserve">,
+  { id: job }: Job,
+  reservation: Reservation["id"],
+): JournalFact => ({
   kind: "voided",
   command: { name: "void", by, reservation, job, reason: "never answered" },
 });
@@ -170,8 +187,17 @@ function settle(command: Command<"settle">, situation: DecisionContext): LocalDe
   const counting = countingOf(record<Printer>(situation.read, keys.printer(reservation.printer)));
   const owner = record<Job>(situation.read, keys.job(reservation.job))?.sender.user;
   const user = owner && record<User>(situation.read, keys.user(owner));
-  const of = { job: reservation.job, by: reservation.by, ...(user ? { user: user.id, login: user.login } : {}) };
-  return { outcome, facts: [{ kind: "settled", command, settlement: settlementOf(reservation, command.evidence, counting), of }] };
+  const of = {
+    job: reservation.job,
+    by: reservation.by,
+    ...(user ? { user: user.id, login: user.login } : {}),
+  };
+  return {
+    outcome,
+    facts: [
+      { kind: "settled", command, settlement: settlementOf(reservation, command.evidence, counting), of },
+    ],
+  };
 }
 
 function undo(command: Command<"void">, situation: DecisionContext): LocalDecision {

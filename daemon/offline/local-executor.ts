@@ -29,7 +29,9 @@ export interface LocalExecutorParts {
 }
 
 /** A thing to write down: of a command, or what is given back of an account. */
-type LocalRequest = { readonly command: Command; readonly doubt: boolean } | { readonly giveBack: AccountId; readonly most: number };
+type LocalRequest =
+  | { readonly command: Command; readonly doubt: boolean }
+  | { readonly giveBack: AccountId; readonly most: number };
 
 interface WaitingRequest {
   readonly wish: LocalRequest;
@@ -107,7 +109,8 @@ export class LocalExecutor {
     const { journal, wrote } = this.#parts;
     // The quarantine may have begun while these commands waited.
     if (journal.quarantine) {
-      for (const { wish, resolve } of taken) resolve("command" in wish ? refuse("box-quarantined") : money(0));
+      for (const { wish, resolve } of taken)
+        resolve("command" in wish ? refuse("box-quarantined") : money(0));
       return;
     }
     const draft = new Draft(this.#parts, this.own);
@@ -150,7 +153,12 @@ class Draft {
     const { box, decide, localCredit, overlay, isHere, isCopied, clock } = this.#parts;
     const stamp = { at: clock.now(), box, order: 0, journal: this.#last.sequence + 1 };
     const { outcome, facts } = localDecisionOf(wish.command, {
-      ...{ box, decide, localCredit, isHere, isCopied, stamp },
+      box,
+      decide,
+      localCredit,
+      isHere,
+      isCopied,
+      stamp,
       read: overlay.readDraft,
       own: this.own,
       doubt: wish.doubt,
@@ -162,14 +170,16 @@ class Draft {
   #giveBack(account: AccountId, most: number): Money {
     const amount = money(Math.min(most, this.#parts.localCredit.available(account, this.own)));
     const isRecalled = this.#parts.localCredit.record(account)?.recalled === true;
-    if (amount > 0 || (isRecalled && this.own.holdings.held(account) === 0)) this.#tell({ kind: "returned", account, amount });
+    if (amount > 0 || (isRecalled && this.own.holdings.held(account) === 0))
+      this.#tell({ kind: "returned", account, amount });
     return amount;
   }
 
   #tell(fact: JournalFact): void {
     const told = { epoch: this.own.epoch, at: this.#parts.clock.now(), fact };
     const [entry] = chained(this.#last, [told]) as [JournalEntry];
-    if (!this.#parts.overlay.lay(entry)) throw new Error(`entry ${entry.sequence} does not follow on what the copy of the state has`);
+    if (!this.#parts.overlay.lay(entry))
+      throw new Error(`entry ${entry.sequence} does not follow on what the copy of the state has`);
     this.#last = { sequence: entry.sequence, hash: entry.hash };
     this.own.holdings.add(entry);
     this.own.beyond.add(fact);

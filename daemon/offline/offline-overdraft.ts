@@ -17,7 +17,8 @@ export class OfflineOverdraft {
 
   copy(): OfflineOverdraft {
     const copy = new OfflineOverdraft();
-    for (const kind of ["owed", "unlimited"] as const) for (const [account, sum] of this.#sums[kind]) copy.#sums[kind].set(account, sum);
+    for (const kind of ["owed", "unlimited"] as const)
+      for (const [account, sum] of this.#sums[kind]) copy.#sums[kind].set(account, sum);
     for (const [id, holds] of this.#open) copy.#open.set(id, holds);
     return copy;
   }
@@ -46,7 +47,9 @@ export class OfflineOverdraft {
   /** Amount that a limited user may still overspend. */
   overdraft(account: AccountId, { overdraftEach, overdraftAll }: OfflinePolicy): Money {
     const all = [...this.#sums.owed.values()].reduce((sum, amount) => sum + amount, 0);
-    return money(Math.max(0, Math.min(overdraftEach - (this.#sums.owed.get(account) ?? 0), overdraftAll - all)));
+    return money(
+      Math.max(0, Math.min(overdraftEach - (this.#sums.owed.get(account) ?? 0), overdraftAll - all)),
+    );
   }
 
   /** Amount for which an unlimited user may still print. */

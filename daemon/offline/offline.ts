@@ -49,11 +49,19 @@ export class Offline {
     const { box, online, copy, journal, clock, log, policy } = parts;
     const overlay = new Overlay(parts);
     const localCredit = new LocalCredit(parts, policy);
-    const isIn = (place: BoxId | undefined, { id }: Job): boolean => place === box && parts.isAway?.(id) !== true;
+    const isIn = (place: BoxId | undefined, { id }: Job): boolean =>
+      place === box && parts.isAway?.(id) !== true;
     const isHere = (job: Job): boolean => isIn(job.spoolBox, job);
     this.#overlay = overlay;
     const isCopied = (job: Job): boolean => isIn(job.copy, job);
-    this.#executor = new LocalExecutor({ ...parts, overlay, localCredit, isHere, isCopied, wrote: (entries) => this.#wrote(entries) });
+    this.#executor = new LocalExecutor({
+      ...parts,
+      overlay,
+      localCredit,
+      isHere,
+      isCopied,
+      wrote: (entries) => this.#wrote(entries),
+    });
     const own = () => this.#executor.own;
     this.replica = new OwnReplica({
       ...parts,
@@ -65,9 +73,19 @@ export class Offline {
       allowed: (account) => this.#presence.changed(account),
       reborn: () => this.#journalDrain.wake(true),
     });
-    this.#journalDrain = new JournalDrain({ box, online, journal, clock, log, turned: () => this.#turned() }, epochIn(copy, box).drained);
+    this.#journalDrain = new JournalDrain(
+      { box, online, journal, clock, log, turned: () => this.#turned() },
+      epochIn(copy, box).drained,
+    );
     this.#presence = new AllowanceKeeper({
-      ...{ box, online, copy, overlay, localCredit, clock, log, idleMs: policy.idleMs },
+      box,
+      online,
+      copy,
+      overlay,
+      localCredit,
+      clock,
+      log,
+      idleMs: policy.idleMs,
       executor: this.#executor,
       flows: () => this.#flows,
       needed: parts.needed ?? (() => true),
@@ -97,7 +115,9 @@ export class Offline {
     const behind = read.filter(({ sequence }) => sequence > drained);
     for (const entry of behind) {
       if (!this.#overlay.lay(entry))
-        throw new Fault("data-damaged", `entry ${entry.sequence} of the journal follows on nothing`, { retry: "never" });
+        throw new Fault("data-damaged", `entry ${entry.sequence} of the journal follows on nothing`, {
+          retry: "never",
+        });
       this.#executor.beyond.add(entry.fact);
     }
     this.#since ??= behind[0]?.at;
@@ -137,7 +157,9 @@ export class Offline {
     return this.#parts.receipts.sendNumbered({
       command,
       till,
-      lastKnown: () => (JSON.parse(this.#overlay.read(keys.tillState(till))?.value ?? "{}") as Partial<TillState>).receipts ?? 0,
+      lastKnown: () =>
+        (JSON.parse(this.#overlay.read(keys.tillState(till))?.value ?? "{}") as Partial<TillState>)
+          .receipts ?? 0,
       send: (numbered) => this.#routeReceipt(numbered, shown),
       isInDoubt: () => command.id !== undefined && this.#parts.asked.has(command.id),
     });
@@ -147,13 +169,16 @@ export class Offline {
   async #routeReceipt(command: Command, shown?: string): Promise<ProposalAnswer> {
     const { journal } = this.#parts;
     const mustWait = !canBeDoneHere(command) && !journal.quarantine;
-    if (mustWait && !(await this.#journalDrain.reached(journal.last.sequence, patienceMs))) return this.#says(refuse("box-cut-off"));
+    if (mustWait && !(await this.#journalDrain.reached(journal.last.sequence, patienceMs)))
+      return this.#says(refuse("box-cut-off"));
     return this.#route(command, shown);
   }
 
   async #route(command: Command, shown?: string): Promise<ProposalAnswer> {
     if (this.#parts.journal.quarantine)
-      return isSignInCommand(command.name) ? this.#parts.online(command, shown) : this.#says(refuse("box-quarantined"));
+      return isSignInCommand(command.name)
+        ? this.#parts.online(command, shown)
+        : this.#says(refuse("box-quarantined"));
     if (!canBeDoneHere(command)) return this.#byOthers(command, shown);
     if (this.#isTheJournals(command)) return this.#here(command);
     if (this.#flows) return this.#there(command, shown);
@@ -241,7 +266,9 @@ export class Offline {
     const before = payment !== undefined && asked.has(payment);
     if (payment !== undefined) await asked.ask(payment);
     try {
-      const answer = await (command.name === "reserve" ? reserveByOthers(this.#reserving, command) : this.#parts.online(command, shown));
+      const answer = await (command.name === "reserve"
+        ? reserveByOthers(this.#reserving, command)
+        : this.#parts.online(command, shown));
       if (payment !== undefined) asked.answered(payment);
       return answer;
     } catch (error) {
@@ -306,11 +333,13 @@ export class Offline {
     const before = this.#since;
     if (!this.#journalDrain.linked) this.#since ??= this.#parts.clock.now();
     // Booked entries that the copy lacks show that it may be as old as the outage.
-    else if (this.#journalDrain.undrained === 0 && this.#shown >= this.#parts.journal.last.sequence) this.#since = undefined;
+    else if (this.#journalDrain.undrained === 0 && this.#shown >= this.#parts.journal.last.sequence)
+      this.#since = undefined;
     const { journal, log } = this.#parts;
     if (before === this.#since && !journal.quarantine) return;
     if (this.#since === undefined) this.#executor.beyond = new OfflineOverdraft();
-    if (before !== this.#since) log.warn(this.#since === undefined ? "this box is linked again" : "this box is cut off");
+    if (before !== this.#since)
+      log.warn(this.#since === undefined ? "this box is linked again" : "this box is cut off");
     this.replica.turn();
     for (const tell of this.#followers) tell();
   }

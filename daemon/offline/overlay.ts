@@ -70,7 +70,8 @@ export class Overlay {
 
   /** Keys under a prefix that are laid over the copy, in no order. */
   *keysUnder(prefix: string): Generator<string> {
-    for (const keys of [this.#laid, this.#sums]) for (const key of keys.keys()) if (key.startsWith(prefix)) yield key;
+    for (const keys of [this.#laid, this.#sums])
+      for (const key of keys.keys()) if (key.startsWith(prefix)) yield key;
   }
 
   /** Books one more entry, for the decisions behind it. False: it does not follow on what the copy has of this journal. */
@@ -103,7 +104,12 @@ export class Overlay {
 
   #add(
     key: string,
-    { sequence, before, after, revision }: { sequence: number; before?: string | undefined; after?: string | undefined; revision: number },
+    {
+      sequence,
+      before,
+      after,
+      revision,
+    }: { sequence: number; before?: string | undefined; after?: string | undefined; revision: number },
   ): void {
     if (after === undefined) return; // what an epoch left is the account's again: the copy shows it when it is booked
     const made = JSON.parse(after);

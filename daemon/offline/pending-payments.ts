@@ -28,7 +28,8 @@ export class PendingPayments {
         if (line.startsWith("-")) open.delete(JSON.parse(line.slice(1)) as string);
       }
     }
-    if (open.size > 0) log.warn("payments were asked for and not answered before the restart", { count: open.size });
+    if (open.size > 0)
+      log.warn("payments were asked for and not answered before the restart", { count: open.size });
     const text = [...open].map((id) => lineOf("+", id)).join("");
     await files.replace(name, text);
     const length = Buffer.byteLength(text);

@@ -43,14 +43,16 @@ function elsewhere({ box, copy }: RecallParts, account: AccountId): readonly All
   return records;
 }
 
-const sumOf = (records: readonly Allowance[]): number => records.reduce((sum, record) => sum + outstanding(record), 0);
+const sumOf = (records: readonly Allowance[]): number =>
+  records.reduce((sum, record) => sum + outstanding(record), 0);
 
 /** Resolves once no more than `enough` is left elsewhere, or the patience is over. */
 function waitFor(parts: RecallParts, account: AccountId, enough: number): Promise<boolean> {
   const { promise, resolve } = Promise.withResolvers<boolean>();
   const cancel = parts.clock.after(patienceMs, () => resolve(false));
   const unfollow = parts.copy.follow(({ changes }) => {
-    if (changes.some(({ key }) => key.startsWith(prefix)) && sumOf(elsewhere(parts, account)) <= enough) resolve(true);
+    if (changes.some(({ key }) => key.startsWith(prefix)) && sumOf(elsewhere(parts, account)) <= enough)
+      resolve(true);
   });
   return promise.finally(() => {
     cancel();

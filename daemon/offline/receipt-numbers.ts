@@ -43,7 +43,9 @@ export class ReceiptNumbers {
   }
 
   static async open(files: JournalFiles): Promise<ReceiptNumbers> {
-    const text = (await files.names()).includes(fileName) ? (await files.read(fileName)).toString("utf8") : "[]";
+    const text = (await files.names()).includes(fileName)
+      ? (await files.read(fileName)).toString("utf8")
+      : "[]";
     return new ReceiptNumbers(files, new Map(JSON.parse(text) as [TillName, ReservedNumber][]));
   }
 
@@ -66,7 +68,9 @@ export class ReceiptNumbers {
     const after = Math.max(lastKnown(), (before?.number ?? 0) - (isRepeat ? 1 : 0));
     await this.#reserve(till, { number: after + 1, id: command.id });
     const answer = await send({ ...command, after } as Command);
-    const given = isRefusal(answer.outcome) ? 0 : receiptCount((answer.outcome as { receipt?: string }).receipt ?? "");
+    const given = isRefusal(answer.outcome)
+      ? 0
+      : receiptCount((answer.outcome as { receipt?: string }).receipt ?? "");
     if (given > after + 1) await this.#reserve(till, { number: given });
     else if (given <= after && !isInDoubt()) await this.#reserve(till, before);
     return answer;
@@ -75,7 +79,9 @@ export class ReceiptNumbers {
   async #reserve(till: TillName, reserved: ReservedNumber | undefined): Promise<void> {
     if (reserved) this.#reserved.set(till, reserved);
     else this.#reserved.delete(till);
-    const written = this.#writing.then(() => this.#files.replace(fileName, JSON.stringify([...this.#reserved])));
+    const written = this.#writing.then(() =>
+      this.#files.replace(fileName, JSON.stringify([...this.#reserved])),
+    );
     this.#writing = written.catch(() => undefined);
     await written;
   }

@@ -26,7 +26,10 @@ export interface ReservingParts {
 }
 
 /** Has the executor reserve a release. Asks once more after credit was recalled, or where the attempt's number was stale. */
-export async function reserveByOthers(parts: ReservingParts, command: Command<"reserve">): Promise<ProposalAnswer> {
+export async function reserveByOthers(
+  parts: ReservingParts,
+  command: Command<"reserve">,
+): Promise<ProposalAnswer> {
   const own = needsOwn(parts, command);
   if (own !== undefined) {
     // A voter decides now. Without this question a box could give its allowance back, find its line cut, and have nothing left to spend.
@@ -37,12 +40,14 @@ export async function reserveByOthers(parts: ReservingParts, command: Command<"r
   const answer = await parts.online(asked);
   const { outcome } = answer;
   if (!isRefusal(outcome)) return answer;
-  const again = (): Promise<ProposalAnswer> => parts.online({ ...command, ...nextAttempt(parts, command.job) });
+  const again = (): Promise<ProposalAnswer> =>
+    parts.online({ ...command, ...nextAttempt(parts, command.job) });
   const account = outcome.with?.account as AccountId | undefined;
   if (lacksCredit(outcome) && account !== undefined && command.by.kind !== "box")
     return (await recall(parts, account, Number(outcome.with?.missing))) ? again() : answer;
   // Another box made an attempt since this one read the job.
-  const isStale = outcome.refused === "job-not-possible" && nextAttempt(parts, command.job).attempt !== asked.attempt;
+  const isStale =
+    outcome.refused === "job-not-possible" && nextAttempt(parts, command.job).attempt !== asked.attempt;
   return isStale ? again() : answer;
 }
 
@@ -53,10 +58,14 @@ function nextAttempt({ overlay }: ReservingParts, id: JobId): { readonly attempt
 }
 
 /** Credit or a quota: what is missing may be lent to another box. */
-const lacksCredit = ({ refused }: Refusal): boolean => refused === "account-limit-reached" || refused === "quota-reached";
+const lacksCredit = ({ refused }: Refusal): boolean =>
+  refused === "account-limit-reached" || refused === "quota-reached";
 
 /** The account that could pay only with what is set aside for this very box. */
-function needsOwn({ copy, decide, clock, box, localCredit, own }: ReservingParts, command: Command<"reserve">): AccountId | undefined {
+function needsOwn(
+  { copy, decide, clock, box, localCredit, own }: ReservingParts,
+  command: Command<"reserve">,
+): AccountId | undefined {
   const found = copy.get(keys.job(command.job));
   const owner = found && (JSON.parse(found.value) as Job).sender.user;
   if (owner === undefined) return undefined;

@@ -3,7 +3,15 @@
 // a revision need not know of journals.
 import type { AccountId } from "../domain/ids.ts";
 import { keys } from "../state/keys.ts";
-import { type Changes, type Copy, epochIn, type OfflineContext, type KeyChange, type KeyText, type Text } from "./copy.ts";
+import {
+  type Changes,
+  type Copy,
+  epochIn,
+  type OfflineContext,
+  type KeyChange,
+  type KeyText,
+  type Text,
+} from "./copy.ts";
 import type { Overlay } from "./overlay.ts";
 import { accountOf, type LocalHoldings, type LocalCredit } from "./local-credit.ts";
 
@@ -53,7 +61,10 @@ export class OwnReplica implements Copy {
     return found && account !== undefined ? this.#seen(account, found) : found;
   }
 
-  *scan(prefix: string, options: { readonly after?: string; readonly limit?: number } = {}): Iterable<KeyText> {
+  *scan(
+    prefix: string,
+    options: { readonly after?: string; readonly limit?: number } = {},
+  ): Iterable<KeyText> {
     let left = options.limit ?? Number.POSITIVE_INFINITY;
     for (const item of this.#merged(prefix, options.after)) {
       if (left-- <= 0) return;
@@ -67,7 +78,9 @@ export class OwnReplica implements Copy {
     const from = after === undefined ? {} : { after };
     const laid = prefix.startsWith(unbooked) ? [] : [...overlay.keysUnder(prefix)];
     if (laid.length === 0) return yield* copy.scan(prefix, from);
-    const own = laid.filter((key) => !key.startsWith(unbooked) && (after === undefined || key > after)).sort(byBytes);
+    const own = laid
+      .filter((key) => !key.startsWith(unbooked) && (after === undefined || key > after))
+      .sort(byBytes);
     let next = 0;
     const ownUpTo = function* (end: string | undefined): Generator<KeyText> {
       for (; next < own.length; next++) {
@@ -88,7 +101,10 @@ export class OwnReplica implements Copy {
   #seen(account: AccountId, found: Text): Text {
     const { localCredit, copy, box, own, alone } = this.#parts;
     const granted = copy.get(keys.allowance(box, account))?.revision ?? 0;
-    return { value: localCredit.shown(found, own(), alone()), revision: Math.max(found.revision, granted, this.#turned) };
+    return {
+      value: localCredit.shown(found, own(), alone()),
+      revision: Math.max(found.revision, granted, this.#turned),
+    };
   }
 
   follow(tell: (changes: Changes) => void): () => void {
@@ -105,10 +121,18 @@ export class OwnReplica implements Copy {
   /** Passes on what the journal just added, readable as of `revision`. */
   wrote(revision: number, written: readonly KeyChange[]): void {
     this.#turned = revision; // what is held of an allowance is seen in its account, which did not change
-    const changes = written.map(({ key, value }) => ({ key, value: accountOf(key) === undefined ? value : this.get(key)?.value }));
+    const changes = written.map(({ key, value }) => ({
+      key,
+      value: accountOf(key) === undefined ? value : this.get(key)?.value,
+    }));
     // A row tells followers how a job ended; the ledger gets it when it is booked.
-    const rows = changes.filter(({ key }) => key.startsWith("/k/row/")).map(({ key }) => ({ key, value: undefined }));
-    this.#tell({ revision, changes: [...changes.filter(({ key }) => !key.startsWith("/k/receipt/")), ...rows] });
+    const rows = changes
+      .filter(({ key }) => key.startsWith("/k/row/"))
+      .map(({ key }) => ({ key, value: undefined }));
+    this.#tell({
+      revision,
+      changes: [...changes.filter(({ key }) => !key.startsWith("/k/receipt/")), ...rows],
+    });
   }
 
   /** Accounts are seen another way from now on. */
@@ -130,7 +154,8 @@ export class OwnReplica implements Copy {
 
   #copied({ revision, changes }: Changes): void {
     const { overlay, box, copy, booked, allowed, reborn } = this.#parts;
-    [this.#told, this.#steps] = [revision, 0];
+    this.#told = revision;
+    this.#steps = 0;
     const isEpoch = changes.some(({ key }) => key === keys.epoch(box));
     const uncovered = isEpoch ? overlay.uncover(epochIn(copy, box).drained) : [];
     if (isEpoch) this.#turned = revision;
@@ -139,7 +164,11 @@ export class OwnReplica implements Copy {
     for (const { key, value } of changes) {
       const account = this.#accountOf(key);
       if (account !== undefined) told.set(keys.account(account), this.get(keys.account(account))?.value);
-      if (accountOf(key) === undefined && (key.startsWith(unbooked) || (!overlay.covers(key) && !shows.has(key)))) told.set(key, value);
+      if (
+        accountOf(key) === undefined &&
+        (key.startsWith(unbooked) || (!overlay.covers(key) && !shows.has(key)))
+      )
+        told.set(key, value);
     }
     for (const { key, was } of uncovered) {
       const now = this.get(key)?.value;
@@ -147,13 +176,17 @@ export class OwnReplica implements Copy {
     }
     this.#tell({ revision, changes: [...told].map(([key, value]) => ({ key, value })) });
     if (isEpoch) booked();
-    for (const { key } of changes) if (key.startsWith(this.#allowancePrefix)) allowed(key.slice(this.#allowancePrefix.length) as AccountId);
+    for (const { key } of changes)
+      if (key.startsWith(this.#allowancePrefix))
+        allowed(key.slice(this.#allowancePrefix.length) as AccountId);
     if (changes.some(({ key }) => key === keys.meta)) reborn();
   }
 
   /** Account whose credit changes with this key. */
   #accountOf(key: string): AccountId | undefined {
-    return key.startsWith(this.#allowancePrefix) ? (key.slice(this.#allowancePrefix.length) as AccountId) : accountOf(key);
+    return key.startsWith(this.#allowancePrefix)
+      ? (key.slice(this.#allowancePrefix.length) as AccountId)
+      : accountOf(key);
   }
 
   #tell(changes: Changes): void {

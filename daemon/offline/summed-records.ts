@@ -10,7 +10,8 @@ interface Addition {
 }
 
 /** Says whether a key is that of an account or an allowance. */
-export const isSum = (key: string): boolean => key.startsWith("/q/account/") || key.startsWith("/q/allowance/");
+export const isSum = (key: string): boolean =>
+  key.startsWith("/q/account/") || key.startsWith("/q/allowance/");
 
 /** Difference that a journal makes to one record. */
 export class Sum {

@@ -31,7 +31,9 @@ export function accessibilityStatement({
     },
     {
       title: "État de conformité : non conforme",
-      text: ["Ce service n'a pas encore été audité. Sans audit en cours de validité, il est déclaré non conforme au RGAA."],
+      text: [
+        "Ce service n'a pas encore été audité. Sans audit en cours de validité, il est déclaré non conforme au RGAA.",
+      ],
     },
     {
       title: "Résultats des tests",
@@ -50,7 +52,9 @@ export function accessibilityStatement({
     },
     {
       title: "Voies de recours",
-      text: ["Vous nous avez signalé un défaut d'accessibilité et n'avez pas reçu de réponse satisfaisante ? Vous pouvez :"],
+      text: [
+        "Vous nous avez signalé un défaut d'accessibilité et n'avez pas reçu de réponse satisfaisante ? Vous pouvez :",
+      ],
       list: [
         "écrire au Défenseur des droits : https://formulaire.defenseurdesdroits.fr",
         "contacter le délégué du Défenseur des droits de votre région : https://www.defenseurdesdroits.fr",

@@ -56,22 +56,29 @@ const risksOf = ({ alwaysHeld, boxes, secondFactor }: AssessedFacts): readonly (
     "Accès illégitime aux données",
     "Un document pris dans le bac par une autre personne, un boîtier volé",
     [
-      alwaysHeld ? "Le document attend son auteur à l'imprimante." : "Certaines files impriment sans attendre la personne.",
+      alwaysHeld
+        ? "Le document attend son auteur à l'imprimante."
+        : "Certaines files impriment sans attendre la personne.",
       "Documents en attente chiffrés.",
       ...(secondFactor ? ["Connexion en deux étapes pour la console."] : []),
     ].join(" "),
-    ...[toJudge, toJudge],
+    toJudge,
+    toJudge,
   ],
   [
     "Modification non désirée",
     "Un débit sur le mauvais compte",
     "Écritures liées entre elles : une modification se voit. Chaque correction garde son auteur et son motif.",
-    ...[toJudge, toJudge],
+    toJudge,
+    toJudge,
   ],
   [
     "Disparition de données",
     "La perte d'un boîtier",
-    boxes > 1 ? `Comptes tenus sur ${boxes} boîtiers.` : "Un seul boîtier : seule une sauvegarde gardée ailleurs protège les comptes.",
-    ...[toJudge, toJudge],
+    boxes > 1
+      ? `Comptes tenus sur ${boxes} boîtiers.`
+      : "Un seul boîtier : seule une sauvegarde gardée ailleurs protège les comptes.",
+    toJudge,
+    toJudge,
   ],
 ];

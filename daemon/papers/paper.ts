@@ -48,10 +48,14 @@ function sectionOf({ title, text = [], list = [], table }: PaperSection): string
 function tableOf([heads = [], ...rows]: readonly (readonly string[])[]): string {
   const isWide = heads.length > 2;
   const cellOf = (cell: string, head: string, row: string): string =>
-    isWide ? `<td data-head="${safe(head)}">${filled(cell, `${head} (${row})`)}</td>` : `<td>${filled(cell, row)}</td>`;
+    isWide
+      ? `<td data-head="${safe(head)}">${filled(cell, `${head} (${row})`)}</td>`
+      : `<td>${filled(cell, row)}</td>`;
   return [
     `<table${isWide ? ' class="wide"' : ""}><thead><tr>${heads.map((head) => `<th scope="col">${safe(head)}</th>`).join("")}</tr></thead><tbody>`,
-    ...rows.map((row) => `<tr>${row.map((cell, i) => cellOf(cell, heads[i] ?? "", row[0] ?? "")).join("")}</tr>`),
+    ...rows.map(
+      (row) => `<tr>${row.map((cell, i) => cellOf(cell, heads[i] ?? "", row[0] ?? "")).join("")}</tr>`,
+    ),
     "</tbody></table>",
   ].join("\n");
 }
@@ -64,7 +68,11 @@ function filled(line: string, label = line.split(" :")[0] ?? ""): string {
 }
 
 const safe = (text: string): string =>
-  bound(text).replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
+  bound(text)
+    .replaceAll("&", "&amp;")
+    .replaceAll("<", "&lt;")
+    .replaceAll(">", "&gt;")
+    .replaceAll('"', "&quot;");
 
 const style = `body{font:16px/1.5 system-ui,sans-serif;color:#1d2630;background:#fff;margin:0}main{max-width:760px;margin:32px auto;padding:0 16px}
 h1{font-size:26px;line-height:1.25}h2{font-size:18px;margin:28px 0 8px}p{margin:8px 0}p,li,td{overflow-wrap:break-word}

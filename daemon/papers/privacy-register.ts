@@ -110,20 +110,35 @@ function contentOf({ people, visits, scans, ...others }: RegisterFacts): readonl
 }
 
 function originsOf(facts: RegisterFacts): PaperSection {
-  const { directories, signInServices, paymentProviders, mailServers, clouds, mailToPrint, webhooks, programs, mailsReports, scans } =
-    facts;
+  const {
+    directories,
+    signInServices,
+    paymentProviders,
+    mailServers,
+    clouds,
+    mailToPrint,
+    webhooks,
+    programs,
+    mailsReports,
+    scans,
+  } = facts;
   return {
     title: "Origine et destinataires",
     text: ["Accès interne : les personnes ayant un rôle dans la console, dans les limites de ce rôle."],
     list: [
       ...directories.map((name) => `Comptes lus dans : ${name}.`),
       ...signInServices.map((name) => `Connexion par : ${name}.`),
-      ...paymentProviders.map((name) => `Paiement en ligne par : ${name} (montant et référence du paiement).`),
+      ...paymentProviders.map(
+        (name) => `Paiement en ligne par : ${name} (montant et référence du paiement).`,
+      ),
       ...mailServers.map((name) => `E-mails envoyés par : ${name}.`),
       ...when(mailsReports, "Rapports d'impression envoyés par e-mail."),
       ...clouds.map((name) => `Fichiers lus, à la demande de la personne, dans : ${name}.`),
       ...(scans?.folder === undefined ? [] : [`Numérisations déposées sur : ${scans.folder}.`]),
-      ...when(scans?.faxes === true, "Fax par Internet envoyés par e-mail au destinataire que choisit la personne."),
+      ...when(
+        scans?.faxes === true,
+        "Fax par Internet envoyés par e-mail au destinataire que choisit la personne.",
+      ),
       ...webhooks.map((host) => `Identifiants, pages et montants envoyés à : ${host}.`),
       ...programs.map((name) => `Programme ayant une clé d'accès : ${name}.`),
       ...when(mailToPrint, "Documents reçus par e-mail."),
@@ -160,7 +175,13 @@ const measuresOf = ({ boxes, safePages, safePrinting, secondFactor }: RegisterFa
   ...when(boxes > 1, `Les comptes sont tenus sur ${boxes} boîtiers.`),
 ];
 
-function weaknessesOf({ safePages, safePrinting, secondFactor, openWays, boxes }: RegisterFacts): readonly string[] {
+function weaknessesOf({
+  safePages,
+  safePrinting,
+  secondFactor,
+  openWays,
+  boxes,
+}: RegisterFacts): readonly string[] {
   const found = [
     ...when(!safePages, "Les pages ne sont pas chiffrées : un mot de passe peut être intercepté."),
     ...when(!safePrinting, "L'impression n'est pas chiffrée : un document peut être intercepté."),

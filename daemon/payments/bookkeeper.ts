@@ -3,10 +3,25 @@ import { hash } from "node:crypto";
 import type { Accounting } from "../accounting.ts";
 import { reversalRound } from "../domain/booked-payment.ts";
 import { defined } from "../domain/defined.ts";
-import { type BoxId, type ContractName, creditOf, type PaymentId, paymentPrefixAt, paymentTime, reversalOf } from "../domain/ids.ts";
+import {
+  type BoxId,
+  type ContractName,
+  creditOf,
+  type PaymentId,
+  paymentPrefixAt,
+  paymentTime,
+  reversalOf,
+} from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { type Money, money, unit } from "../domain/money.ts";
-import { isPaymentOver, isPaymentUndone, judgePayment, type Payment, type PaymentDoubt, type PaymentReport } from "../domain/payment.ts";
+import {
+  isPaymentOver,
+  isPaymentUndone,
+  judgePayment,
+  type Payment,
+  type PaymentDoubt,
+  type PaymentReport,
+} from "../domain/payment.ts";
 import { findingId, type NewPaymentFinding, type PaymentFindingKind } from "../domain/payment-finding.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
@@ -35,7 +50,9 @@ interface BookkeeperParts {
   readonly accounting: Pick<Accounting, "ask" | "propose">;
   readonly records: PaymentRecords;
   readonly reportLog: Pick<ReportLog, "append">;
-  readonly fetchReport: (payment: Pick<Payment, "id" | "contract" | "reference">) => Promise<PaymentReport | Refusal>;
+  readonly fetchReport: (
+    payment: Pick<Payment, "id" | "contract" | "reference">,
+  ) => Promise<PaymentReport | Refusal>;
   readonly box: BoxId;
   readonly config: { readonly currency: string };
   readonly clock: Pick<Clock, "now">;
@@ -46,10 +63,13 @@ type FindingAmounts = Pick<NewPaymentFinding, "amount" | "reversed" | "detail">;
 
 /** Returns our id for what a provider calls a payment. Another program's order gets one that is the same at every box, for ever. */
 export const paymentIdFor = (contract: ContractName, order: string): PaymentId =>
-  (paymentTime(order) > 0 ? order : paymentPrefixAt(0) + hash("sha256", `${contract}/${order}`).slice(0, 14).toUpperCase()) as PaymentId;
+  (paymentTime(order) > 0
+    ? order
+    : paymentPrefixAt(0) + hash("sha256", `${contract}/${order}`).slice(0, 14).toUpperCase()) as PaymentId;
 
 const isMoney = ({ state, mode }: PaymentReport): boolean => state === "paid" && mode === "live";
-const isPayerGone = (refusal: Refusal): boolean => refusal.refused === "no-such-thing" && refusal.with?.["kind"] === "user";
+const isPayerGone = (refusal: Refusal): boolean =>
+  refusal.refused === "no-such-thing" && refusal.with?.["kind"] === "user";
 const maxReferenceLength = 255;
 
 export class Bookkeeper {
@@ -74,21 +94,52 @@ export class Bookkeeper {
     const id = paymentIdFor(contract, order);
     const payment = records.find(id);
     // Two contracts can share an account at the provider. Only a payment's own contract is believed.
-    if (payment && payment.contract !== contract && accounting.ask({ name: "payment-contract", contract: payment.contract }))
+    if (
+      payment &&
+      payment.contract !== contract &&
+      accounting.ask({ name: "payment-contract", contract: payment.contract })
+    )
       return this.ask(payment, "prompted");
     if (payment) return this.#record({ ...payment, contract }, { ...report, payment: id }, source);
     if (!isMoney(report)) return undefined;
     const reference = order === id ? {} : { reference: order.slice(0, maxReferenceLength) };
-    const finding = { id: findingId(id, "unknown"), kind: "unknown", contract, payment: id, ...reference } as const;
+    const finding = {
+      id: findingId(id, "unknown"),
+      kind: "unknown",
+      contract,
+      payment: id,
+      ...reference,
+    } as const;
     const refused = await this.recordFinding({ ...finding, ...this.#amountsOf(report) }, source);
     if (!refused) await reportLog.append({ contract, report: { ...report, payment: order } });
     return refused;
   }
 
   /** Records a payment again that a restore has lost. Without its contract it stays unknown. */
-  async restorePayment({ id, contract, mode, user, amount, box, at, until, reference }: Payment): Promise<void> {
+  async restorePayment({
+    id,
+    contract,
+    mode,
+    user,
+    amount,
+    box,
+    at,
+    until,
+    reference,
+  }: Payment): Promise<void> {
     if (this.#parts.records.find(id, user)) return;
-    const payment: Payment = { id, contract, mode, user, amount, box, at, until, state: "open", ...defined({ reference }) };
+    const payment: Payment = {
+      id,
+      contract,
+      mode,
+      user,
+      amount,
+      box,
+      at,
+      until,
+      state: "open",
+      ...defined({ reference }),
+    };
     await this.#parts.accounting.propose({ name: "begin-payment", by: this.#by, payment });
   }
 
@@ -96,7 +147,8 @@ export class Bookkeeper {
     const { accounting, log } = this.#parts;
     const before = accounting.ask({ name: "payment-finding", id: finding.id });
     const isStale = source === "notification" && (finding.reversed ?? 0) < (before?.reversed ?? 0);
-    if (before && (isStale || JSON.stringify({ ...before, ...finding }) === JSON.stringify(before))) return undefined;
+    if (before && (isStale || JSON.stringify({ ...before, ...finding }) === JSON.stringify(before)))
+      return undefined;
     const outcome = await accounting.propose({ name: "record-payment-finding", by: this.#by, finding });
     if (isRefusal(outcome)) return outcome;
     if (!before && accounting.ask({ name: "payment-finding", id: finding.id }))
@@ -115,27 +167,43 @@ export class Bookkeeper {
   async adoptDoubt(payment: Payment): Promise<void> {
     const { id, doubt, reported, amount, settledAt, mode } = payment;
     const kind = doubt === "account" ? "account" : "mismatch";
-    if (settledAt !== undefined || mode !== "live" || this.#parts.accounting.ask({ name: "payment-finding", id: findingId(id, kind) }))
+    if (
+      settledAt !== undefined ||
+      mode !== "live" ||
+      this.#parts.accounting.ask({ name: "payment-finding", id: findingId(id, kind) })
+    )
       return;
-    await this.recordFinding(findingOf(payment, kind, defined({ doubt, amount: doubt === "account" ? amount : reported })));
+    await this.recordFinding(
+      findingOf(payment, kind, defined({ doubt, amount: doubt === "account" ? amount : reported })),
+    );
   }
 
   /** Ends an open payment for which its provider has never answered. It may have been paid, so an administrator has to look. */
   async giveUp(payment: Payment): Promise<void> {
-    const refused = payment.mode === "live" ? await this.recordFinding(findingOf(payment, "unconfirmed", {})) : undefined;
+    const refused =
+      payment.mode === "live" ? await this.recordFinding(findingOf(payment, "unconfirmed", {})) : undefined;
     if (!refused) await this.change(payment, { state: "expired" });
   }
 
-  async change(payment: Payment, change: Partial<Pick<Payment, "state" | "doubt" | "reported">>): RecordResult {
+  async change(
+    payment: Payment,
+    change: Partial<Pick<Payment, "state" | "doubt" | "reported">>,
+  ): RecordResult {
     if (payment.state === change.state && payment.doubt === change.doubt) return undefined;
-    const changed = await this.#parts.accounting.propose({ name: "change-payment", by: this.#by, payment: payment.id, change });
+    const changed = await this.#parts.accounting.propose({
+      name: "change-payment",
+      by: this.#by,
+      payment: payment.id,
+      change,
+    });
     // Another box may have credited it first.
     return isRefusal(changed) && changed.refused !== "no-such-thing" ? changed : undefined;
   }
 
   async #record(payment: Payment, report: PaymentReport, source: ReportSource): RecordResult {
     const refused = await this.#apply(payment, report, source);
-    const isNews = source !== "question" || payment.state !== "paid" || (report.reversed ?? 0) !== (payment.reversed ?? 0);
+    const isNews =
+      source !== "question" || payment.state !== "paid" || (report.reversed ?? 0) !== (payment.reversed ?? 0);
     const { page: _page, ...logged } = payment;
     if (!refused && isNews && (isMoney(report) || isPaymentUndone(payment, report)))
       await this.#parts.reportLog.append({ contract: payment.contract, report, payment: logged });
@@ -161,7 +229,8 @@ export class Bookkeeper {
     change: { doubt: PaymentDoubt; reported?: Money },
     source: ReportSource,
   ): RecordResult {
-    const refused = payment.state === "paid" ? undefined : await this.change(payment, { ...change, state: "doubt" });
+    const refused =
+      payment.state === "paid" ? undefined : await this.change(payment, { ...change, state: "doubt" });
     if (refused || (payment.mode !== "live" && report.mode !== "live")) return refused;
     const { doubt } = change;
     const amounts = doubt === "payment" ? {} : this.#amountsOf(report);
@@ -187,11 +256,13 @@ export class Bookkeeper {
         amount,
         reason,
       });
-      if (isRefusal(credited)) return isPayerGone(credited) ? this.#doubt(payment, report, { doubt: "account" }, source) : credited;
+      if (isRefusal(credited))
+        return isPayerGone(credited) ? this.#doubt(payment, report, { doubt: "account" }, source) : credited;
       log.info("a payment is credited", { payment: id });
     }
     if (report.reversed === undefined) return undefined;
-    const reversed = source === "notification" ? await this.#confirmReversed(payment, report.reversed) : report.reversed;
+    const reversed =
+      source === "notification" ? await this.#confirmReversed(payment, report.reversed) : report.reversed;
     return isRefusal(reversed) ? reversed : this.#reverse(payment, reversed, source);
   }
 
@@ -200,7 +271,8 @@ export class Bookkeeper {
     const booked = payment.reversed ?? 0;
     if (notified === booked) return notified;
     const current = await this.#parts.fetchReport(payment);
-    if (!isRefusal(current) && current.payment === payment.id && current.reversed !== undefined) return current.reversed;
+    if (!isRefusal(current) && current.payment === payment.id && current.reversed !== undefined)
+      return current.reversed;
     if (notified > booked && !payment.reinstatements) return notified;
     return isRefusal(current) ? current : refuse("payment-refused", { name: this.#reasonFor(payment) });
   }
@@ -225,7 +297,8 @@ export class Bookkeeper {
       if (isRefusal(booked) && !isPayerGone(booked)) return booked;
       isGone = isRefusal(booked);
     }
-    const unconfirmed = isGone || source === "question" ? undefined : await this.#confirmBooked(payment, total);
+    const unconfirmed =
+      isGone || source === "question" ? undefined : await this.#confirmBooked(payment, total);
     if (unconfirmed) return unconfirmed;
     const causes = [
       ["reversal", isGone],
@@ -244,14 +317,24 @@ export class Bookkeeper {
 
   /** This box's copy of the state may lag or be cut off: a notification is done only once the voters have the same total. */
   async #confirmBooked({ id, user }: Payment, total: Money): RecordResult {
-    const outcome = await this.#parts.accounting.propose({ name: "reverse-payment", by: this.#by, payment: id, user, total, reason: "" });
+    const outcome = await this.#parts.accounting.propose({
+      name: "reverse-payment",
+      by: this.#by,
+      payment: id,
+      user,
+      total,
+      reason: "",
+    });
     // A voter of an earlier version knows no such question.
     return isRefusal(outcome) && outcome.refused !== "no-such-thing" ? outcome : undefined;
   }
 
   /** The same words at every box: they are part of the act that happens once. */
   #reasonFor({ contract }: Payment): string {
-    return providerNamed(this.#parts.accounting.ask({ name: "payment-contract", contract })?.provider ?? "")?.title ?? contract;
+    return (
+      providerNamed(this.#parts.accounting.ask({ name: "payment-contract", contract })?.provider ?? "")
+        ?.title ?? contract
+    );
   }
 
   #amountsOf({ amount, currency, mode, reversed }: PaymentReport): FindingAmounts {

@@ -4,7 +4,14 @@ import type { ContractName, PaymentId } from "../domain/ids.ts";
 import { money } from "../domain/money.ts";
 import type { PaymentReport } from "../domain/payment.ts";
 import { type Language, say } from "../words/index.ts";
-import type { Account, BegunPayment, PaymentOrder, PaymentProvider, ProviderTools, TrialNote } from "./provider.ts";
+import type {
+  Account,
+  BegunPayment,
+  PaymentOrder,
+  PaymentProvider,
+  ProviderTools,
+  TrialNote,
+} from "./provider.ts";
 
 /** All but the contract are absent in the request of an older box. */
 export interface TrialRequest {
@@ -75,7 +82,9 @@ function trialOrder({ tools, provider, payment, currency }: Trial, request: Tria
 function judgeFreshPage({ state, payment, amount }: PaymentReport, order: PaymentOrder): TrialNote {
   if (state !== "open") return { name: "page-misread", detail: state };
   if (payment !== order.payment) return { name: "page-misread", detail: "id" };
-  return amount === 0 || amount === order.amount ? { name: "page-read" } : { name: "page-misread", detail: "amount" };
+  return amount === 0 || amount === order.amount
+    ? { name: "page-read" }
+    : { name: "page-misread", detail: "amount" };
 }
 
 async function endPage({ tools, provider, account }: Trial, begun: BegunPayment): Promise<TrialNote> {

@@ -19,7 +19,8 @@ export interface FolderParts {
   readonly openFolder?: (directory: string) => Folder;
 }
 
-export const folderOf = ({ directory, openFolder = openOnDisk }: FolderParts): Folder => openFolder(directory);
+export const folderOf = ({ directory, openFolder = openOnDisk }: FolderParts): Folder =>
+  openFolder(directory);
 
 function openOnDisk(directory: string): Folder {
   const make = (): Promise<unknown> => mkdir(directory, { recursive: true, mode: 0o700 });

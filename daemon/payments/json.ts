@@ -19,4 +19,5 @@ export function readJsonObject(text: string): JsonObject {
 }
 
 /** The objects of an array; none if the value is no array. */
-export const objectsIn = (value: unknown): readonly JsonObject[] => (Array.isArray(value) ? value.map(objectIn) : []);
+export const objectsIn = (value: unknown): readonly JsonObject[] =>
+  Array.isArray(value) ? value.map(objectIn) : [];

@@ -32,8 +32,15 @@ export interface ForwardedNotification {
 export interface ProviderAccess {
   /** Checks the signature as of a time, ms since 1970. */
   readonly check: (contract: ContractName, notification: Notification, at: number) => NotificationResult;
-  readonly fetchSubject: (contract: ContractName, subject: string) => Promise<PaymentReport | undefined | Refusal>;
-  readonly fetchReport: (payment: { id: PaymentId; contract: ContractName; reference?: string }) => Promise<PaymentReport | Refusal>;
+  readonly fetchSubject: (
+    contract: ContractName,
+    subject: string,
+  ) => Promise<PaymentReport | undefined | Refusal>;
+  readonly fetchReport: (payment: {
+    id: PaymentId;
+    contract: ContractName;
+    reference?: string;
+  }) => Promise<PaymentReport | Refusal>;
 }
 
 interface HandlerParts extends ProviderAccess {
@@ -49,10 +56,12 @@ export const contractStamp = (contract: PaymentContract | undefined): string =>
   contract ? `${contract.version}.${contract.changedAt}` : "";
 
 /** Says whether a refusal is the provider's failure, and not the box's. */
-export const isProviderFailure = ({ refused }: Refusal): boolean => refused === "payment-silent" || refused === "payment-refused";
+export const isProviderFailure = ({ refused }: Refusal): boolean =>
+  refused === "payment-silent" || refused === "payment-refused";
 
 const digestOf = ({ query, body }: Notification): string => hash("sha256", `${query}\n${body}`).slice(0, 32);
-const paymentNamedIn = ({ query, body }: Notification): PaymentId | undefined => /QN[\dA-F]{26}/.exec(`${query} ${body}`)?.[0] as PaymentId;
+const paymentNamedIn = ({ query, body }: Notification): PaymentId | undefined =>
+  /QN[\dA-F]{26}/.exec(`${query} ${body}`)?.[0] as PaymentId;
 const maxTextLength = 255;
 
 export class NotificationHandler {
@@ -63,7 +72,11 @@ export class NotificationHandler {
   }
 
   /** Checks and handles a notification that was acknowledged unchecked, as an observer has to. */
-  async handleUnchecked({ contract, notification, arrival }: ForwardedNotification): Promise<"heard" | "forged" | Refusal> {
+  async handleUnchecked({
+    contract,
+    notification,
+    arrival,
+  }: ForwardedNotification): Promise<"heard" | "forged" | Refusal> {
     const { accounting, records, bookkeeper, check, clock } = this.#parts;
     // A signature has to be fresh on arrival. The second time holds where the receiving box's clock is wrong.
     for (const at of arrival ? [arrival.at, clock.now() - arrival.waitedMs] : [clock.now()]) {
@@ -75,22 +88,37 @@ export class NotificationHandler {
     const named = paymentNamedIn(notification);
     const payment = named && records.find(named);
     if (payment && !(await bookkeeper.ask(payment))) return "heard";
-    if (!arrival || arrival.contractStamp === contractStamp(accounting.ask({ name: "payment-contract", contract }))) return "forged";
+    if (
+      !arrival ||
+      arrival.contractStamp === contractStamp(accounting.ask({ name: "payment-contract", contract }))
+    )
+      return "forged";
     return (await this.#recordFinding("unverified", contract, notification)) ?? "heard";
   }
 
   /** A failure of the provider is returned for another try, and stands as a finding until a try succeeds. */
-  async handleChecked(contract: ContractName, content: CheckedContent, notification: Notification): RecordResult {
+  async handleChecked(
+    contract: ContractName,
+    content: CheckedContent,
+    notification: Notification,
+  ): RecordResult {
     const { bookkeeper } = this.#parts;
     if ("finding" in content) return bookkeeper.recordFinding(content.finding);
-    if ("unreadable" in content) return this.#recordFinding("unreadable", contract, notification, { detail: content.unreadable });
+    if ("unreadable" in content)
+      return this.#recordFinding("unreadable", contract, notification, { detail: content.unreadable });
     if ("reference" in content) return this.#handleUnsigned(contract, content.reference);
     const refused = await this.#handleSigned(contract, content, digestOf(notification));
-    if (!refused) return void (await bookkeeper.withdrawFinding(findingId(digestOf(notification), "unconfirmed")));
+    if (!refused)
+      return void (await bookkeeper.withdrawFinding(findingId(digestOf(notification), "unconfirmed")));
     const isContractGone = refused.refused === "payment-off";
     if (!isContractGone && !isProviderFailure(refused)) return refused;
     const reference = "subject" in content ? content.subject : undefined;
-    const unrecorded = await this.#recordFinding("unconfirmed", contract, notification, defined({ reference }));
+    const unrecorded = await this.#recordFinding(
+      "unconfirmed",
+      contract,
+      notification,
+      defined({ reference }),
+    );
     return unrecorded ?? (isContractGone ? undefined : refused);
   }
 
@@ -135,7 +163,13 @@ export class NotificationHandler {
     const digest = digestOf(notification);
     const payment = paymentNamedIn(notification) ?? paymentIdFor(contract, digest);
     const texts = { reference: reference?.slice(0, maxTextLength), detail: detail?.slice(0, maxTextLength) };
-    const finding = { id: findingId(digest, kind), kind, contract, payment, ...defined({ ...texts, user: records.find(payment)?.user }) };
+    const finding = {
+      id: findingId(digest, kind),
+      kind,
+      contract,
+      payment,
+      ...defined({ ...texts, user: records.find(payment)?.user }),
+    };
     const isNew = !accounting.ask({ name: "payment-finding", id: finding.id });
     const refused = await bookkeeper.recordFinding(finding);
     if (!refused && isNew) await reportLog.append({ contract, finding });

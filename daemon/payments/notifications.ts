@@ -72,8 +72,11 @@ export class Notifications {
       contractStamp: contractStamp(accounting.ask({ name: "payment-contract", contract })),
       ...defined({ checked }),
     };
-    if (!(await inbox.keep(entry, notification, checked && "reference" in checked ? secondaryShare : 1))) return "full";
-    this.workOff().catch((error: unknown) => log.error("payment notifications were not worked off", { error }));
+    if (!(await inbox.keep(entry, notification, checked && "reference" in checked ? secondaryShare : 1)))
+      return "full";
+    this.workOff().catch((error: unknown) =>
+      log.error("payment notifications were not worked off", { error }),
+    );
     return "heard";
   }
 
@@ -106,7 +109,14 @@ export class Notifications {
     for (let entry = this.#lost.at(-1); entry; entry = this.#lost.at(-1)) {
       const body = "report" in entry ? entry.report.payment : entry.finding.payment;
       // Without a stamp, a voter that is sent the entry cannot call it forged.
-      if (!(await inbox.keep({ contract: entry.contract, checked: entry }, { query: "", body, signature: "" }, secondaryShare))) return;
+      if (
+        !(await inbox.keep(
+          { contract: entry.contract, checked: entry },
+          { query: "", body, signature: "" },
+          secondaryShare,
+        ))
+      )
+        return;
       this.#lost.pop();
     }
     await reportLog.writeNote("incarnation", incarnation);
@@ -121,7 +131,8 @@ export class Notifications {
       const key = "report" in entry ? entry.report.payment : entry.finding.id;
       const earlier = lost.get(key);
       const reversed = earlier && "report" in earlier ? earlier.report.reversed : undefined;
-      const latest = "report" in entry ? { ...entry, report: { ...defined({ reversed }), ...entry.report } } : entry;
+      const latest =
+        "report" in entry ? { ...entry, report: { ...defined({ reversed }), ...entry.report } } : entry;
       if (this.#isRecorded(latest)) lost.delete(key);
       else lost.set(key, latest);
     }
@@ -131,10 +142,13 @@ export class Notifications {
   #isRecorded(entry: LoggedReport): boolean {
     const { accounting, records, observes } = this.#parts;
     // An observer's word is not believed: it can only name payments that the voters should ask for.
-    if (!("report" in entry)) return observes() || accounting.ask({ name: "payment-finding", id: entry.finding.id }) !== undefined;
+    if (!("report" in entry))
+      return observes() || accounting.ask({ name: "payment-finding", id: entry.finding.id }) !== undefined;
     const payment = records.find(paymentIdFor(entry.contract, entry.report.payment), entry.payment?.user);
     if (!payment) return observes() && !entry.payment;
-    return payment.state === "paid" && (entry.report.reversed ?? payment.reversed ?? 0) === (payment.reversed ?? 0);
+    return (
+      payment.state === "paid" && (entry.report.reversed ?? payment.reversed ?? 0) === (payment.reversed ?? 0)
+    );
   }
 
   async #handle(kept: KeptNotification): Promise<Refusal | undefined> {
@@ -150,7 +164,11 @@ export class Notifications {
     } catch (error) {
       log.debug("a payment notification waits", { contract, error });
       // Any other error concerns this notification alone, which must not hold up those behind it.
-      return refuse(isFault(error, "store-unavailable") || isFault(error, "store-ambiguous") ? "box-cut-off" : "changed-meanwhile");
+      return refuse(
+        isFault(error, "store-unavailable") || isFault(error, "store-ambiguous")
+          ? "box-cut-off"
+          : "changed-meanwhile",
+      );
     }
   }
 
@@ -158,7 +176,12 @@ export class Notifications {
     const now = this.#parts.clock.now();
     const { firstAt = now, pauseMs = firstPauseMs / 2 } = this.#retries.get(kept.id) ?? {};
     const isGivenUp = refused !== undefined && isProviderFailure(refused) && now - firstAt >= retriedForMs;
-    if (refused && !isGivenUp) return void this.#retries.set(kept.id, { firstAt, lastAt: now, pauseMs: Math.min(2 * pauseMs, maxPauseMs) });
+    if (refused && !isGivenUp)
+      return void this.#retries.set(kept.id, {
+        firstAt,
+        lastAt: now,
+        pauseMs: Math.min(2 * pauseMs, maxPauseMs),
+      });
     this.#retries.delete(kept.id);
     await this.#parts.inbox.forget(kept);
   }

@@ -18,11 +18,22 @@ import type { Language } from "../words/index.ts";
 import { Bookkeeper } from "./bookkeeper.ts";
 import { type TrialOutcome, type TrialRequest, tryContract } from "./contract-trial.ts";
 import type { FolderParts } from "./folder.ts";
-import { type ForwardedNotification, isProviderFailure, NotificationHandler, type ProviderAccess } from "./notification-handler.ts";
+import {
+  type ForwardedNotification,
+  isProviderFailure,
+  NotificationHandler,
+  type ProviderAccess,
+} from "./notification-handler.ts";
 import { type InboxBacklog, NotificationInbox } from "./notification-inbox.ts";
 import { Notifications } from "./notifications.ts";
 import { PaymentRecords, type RecordParts } from "./payment-records.ts";
-import { type Account, type Notification, type PaymentProvider, ProviderRefused, type ProviderTools } from "./provider.ts";
+import {
+  type Account,
+  type Notification,
+  type PaymentProvider,
+  ProviderRefused,
+  type ProviderTools,
+} from "./provider.ts";
 import { providerNamed } from "./registry.ts";
 import { ReportLog } from "./report-log.ts";
 import { reviewPayments } from "./reviews.ts";
@@ -51,7 +62,10 @@ export interface PaymentActs {
 export type PaymentAct = keyof PaymentActs;
 
 /** Lets a voter act; undefined: none answers. */
-export type ActThere = <N extends PaymentAct>(act: N, given: PaymentActs[N][0]) => Promise<PaymentActs[N][1] | undefined>;
+export type ActThere = <N extends PaymentAct>(
+  act: N,
+  given: PaymentActs[N][0],
+) => Promise<PaymentActs[N][1] | undefined>;
 
 interface Parts extends Pick<FolderParts, "openFolder"> {
   readonly accounting: Pick<Accounting, "ask" | "propose">;
@@ -74,7 +88,8 @@ interface OpenContract {
 }
 
 const lookEveryMs = 1_000;
-const [hourMs, dayMs] = [60 * 60_000, 24 * 60 * 60_000];
+const hourMs = 60 * 60_000;
+const dayMs = 24 * 60 * 60_000;
 /** Payments of one person that wait for them at a provider. */
 const mostOpen = 5;
 /** A page that is left within this is made anew. */
@@ -141,7 +156,12 @@ export class OnlinePayments {
     const { accounting, config } = this.#parts;
     const offered = accounting.ask({ name: "payment-contracts" }).filter(({ provider, mode, offered }) => {
       const known = providerNamed(provider);
-      return known && (known.currencies?.includes(config.currency) ?? true) && offered && (mode === "live" || trials);
+      return (
+        known &&
+        (known.currencies?.includes(config.currency) ?? true) &&
+        offered &&
+        (mode === "live" || trials)
+      );
     });
     const own = offered.filter((contract) => contract.site !== undefined && contract.site === site);
     return own.length > 0 ? own : offered.filter((contract) => contract.site === undefined);
@@ -186,7 +206,8 @@ export class OnlinePayments {
       const paused = this.#pausedFor(payment, now);
       const { state, endedAt = now } = payment;
       // A trial that was paid, and what ended without credit.
-      if (state !== "open" && state !== "pending") return state !== "paid" && Math.abs(now - endedAt) < doubtMs && paused >= dailyMs;
+      if (state !== "open" && state !== "pending")
+        return state !== "paid" && Math.abs(now - endedAt) < doubtMs && paused >= dailyMs;
       const waitingSince = this.#waitingSince.get(payment.user);
       return paused >= paymentPauseMs(payment, now, { waitingSince, elsewhere: payment.box !== box });
     };
@@ -194,7 +215,8 @@ export class OnlinePayments {
     for (const { id } of due) this.#askedAt.set(id, now);
     // Payments without a page can end in one way only.
     for (const payment of due)
-      if (payment.reference === undefined && isPaymentOver(payment, now)) await this.#bookkeeper.change(payment, { state: "canceled" });
+      if (payment.reference === undefined && isPaymentOver(payment, now))
+        await this.#bookkeeper.change(payment, { state: "canceled" });
     await this.#askAll(due.filter(({ reference }) => reference !== undefined));
   }
 
@@ -206,7 +228,8 @@ export class OnlinePayments {
     const uncredited = accounting.ask({ name: "payments-open" });
     const ids = new Set<string>(uncredited.map(({ id }) => id));
     for (const id of this.#askedAt.keys()) if (!ids.has(id)) this.#askedAt.delete(id);
-    for (const payment of uncredited) if (payment.state === "doubt") await this.#bookkeeper.adoptDoubt(payment);
+    for (const payment of uncredited)
+      if (payment.state === "doubt") await this.#bookkeeper.adoptDoubt(payment);
     await reviewPayments({
       clock,
       records: this.records,
@@ -214,7 +237,8 @@ export class OnlinePayments {
       reportLog: this.#reportLog,
       // A provider that signs nothing reports no reversals either.
       isReviewable: ({ contract }) =>
-        providerNamed(accounting.ask({ name: "payment-contract", contract })?.provider ?? "")?.proof === "signature",
+        providerNamed(accounting.ask({ name: "payment-contract", contract })?.provider ?? "")?.proof ===
+        "signature",
       isStopped: () => this.#isStopped,
     });
   }
@@ -237,7 +261,10 @@ export class OnlinePayments {
       if (isRefusal(known)) return known;
       try {
         const payment = paymentId(uuidv7(clock.now(), random));
-        const outcome = await tryContract({ ...known, tools: this.#tools, payment, currency: config.currency }, request);
+        const outcome = await tryContract(
+          { ...known, tools: this.#tools, payment, currency: config.currency },
+          request,
+        );
         this.#failures.delete(request.contract);
         return outcome;
       } catch (error) {
@@ -246,7 +273,8 @@ export class OnlinePayments {
     },
   };
 
-  #observes = (): boolean => this.#parts.accounting.ask({ name: "box", id: this.#parts.box })?.role === "observer";
+  #observes = (): boolean =>
+    this.#parts.accounting.ask({ name: "box", id: this.#parts.box })?.role === "observer";
 
   /** Time since a payment was asked for, as far as this box knows. */
   #pausedFor = ({ id, at }: Payment, now: number): number => Math.abs(now - (this.#askedAt.get(id) ?? at));
@@ -260,11 +288,22 @@ export class OnlinePayments {
     return {
       contract,
       provider,
-      account: { ...contract.fields, ...Object.fromEntries(sealed.map(([of, text]) => [of, secrets.unseal(text)])) },
+      account: {
+        ...contract.fields,
+        ...Object.fromEntries(sealed.map(([of, text]) => [of, secrets.unseal(text)])),
+      },
     };
   }
 
-  async #begin({ user: id, contract: name, amount, origin, notified, purpose, language }: PaymentStart): PaymentOutcome<"begin"> {
+  async #begin({
+    user: id,
+    contract: name,
+    amount,
+    origin,
+    notified,
+    purpose,
+    language,
+  }: PaymentStart): PaymentOutcome<"begin"> {
     const { accounting, clock, random, config, box } = this.#parts;
     const user = accounting.ask({ name: "user", id });
     const known = this.#open(name);
@@ -274,22 +313,42 @@ export class OnlinePayments {
     const least = provider.least(config.currency);
     if (amount < least) return refuse("payment-least", { total: least });
     const step = provider.step(config.currency, contract.mode);
-    if (amount % step !== 0) return refuse("bad-input", { field: "amount", detail: "multiple-money", total: step });
+    if (amount % step !== 0)
+      return refuse("bad-input", { field: "amount", detail: "multiple-money", total: step });
     const now = clock.now();
     const open = accounting
       .ask({ name: "payments-open" })
       .filter(({ user: of, state, until }) => of === id && state === "open" && now < until);
     // Pressed again, the button leads to the same page, which takes the money once.
-    const same = open.find((each) => each.contract === name && each.amount === amount && now < each.until - spareMs);
+    const same = open.find(
+      (each) => each.contract === name && each.amount === amount && now < each.until - spareMs,
+    );
     if (same?.page !== undefined) return { payment: same.id, page: same.page };
     if (open.length >= mostOpen) return refuse("payments-open");
     const by: Actor = { kind: "user", name: user.login };
     const until = now + provider.openMs;
-    const payment = { id: paymentId(uuidv7(now, random)), contract: name, user: id, amount, box, at: now, until };
-    const begun = await accounting.propose({ name: "begin-payment", by, payment: { ...payment, mode: contract.mode, state: "open" } });
+    const payment = {
+      id: paymentId(uuidv7(now, random)),
+      contract: name,
+      user: id,
+      amount,
+      box,
+      at: now,
+      until,
+    };
+    const begun = await accounting.propose({
+      name: "begin-payment",
+      by,
+      payment: { ...payment, mode: contract.mode, state: "open" },
+    });
     if (isRefusal(begun)) return begun;
     const order = {
-      ...{ payment: begun.id, amount, currency: config.currency, purpose, language, until },
+      payment: begun.id,
+      amount,
+      currency: config.currency,
+      purpose,
+      language,
+      until,
       ...(user.email ? { email: user.email } : {}),
       back: `${origin}/payments/${name}/return`,
       notification: `${notified}/payments/${name}/notification`,
@@ -297,10 +356,20 @@ export class OnlinePayments {
     try {
       const page = await provider.begin(this.#tools, account, order);
       this.#failures.delete(name);
-      const changed = await accounting.propose({ name: "change-payment", by, payment: begun.id, change: page });
+      const changed = await accounting.propose({
+        name: "change-payment",
+        by,
+        payment: begun.id,
+        change: page,
+      });
       return isRefusal(changed) ? changed : { payment: begun.id, page: page.page };
     } catch (error) {
-      await accounting.propose({ name: "change-payment", by, payment: begun.id, change: { state: "canceled" } });
+      await accounting.propose({
+        name: "change-payment",
+        by,
+        payment: begun.id,
+        change: { state: "canceled" },
+      });
       return this.#failed(known, error);
     }
   }
@@ -312,17 +381,23 @@ export class OnlinePayments {
 
   async #askUncredited(payment: Payment): Promise<void> {
     const refused = await this.#bookkeeper.ask(payment);
-    if (!refused || payment.endedAt !== undefined || this.#parts.clock.now() - payment.until < unansweredMs) return;
-    if (isProviderFailure(refused) || refused.refused === "payment-off") await this.#bookkeeper.giveUp(payment);
+    if (!refused || payment.endedAt !== undefined || this.#parts.clock.now() - payment.until < unansweredMs)
+      return;
+    if (isProviderFailure(refused) || refused.refused === "payment-off")
+      await this.#bookkeeper.giveUp(payment);
   }
 
   readonly #access: ProviderAccess = {
     check: (contract, notification, at) => {
       const known = this.#open(contract);
-      return isRefusal(known) ? "forged" : known.provider.hear({ now: () => at }, known.account, notification);
+      return isRefusal(known)
+        ? "forged"
+        : known.provider.hear({ now: () => at }, known.account, notification);
     },
     fetchSubject: (contract, subject) =>
-      this.#call(contract, async ({ provider, account }) => provider.fetchSubject?.(this.#tools, account, subject)),
+      this.#call(contract, async ({ provider, account }) =>
+        provider.fetchSubject?.(this.#tools, account, subject),
+      ),
     fetchReport: ({ id, contract, reference = "" }) =>
       this.#call(contract, ({ provider, account }) => provider.ask(this.#tools, account, { id, reference })),
   };

@@ -51,37 +51,56 @@ export class PaymentRecords {
   findByReference(reference: string): Payment | undefined {
     const { accounting, books } = this.#parts;
     const [id] = books.paymentIds({ reference, limit: 1 });
-    return id ? this.find(id) : accounting.ask({ name: "payments-open" }).find((payment) => payment.reference === reference);
+    return id
+      ? this.find(id)
+      : accounting.ask({ name: "payments-open" }).find((payment) => payment.reference === reference);
   }
 
   /** Finds a payment by either id, as a person typed it. Older rows hold no reference: it is searched for in the whole store last. */
   search(text: string): Payment | undefined {
     const found = this.find(text.toUpperCase() as PaymentId) ?? this.findByReference(text);
-    return found ?? this.#parts.accounting.ask({ name: "payments" }).find(({ id, reference }) => id === text || reference === text);
+    return (
+      found ??
+      this.#parts.accounting
+        .ask({ name: "payments" })
+        .find(({ id, reference }) => id === text || reference === text)
+    );
   }
 
   list({ state, before, limit }: PaymentListQuery): PaymentList {
     const { accounting, books } = this.#parts;
-    const uncredited = accounting.ask({ name: "payments-open" }).filter((payment) => (state ?? payment.state) === payment.state);
+    const uncredited = accounting
+      .ask({ name: "payments-open" })
+      .filter((payment) => (state ?? payment.state) === payment.state);
     const hasCredited = (state ?? "paid") === "paid";
     const ids = hasCredited ? books.paymentIds({ limit, ...defined({ before }) }) : [];
     const payments = this.#merge(
       uncredited.filter(({ id }) => before === undefined || id < before),
       ids,
     );
-    return { payments: payments.slice(0, limit), total: uncredited.length + (hasCredited ? books.countPayments() : 0) };
+    return {
+      payments: payments.slice(0, limit),
+      total: uncredited.length + (hasCredited ? books.countPayments() : 0),
+    };
   }
 
   /** Lists one person's payments, newest first. */
   listOf(user: UserId, limit: number): readonly Payment[] {
     const { accounting, books } = this.#parts;
-    return this.#merge(accounting.ask({ name: "payments", user }), books.paymentIds({ user, limit })).slice(0, limit);
+    return this.#merge(accounting.ask({ name: "payments", user }), books.paymentIds({ user, limit })).slice(
+      0,
+      limit,
+    );
   }
 
   /** Yields the credited payments between two prefixes of ids, a page at a time, newest first. */
   *credited(from: string, before: string): Generator<readonly Payment[]> {
     for (let end: string | undefined = before; end !== undefined; ) {
-      const ids: readonly PaymentId[] = this.#parts.books.paymentIds({ from, before: end, limit: idsPerPage });
+      const ids: readonly PaymentId[] = this.#parts.books.paymentIds({
+        from,
+        before: end,
+        limit: idsPerPage,
+      });
       yield ids.flatMap((id) => this.find(id) ?? []);
       end = ids.length === idsPerPage ? ids.at(-1) : undefined;
     }
@@ -89,7 +108,9 @@ export class PaymentRecords {
 
   #merge(stored: readonly Payment[], credited: readonly PaymentId[]): Payment[] {
     const known = new Set(stored.map(({ id }) => id));
-    return [...stored, ...credited.flatMap((id) => (known.has(id) ? [] : (this.find(id) ?? [])))].sort(newestFirst);
+    return [...stored, ...credited.flatMap((id) => (known.has(id) ? [] : (this.find(id) ?? [])))].sort(
+      newestFirst,
+    );
   }
 
   /** An older row names its provider as its reason, until that is deleted. The contract is known if only one fits. */
@@ -98,7 +119,9 @@ export class PaymentRecords {
     const reason = books.findCommand(creditOf(id)).find(isMoneyRow)?.reason;
     const [only, other] = accounting
       .ask({ name: "payment-contracts" })
-      .filter(({ provider, mode }) => mode === "live" && (!reason || providerNamed(provider)?.title === reason));
+      .filter(
+        ({ provider, mode }) => mode === "live" && (!reason || providerNamed(provider)?.title === reason),
+      );
     return only && !other ? only.name : noContract;
   }
 }

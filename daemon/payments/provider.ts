@@ -16,7 +16,10 @@ export interface ContractField {
   readonly secret?: true;
   readonly optional?: true;
   /** Only these, the first unless another is chosen. */
-  readonly options?: readonly { readonly value: string; readonly label: Readonly<Record<Language, string>> }[];
+  readonly options?: readonly {
+    readonly value: string;
+    readonly label: Readonly<Record<Language, string>>;
+  }[];
 }
 
 /** Contract with its secrets opened: all fields by their names. */
@@ -118,7 +121,11 @@ export interface PaymentProvider {
   /** Ends a page that nobody has paid. Absent: the provider has no way to. */
   cancel?(tools: ProviderTools, account: Account, payment: BegunPayment): Promise<void>;
   /** Checks the settings at the provider that can be read. `address`: of notifications, where the boxes have a public one. */
-  checkSetup(tools: ProviderTools, account: Account, address: string | undefined): Promise<readonly TrialNote[]>;
+  checkSetup(
+    tools: ProviderTools,
+    account: Account,
+    address: string | undefined,
+  ): Promise<readonly TrialNote[]>;
 }
 
 /** The provider answered, and does not do it. */

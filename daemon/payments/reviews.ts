@@ -33,7 +33,10 @@ const atOnce = 8;
 const maxAgain = 1_000;
 
 /** Ages at which a payment is asked for, highest first: a day, then every week for half a year, then every four weeks. */
-const reviewAges: readonly number[] = Array.from({ length: Math.ceil(reviewedForMs / weekMs) }, (_, week) => dayMs + week * weekMs)
+const reviewAges: readonly number[] = Array.from(
+  { length: Math.ceil(reviewedForMs / weekMs) },
+  (_, week) => dayMs + week * weekMs,
+)
   .filter((age, week) => age < weeklyForMs || week % 4 === 1)
   .toReversed();
 
@@ -69,7 +72,10 @@ export async function reviewPayments(parts: ReviewParts): Promise<void> {
 }
 
 /** Returns the payments for which no answer was recorded, and might be in an hour. */
-async function askEach({ bookkeeper, isReviewable, isStopped }: ReviewParts, payments: readonly Payment[]): Promise<PaymentId[]> {
+async function askEach(
+  { bookkeeper, isReviewable, isStopped }: ReviewParts,
+  payments: readonly Payment[],
+): Promise<PaymentId[]> {
   const due = payments.filter(isReviewable);
   const failed: PaymentId[] = [];
   for (let i = 0; i < due.length && !isStopped(); i += atOnce)

@@ -40,7 +40,8 @@ const stateHeads = [
   /^(transaction|payment|operation)?status$|^(statut|etat|resultat)(dupaiement|delatransaction)?$|^resultrans$/,
   /^(?!.*(dispute|card|cvc|avs|litige)).*(status|statut|resultat)/,
 ];
-const directionHead = /^(type|operationtype|operationdirection|operationname|typedoperation|reportingcategory)$/;
+const directionHead =
+  /^(type|operationtype|operationdirection|operationname|typedoperation|reportingcategory)$/;
 const currencyHead = /^(currency|currencycode|operationcurrency|devise)$/;
 
 const paid =
@@ -49,7 +50,14 @@ const unpaid =
   /^([arz]$|fail|refus|declin|block|cancel|annul|echou|echec|expir|abandon|unpaid|incomplete|requires|uncaptured|pending|processing|waiting|enattente|impaye|nonpaye|capturefailed)/;
 const moneyBack = /^(ct|credit|refund|remboursement|dispute|chargeback)$/;
 /** Lyra writes currencies by their numbers of ISO 4217. */
-const currencyNumbers: Readonly<Record<string, string>> = { EUR: "978", CHF: "756", GBP: "826", USD: "840", CAD: "124", XPF: "953" };
+const currencyNumbers: Readonly<Record<string, string>> = {
+  EUR: "978",
+  CHF: "756",
+  GBP: "826",
+  USD: "840",
+  CAD: "124",
+  XPF: "953",
+};
 
 /** Payments that are looked up to tell the unit of a file. */
 const maxSample = 200;
@@ -65,7 +73,10 @@ interface StatementLayout {
 }
 
 /** undefined: the file is no such statement. */
-export function readStatement(all: readonly SheetRow[], context: StatementContext): StatementFile | undefined {
+export function readStatement(
+  all: readonly SheetRow[],
+  context: StatementContext,
+): StatementFile | undefined {
   const { currency } = context;
   const firstPayment = all.findIndex((row) => paymentIn(row) !== undefined);
   const above = all.slice(0, firstPayment < 0 ? 50 : firstPayment);
@@ -73,7 +84,9 @@ export function readStatement(all: readonly SheetRow[], context: StatementContex
   const heads = all[headAt]?.cells;
   if (!heads) return undefined;
   const layout = layoutOf(heads, currency);
-  const rows = all.slice(headAt + 1).filter(({ cells }) => cells[layout.amount] || cells.some((cell) => ourId.test(cell)));
+  const rows = all
+    .slice(headAt + 1)
+    .filter(({ cells }) => cells[layout.amount] || cells.some((cell) => ourId.test(cell)));
   const ours = rows.filter((row) => paymentIn(row) !== undefined);
   const inCents = isInCents(ours, heads, layout, context);
   const lines = new Map<string, StatementLine>();
@@ -88,7 +101,8 @@ export function readStatement(all: readonly SheetRow[], context: StatementContex
   return { lines: [...lines.values()], refused, others: rows.length - ours.length, inCents };
 }
 
-const paymentIn = ({ cells }: SheetRow): string | undefined => cells.map((cell) => ourId.exec(cell)?.[0]).find((id) => id !== undefined);
+const paymentIn = ({ cells }: SheetRow): string | undefined =>
+  cells.map((cell) => ourId.exec(cell)?.[0]).find((id) => id !== undefined);
 
 /** A line such as "Montant total: 35,00" above the heads is none. */
 const isHead = (cells: readonly string[], currency: string): boolean =>
@@ -124,7 +138,8 @@ function isInCents(
   if (/cent/i.test(head) || heads.includes("ENTETE")) return true;
   const sample = rows.slice(0, maxSample).map((row) => amountHere(paymentIn(row) ?? ""));
   const matches = (isCents: boolean): number =>
-    sample.filter((here, i) => here !== undefined && amountIn(amounts[i] ?? "", currency, isCents) === here).length;
+    sample.filter((here, i) => here !== undefined && amountIn(amounts[i] ?? "", currency, isCents) === here)
+      .length;
   return withoutCurrency(head, currency) === head && matches(true) > matches(false);
 }
 
@@ -143,20 +158,29 @@ function readRow(
   currency: string,
   inCents: boolean,
 ): RowAmounts | RefusedCell<StatementProblem> | "unpaid" {
-  const refuse = (why: StatementProblem, what: string): RefusedCell<StatementProblem> => ({ row, why, what: shortened(what) });
+  const refuse = (why: StatementProblem, what: string): RefusedCell<StatementProblem> => ({
+    row,
+    why,
+    what: shortened(what),
+  });
   const cell = (place: number): string => cells[place] ?? "";
   const extra = cells.slice(layout.width).find((each) => each !== "");
   if (extra !== undefined) return refuse("extra-cells", extra);
   const state = plainHead(cell(layout.state));
-  if (layout.state >= 0 && !paid.test(state)) return unpaid.test(state) ? "unpaid" : refuse("bad-state", cell(layout.state));
+  if (layout.state >= 0 && !paid.test(state))
+    return unpaid.test(state) ? "unpaid" : refuse("bad-state", cell(layout.state));
   const named = cell(layout.currency);
-  if (withoutCurrency(named, currency) !== "" && named !== currencyNumbers[currency]) return refuse("currency", named);
+  if (withoutCurrency(named, currency) !== "" && named !== currencyNumbers[currency])
+    return refuse("currency", named);
   const amount = amountIn(cell(layout.amount), currency, inCents);
   if (amount === undefined) return refuse("bad-credit", cell(layout.amount));
-  if (amount < 0 || layout.directions.some((place) => moneyBack.test(plainHead(cell(place))))) return { refunded: money(Math.abs(amount)) };
+  if (amount < 0 || layout.directions.some((place) => moneyBack.test(plainHead(cell(place)))))
+    return { refunded: money(Math.abs(amount)) };
   const whole = /^(refunded|remboursee?)$/.test(state) ? amount : money(0);
   const refunded = cell(layout.refunded) === "" ? whole : amountIn(cell(layout.refunded), currency, inCents);
-  return refunded === undefined ? refuse("bad-credit", cell(layout.refunded)) : { amount, ...(refunded > 0 ? { refunded } : {}) };
+  return refunded === undefined
+    ? refuse("bad-credit", cell(layout.refunded))
+    : { amount, ...(refunded > 0 ? { refunded } : {}) };
 }
 
 /** Rows of one payment add up: a payment that was taken twice has twice its amount. */
@@ -166,5 +190,8 @@ function addRow(line: StatementLine, row: RowAmounts): StatementLine {
   const { payment, isUnclear = row.isUnclear } = line;
   return isUnclear
     ? { payment, isUnclear }
-    : { payment, ...defined({ amount: sum(line.amount, row.amount), refunded: sum(line.refunded, row.refunded) }) };
+    : {
+        payment,
+        ...defined({ amount: sum(line.amount, row.amount), refunded: sum(line.refunded, row.refunded) }),
+      };
 }

@@ -31,7 +31,9 @@ export function compareStatement(
   const here = new Map(credited.map((payment) => [payment.id as string, payment]));
   const there = new Map(lines.map((line) => [line.payment, line]));
   // A refund stands in the statement of a later day than its payment.
-  const days = new Set(credited.filter(({ id }) => there.get(id)?.amount !== undefined).map(({ at }) => dateAt(at, zone)));
+  const days = new Set(
+    credited.filter(({ id }) => there.get(id)?.amount !== undefined).map(({ at }) => dateAt(at, zone)),
+  );
   const found = lines.flatMap((line) => differenceOf(line, here.get(line.payment)) ?? []);
   const missing = credited
     .filter(({ id, at }) => !there.has(id) && days.has(dateAt(at, zone)))
@@ -40,10 +42,16 @@ export function compareStatement(
 }
 
 /** Money that went back after the statement was made is no difference. */
-function differenceOf(line: StatementLine, known: CreditedPayment | undefined): StatementDifference | undefined {
+function differenceOf(
+  line: StatementLine,
+  known: CreditedPayment | undefined,
+): StatementDifference | undefined {
   const { payment, amount, refunded = 0, isUnclear } = line;
   if (!known) return { kind: "not-here", payment, ...defined({ there: amount }) };
   const { amount: here, reversed = 0 } = known;
-  if (isUnclear || (amount !== undefined && amount !== here)) return { kind: "amount", payment, here, ...defined({ there: amount }) };
-  return refunded > reversed ? { kind: "amount", payment, here: money(here - reversed), there: money(here - refunded) } : undefined;
+  if (isUnclear || (amount !== undefined && amount !== here))
+    return { kind: "amount", payment, here, ...defined({ there: amount }) };
+  return refunded > reversed
+    ? { kind: "amount", payment, here: money(here - reversed), there: money(here - refunded) }
+    : undefined;
 }

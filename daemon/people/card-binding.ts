@@ -50,7 +50,8 @@ export class CardBinding {
     const card = this.#shown.get(terminal);
     this.#shown.delete(terminal);
     this.#offered.delete(user);
-    if (card && card.until > clock.monotonic()) this.#offered.set(user, { ...card, until: clock.monotonic() + answerMs, at: clock.now() });
+    if (card && card.until > clock.monotonic())
+      this.#offered.set(user, { ...card, until: clock.monotonic() + answerMs, at: clock.now() });
   }
 
   /** Question to the person, among their messages. */
@@ -58,7 +59,16 @@ export class CardBinding {
     const card = this.#offered.get(user);
     if (!card || card.until <= this.#parts.clock.monotonic()) return [];
     const facts = { ends: card.number.slice(-2).toUpperCase() };
-    return [{ id: `${idPrefix}${card.at}`, at: card.at, event: "refused", notice: "confirm", problem: "card-unknown", facts }];
+    return [
+      {
+        id: `${idPrefix}${card.at}`,
+        at: card.at,
+        event: "refused",
+        notice: "confirm",
+        problem: "card-unknown",
+        facts,
+      },
+    ];
   }
 
   /** The person's yes. undefined: the message is no question about a card. */

@@ -29,7 +29,10 @@ export class CardClaims {
   /** Looks at the answer to the wish to add a card. */
   heard(outcome: unknown, claim: CardClaim): void {
     if (!isRefusal(outcome) || outcome.refused !== "card-taken") return;
-    this.#log.warn("a card is claimed that belongs to another person", { user: claim.user, ends: claim.ends });
+    this.#log.warn("a card is claimed that belongs to another person", {
+      user: claim.user,
+      ends: claim.ends,
+    });
     const others = this.#claims.filter(({ user, index }) => user !== claim.user || index !== claim.index);
     this.#claims = [...others, { ...claim, at: this.#clock.now() }].slice(-mostClaims);
   }

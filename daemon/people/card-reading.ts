@@ -50,7 +50,8 @@ export class CardReading {
   }
 
   end(user: UserId): void {
-    for (const [terminal, waiting] of this.#waiting) if (waiting.user === user) this.#waiting.delete(terminal);
+    for (const [terminal, waiting] of this.#waiting)
+      if (waiting.user === user) this.#waiting.delete(terminal);
   }
 
   #at(terminal: TerminalName): WaitingUser | undefined {

@@ -15,7 +15,8 @@ const mostDraws = 20;
 export function drawDigits(random: Random, digits: number): string {
   let code = "";
   // 250 is the last multiple of ten below 256: beyond it the first digits would come more often.
-  while (code.length < digits) code += [...random.bytes(digits)].flatMap((byte) => (byte < 250 ? byte % 10 : [])).join("");
+  while (code.length < digits)
+    code += [...random.bytes(digits)].flatMap((byte) => (byte < 250 ? byte % 10 : [])).join("");
   return code.slice(0, digits);
 }
 
@@ -26,11 +27,22 @@ interface CodeParts {
 }
 
 /** Gives a user a new code that no other user has. `least`: digits. */
-export async function giveCode({ accounting, secrets, random }: CodeParts, user: UserId, by: Actor, least = 0): Promise<string | Refusal> {
+export async function giveCode(
+  { accounting, secrets, random }: CodeParts,
+  user: UserId,
+  by: Actor,
+  least = 0,
+): Promise<string | Refusal> {
   const digits = Math.max(least, codeDigitsToSet(accounting.ask({ name: "user-count" })));
   for (let tries = 0; tries < mostDraws; tries++) {
     const code = drawDigits(random, digits);
-    const outcome = await accounting.propose({ name: "set-code", by, user, index: secrets.codeIndex(code), digits: code.length });
+    const outcome = await accounting.propose({
+      name: "set-code",
+      by,
+      user,
+      index: secrets.codeIndex(code),
+      digits: code.length,
+    });
     if (!isRefusal(outcome)) return code;
     if (outcome.refused !== "code-refused") return outcome;
   }

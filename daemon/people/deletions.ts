@@ -33,7 +33,8 @@ export class Deletions {
   /** Calls `act` after `ms`. Asked again it goes on from where it is; only an operator's deletion replaces that of the owner. */
   begin(job: JobId, deletion: Deletion): void {
     const before = this.#pending.get(job);
-    if (before && (before.running || before.by.kind === "operator" || deletion.by.kind !== "operator")) return;
+    if (before && (before.running || before.by.kind === "operator" || deletion.by.kind !== "operator"))
+      return;
     before?.stop();
     this.#wait(job, deletion, deletion.ms);
   }

@@ -54,7 +54,10 @@ export class DirectoryPasswords {
   }
 
   static async open(parts: Parts): Promise<DirectoryPasswords> {
-    return new DirectoryPasswords(parts, readRemembered(await readFile(fileIn(parts.data), "utf8").catch(() => "")));
+    return new DirectoryPasswords(
+      parts,
+      readRemembered(await readFile(fileIn(parts.data), "utf8").catch(() => "")),
+    );
   }
 
   /** undefined: wrong, or no directory knows the person. */
@@ -70,7 +73,8 @@ export class DirectoryPasswords {
 
   async #withoutDirectory(user: User, password: string): Promise<User | Refusal | undefined> {
     const known = hasRole(user) ? undefined : this.#remembered.get(user.id);
-    if (!known || Math.abs(this.#parts.clock.now() - known.at) >= rememberedMs) return refuse("directory-away");
+    if (!known || Math.abs(this.#parts.clock.now() - known.at) >= rememberedMs)
+      return refuse("directory-away");
     return (await this.#parts.secrets.verifySecret(password, known.hash)) ? user : undefined;
   }
 
@@ -90,7 +94,8 @@ export class DirectoryPasswords {
       if (!isFault(error, "overloaded")) throw error;
     }
     for (const [id, { at }] of this.#remembered)
-      if (Math.abs(now - at) >= rememberedMs || this.#remembered.size > mostRemembered) this.#remembered.delete(id);
+      if (Math.abs(now - at) >= rememberedMs || this.#remembered.size > mostRemembered)
+        this.#remembered.delete(id);
     this.#write();
   }
 
@@ -107,7 +112,9 @@ export class DirectoryPasswords {
   /** One write after the other; without room on the disk nothing is remembered over a restart. */
   #write(): void {
     const text = (): string => JSON.stringify(Object.fromEntries(this.#remembered));
-    this.#written = this.#written.then(() => replaceFile(fileIn(this.#parts.data), text())).catch(() => undefined);
+    this.#written = this.#written
+      .then(() => replaceFile(fileIn(this.#parts.data), text()))
+      .catch(() => undefined);
   }
 
   /** Settled once all is on the disk. */
@@ -122,7 +129,10 @@ const hasRole = ({ roles = [] }: User): boolean => roles.length > 0;
 
 function readRemembered(text: string): Map<UserId, RememberedPassword> {
   try {
-    return new Map(Object.entries(JSON.parse(text) as Record<string, RememberedPassword>)) as Map<UserId, RememberedPassword>;
+    return new Map(Object.entries(JSON.parse(text) as Record<string, RememberedPassword>)) as Map<
+      UserId,
+      RememberedPassword
+    >;
   } catch {
     return new Map();
   }

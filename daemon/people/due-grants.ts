@@ -25,10 +25,12 @@ export const bookDueGrants = (parts: DueGrantsParts): ScheduledTask =>
 
 /** Books the grants that are due, a page of users at a time. Any voter may do it: each grant is due once, whichever box books it. */
 export async function bookGrants({ accounting, box, clock }: Omit<DueGrantsParts, "log">): Promise<void> {
-  if (accounting.ask({ name: "box", id: box })?.role === "observer" || accounting.ask({ name: "level" }) < 2) return;
+  if (accounting.ask({ name: "box", id: box })?.role === "observer" || accounting.ask({ name: "level" }) < 2)
+    return;
   for (let after: UserId | undefined; ; await clock.sleep(pauseMs)) {
     const { users, next } = accounting.ask({ name: "due-grants", limit: atOnce, ...defined({ after }) });
-    if (users.length > 0) await accounting.propose({ name: "book-grants", by: { kind: "box", name: box }, users });
+    if (users.length > 0)
+      await accounting.propose({ name: "book-grants", by: { kind: "box", name: box }, users });
     if (next === undefined) return;
     after = next;
   }

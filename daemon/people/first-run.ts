@@ -5,7 +5,15 @@ import { join } from "node:path";
 import { replaceFile } from "../runtime/files.ts";
 
 /** Steps of the first run, in their order. The first one, the administrator, is made before there is anything to remember. */
-export const firstRunSteps = ["place", "network", "printer", "calibration", "prices", "person", "ready"] as const;
+export const firstRunSteps = [
+  "place",
+  "network",
+  "printer",
+  "calibration",
+  "prices",
+  "person",
+  "ready",
+] as const;
 export type FirstRunStep = (typeof firstRunSteps)[number];
 
 export interface FirstRunState {
@@ -32,7 +40,9 @@ export async function openFirstRun(data: string): Promise<FirstRun> {
   /** One after the other: two browsers may be at it. */
   const become = (next: FirstRunState | undefined): Promise<void> => {
     state = next;
-    last = last.then(() => (next === undefined ? rm(file, { force: true }) : replaceFile(file, JSON.stringify(next))));
+    last = last.then(() =>
+      next === undefined ? rm(file, { force: true }) : replaceFile(file, JSON.stringify(next)),
+    );
     return last;
   };
   return {
@@ -40,7 +50,8 @@ export async function openFirstRun(data: string): Promise<FirstRun> {
     begin: () => become({ step: firstRunSteps[0] }),
     reached: async (next) => {
       if (state === undefined) return;
-      const further = firstRunSteps.indexOf(next.step) > firstRunSteps.indexOf(state.step) ? next.step : state.step;
+      const further =
+        firstRunSteps.indexOf(next.step) > firstRunSteps.indexOf(state.step) ? next.step : state.step;
       await become({ ...state, ...next, step: further });
     },
     end: () => become(undefined),

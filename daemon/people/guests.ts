@@ -44,7 +44,13 @@ export async function addGuest(parts: GuestParts, wish: GuestWish, by: Actor): P
   const id = uuidv7(clock.now(), random) as UserId;
   const login = freeLogin(parts, word);
   const made = await accounting.propose({
-    ...{ name: "add-user", by, user: id, login, displayName: displayName ?? login, limited: true, kind: "guest" },
+    name: "add-user",
+    by,
+    user: id,
+    login,
+    displayName: displayName ?? login,
+    limited: true,
+    kind: "guest",
     ...profile,
   });
   if (isRefusal(made)) return made;
@@ -54,7 +60,14 @@ export async function addGuest(parts: GuestParts, wish: GuestWish, by: Actor): P
   const user = await accounting.propose({ name: "change-user", by, user: id, change: { password } });
   if (isRefusal(user)) return user;
   if (credit !== undefined && credit > 0) {
-    const paid = await accounting.propose({ name: "top-up", by, id: `guest.${id}` as CommandId, user: id, amount: credit, reason });
+    const paid = await accounting.propose({
+      name: "top-up",
+      by,
+      id: `guest.${id}` as CommandId,
+      user: id,
+      amount: credit,
+      reason,
+    });
     if (isRefusal(paid)) return paid;
   }
   return { user, code };
@@ -64,6 +77,10 @@ export async function addGuest(parts: GuestParts, wish: GuestWish, by: Actor): P
 function freeLogin({ accounting, random }: GuestParts, word: string): string {
   for (;;) {
     const login = `${word}-${drawDigits(random, loginDigits)}`;
-    if (!accounting.ask({ name: "user-by-login", login }) && accounting.ask({ name: "closed-users", login }).length === 0) return login;
+    if (
+      !accounting.ask({ name: "user-by-login", login }) &&
+      accounting.ask({ name: "closed-users", login }).length === 0
+    )
+      return login;
   }
 }

@@ -42,7 +42,13 @@ interface HasherParts {
 export function createHasher({ pepper, random, clock, cost = usualCost }: HasherParts): Hasher {
   // Hash for users without one. No text has it: it is all zeros.
   const nobody = encoded(cost, Buffer.alloc(saltBytes), Buffer.alloc(hashBytes));
-  const queue = createBoundedQueue({ name: "hashing", clock, mostRunning: mostAtOnce, mostWaiting, patienceMs: 0 });
+  const queue = createBoundedQueue({
+    name: "hashing",
+    clock,
+    mostRunning: mostAtOnce,
+    mostWaiting,
+    patienceMs: 0,
+  });
   const derive = (text: string, salt: Buffer, { ln, r, p }: HashCost): Promise<Buffer> =>
     queue.run(
       () =>
@@ -75,11 +81,19 @@ function encoded({ ln, r, p }: HashCost, salt: Buffer, hash: Buffer): string {
 }
 
 function decoded(text: string): { cost: HashCost; salt: Buffer; hash: Buffer } | undefined {
-  const match = /^\$scrypt\$ln=(\d{1,2}),r=(\d{1,2}),p=(\d)\$([A-Za-z0-9+/]{22})\$([A-Za-z0-9+/]{43})$/.exec(text);
+  const match = /^\$scrypt\$ln=(\d{1,2}),r=(\d{1,2}),p=(\d)\$([A-Za-z0-9+/]{22})\$([A-Za-z0-9+/]{43})$/.exec(
+    text,
+  );
   if (!match) return undefined;
-  const [ln, r, p] = [Number(match[1]), Number(match[2]), Number(match[3])];
+  const ln = Number(match[1]);
+  const r = Number(match[2]);
+  const p = Number(match[3]);
   const bounded = ln >= 1 && r >= 1 && p >= 1 && ln <= mostCost.ln && r <= mostCost.r && p <= mostCost.p;
   return bounded
-    ? { cost: { ln, r, p }, salt: Buffer.from(match[4] ?? "", "base64"), hash: Buffer.from(match[5] ?? "", "base64") }
+    ? {
+        cost: { ln, r, p },
+        salt: Buffer.from(match[4] ?? "", "base64"),
+        hash: Buffer.from(match[5] ?? "", "base64"),
+      }
     : undefined;
 }

@@ -88,15 +88,24 @@ export class ListPins {
   async takeBack(from: string, by: Actor): Promise<ReadonlyMap<UserId, boolean>> {
     const { accounting } = this.#parts;
     const taken = new Map<UserId, boolean>();
-    for (const { user, from: own } of this.#waiting.values()) if (own === from) taken.set(user, this.#waiting.delete(user));
-    this.#write((file) => replaceFile(file, Array.from(this.#waiting.values(), (each) => `${JSON.stringify(each)}\n`).join("")));
+    for (const { user, from: own } of this.#waiting.values())
+      if (own === from) taken.set(user, this.#waiting.delete(user));
+    this.#write((file) =>
+      replaceFile(file, Array.from(this.#waiting.values(), (each) => `${JSON.stringify(each)}\n`).join("")),
+    );
     await this.#written;
-    const given = (await readFile(this.#givenFile(from), "utf8").catch(() => "")).split("\n").flatMap(lineOf<GivenPin>);
+    const given = (await readFile(this.#givenFile(from), "utf8").catch(() => ""))
+      .split("\n")
+      .flatMap(lineOf<GivenPin>);
     for (const { user: id, mark } of given) {
       const user = accounting.ask({ name: "user", id });
       if (user?.pin === undefined) continue;
       const isTheirs = markOf(user) === mark;
-      taken.set(id, isTheirs && !isRefusal(await accounting.propose({ name: "change-user", by, user: id, change: { pin: "" } })));
+      taken.set(
+        id,
+        isTheirs &&
+          !isRefusal(await accounting.propose({ name: "change-user", by, user: id, change: { pin: "" } })),
+      );
     }
     await rm(this.#givenFile(from), { force: true });
     return taken;
@@ -107,7 +116,8 @@ export class ListPins {
 
   #write(act: (file: string) => Promise<unknown>): void {
     const file = join(this.#parts.data, "list-pins.jsonl");
-    const failed = (error: unknown): void => this.#parts.log.warn("PINs of a list are not kept over a restart", { error });
+    const failed = (error: unknown): void =>
+      this.#parts.log.warn("PINs of a list are not kept over a restart", { error });
     this.#written = this.#written.then(() => act(file)).catch(failed);
   }
 
@@ -148,7 +158,11 @@ export class ListPins {
       const hash = await secrets.hashSecret(pin);
       const isWanted = isDue() && this.#waiting.has(id);
       if (!isWanted) return true;
-      if (from !== undefined) await appendFile(this.#givenFile(from), `${JSON.stringify({ user: id, mark: markOf({ pin: hash }) })}\n`);
+      if (from !== undefined)
+        await appendFile(
+          this.#givenFile(from),
+          `${JSON.stringify({ user: id, mark: markOf({ pin: hash }) })}\n`,
+        );
       await accounting.propose({ name: "change-user", by: this.#by, user: id, change: { pin: hash } });
       return true;
     } catch (error) {
@@ -158,7 +172,8 @@ export class ListPins {
   }
 }
 
-const markOf = ({ pin = "" }: Pick<User, "pin">): string => createHash("sha256").update(pin).digest("base64url").slice(0, 22);
+const markOf = ({ pin = "" }: Pick<User, "pin">): string =>
+  createHash("sha256").update(pin).digest("base64url").slice(0, 22);
 
 function lineOf<T>(line: string): readonly T[] {
   try {

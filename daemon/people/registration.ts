@@ -70,7 +70,11 @@ export class Registration {
   }
 
   /** Sends a code to the address. Answers what the browser brings back with it. */
-  async begin(wish: RegistrationWish, place: string, language: Language): Promise<{ readonly token: string } | Refusal> {
+  async begin(
+    wish: RegistrationWish,
+    place: string,
+    language: Language,
+  ): Promise<{ readonly token: string } | Refusal> {
     const { accounting, secrets, mailer, clock, random } = this.#parts;
     if (!this.isOpen) return refuse("registration-closed");
     const login = loginOf(wish.login);
@@ -82,7 +86,10 @@ export class Registration {
     const mayGoOn: Refusal = await this.#tries.attempt<never>(counted, () => undefined);
     if (mayGoOn.refused === "locked") return mayGoOn;
     // The login is no secret: it is refused to everybody who wants it.
-    if (accounting.ask({ name: "user-by-login", login }) || accounting.ask({ name: "closed-users", login }).length > 0)
+    if (
+      accounting.ask({ name: "user-by-login", login }) ||
+      accounting.ask({ name: "closed-users", login }).length > 0
+    )
       return refuse("already-exists", { kind: "user", name: login });
     const code = drawDigits(random, codeDigits);
     const known = accounting.ask({ name: "user-by-name", typed: email });
@@ -91,29 +98,54 @@ export class Registration {
     const text = known
       ? say(language, "mail.register.known", { login: known.login })
       : say(language, "mail.register.text", { code, login });
-    if (!(await mailer.send({ to: email, subject, text, language }))) return refuse("locked", { until: clock.now() + codeMs });
-    const sealed: SealedWish = { login, name: wish.name, email, code: known ? "" : code, until: clock.now() + codeMs };
+    if (!(await mailer.send({ to: email, subject, text, language })))
+      return refuse("locked", { until: clock.now() + codeMs });
+    const sealed: SealedWish = {
+      login,
+      name: wish.name,
+      email,
+      code: known ? "" : code,
+      until: clock.now() + codeMs,
+    };
     return { token: secrets.seal(JSON.stringify(sealed)) };
   }
 
   /** Makes the account once the code is right. */
-  async finish({ token, code, password }: RegistrationProof, place: string, language: Language): Promise<User | Refusal> {
+  async finish(
+    { token, code, password }: RegistrationProof,
+    place: string,
+    language: Language,
+  ): Promise<User | Refusal> {
     const { accounting, secrets, config, clock, random } = this.#parts;
     if (!this.isOpen) return refuse("registration-closed");
     const wish = this.#opened(token);
     if (!wish) return refuse("registration-over");
     const subjects = [
-      { subject: `register.${secrets.bucket(wish.email)}.${secrets.bucket(wish.login)}`, limit: triesPerAccount },
+      {
+        subject: `register.${secrets.bucket(wish.email)}.${secrets.bucket(wish.login)}`,
+        limit: triesPerAccount,
+      },
       { subject: `place.${encodeURIComponent(place)}`, limit: triesPerReader },
     ];
-    const right = await this.#tries.attempt(subjects, () => (wish.code !== "" && code === wish.code ? true : undefined));
+    const right = await this.#tries.attempt(subjects, () =>
+      wish.code !== "" && code === wish.code ? true : undefined,
+    );
     if (isRefusal(right)) return right.refused === "sign-in-failed" ? refuse("registration-code") : right;
     const { login, name, email } = wish;
     const user = uuidv7(clock.now(), random) as UserId;
     const by = { kind: "user", name: login } as const;
     const { group } = config.registration;
     const groups = group === "" ? {} : { groups: [group] };
-    const made = await accounting.propose({ name: "add-user", by, user, login, displayName: name, limited: true, email, ...groups });
+    const made = await accounting.propose({
+      name: "add-user",
+      by,
+      user,
+      login,
+      displayName: name,
+      limited: true,
+      email,
+      ...groups,
+    });
     if (isRefusal(made)) return made;
     const hash = await secrets.hashSecret(password);
     return accounting.propose({ name: "change-user", by, user, change: { password: hash, language } });

@@ -35,8 +35,10 @@ const plainRecovery = (typed: string): string => typed.toLowerCase().replaceAll(
  * Gives a person without their roles where a second factor protects these: where they have one, or where the settings ask for it. Printing programs
  * send a password alone.
  */
-export const byPasswordAlone = (user: User, { isOn, isAsked }: { readonly isOn: boolean; readonly isAsked: boolean }): User =>
-  isOn || isAsked ? { ...user, roles: [] } : user;
+export const byPasswordAlone = (
+  user: User,
+  { isOn, isAsked }: { readonly isOn: boolean; readonly isAsked: boolean },
+): User => (isOn || isAsked ? { ...user, roles: [] } : user);
 
 /** Sets up and checks the second factors of users, with a limit on wrong tries. */
 export class SecondFactors {
@@ -61,7 +63,9 @@ export class SecondFactors {
     if (code === undefined || code.trim() === "") return refuse("second-factor-needed");
     const account = { subject: `factor.${id}`, limit: triesPerAccount };
     const all = { subject: `factors.${this.#parts.box}`, limit: triesPerBox };
-    const found = await this.#tries.attempt([account, all], async () => ((await this.#spend(factor, code)) ? true : undefined));
+    const found = await this.#tries.attempt([account, all], async () =>
+      (await this.#spend(factor, code)) ? true : undefined,
+    );
     if (isRefusal(found)) return found.refused === "sign-in-failed" ? refuse("code-wrong") : found;
     await this.#tries.forgive(account.subject);
     return undefined;
@@ -81,15 +85,28 @@ export class SecondFactors {
   ): Promise<readonly string[] | Refusal> {
     const { accounting, clock, random, secrets } = this.#parts;
     const bytes = fromBase32(secret);
-    const period = bytes?.length === secretBytes ? periodOf(bytes, code.replaceAll(/\s/g, ""), clock.now()) : undefined;
+    const period =
+      bytes?.length === secretBytes ? periodOf(bytes, code.replaceAll(/\s/g, ""), clock.now()) : undefined;
     if (period === undefined) return refuse("code-wrong");
-    const codes = Array.from({ length: recoveryCodes }, () => toBase32(random.bytes(secretBytes)).slice(0, recoveryLetters).toLowerCase());
+    const codes = Array.from({ length: recoveryCodes }, () =>
+      toBase32(random.bytes(secretBytes)).slice(0, recoveryLetters).toLowerCase(),
+    );
     const recovery = codes.map((each) => secrets.mac(`recovery ${user.id} ${each}`));
-    const set = await accounting.propose({ name: "set-second-factor", by, user: user.id, secret: secrets.seal(secret), recovery, period });
+    const set = await accounting.propose({
+      name: "set-second-factor",
+      by,
+      user: user.id,
+      secret: secrets.seal(secret),
+      recovery,
+      period,
+    });
     return isRefusal(set) ? set : codes.map((each) => each.replaceAll(/(.{4})(?=.)/g, "$1-"));
   }
 
-  async #spend({ user, secret: sealed, period: last = 0, recovery }: SecondFactor, typed: string): Promise<boolean> {
+  async #spend(
+    { user, secret: sealed, period: last = 0, recovery }: SecondFactor,
+    typed: string,
+  ): Promise<boolean> {
     const { accounting, clock, secrets, box } = this.#parts;
     const secret = fromBase32(secrets.unseal(sealed) ?? "");
     const period = secret && periodOf(secret, typed.replaceAll(/\s/g, ""), clock.now());
@@ -100,7 +117,8 @@ export class SecondFactors {
     const by = { kind: "box", name: box } as const;
     const spent = await accounting.propose({
       name: "spend-second-factor",
-      ...{ by, user },
+      by,
+      user,
       ...(isRecovery ? { recovery: hash } : period === undefined ? {} : { period }),
     });
     if (isRefusal(spent) && spent.refused !== "box-cut-off" && spent.refused !== "box-observes") return false;

@@ -45,7 +45,11 @@ export interface Secrets {
 }
 
 /** Key files with which records in the store were written. */
-const peoplesKeys: readonly RegExp[] = [/^card-index-\d{1,4}\.key$/, /^code-index-\d{1,4}\.key$/, /^pepper\.key$/];
+const peoplesKeys: readonly RegExp[] = [
+  /^card-index-\d{1,4}\.key$/,
+  /^code-index-\d{1,4}\.key$/,
+  /^pepper\.key$/,
+];
 
 /** Says whether the secret must be given to a box that joins. */
 export const isPeoplesKey = (name: string): boolean => peoplesKeys.some((key) => key.test(name));
@@ -79,25 +83,33 @@ export interface SecretsParts {
  * Throws Fault data-damaged when a key is not whole, or gone from a box in use: a new one in its place would silently make every card
  * unknown and every PIN wrong.
  */
-export async function openSecrets({ directory, random, clock, inUse = false, hashCost }: SecretsParts): Promise<Secrets> {
+export async function openSecrets({
+  directory,
+  random,
+  clock,
+  inUse = false,
+  hashCost,
+}: SecretsParts): Promise<Secrets> {
   await mkdir(directory, { recursive: true, mode: 0o700 });
   await chmod(directory, 0o700);
   const names = await readdir(directory);
   const lost = peoplesKeys.filter((key) => !names.some((name) => key.test(name)));
   if (inUse && lost.length > 0) {
     const sentence = `Keys of this box are missing in ${directory}, and the store holds people whose cards, codes and PINs mean nothing without them`;
-    throw new Fault("data-damaged", `${sentence}. Put the directory back as it was, or restore a backup with: quoin restore FILE`, {
-      retry: "never",
-    });
+    throw new Fault(
+      "data-damaged",
+      `${sentence}. Put the directory back as it was, or restore a backup with: quoin restore FILE`,
+      {
+        retry: "never",
+      },
+    );
   }
   const made = !names.includes("box.key");
   const load = (name: string): Promise<Buffer> => loadOrMake(directory, name, random);
-  const [boxKey, cards, codes, pepper] = [
-    await load("box.key"),
-    await loadVersions(directory, "card", random),
-    await loadVersions(directory, "code", random),
-    await load("pepper.key"),
-  ];
+  const boxKey = await load("box.key");
+  const cards = await loadVersions(directory, "card", random);
+  const codes = await loadVersions(directory, "code", random);
+  const pepper = await load("pepper.key");
   const hasher = createHasher({ pepper: createSecretKey(pepper), random, clock, cost: hashCost });
   return {
     boxKey,
@@ -139,7 +151,11 @@ const newest = (keys: readonly VersionedKey[], text: string): string =>
     .join();
 
 /** `<use>-index-<version>.key`, newest first; version 1 is made where there is none. */
-async function loadVersions(directory: string, use: "card" | "code", random: Random): Promise<VersionedKey[]> {
+async function loadVersions(
+  directory: string,
+  use: "card" | "code",
+  random: Random,
+): Promise<VersionedKey[]> {
   const pattern = new RegExp(`^${use}-index-(\\d{1,4})\\.key$`);
   const found = (await readdir(directory)).flatMap((name) => pattern.exec(name)?.[1] ?? []).map(Number);
   const versions = (found.length === 0 ? [1] : found).sort((a, b) => b - a);
@@ -159,7 +175,9 @@ async function loadOrMake(directory: string, name: string, random: Random): Prom
   });
   if (found === undefined) return make(directory, path, random);
   if (found.length !== keyBytes)
-    throw new Fault("data-damaged", `${path} has ${found.length} bytes instead of ${keyBytes}`, { retry: "never" });
+    throw new Fault("data-damaged", `${path} has ${found.length} bytes instead of ${keyBytes}`, {
+      retry: "never",
+    });
   await chmod(path, 0o600);
   return found;
 }

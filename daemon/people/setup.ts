@@ -52,8 +52,13 @@ export async function openSetup({ data, box, accounting, clock, random }: SetupP
     isOpen,
     code: () => (isOpen() ? code?.replace(/^(.{5})/, "$1-") : undefined),
     check: async (given, place) => {
-      const subjects = ["setup", `place.${encodeURIComponent(place)}`].map((subject) => ({ subject, limit: triesPerReader }));
-      const right = await tries.attempt(subjects, () => (isOpen() && code !== undefined && isSame(given, code) ? true : undefined));
+      const subjects = ["setup", `place.${encodeURIComponent(place)}`].map((subject) => ({
+        subject,
+        limit: triesPerReader,
+      }));
+      const right = await tries.attempt(subjects, () =>
+        isOpen() && code !== undefined && isSame(given, code) ? true : undefined,
+      );
       if (isRefusal(right)) return right.refused === "sign-in-failed" ? refuse("setup-code-wrong") : right;
       return undefined;
     },

@@ -3,7 +3,14 @@ import type { Accounting } from "../accounting.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { loginOf } from "../domain/login.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import { codeDigits, isPresent, triesPerAccount, triesPerBox, triesPerReader, type User } from "../domain/user.ts";
+import {
+  codeDigits,
+  isPresent,
+  triesPerAccount,
+  triesPerBox,
+  triesPerReader,
+  type User,
+} from "../domain/user.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { DirectoryPasswords } from "./directory-passwords.ts";
 import type { Secrets } from "./secrets.ts";
@@ -56,9 +63,13 @@ export function createSignIn({ accounting, secrets, clock, box, directories }: S
     text !== "" && text.length <= mostSecretLength && (await secrets.verifySecret(text, hash));
 
   /** The box's own password comes first; a user without one is asked for at their directory. */
-  const hasPassword = async (user: User | undefined, password: string): Promise<User | Refusal | undefined> => {
+  const hasPassword = async (
+    user: User | undefined,
+    password: string,
+  ): Promise<User | Refusal | undefined> => {
     if (await matches(password, user?.password)) return user;
-    const isTheirs = user && user.password === undefined && password !== "" && password.length <= mostSecretLength;
+    const isTheirs =
+      user && user.password === undefined && password !== "" && password.length <= mostSecretLength;
     return isTheirs ? directories?.check(user, password) : undefined;
   };
 
@@ -76,7 +87,9 @@ export function createSignIn({ accounting, secrets, clock, box, directories }: S
     const name = loginOf(login);
     const user = accounting.ask({ name: "user-by-name", typed: login }) ?? withOwnPassword(login);
     // An unknown login locks like any other: otherwise five tries would tell which ones exist.
-    const counted = user ? account(user) : { subject: `nobody.${secrets.bucket(name)}`, limit: triesPerAccount };
+    const counted = user
+      ? account(user)
+      : { subject: `nobody.${secrets.bucket(name)}`, limit: triesPerAccount };
     return proved(await tries.attempt([counted, ...here(place)], () => proves(user)), true);
   };
 
@@ -88,7 +101,11 @@ export function createSignIn({ accounting, secrets, clock, box, directories }: S
       byLogin(login, place, async (user) => {
         if (await matches(secret, user?.pin)) return user;
         const isPin = user?.pin !== undefined && /^\d+$/.test(secret);
-        return isPin ? ((await matches(secret, user.password)) ? user : undefined) : hasPassword(user, secret);
+        return isPin
+          ? (await matches(secret, user.password))
+            ? user
+            : undefined
+          : hasPassword(user, secret);
       }),
 
     byCard: async (number, place) => {
@@ -97,14 +114,17 @@ export function createSignIn({ accounting, secrets, clock, box, directories }: S
       if (until !== undefined) return refuse("locked", { until });
       const found = await proved(await tries.attempt(here(place), () => user), user?.pin === undefined);
       const card =
-        isRefusal(found) && found.refused === "sign-in-failed" && accounting.ask({ name: "card", indexes: secrets.cardIndexes(number) });
+        isRefusal(found) &&
+        found.refused === "sign-in-failed" &&
+        accounting.ask({ name: "card", indexes: secrets.cardIndexes(number) });
       return card && card.endsAt !== undefined ? refuse("card-ended", { until: card.endsAt }) : found;
     },
 
     byCode: async (code, place) => {
       const found = accounting.ask({ name: "user-by-code", indexes: secrets.codeIndexes(code) });
       // Codes of visits are as long as their own number asks.
-      const longEnough = found?.visit !== undefined || code.length >= codeDigits(accounting.ask({ name: "user-count" }));
+      const longEnough =
+        found?.visit !== undefined || code.length >= codeDigits(accounting.ask({ name: "user-count" }));
       const user = longEnough ? found : undefined;
       // A locked user's code is answered like an unknown one: "locked" would tell a guesser that it exists.
       const usable = user && tries.locked([account(user)]) === undefined ? user : undefined;
@@ -112,7 +132,9 @@ export function createSignIn({ accounting, secrets, clock, box, directories }: S
     },
 
     checkPin: async (user, pin, place) => {
-      const found = await tries.attempt([account(user), ...here(place)], async () => ((await matches(pin, user.pin)) ? user : undefined));
+      const found = await tries.attempt([account(user), ...here(place)], async () =>
+        (await matches(pin, user.pin)) ? user : undefined,
+      );
       return proved(found, true);
     },
   };

@@ -20,7 +20,8 @@ const silenceMs = 30_000;
 /** Asks directories in the order of the person's sources; the first that knows the password decides. */
 export const sourceDirectories = ({ accounting, secrets, clock, log }: Parts): PasswordDirectories => {
   const silentSince = new Map<string, number>();
-  const isSilent = (name: string): boolean => Math.abs(clock.now() - (silentSince.get(name) ?? Number.NEGATIVE_INFINITY)) < silenceMs;
+  const isSilent = (name: string): boolean =>
+    Math.abs(clock.now() - (silentSince.get(name) ?? Number.NEGATIVE_INFINITY)) < silenceMs;
   return {
     async check({ sources = [] }, password) {
       let found: "none" | "wrong" | "away" = "none";

@@ -22,13 +22,17 @@ export function codeAt(secret: Uint8Array, period: number): string {
 export function periodOf(secret: Uint8Array, code: string, now: number): number | undefined {
   if (!/^\d{6}$/.test(code)) return undefined;
   const here = periodAt(now);
-  return [here, here - 1, here + 1].find((period) => timingSafeEqual(Buffer.from(codeAt(secret, period)), Buffer.from(code)));
+  return [here, here - 1, here + 1].find((period) =>
+    timingSafeEqual(Buffer.from(codeAt(secret, period)), Buffer.from(code)),
+  );
 }
 
 /** Writes bytes in base 32 without padding, as authenticator apps take a secret. */
 export function toBase32(bytes: Uint8Array): string {
   const bits = [...bytes].map((byte) => byte.toString(2).padStart(8, "0")).join("");
-  return (bits.match(/.{1,5}/g) ?? []).map((five) => alphabet[Number.parseInt(five.padEnd(5, "0"), 2)]).join("");
+  return (bits.match(/.{1,5}/g) ?? [])
+    .map((five) => alphabet[Number.parseInt(five.padEnd(5, "0"), 2)])
+    .join("");
 }
 
 /** undefined: no base32. */

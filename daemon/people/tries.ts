@@ -31,7 +31,10 @@ export class SignInAttempts {
   }
 
   /** Runs `check` unless a subject is locked. What it answers undefined to is a wrong try, counted durably before `sign-in-failed` is told. */
-  async attempt<T>(subjects: readonly Subject[], check: () => Promise<T | undefined> | T | undefined): Promise<T | Refusal> {
+  async attempt<T>(
+    subjects: readonly Subject[],
+    check: () => Promise<T | undefined> | T | undefined,
+  ): Promise<T | Refusal> {
     const refused = await this.#enter(subjects);
     if (refused) return refused;
     try {
@@ -66,7 +69,8 @@ export class SignInAttempts {
       const until = this.#lockedUntil(subjects, false);
       if (until !== undefined) return refuse("locked", { until });
       if (this.#lockedUntil(subjects, true) === undefined) break;
-      if (this.#waiting.length >= mostWaiting) throw new Fault("overloaded", "too many sign-ins at once", { retry: "later" });
+      if (this.#waiting.length >= mostWaiting)
+        throw new Fault("overloaded", "too many sign-ins at once", { retry: "later" });
       await new Promise<void>((resolve) => this.#waiting.push(resolve));
     }
     for (const { subject } of subjects) this.#underWay.set(subject, (this.#underWay.get(subject) ?? 0) + 1);
@@ -85,10 +89,13 @@ export class SignInAttempts {
   #lockedUntil(subjects: readonly Subject[], withUnderWay: boolean): number | undefined {
     const now = this.#clock.now();
     for (const { subject, limit } of subjects) {
-      const known = [...this.#accounting.ask({ name: "locked-until", subject }), ...(this.#uncounted.get(subject) ?? [])].sort(
-        (a, b) => a - b,
-      );
-      const underWay = withUnderWay ? Array.from({ length: this.#underWay.get(subject) ?? 0 }, () => now) : [];
+      const known = [
+        ...this.#accounting.ask({ name: "locked-until", subject }),
+        ...(this.#uncounted.get(subject) ?? []),
+      ].sort((a, b) => a - b);
+      const underWay = withUnderWay
+        ? Array.from({ length: this.#underWay.get(subject) ?? 0 }, () => now)
+        : [];
       const until = lockedUntil({ tries: [...known, ...underWay] }, limit, now);
       if (until !== undefined) return until;
     }

@@ -57,7 +57,9 @@ export class Visits {
   get queue(): Queue | undefined {
     const { accounting, config } = this.#parts;
     const name = config.visits.queue;
-    return accounting.ask(name === "" ? { name: "default-queue" } : { name: "queue", queue: name as QueueName });
+    return accounting.ask(
+      name === "" ? { name: "default-queue" } : { name: "queue", queue: name as QueueName },
+    );
   }
 
   async begin(visitor: Visitor): Promise<User | Refusal> {
@@ -82,11 +84,24 @@ export class Visits {
     const { accounting, secrets, clock, random } = this.#parts;
     const user = uuidv7(clock.now(), random) as UserId;
     const login = `visit-${drawDigits(random, loginDigits)}`;
-    const who = { by: { kind: "user", name: login }, user, login, displayName: say(language, "visit.name"), language } as const;
-    for (let [draw, digits] = [0, visitDigits(0)]; draw < mostDraws; draw++) {
+    const who = {
+      by: { kind: "user", name: login },
+      user,
+      login,
+      displayName: say(language, "visit.name"),
+      language,
+    } as const;
+    for (let draw = 0, digits = visitDigits(0); draw < mostDraws; draw++) {
       const index = secrets.codeIndex(this.#draw(user, draw).slice(0, digits));
       const session = { hash, address, agent: agent.slice(0, longestAgent) };
-      const begun = await accounting.propose({ name: "begin-visit", ...who, ...defined({ group }), index, digits, session });
+      const begun = await accounting.propose({
+        name: "begin-visit",
+        ...who,
+        ...defined({ group }),
+        index,
+        digits,
+        session,
+      });
       if (!isRefusal(begun) || begun.refused !== "code-refused") return begun;
       digits = Number(begun.with?.["digits"] ?? digits);
     }

@@ -8,9 +8,11 @@ export const codesOf = ({ mac }: Pick<Secrets, "mac">, batch: string, count: num
   Array.from({ length: count }, (_, i) => codeFrom(mac(`voucher ${batch} ${i}`)));
 
 /** Code of a voucher for the rest of a visit's money, by the command that gives it. */
-export const restCode = ({ mac }: Pick<Secrets, "mac">, command: string): string => codeFrom(mac(`voucher of ${command}`));
+export const restCode = ({ mac }: Pick<Secrets, "mac">, command: string): string =>
+  codeFrom(mac(`voucher of ${command}`));
 
 const codeFrom = (mac: string): string => voucherCode(createHash("sha256").update(mac).digest());
 
 /** Key of a card in the state: a copy of the state alone reveals no code. */
-export const voucherIndex = ({ mac }: Pick<Secrets, "mac">, code: string): string => mac(`voucher code ${typedCode(code)}`);
+export const voucherIndex = ({ mac }: Pick<Secrets, "mac">, code: string): string =>
+  mac(`voucher code ${typedCode(code)}`);

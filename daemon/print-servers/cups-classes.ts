@@ -20,7 +20,14 @@ const addModifyClass = 0x4006;
 const lpadminTimeoutMs = 30_000;
 
 export async function cupsClasses(cups: CupsCall): Promise<readonly CupsClass[]> {
-  const requested = keyword("requested-attributes", "printer-name", "printer-type", "printer-info", "member-names", "queued-job-count");
+  const requested = keyword(
+    "requested-attributes",
+    "printer-name",
+    "printer-type",
+    "printer-info",
+    "member-names",
+    "queued-job-count",
+  );
   const groups = await cups(operations.cupsGetPrinters, [requested]);
   return groups
     .filter((group) => group.tag === tags.printer && isClass(group))
@@ -59,9 +66,25 @@ export async function addForwarder(socket: string, { name, address, ppd }: Forwa
   // A queue has one job at a time. If it waited for the end of each, one jam would stop the whole pool.
   const device = `${address}?waitjob=false&waitprinter=false`;
   const driver = ppd === undefined ? ["-m", "raw"] : ["-P", ppd];
-  const args = ["-h", socket, "-p", name, "-E", "-v", device, ...driver, "-o", "printer-is-shared=false", "-u", "allow:root"];
+  const args = [
+    "-h",
+    socket,
+    "-p",
+    name,
+    "-E",
+    "-v",
+    device,
+    ...driver,
+    "-o",
+    "printer-is-shared=false",
+    "-u",
+    "allow:root",
+  ];
   try {
-    await promisify(execFile)("lpadmin", args, { env: { PATH: "/usr/sbin:/usr/bin:/sbin:/bin" }, timeout: lpadminTimeoutMs });
+    await promisify(execFile)("lpadmin", args, {
+      env: { PATH: "/usr/sbin:/usr/bin:/sbin:/bin" },
+      timeout: lpadminTimeoutMs,
+    });
   } catch (cause) {
     const { stderr = "" } = cause as { stderr?: string };
     throw new CupsRefused(stderr.trim().split("\n").at(-1) || "lpadmin failed", { isAnswer: true, cause });

@@ -10,7 +10,12 @@ type CupsOptions = ReadonlyMap<string, string>;
 /** `ticket` with these options; undefined where they ask for paper, pages or sides that a ticket cannot name. */
 export function withCupsOptions(ticket: Ticket, text: string): Ticket | undefined {
   const options = optionsIn(text);
-  if (Object.entries(harmless).some(([name, value]) => options.has(name) && !value.test(options.get(name) ?? ""))) return undefined;
+  if (
+    Object.entries(harmless).some(
+      ([name, value]) => options.has(name) && !value.test(options.get(name) ?? ""),
+    )
+  )
+    return undefined;
   const numberUp = Number(options.get("number-up") ?? ticket.numberUp);
   // CUPS writes "from page 5 on" as 5-2147483647.
   const ranges = parseRanges((options.get("page-ranges") ?? "").replaceAll(/-\d{7,}/g, "-"));
@@ -49,7 +54,17 @@ export const duplexOptions = [
 /** Values of these options and of `sides`. */
 export const sidesValues: Readonly<Record<Sides, readonly string[]>> = {
   "one-sided": ["one-sided", "none", "false", "off", "simplex", "single", "1sided"],
-  "two-sided-long-edge": ["two-sided-long-edge", "duplexnotumble", "longedge", "top", "toptop", "true", "on", "double", "2sided"],
+  "two-sided-long-edge": [
+    "two-sided-long-edge",
+    "duplexnotumble",
+    "longedge",
+    "top",
+    "toptop",
+    "true",
+    "on",
+    "double",
+    "2sided",
+  ],
   "two-sided-short-edge": ["two-sided-short-edge", "duplextumble", "shortedge", "bottom", "topbottom"],
 };
 
@@ -60,7 +75,9 @@ const printersChoice = /^(?:default|printerdefault|printers|unknown)?$/;
 function sidesIn(options: CupsOptions, otherwise: Sides): Sides | undefined {
   const names = [...duplexOptions, "sides", ...duplexOptions.map((name) => `default${name}`)];
   const value = names.map((name) => options.get(name) ?? "").find((each) => !printersChoice.test(each));
-  return value === undefined ? otherwise : (Object.keys(sidesValues) as Sides[]).find((sides) => sidesValues[sides].includes(value));
+  return value === undefined
+    ? otherwise
+    : (Object.keys(sidesValues) as Sides[]).find((sides) => sidesValues[sides].includes(value));
 }
 
 /** Spaces in a value have a backslash before them. A name alone is true, and false after "no". */
@@ -106,10 +123,16 @@ function isGray(options: CupsOptions): boolean {
     .map(([name, value]) => [name.replace(/^default/, ""), value] as const)
     .filter(([name]) => colorOption.test(name) && !options.has(name));
   if ([...chosen, ...defaults].some(choosesGray)) return true;
-  return grayValue.test(options.get("print-color-mode") ?? "") && !chosen.some(([, value]) => colorValue.test(value));
+  return (
+    grayValue.test(options.get("print-color-mode") ?? "") &&
+    !chosen.some(([, value]) => colorValue.test(value))
+  );
 }
 
-const papers: ReadonlyMap<string, string> = new Map([...Object.entries(chosenPapers), ["tabloid", chosenPapers.ledger]]);
+const papers: ReadonlyMap<string, string> = new Map([
+  ...Object.entries(chosenPapers),
+  ["tabloid", chosenPapers.ledger],
+]);
 
 /** `a4`, `a4.fullbleed` or `iso_a4_210x297mm`, perhaps in a list with its tray. */
 const mediaOf = (paper: string): string | undefined =>

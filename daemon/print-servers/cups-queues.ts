@@ -26,7 +26,13 @@ const addModifyPrinter = 0x4003;
 
 const asked = keyword(
   "requested-attributes",
-  ...(["printer-name", "printer-type", "device-uri", "printer-info", "printer-location", "queued-job-count", "printer-state"] as const),
+  "printer-name",
+  "printer-type",
+  "device-uri",
+  "printer-info",
+  "printer-location",
+  "queued-job-count",
+  "printer-state",
 );
 
 /** Says whether these attributes are a class's. CUPS lists classes among its queues, with the device `file:///dev/null`. */
@@ -34,7 +40,8 @@ export const isClass = (group: Group): boolean => ((numberOf(group, "printer-typ
 
 /** Lists the server's queues by name, without its classes. */
 export async function cupsQueues(cups: CupsCall, directory: string): Promise<readonly CupsQueue[]> {
-  const [groups, text] = [await cups(operations.cupsGetPrinters, [asked]), await readFile(join(directory, "printers.conf"), "utf8")];
+  const groups = await cups(operations.cupsGetPrinters, [asked]);
+  const text = await readFile(join(directory, "printers.conf"), "utf8");
   const devices = devicesIn(text);
   return groups
     .filter((group) => group.tag === tags.printer && !isClass(group))
@@ -43,7 +50,8 @@ export async function cupsQueues(cups: CupsCall, directory: string): Promise<rea
 }
 
 function queueIn(group: Group, devices: ReadonlyMap<string, string>): readonly CupsQueue[] {
-  const [name, shown] = [textOf(group, "printer-name"), textOf(group, "device-uri")];
+  const name = textOf(group, "printer-name");
+  const shown = textOf(group, "device-uri");
   if (name === undefined || shown === undefined) return [];
   const device = devices.get(name);
   return [
@@ -71,7 +79,8 @@ export function devicesIn(text: string): ReadonlyMap<string, string> {
   return devices;
 }
 
-export const queueUri = (name: string) => uri("printer-uri", `ipp://localhost/printers/${encodeURIComponent(name)}`);
+export const queueUri = (name: string) =>
+  uri("printer-uri", `ipp://localhost/printers/${encodeURIComponent(name)}`);
 
 /** Changes the device of a queue and nothing else. A job that is printing begins again at the new one. */
 export async function setDevice(cups: CupsCall, name: string, device: string): Promise<void> {
@@ -85,13 +94,18 @@ export async function setPaused(cups: CupsCall, name: string, paused: boolean): 
 }
 
 /** Says whether a queue is printing, or trying to. */
-export const isPrinting = async (cups: CupsCall, name: string): Promise<boolean> => (await stateOf(cups, name)) === processing;
+export const isPrinting = async (cups: CupsCall, name: string): Promise<boolean> =>
+  (await stateOf(cups, name)) === processing;
 
 /** Says whether a queue keeps its jobs back. */
-export const isPaused = async (cups: CupsCall, name: string): Promise<boolean> => (await stateOf(cups, name)) === stopped;
+export const isPaused = async (cups: CupsCall, name: string): Promise<boolean> =>
+  (await stateOf(cups, name)) === stopped;
 
 async function stateOf(cups: CupsCall, name: string): Promise<number | undefined> {
-  const groups = await cups(operations.getPrinterAttributes, [queueUri(name), keyword("requested-attributes", "printer-state")]);
+  const groups = await cups(operations.getPrinterAttributes, [
+    queueUri(name),
+    keyword("requested-attributes", "printer-state"),
+  ]);
   const printer = groups.find(({ tag }) => tag === tags.printer);
   return numberOf(printer, "printer-state");
 }

@@ -14,23 +14,37 @@ export class CupsRefused extends Error {
   override readonly name = "CupsRefused";
   /** False where it may have done what was asked, and stopped before it answered. */
   readonly isAnswer: boolean;
-  constructor(message: string, { isAnswer = false, cause }: { readonly isAnswer?: boolean; readonly cause?: unknown } = {}) {
+  constructor(
+    message: string,
+    { isAnswer = false, cause }: { readonly isAnswer?: boolean; readonly cause?: unknown } = {},
+  ) {
     super(message, { cause });
     this.isAnswer = isAnswer;
   }
 }
 
 /** Answers the groups of a successful answer. Throws {@link CupsRefused}. Every request may be sent twice: a server that loads its settings drops connections. */
-export type CupsCall = (operation: number, attributes: readonly Attribute[], ...more: readonly Group[]) => Promise<readonly Group[]>;
+export type CupsCall = (
+  operation: number,
+  attributes: readonly Attribute[],
+  ...more: readonly Group[]
+) => Promise<readonly Group[]>;
 
 export const cupsAt =
   (socketPath: string): CupsCall =>
   async (operation, attributes, ...more) => {
     const operationGroup = group(tags.operation, [...languageOf("en"), ...attributes]);
-    const message: Message = { version: [2, 0], code: operation, requestId: 1, groups: [operationGroup, ...more] };
+    const message: Message = {
+      version: [2, 0],
+      code: operation,
+      requestId: 1,
+      groups: [operationGroup, ...more],
+    };
     const { code, groups } = await send(socketPath, message).catch(() => send(socketPath, message));
     if (isSuccess(code)) return groups;
-    throw new CupsRefused(textOf(groups[0], "status-message") ?? `IPP status 0x${code.toString(16)}`, { isAnswer: true });
+    throw new CupsRefused(textOf(groups[0], "status-message") ?? `IPP status 0x${code.toString(16)}`, {
+      isAnswer: true,
+    });
   };
 
 function send(socketPath: string, message: Message): Promise<Message> {
@@ -56,7 +70,9 @@ function send(socketPath: string, message: Message): Promise<Message> {
       (response) => void answerOf(response).then(resolve, reject),
     );
     sent.on("timeout", () => sent.destroy(new CupsRefused("no answer")));
-    sent.on("error", (error) => reject(error instanceof CupsRefused ? error : new CupsRefused(error.message, { cause: error })));
+    sent.on("error", (error) =>
+      reject(error instanceof CupsRefused ? error : new CupsRefused(error.message, { cause: error })),
+    );
     sent.end(body);
   });
 }

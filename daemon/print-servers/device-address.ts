@@ -57,7 +57,9 @@ export function addressOfDevice(device: string, writes?: string): DeviceAddress 
 
 /** CUPS takes http: and https: for IPP, too, with their own ports. */
 function ippAddress({ protocol, hostname, port, pathname }: URL): string {
-  const [scheme, usual] = { "http:": ["ipp", "80"], "https:": ["ipps", "443"], "ipps:": ["ipps", ""] }[protocol] ?? ["ipp", ""];
+  const [scheme, usual] = { "http:": ["ipp", "80"], "https:": ["ipps", "443"], "ipps:": ["ipps", ""] }[
+    protocol
+  ] ?? ["ipp", ""];
   const at = port === "" ? usual : port;
   return `${scheme}://${hostname}${at === "" ? "" : `:${at}`}${pathname}`;
 }

@@ -44,11 +44,21 @@ export async function driverTrials(cups: string): Promise<DriverTrials> {
   const print = (ppd: string, text: string): Promise<DriverTrial> =>
     new Promise((resolve) => {
       const args = ["-c", join(cups, "cups-files.conf"), "-p", ppd, "-e", "-m", "printer/trial", page];
-      const options = { encoding: "buffer", timeout: patienceMs, maxBuffer: longestPage, env: { PATH: programs }, cwd: directory } as const;
+      const options = {
+        encoding: "buffer",
+        timeout: patienceMs,
+        maxBuffer: longestPage,
+        env: { PATH: programs },
+        cwd: directory,
+      } as const;
       execFile("cupsfilter", args, { ...options, ...user }, (error, file) => {
         const writes = error === null && file.length > 0 ? sniff(file) : undefined;
         // Text from a driver is the commands of its printer.
-        resolve(writes === undefined || writes === "text/plain" ? { writes: "unknown" } : { writes, file, driver: describeDriver(text) });
+        resolve(
+          writes === undefined || writes === "text/plain"
+            ? { writes: "unknown" }
+            : { writes, file, driver: describeDriver(text) },
+        );
       });
     });
   return {

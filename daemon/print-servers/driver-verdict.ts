@@ -27,7 +27,8 @@ export async function judgeDriver(
   if (file === undefined || driver === undefined) return {};
   const found = await inspect(file);
   // A driver that prints on both sides may add a blank back, which only a drawn page shows as one.
-  if (found === undefined || (found.impressions !== trialPages && found.impressions !== trialPages + 1)) return { why: "not-counted" };
+  if (found === undefined || (found.impressions !== trialPages && found.impressions !== trialPages + 1))
+    return { why: "not-counted" };
   if (found.removed.includes("storing")) return { why: "stores" };
   if (found.removed.includes("extra-pages")) return { why: "extra-pages" };
   const language = driverLanguages.find((each) => each === writes);

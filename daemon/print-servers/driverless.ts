@@ -27,10 +27,8 @@ interface Deps {
 }
 
 export function driverChanges({ directory, socket, record, clock }: Deps): DriverChanges {
-  const [inUse, kept] = [
-    (name: string) => join(directory, "ppd", `${name}.ppd`),
-    (name: string) => join(directory, "quoin", `${name}.ppd`),
-  ];
+  const inUse = (name: string) => join(directory, "ppd", `${name}.ppd`);
+  const kept = (name: string) => join(directory, "quoin", `${name}.ppd`);
   const lpadmin = (name: string, ...args: readonly string[]) =>
     run("lpadmin", ["-h", socket, "-p", name, ...args], { env: { PATH: programs }, timeout: patienceMs });
   const keep = (name: string, queue: RedirectedQueue): Promise<void> => record.add(new Map([[name, queue]]));

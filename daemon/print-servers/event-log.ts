@@ -12,7 +12,10 @@ export function readEventLog(text: string): PrintLog {
     .split(/(?=<Event[\s>])/)
     .filter((part) => /^<Event[\s>]/.test(part))
     .map((part, i) => readEvent(elementIn(part), i + 1));
-  return { prints: events.filter((each) => "printer" in each), skipped: events.filter((each) => "reason" in each) };
+  return {
+    prints: events.filter((each) => "printer" in each),
+    skipped: events.filter((each) => "reason" in each),
+  };
 }
 
 /** undefined: the event is cut short. */
@@ -25,14 +28,19 @@ function elementIn(part: string): XmlElement | undefined {
 function readEvent(event: XmlElement | undefined, line: number): LoggedPrint | SkippedLine {
   const id = fieldOf(event, "EventID");
   const time = firstNamed(event, "TimeCreated")?.attributes["SystemTime"]?.slice(0, 40) ?? "";
-  const [number, title = "", user = "", , printer = "", port = "", , pages = ""] = Array.from({ length: 8 }, (_, i) =>
-    fieldOf(event, `Param${i + 1}`),
+  const [number, title = "", user = "", , printer = "", port = "", , pages = ""] = Array.from(
+    { length: 8 },
+    (_, i) => fieldOf(event, `Param${i + 1}`),
   );
-  const source = { line, text: [`EventID ${id}`, time, printer, user].filter((part) => part !== "").join(" · ") };
+  const source = {
+    line,
+    text: [`EventID ${id}`, time, printer, user].filter((part) => part !== "").join(" · "),
+  };
   if (id !== "307") return { ...source, reason: id === "" ? "not-understood" : "other-event" };
   const at = momentOf(time);
   const impressions = Number(pages);
-  if (printer === "" || pages === "" || !isPageCount(impressions) || Number.isNaN(at)) return { ...source, reason: "not-understood" };
+  if (printer === "" || pages === "" || !isPageCount(impressions) || Number.isNaN(at))
+    return { ...source, reason: "not-understood" };
   if (ownPort.test(port)) return { ...source, reason: "through-box" };
   if (impressions === 0) return { ...source, reason: "no-pages" };
   const computer = fieldOf(event, "Computer");
@@ -52,4 +60,5 @@ function readEvent(event: XmlElement | undefined, line: number): LoggedPrint | S
 const firstNamed = (event: XmlElement | undefined, name: string): XmlElement | undefined =>
   event && elementsNamed(event, name).next().value;
 
-const fieldOf = (event: XmlElement | undefined, name: string): string => firstNamed(event, name)?.text.trim() ?? "";
+const fieldOf = (event: XmlElement | undefined, name: string): string =>
+  firstNamed(event, name)?.text.trim() ?? "";

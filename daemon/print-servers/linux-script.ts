@@ -17,7 +17,12 @@ cups() { # path
 
 const duplex = duplexOptions.join("|");
 const oneSided = sidesValues["one-sided"].join("|");
-const twoSided = [...sidesValues["two-sided-long-edge"], ...sidesValues["two-sided-short-edge"], ".*booklet.*", ".*pamphlet.*"].join("|");
+const twoSided = [
+  ...sidesValues["two-sided-long-edge"],
+  ...sidesValues["two-sided-short-edge"],
+  ".*booklet.*",
+  ".*pamphlet.*",
+].join("|");
 
 /** Sets `defaults` to the driver's defaults for sides and colour, and `sides` as `withCupsOptions` would. */
 const sidesAndDefaults = String.raw`defaults=$(sed -n 's/^\*\(Default[A-Za-z0-9]*\): *\([A-Za-z0-9&]*\).*/\1=\2/p' "$PPD" 2> /dev/null |

@@ -36,4 +36,5 @@ export interface PrintLog {
 }
 
 /** Says whether a number can be the pages of one document. */
-export const isPageCount = (pages: number): boolean => Number.isSafeInteger(pages) && pages >= 0 && pages <= 100_000;
+export const isPageCount = (pages: number): boolean =>
+  Number.isSafeInteger(pages) && pages >= 0 && pages <= 100_000;

@@ -2,7 +2,13 @@
 // spaces, be empty, or be "-" where the job has none.
 import { maxEarlierLines } from "../domain/counted-print.ts";
 import { momentOf } from "../runtime/clock.ts";
-import { isPageCount, type LoggedPrint, type LogLine, type PrintLog, type SkippedLine } from "./logged-print.ts";
+import {
+  isPageCount,
+  type LoggedPrint,
+  type LogLine,
+  type PrintLog,
+  type SkippedLine,
+} from "./logged-print.ts";
 
 /** CUPS cuts its lines at 2048 bytes; a system log puts its own header before them. */
 const maxLineLength = 4096;
@@ -89,7 +95,15 @@ const withoutWrapping = (line: string): string =>
     .replace(/^"(.*)"$/, "$1");
 
 function parseLine(source: LogLine): PageLine | undefined {
-  const { printer = "", user = "", number, time = "", page, count, rest = "" } = pageLine.exec(source.text)?.groups ?? {};
+  const {
+    printer = "",
+    user = "",
+    number,
+    time = "",
+    page,
+    count,
+    rest = "",
+  } = pageLine.exec(source.text)?.groups ?? {};
   const at = timeOf(time);
   if (at === undefined) return undefined;
   const ending = mediaAndSides.exec(rest);
@@ -121,6 +135,7 @@ function timeOf(text: string): number | undefined {
   const [, day, month = "", year, time, fraction = "", hours, minutes] =
     /^(\d\d)\/(\w{3})\/(\d{4}):([\d:]{8})(\.\d{6})? ([+-]\d\d)-?(\d\d)$/.exec(text) ?? [];
   const date = `${year}-${String(months.indexOf(month) + 1).padStart(2, "0")}-${day}`;
-  const at = day === undefined ? Number.NaN : momentOf(`${date}T${time}${fraction.slice(0, 4)}${hours}:${minutes}`);
+  const at =
+    day === undefined ? Number.NaN : momentOf(`${date}T${time}${fraction.slice(0, 4)}${hours}:${minutes}`);
   return Number.isNaN(at) ? undefined : at;
 }

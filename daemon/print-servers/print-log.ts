@@ -20,5 +20,7 @@ function decodeLog(bytes: Uint8Array): string {
   const isUtf16 = bytes.subarray(0, 4).includes(0);
   if (isUtf16 || isUtf8(bytes)) return text;
   const lines = Buffer.from(bytes).toString("latin1").split("\n");
-  return lines.map((line) => (/[\x80-\xff]/.test(line) ? decodeText(Buffer.from(line, "latin1")) : line)).join("\n");
+  return lines
+    .map((line) => (/[\x80-\xff]/.test(line) ? decodeText(Buffer.from(line, "latin1")) : line))
+    .join("\n");
 }

@@ -19,7 +19,11 @@ export async function formatsAt(address: string, clock: Clock): Promise<readonly
     groups: [group(tags.operation, [...languageOf("en"), ...asked])],
   };
   try {
-    const answer = await ippCall(address, message, { clock, signal: clock.timeout(patienceMs), accept: async () => true });
+    const answer = await ippCall(address, message, {
+      clock,
+      signal: clock.timeout(patienceMs),
+      accept: async () => true,
+    });
     return textsOf(groupOf(answer, tags.printer), "document-format-supported");
   } catch (error) {
     if (isFault(error)) return undefined;
@@ -31,7 +35,11 @@ export async function formatsAt(address: string, clock: Clock): Promise<readonly
 export function ownAddressFor(address: string): Promise<string | undefined> {
   const { hostname, port } = new URL(address);
   return new Promise((resolve) => {
-    const socket = connect({ host: hostname.replace(/^\[|\]$/g, ""), port: Number(port || "631"), timeout: patienceMs });
+    const socket = connect({
+      host: hostname.replace(/^\[|\]$/g, ""),
+      port: Number(port || "631"),
+      timeout: patienceMs,
+    });
     const done = (own?: string): void => {
       socket.destroy();
       resolve(own);

@@ -27,7 +27,10 @@ export interface ClassDeps extends RedirectDeps {
 
 export interface BoxPools extends BoxQueues {
   /** Adds a queue over the printers of these queues of the box. `driverOf`: the one whose driver writes its jobs. Answers its address. */
-  addPool(name: string, about: { readonly members: readonly string[]; readonly driverOf: string; readonly title: string }): Promise<string>;
+  addPool(
+    name: string,
+    about: { readonly members: readonly string[]; readonly driverOf: string; readonly title: string },
+  ): Promise<string>;
 }
 
 export type ClassOutcome = Pick<CupsClass, "name" | "members"> &
@@ -35,7 +38,16 @@ export type ClassOutcome = Pick<CupsClass, "name" | "members"> &
   (
     | { readonly to: string; readonly driverOf?: string }
     /** `member`: one of them cannot print through the box. `drivers`: no one driver prints as all of theirs did. */
-    | { readonly why: "member" | "drivers" | "name-taken" | "lost" | "box-unreachable" | "cups-silent" | "box-silent" }
+    | {
+        readonly why:
+          | "member"
+          | "drivers"
+          | "name-taken"
+          | "lost"
+          | "box-unreachable"
+          | "cups-silent"
+          | "box-silent";
+      }
     | { readonly refused: string }
   );
 
@@ -58,7 +70,9 @@ export const isPooled = (record: RedirectRecord, { name, members }: CupsClass): 
 /** Members of a class as its administrator chose them. */
 export const ownMembers = (record: RedirectRecord, { name, members }: CupsClass): readonly string[] => {
   const before = record.classes.get(name);
-  return [...new Set(members.flatMap((member) => (member === before?.forwarder ? before.members : [member])))];
+  return [
+    ...new Set(members.flatMap((member) => (member === before?.forwarder ? before.members : [member]))),
+  ];
 };
 
 /** Redirects queues, and classes with their members. */
@@ -81,13 +95,17 @@ export async function redirectSelection(
     const forwarder = before?.forwarder ?? `${cupsClass.name}-quoin`;
     if (!before && (boxNames.has(queue) || cupsNames.includes(forwarder.toLowerCase()))) continue;
     boxNames.add(queue);
-    const brought = members.filter((member) => !named.has(member) && (before?.brought.includes(member) || !record.queues.has(member)));
+    const brought = members.filter(
+      (member) => !named.has(member) && (before?.brought.includes(member) || !record.queues.has(member)),
+    );
     await record.setClass(cupsClass.name, { members, forwarder, queue, brought });
   }
   const members = new Set(classes.flatMap(({ name }) => record.classes.get(name)?.members ?? []));
   const unnamed = there.filter(({ name }) => members.has(name) && !named.has(name));
   const redirected = await redirectQueues(deps, box, [...queues, ...unnamed], options);
-  const estimated = redirected.flatMap((queue) => ("counts" in queue && queue.counts === "estimated" ? [queue.name] : []));
+  const estimated = redirected.flatMap((queue) =>
+    "counts" in queue && queue.counts === "estimated" ? [queue.name] : [],
+  );
   const outcomes: ClassOutcome[] = [];
   for (const cupsClass of classes) outcomes.push(await redirectClass(deps, box, cupsClass, estimated));
   // A member that only came along has gone back with a class that stays as it is.
@@ -96,7 +114,12 @@ export async function redirectSelection(
 }
 
 /** `estimated`: queues whose pages only their own model can print. */
-async function redirectClass(deps: ClassDeps, box: BoxPools, cupsClass: CupsClass, estimated: readonly string[]): Promise<ClassOutcome> {
+async function redirectClass(
+  deps: ClassDeps,
+  box: BoxPools,
+  cupsClass: CupsClass,
+  estimated: readonly string[],
+): Promise<ClassOutcome> {
   const { name } = cupsClass;
   const plan = deps.record.classes.get(name);
   const about = { name, members: ownMembers(deps.record, cupsClass) };
@@ -127,11 +150,16 @@ async function poolClass(
   box: BoxPools,
   { name, title }: CupsClass,
   { plan, queues, estimated }: PoolPlan,
-): Promise<{ readonly to: string; readonly driverOf?: string } | { readonly why: "member" | "drivers" | "box-unreachable" }> {
+): Promise<
+  | { readonly to: string; readonly driverOf?: string }
+  | { readonly why: "member" | "drivers" | "box-unreachable" }
+> {
   const members = plan.members.flatMap((member) => {
     const queue = queues.get(member);
     const redirected = deps.record.queues.get(member);
-    return queue && redirected?.queue !== undefined && printsAtBox(queue, redirected) ? [redirected.queue] : [];
+    return queue && redirected?.queue !== undefined && printsAtBox(queue, redirected)
+      ? [redirected.queue]
+      : [];
   });
   if (members.length === 0 || members.length < plan.members.length) return { why: "member" };
   const driver = await chooseDriver(deps.directory, plan.members, estimated);
@@ -139,13 +167,18 @@ async function poolClass(
   const driverOf = deps.record.queues.get(driver.member)?.queue ?? "";
   const to = await box.addPool(plan.queue, { members, driverOf, title: title === "" ? name : title });
   if ((await box.formatsAt(to)) === undefined) return { why: "box-unreachable" };
-  await addForwarder(deps.socket, { name: plan.forwarder, address: to, ...(driver.ppd === undefined ? {} : { ppd: driver.ppd }) });
+  await addForwarder(deps.socket, {
+    name: plan.forwarder,
+    address: to,
+    ...(driver.ppd === undefined ? {} : { ppd: driver.ppd }),
+  });
   await setMembers(deps.cups, name, [plan.forwarder]);
   return driver.isShared ? { to } : { to, driverOf: driver.member };
 }
 
 /** A driver's option for a user code or a department, set to one. */
-const codeSetting = /^\*Default(?:UserCode|KmManage?ment|DeptCode|JCL\w*Account\w*):[ \t]*(?!None|Default|False|Off|XSADisabled)\S/im;
+const codeSetting =
+  /^\*Default(?:UserCode|KmManage?ment|DeptCode|JCL\w*Account\w*):[ \t]*(?!None|Default|False|Off|XSADisabled)\S/im;
 
 interface ChosenDriver {
   readonly member: string;
@@ -187,11 +220,16 @@ export async function returnSelection(
 ): Promise<readonly ReturnOutcome[]> {
   const { record } = deps;
   const classes = [...record.classes].filter(([name]) => names.includes(name));
-  const needed = new Set([...record.classes].flatMap(([name, { members }]) => (names.includes(name) ? [] : members)));
+  const needed = new Set(
+    [...record.classes].flatMap(([name, { members }]) => (names.includes(name) ? [] : members)),
+  );
   const queues = new Set(names.filter((name) => !record.classes.has(name)));
   const outcomes: ReturnOutcome[] = [];
   for (const [name, before] of classes) {
-    const outcome = await returnClass(deps, box, { name, before }, options).catch((error: unknown) => ({ name, ...problemOf(error) }));
+    const outcome = await returnClass(deps, box, { name, before }, options).catch((error: unknown) => ({
+      name,
+      ...problemOf(error),
+    }));
     outcomes.push(outcome);
     const brought = "device" in outcome ? before.brought : [];
     for (const member of brought) if (record.queues.has(member) && !needed.has(member)) queues.add(member);
@@ -210,13 +248,16 @@ async function returnClass(
   const queues = await cupsQueues(cups, deps.directory);
   const cupsClass = (await cupsClasses(cups)).find((each) => each.name === name);
   if (cupsClass && isPooled(record, cupsClass)) {
-    const remaining = ownMembers(record, cupsClass).filter((member) => queues.some((queue) => queue.name === member));
+    const remaining = ownMembers(record, cupsClass).filter((member) =>
+      queues.some((queue) => queue.name === member),
+    );
     await setMembers(cups, name, remaining);
   }
   const forwarder = queues.find((queue) => queue.name === before.forwarder);
   if (forwarder) {
     const [shown = ""] = forwarder.shown.split("?");
-    if (!now && (await isHandingOver(deps, box, { name: forwarder.name, shown }))) return { name, why: "busy" };
+    if (!now && (await isHandingOver(deps, box, { name: forwarder.name, shown })))
+      return { name, why: "busy" };
     await deleteQueue(cups, forwarder.name);
   }
   const emptied = await box.removeQueue(before.queue).then(

@@ -45,7 +45,11 @@ export class RedirectRecord {
   readonly #classes: Map<string, RedirectedClass>;
   #writing: Promise<void> = Promise.resolve();
 
-  private constructor(cups: string, queues: Map<string, RedirectedQueue>, classes: Map<string, RedirectedClass>) {
+  private constructor(
+    cups: string,
+    queues: Map<string, RedirectedQueue>,
+    classes: Map<string, RedirectedClass>,
+  ) {
     this.#cups = cups;
     this.#directory = join(cups, "quoin");
     this.#queues = queues;
@@ -55,7 +59,11 @@ export class RedirectRecord {
   /** `cups`: directory of its settings, such as /etc/cups. */
   static async open(cups: string): Promise<RedirectRecord> {
     const queues = await readEntries<RedirectedQueue>(join(cups, "quoin/queues.json"));
-    return new RedirectRecord(cups, queues, await readEntries<RedirectedClass>(join(cups, "quoin/classes.json")));
+    return new RedirectRecord(
+      cups,
+      queues,
+      await readEntries<RedirectedClass>(join(cups, "quoin/classes.json")),
+    );
   }
 
   get queues(): ReadonlyMap<string, RedirectedQueue> {
@@ -67,7 +75,10 @@ export class RedirectRecord {
     await mkdir(this.#directory, { recursive: true, mode: 0o700 });
     // The whole file is for people, should this record be lost. Later ones have devices of the box in them.
     if (this.#queues.size === 0)
-      await replaceFile(join(this.#directory, "printers.conf"), await readFile(join(this.#cups, "printers.conf")));
+      await replaceFile(
+        join(this.#directory, "printers.conf"),
+        await readFile(join(this.#cups, "printers.conf")),
+      );
     for (const [name, queue] of queues) this.#queues.set(name, queue);
     await this.#write("queues.json", this.#queues);
   }
@@ -91,7 +102,10 @@ export class RedirectRecord {
 
   #write(file: string, entries: ReadonlyMap<string, object>): Promise<void> {
     const write = (): Promise<void> =>
-      replaceFile(join(this.#directory, file), `${JSON.stringify(Object.fromEntries(entries), undefined, 2)}\n`);
+      replaceFile(
+        join(this.#directory, file),
+        `${JSON.stringify(Object.fromEntries(entries), undefined, 2)}\n`,
+      );
     this.#writing = this.#writing.then(write, write);
     return this.#writing;
   }

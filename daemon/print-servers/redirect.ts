@@ -10,7 +10,12 @@ import { type CupsQueue, cupsQueues, isPaused, isPrinting, setDevice, setPaused 
 import { type CupsCall, CupsRefused } from "./cups-socket.ts";
 import { addressOfDevice, type NoAddress, withoutPassword } from "./device-address.ts";
 import type { DriverOutput, DriverTrials } from "./driver-output.ts";
-import { type DriverProblem, judgeDriver, type QueuePassing, type TrialInspection } from "./driver-verdict.ts";
+import {
+  type DriverProblem,
+  judgeDriver,
+  type QueuePassing,
+  type TrialInspection,
+} from "./driver-verdict.ts";
 import type { DriverChanges } from "./driverless.ts";
 import type { RedirectedQueue, RedirectRecord } from "./redirect-record.ts";
 
@@ -38,7 +43,12 @@ export type KeepReason =
 
 export type RedirectOutcome = Pick<CupsQueue, "name" | "shown"> &
   (
-    | { readonly to: string; readonly counts: "pages" | "estimated"; readonly driverless?: true; readonly passes?: "original" | "raw" }
+    | {
+        readonly to: string;
+        readonly counts: "pages" | "estimated";
+        readonly driverless?: true;
+        readonly passes?: "original" | "raw";
+      }
     | { readonly why: KeepReason }
     /** Reason, in the words of the box or of CUPS. */
     | { readonly refused: string }
@@ -56,7 +66,11 @@ export interface BoxRemovals {
 /** The box, as this needs it. Throws what its API refuses. */
 export interface BoxQueues extends BoxRemovals {
   /** `formats`: absent where the printer never answered. */
-  readonly printers: readonly { readonly name: string; readonly uri: string; readonly formats?: readonly string[] }[];
+  readonly printers: readonly {
+    readonly name: string;
+    readonly uri: string;
+    readonly formats?: readonly string[];
+  }[];
   readonly queues: readonly string[];
   /** Formats that the printer takes; undefined where it does not answer. */
   addPrinter(
@@ -64,7 +78,10 @@ export interface BoxQueues extends BoxRemovals {
     about: { readonly uri: string; readonly title: string; readonly comment: string },
   ): Promise<readonly string[] | undefined>;
   /** Answers its address for this server. */
-  addQueue(name: string, about: { readonly printer: string; readonly title: string } & QueuePassing): Promise<string>;
+  addQueue(
+    name: string,
+    about: { readonly printer: string; readonly title: string } & QueuePassing,
+  ): Promise<string>;
   /** Inspects what a driver wrote; undefined where its pages cannot be counted. */
   inspect(file: Uint8Array): Promise<TrialInspection | undefined>;
 }
@@ -103,7 +120,8 @@ const atOnce = 16;
 const patienceMs = 20_000;
 
 /** Says whether the pages of what the driver writes are only counted, and never drawn. */
-export const isEstimated = (writes: DriverOutput): boolean => (drawnByPrinters as readonly string[]).includes(writes);
+export const isEstimated = (writes: DriverOutput): boolean =>
+  (drawnByPrinters as readonly string[]).includes(writes);
 
 /** Points the queues at the box. Records their former devices before any is changed, for the way back. */
 export async function redirectQueues(
@@ -115,17 +133,22 @@ export async function redirectQueues(
   const plans = await planned(deps, box, queues, options);
   const ready = plans.filter((plan) => "uri" in plan);
   await deps.record.add(new Map(ready.map((plan) => [plan.from.name, recordOf(plan)])));
-  return inParallel(plans, (plan) => ("uri" in plan ? redirect(deps, box, plan, options) : Promise.resolve(plan)));
+  return inParallel(plans, (plan) =>
+    "uri" in plan ? redirect(deps, box, plan, options) : Promise.resolve(plan),
+  );
 }
 
-const countsOf = (writes: DriverOutput): "estimated" | "pages" => (isEstimated(writes) ? "estimated" : "pages");
+const countsOf = (writes: DriverOutput): "estimated" | "pages" =>
+  isEstimated(writes) ? "estimated" : "pages";
 
 /** Says whether the queue's device is the one that a box gave it. */
 export const printsAtBox = ({ shown }: Pick<CupsQueue, "shown">, { queue }: RedirectedQueue): boolean =>
   /^ipps?:/.test(shown) && shown.endsWith(`/ipp/print/${queue}`);
 
 const recordOf = ({ device, queue, printer, ownPrinter }: Omit<Plan, "from">): RedirectedQueue => ({
-  ...{ device, queue, printer },
+  device,
+  queue,
+  printer,
   ...defined({ ownPrinter }),
 });
 
@@ -146,7 +169,8 @@ async function planned(
     const trial = await drivers.tryOut(join(directory, "ppd", `${name}.ppd`));
     return { writes: trial.writes, passing: await judgeDriver(trial, inspect).catch(problemOf) };
   });
-  const [takenQueues, takenPrinters] = [new Set(box.queues), new Set(box.printers.map(({ name }) => name))];
+  const takenQueues = new Set(box.queues);
+  const takenPrinters = new Set(box.printers.map(({ name }) => name));
   const printerAt = new Map(box.printers.map(({ name, uri }) => [uri, name]));
   return queues.map((from, i) => {
     const { writes, passing } = trials[i] ?? { writes: "unknown", passing: {} };
@@ -155,7 +179,9 @@ async function planned(
     if (before?.paused) return { ...about, why: "half-way" };
     // A second run leaves the queue, and what was changed in the console since.
     if (before?.queue !== undefined && printsAtBox(from, before))
-      return takenQueues.has(before.queue) ? { ...about, to: from.shown, counts: countsOf(writes) } : { ...about, why: "lost" };
+      return takenQueues.has(before.queue)
+        ? { ...about, to: from.shown, counts: countsOf(writes) }
+        : { ...about, why: "lost" };
     if (from.device === undefined) return { ...about, why: "unsaved" };
     const address = addressOfDevice(from.device, writes);
     if ("why" in address) return { ...about, why: address.why };
@@ -174,13 +200,24 @@ async function planned(
 }
 
 /** A printer of the box at the same address, which has said itself that it takes what the driver writes. */
-const knownWithoutLanguage = ({ printers }: BoxQueues, uri: string, writes: DriverOutput): string | undefined =>
-  printers.find((printer) => printer.uri === uri.replace(/\?takes=\w+$/, "") && printer.formats?.includes(writes))?.name;
+const knownWithoutLanguage = (
+  { printers }: BoxQueues,
+  uri: string,
+  writes: DriverOutput,
+): string | undefined =>
+  printers.find(
+    (printer) => printer.uri === uri.replace(/\?takes=\w+$/, "") && printer.formats?.includes(writes),
+  )?.name;
 
 const passesOf = ({ driver, raw }: QueuePassing): { readonly passes?: "original" | "raw" } =>
   driver ? { passes: "original" } : raw ? { passes: "raw" } : {};
 
-async function redirect(deps: RedirectDeps, box: BoxQueues, plan: Plan, options: RedirectOptions): Promise<RedirectOutcome> {
+async function redirect(
+  deps: RedirectDeps,
+  box: BoxQueues,
+  plan: Plan,
+  options: RedirectOptions,
+): Promise<RedirectOutcome> {
   const { from, printer, queue, writes } = plan;
   const about = { name: from.name, shown: from.shown };
   const title = from.title === "" ? from.name : from.title;
@@ -199,7 +236,8 @@ async function redirect(deps: RedirectDeps, box: BoxQueues, plan: Plan, options:
     }
     isSent = true;
     if (writes === "unknown") {
-      if (await redirectDriverless(deps, plan, to)) return { ...about, to, counts: "pages", driverless: true };
+      if (await redirectDriverless(deps, plan, to))
+        return { ...about, to, counts: "pages", driverless: true };
       await takeBack(deps, box, from.name);
       return { ...about, why: "box-unreachable" };
     }
@@ -240,7 +278,9 @@ async function resume({ cups, record }: RedirectDeps, name: string): Promise<voi
 
 const isSilent = (error: unknown): boolean => error instanceof CupsRefused && !error.isAnswer;
 
-export function problemOf(error: unknown): { readonly why: "cups-silent" | "box-silent" } | { readonly refused: string } {
+export function problemOf(
+  error: unknown,
+): { readonly why: "cups-silent" | "box-silent" } | { readonly refused: string } {
   if (isSilent(error)) return { why: "cups-silent" };
   if (isFault(error)) return { why: "box-silent" };
   return { refused: error instanceof Error ? error.message : String(error) };
@@ -263,7 +303,9 @@ function whyNot({ writes, passing, formats, taken, uri }: RedirectOffer): KeepRe
 /** Says whether a printer named a format that a box makes. PDF counts by IPP only: elsewhere it is assumed of printers that name none. */
 const takesConverted = (uri: string, formats: readonly string[]): boolean =>
   makeable.some(
-    (made) => (made !== "application/pdf" || /^ipps?:/.test(uri)) && formats.some((each) => each.toLowerCase() === made.toLowerCase()),
+    (made) =>
+      (made !== "application/pdf" || /^ipps?:/.test(uri)) &&
+      formats.some((each) => each.toLowerCase() === made.toLowerCase()),
   );
 
 async function isIdle({ cups, clock }: RedirectDeps, name: string): Promise<boolean> {
@@ -273,7 +315,11 @@ async function isIdle({ cups, clock }: RedirectDeps, name: string): Promise<bool
 }
 
 /** Says whether a queue stays busy with a job that the box is taking. CUPS also calls a queue busy that waits for a box that is off. */
-export async function isHandingOver(deps: RedirectDeps, box: BoxRemovals, queue: Pick<CupsQueue, "name" | "shown">): Promise<boolean> {
+export async function isHandingOver(
+  deps: RedirectDeps,
+  box: BoxRemovals,
+  queue: Pick<CupsQueue, "name" | "shown">,
+): Promise<boolean> {
   if (!(await isPrinting(deps.cups, queue.name))) return false;
   return (await box.formatsAt(queue.shown)) !== undefined && !(await isIdle(deps, queue.name));
 }
@@ -311,7 +357,8 @@ export async function returnQueues(
 ): Promise<readonly ReturnOutcome[]> {
   const there = new Map((await cupsQueues(deps.cups, deps.directory)).map((queue) => [queue.name, queue]));
   return inParallel(names, async (name): Promise<ReturnOutcome> => {
-    const [before, queue] = [deps.record.queues.get(name), there.get(name)];
+    const before = deps.record.queues.get(name);
+    const queue = there.get(name);
     if (before === undefined) return { name, why: "not-redirected" };
     try {
       // A run that ended half-way left some as they were; one that is gone from the server has nothing to get back.
@@ -342,7 +389,8 @@ export async function replaceDrivers(
   return inParallel(queues, async ({ name, shown }) => {
     const before = deps.record.queues.get(name);
     const isHere = before !== undefined && printsAtBox({ shown }, before);
-    const isRaw = isHere && (await deps.drivers.tryOut(join(deps.directory, "ppd", `${name}.ppd`))).writes === "none";
+    const isRaw =
+      isHere && (await deps.drivers.tryOut(join(deps.directory, "ppd", `${name}.ppd`))).writes === "none";
     if (isRaw && before.queue !== undefined) await endRawMode(before.queue);
     return { name, driverless: isHere && (await deps.driverChanges.replace(name, shown)) };
   });

@@ -24,7 +24,8 @@ export function rowsOfSheet(sheet: readonly SheetRow[]): readonly Row[] {
   for (const { cells } of sheet) {
     const small = cells.map((cell) => cell.trim().toLowerCase());
     if (cells[0]?.startsWith("#TYPE")) continue;
-    if (small.includes("name") && (small.includes("portname") || small.includes("printerhostaddress"))) heads = small;
+    if (small.includes("name") && (small.includes("portname") || small.includes("printerhostaddress")))
+      heads = small;
     else rows.push(Object.fromEntries(heads.map((head, i) => [head, cells[i]?.trim() ?? ""])));
   }
   return rows;
@@ -44,20 +45,35 @@ function objectsIn(value: unknown, deep: number): readonly Row[] {
   if (typeof value !== "object" || value === null || deep < 0) return [];
   if (Array.isArray(value)) return value.flatMap((each) => objectsIn(each, deep - 1));
   const fields = Object.entries(value);
-  if (!fields.some(([name]) => name.toLowerCase() === "name")) return fields.flatMap(([, each]) => objectsIn(each, deep - 1));
-  return [Object.fromEntries(fields.flatMap(([name, each]) => (isPlain(each) ? [[name.toLowerCase(), String(each)]] : [])))];
+  if (!fields.some(([name]) => name.toLowerCase() === "name"))
+    return fields.flatMap(([, each]) => objectsIn(each, deep - 1));
+  return [
+    Object.fromEntries(
+      fields.flatMap(([name, each]) => (isPlain(each) ? [[name.toLowerCase(), String(each)]] : [])),
+    ),
+  ];
 }
 
 const isPlain = (value: unknown): boolean => ["string", "number", "boolean"].includes(typeof value);
 
 /** Joins the rows of printers with those of their ports: one queue for each printer's name. */
 export function windowsQueues(rows: readonly Row[]): readonly WindowsQueue[] {
-  const ports = new Map(rows.flatMap((row) => (row["portname"] === undefined ? [[row["name"]?.toLowerCase() ?? "", row] as const] : [])));
+  const ports = new Map(
+    rows.flatMap((row) =>
+      row["portname"] === undefined ? [[row["name"]?.toLowerCase() ?? "", row] as const] : [],
+    ),
+  );
   const queues = new Map<string, WindowsQueue>();
   for (const row of rows) {
     const { name = "", portname: port = "", drivername: driver = "", location = "" } = row;
     if (name === "" || port === "") continue;
-    queues.set(name, { name, port, driver, location, ...addressOf(row, ports.get(port.toLowerCase()) ?? {}) });
+    queues.set(name, {
+      name,
+      port,
+      driver,
+      location,
+      ...addressOf(row, ports.get(port.toLowerCase()) ?? {}),
+    });
   }
   return [...queues.values()];
 }
@@ -71,9 +87,11 @@ function addressOf(row: Row, port: Row): Pick<WindowsQueue, "uri" | "why"> {
   if (host === "") return { why: whyNoHost(name) };
   if (!/^[\w.-]+$|^[\da-f:]+$/i.test(host)) return { why: "server" };
   const at = host.includes(":") ? `[${host}]` : host;
-  const [queue, number] = [of("lprqueuename") || of("lprqueue"), Number(of("portnumber"))];
+  const queue = of("lprqueuename") || of("lprqueue");
+  const number = Number(of("portnumber"));
   const takes = /pcl ?(?:6|xl)/i.test(driver) ? "?takes=PCLXL" : /pcl/i.test(driver) ? "?takes=PCL" : "";
-  if (/^(?:2|lpr)$/i.test(of("protocol"))) return /^[\w.~-]+$/.test(queue) ? { uri: `lpd://${at}/${queue}${takes}` } : { why: "server" };
+  if (/^(?:2|lpr)$/i.test(of("protocol")))
+    return /^[\w.~-]+$/.test(queue) ? { uri: `lpd://${at}/${queue}${takes}` } : { why: "server" };
   const isOther = number > 0 && number < 65_536 && number !== 9100 && number !== 515;
   return { uri: `socket://${at}${isOther ? `:${number}` : ""}${takes}` };
 }

@@ -16,7 +16,8 @@ interface LpdAddress {
 }
 
 /** PowerShell ends a text at any of these quotes, and takes two for one of them. */
-const quoted = (text: string): string => `'${text.replaceAll(/['\u2018-\u201b]/g, "$&$&").replaceAll(/\p{Cc}/gu, "")}'`;
+const quoted = (text: string): string =>
+  `'${text.replaceAll(/['\u2018-\u201b]/g, "$&$&").replaceAll(/\p{Cc}/gu, "")}'`;
 
 const tableOf = (printers: readonly RedirectedPrinter[]): readonly string[] => [
   "$printers = @(",

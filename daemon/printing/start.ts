@@ -135,14 +135,25 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   const pages = await pageCountsOf(parts);
   const { guard } = parts;
   const monitor = await monitorOf(parts, { ...simulated, pages, guard });
-  const conversion = createConversion({ directory: data, keepFreeBytes: config.spool.keepFreeBytes, clock, random });
+  const conversion = createConversion({
+    directory: data,
+    keepFreeBytes: config.spool.keepFreeBytes,
+    clock,
+    random,
+  });
   shutdown.add("conversion", () => conversion.close());
   const delivery = deliveryTo(monitor, spool, pages, conversion, parts);
   const documents = documentsOf(parts, spool);
   const deliver = madeFor(delivery, conversion, (...of) => inspection.toPdf(...of), parts);
   const deletions = new Deletions(clock);
   const releases = new Releases({
-    ...{ accounting, spool, clock, box, deliver, log: log.child("release"), isLeaving: (job: JobId) => deletions.has(job) },
+    accounting,
+    spool,
+    clock,
+    box,
+    deliver,
+    log: log.child("release"),
+    isLeaving: (job: JobId) => deletions.has(job),
     locked: (job) => locks.of(job) !== undefined,
     refuses: (job, printer) => refuseWithoutCode({ accounting, secrets: parts }, job, printer),
     ...(documents ? { documents } : {}),
@@ -153,10 +164,19 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   const reads = inspection.formats(); // while the spool is looked through
   shutdown.add("deletions", () => deletions.finish());
   const pools = new Pools({ accounting, releases, monitor });
-  const arrivals: Arrivals = arrivalsOf(parts, { spool, releases, pools, monitor, deletions, inspect: inspection.inspect }, (job) =>
-    intake.settled(job),
+  const arrivals: Arrivals = arrivalsOf(
+    parts,
+    { spool, releases, pools, monitor, deletions, inspect: inspection.inspect },
+    (job) => intake.settled(job),
   );
-  const intake = createIntake({ spool, clock, random, box, log: log.child("intake"), accepted: (job, why) => arrivals.accepted(job, why) });
+  const intake = createIntake({
+    spool,
+    clock,
+    random,
+    box,
+    log: log.child("intake"),
+    accepted: (job, why) => arrivals.accepted(job, why),
+  });
   shutdown.add("intake", () => {
     intake.stop();
     arrivals.close();
@@ -165,28 +185,65 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   const locks: Locks = locksOf(parts, { spool, intake, inspection });
   const isUnsure = await settleSpool(parts, { spool, intake, documents });
   arrivals.resume();
-  const recovery = new Recovery({ accounting, spool, releases, recall: delivery.recall, clock, log: log.child("recovery"), box });
+  const recovery = new Recovery({
+    accounting,
+    spool,
+    releases,
+    recall: delivery.recall,
+    clock,
+    log: log.child("recovery"),
+    box,
+  });
   void recovery.pass();
   const stops = stopsOf(parts, { releases, recovery });
 
   const copies = documents && copiesOf(parts, spool, documents);
   const holds = await HoldTimes.open(parts);
-  const retention = startUpkeep(parts, { holds, spool, intake, arrivals, releases, recovery, monitor, copies, isUnsure });
+  const retention = startUpkeep(parts, {
+    holds,
+    spool,
+    intake,
+    arrivals,
+    releases,
+    recovery,
+    monitor,
+    copies,
+    isUnsure,
+  });
   return {
-    ...{ spool, intake, arrivals, releases, pools, monitor, guard, pages, delivery, unreadable: countUnreadable({ ...parts, spool }) },
-    ...{ reads: await reads, picture: inspection.picture, inspect: inspection.inspect, locks, deletions, stops },
+    spool,
+    intake,
+    arrivals,
+    releases,
+    pools,
+    monitor,
+    guard,
+    pages,
+    delivery,
+    unreadable: countUnreadable({ ...parts, spool }),
+    reads: await reads,
+    picture: inspection.picture,
+    inspect: inspection.inspect,
+    locks,
+    deletions,
+    stops,
     reprints: () => config.spool.keepPrintedHours > 0,
     printed: (job) => (retention.keeps(job) ? spool.read(job) : undefined),
     away: (job) => documents?.away(job),
     follow: followBoth(monitor, parts.others?.neighbours),
-    ...{ ...simulated, selfTest: () => selfTest(inspection, conversion) },
+    ...simulated,
+    selfTest: () => selfTest(inspection, conversion),
     giveWay: () => giveWay(inspection, clock),
   };
 }
 
 function arrivalsOf(
   { accounting, box, clock, config, log }: PrintingParts,
-  { monitor, deletions, ...printing }: Pick<Printing, "spool" | "releases" | "pools" | "monitor" | "deletions" | "inspect">,
+  {
+    monitor,
+    deletions,
+    ...printing
+  }: Pick<Printing, "spool" | "releases" | "pools" | "monitor" | "deletions" | "inspect">,
   recorded: (job: JobId) => void,
 ): Arrivals {
   return new Arrivals({
@@ -205,7 +262,11 @@ function arrivalsOf(
 
 function inspectionOf({ config, clock, log, shutdown }: PrintingParts): Inspection {
   const { workers, ...inspect } = config.inspect;
-  const inspection = createInspection({ clock, log: log.child("inspect"), settings: { ...inspect, inspectors: workers } });
+  const inspection = createInspection({
+    clock,
+    log: log.child("inspect"),
+    settings: { ...inspect, inspectors: workers },
+  });
   shutdown.add("inspection", () => inspection.close());
   return inspection;
 }
@@ -222,29 +283,72 @@ const spoolLimits = ({ spool }: Config): SpoolLimits => ({
 async function spoolOf(parts: PrintingParts): Promise<Spool> {
   const { data, boxKey, config, clock, random, log, shutdown } = parts;
   const limits = spoolLimits(config);
-  const spool = await Spool.open({ directory: join(data, "spool"), boxKey, clock, random, limits, log: log.child("spool") });
+  const spool = await Spool.open({
+    directory: join(data, "spool"),
+    boxKey,
+    clock,
+    random,
+    limits,
+    log: log.child("spool"),
+  });
   shutdown.add("spool", () => spool.close());
   await spool.passOver(highestNumber(parts));
   return spool;
 }
 
-function locksOf(parts: PrintingParts, documents: Pick<LocksParts, "spool" | "intake" | "inspection">): Locks {
+function locksOf(
+  parts: PrintingParts,
+  documents: Pick<LocksParts, "spool" | "intake" | "inspection">,
+): Locks {
   const { accounting, clock, box, verifySecret: verify, others } = parts;
   const tries = new SignInAttempts(accounting, clock, { kind: "box", name: box });
-  return new Locks({ ...documents, accounting, verify, tries, clock, box, ...(others ? { peers: others.peers } : {}) });
+  return new Locks({
+    ...documents,
+    accounting,
+    verify,
+    tries,
+    clock,
+    box,
+    ...(others ? { peers: others.peers } : {}),
+  });
 }
 
-function stopsOf({ accounting, clock, box, log, others }: PrintingParts, printing: Pick<StopsParts, "releases" | "recovery">): Stops {
-  return new Stops({ ...printing, accounting, clock, box, log: log.child("release"), ...(others ? { peers: others.peers } : {}) });
+function stopsOf(
+  { accounting, clock, box, log, others }: PrintingParts,
+  printing: Pick<StopsParts, "releases" | "recovery">,
+): Stops {
+  return new Stops({
+    ...printing,
+    accounting,
+    clock,
+    box,
+    log: log.child("release"),
+    ...(others ? { peers: others.peers } : {}),
+  });
 }
 
-async function monitorOf(parts: PrintingParts, more: Pick<PrinterMonitorParts, "simulated" | "pages" | "guard">): Promise<PrinterMonitor> {
+async function monitorOf(
+  parts: PrintingParts,
+  more: Pick<PrinterMonitorParts, "simulated" | "pages" | "guard">,
+): Promise<PrinterMonitor> {
   const { data, box, config, accounting, clock, random, log, unseal } = parts;
   const trust = await openTrust(join(data, "printer-certificates.json"));
   const { user } = config.snmp;
   const snmp = { access: config.snmp, random, ...(user === "" ? {} : { user: snmpUser(config.snmp) }) };
-  const wrap = (device: PrinterDevice, name: PrinterName) => withAccountingCodes({ accounting, secrets: parts }, device, name);
-  return new PrinterMonitor({ ...more, wrap, accounting, clock, random, box, log: log.child("printers"), trust, snmp, unseal });
+  const wrap = (device: PrinterDevice, name: PrinterName) =>
+    withAccountingCodes({ accounting, secrets: parts }, device, name);
+  return new PrinterMonitor({
+    ...more,
+    wrap,
+    accounting,
+    clock,
+    random,
+    box,
+    log: log.child("printers"),
+    trust,
+    snmp,
+    unseal,
+  });
 }
 
 type Followable = { follow(changed: () => void): () => void };
@@ -268,10 +372,17 @@ async function pageCountsOf({ data, accounting, clock, log, shutdown }: Printing
   return pages;
 }
 
-function deliveryTo(monitor: PrinterMonitor, spool: Spool, pages: PageCounts, conversion: Conversion, parts: PrintingParts): Delivery {
+function deliveryTo(
+  monitor: PrinterMonitor,
+  spool: Spool,
+  pages: PageCounts,
+  conversion: Conversion,
+  parts: PrintingParts,
+): Delivery {
   const { accounting, config, clock, log } = parts;
   // Pages that a printer prints for the box itself are in no job's row.
-  const own = (printer: PrinterName, count: CountRange): void => pages.printedOwn(deviceOf({ uri: monitor.addressOf(printer) }), count);
+  const own = (printer: PrinterName, count: CountRange): void =>
+    pages.printedOwn(deviceOf({ uri: monitor.addressOf(printer) }), count);
   const notingOwn = (printer: PrinterName, device: PrinterDevice): PrinterDevice => ({
     ...device,
     async print(order, following) {
@@ -280,12 +391,14 @@ function deliveryTo(monitor: PrinterMonitor, spool: Spool, pages: PageCounts, co
       return evidence;
     },
   });
-  const taking = (device: PrinterDevice) => takingPdf(device, conversion, accounting.ask({ name: "engines" }));
+  const taking = (device: PrinterDevice) =>
+    takingPdf(device, conversion, accounting.ask({ name: "engines" }));
   const delivery = createDelivery({
     clock,
     log: log.child("delivery"),
     addressOf: (printer) => monitor.addressOf(printer),
-    deviceFor: (name, uri) => inRounds(monitor.deviceFor(name, uri), () => accounting.ask({ name: "printer", printer: name })),
+    deviceFor: (name, uri) =>
+      inRounds(monitor.deviceFor(name, uri), () => accounting.ask({ name: "printer", printer: name })),
     heard: (printer, progress) => monitor.heard(printer, progress),
     record: {
       sending: (job, record) => spool.markSending(job, { ...record, at: clock.now() }),
@@ -303,7 +416,8 @@ function deliveryTo(monitor: PrinterMonitor, spool: Spool, pages: PageCounts, co
   });
   return {
     ...delivery,
-    runExclusive: (printer, signal, act) => delivery.runExclusive(printer, signal, (device) => act(notingOwn(printer, taking(device)))),
+    runExclusive: (printer, signal, act) =>
+      delivery.runExclusive(printer, signal, (device) => act(notingOwn(printer, taking(device)))),
   };
 }
 
@@ -319,23 +433,43 @@ const madeFor = (
     secrets: { mac, unseal },
     conversion,
     send: delivery.deliver,
-    convert: deliverAsPdf(makeFirst({ accounting, conversion, toPdf, log: log.child("conversion") }, delivery.deliver), toPdf),
+    convert: deliverAsPdf(
+      makeFirst({ accounting, conversion, toPdf, log: log.child("conversion") }, delivery.deliver),
+      toPdf,
+    ),
   });
 
-const boxesOf = ({ peers, neighbours }: NonNullable<PrintingParts["others"]>): Pick<DocumentsDeps, "peers" | "seen"> => ({
+const boxesOf = ({
+  peers,
+  neighbours,
+}: NonNullable<PrintingParts["others"]>): Pick<DocumentsDeps, "peers" | "seen"> => ({
   peers,
   seen: (box) => neighbours.of(box),
 });
 
-const documentsOf = ({ others, box, accounting, clock, log }: PrintingParts, spool: Spool): Documents | undefined =>
+const documentsOf = (
+  { others, box, accounting, clock, log }: PrintingParts,
+  spool: Spool,
+): Documents | undefined =>
   others && new Documents({ ...boxesOf(others), box, spool, accounting, clock, log: log.child("documents") });
 
-function copiesOf({ others, box, accounting, config, clock, log, shutdown }: PrintingParts, spool: Spool, documents: Documents) {
+function copiesOf(
+  { others, box, accounting, config, clock, log, shutdown }: PrintingParts,
+  spool: Spool,
+  documents: Documents,
+) {
   if (!others) return undefined;
   const { secondCopyOn: keepers, maxBytes } = config.spool;
   const copies = new DocumentReplicas({
-    ...{ ...boxesOf(others), box, spool, documents, accounting, keepers, mostBytes: maxBytes / 2 },
-    ...{ clock, log: log.child("copies") },
+    ...boxesOf(others),
+    box,
+    spool,
+    documents,
+    accounting,
+    keepers,
+    mostBytes: maxBytes / 2,
+    clock,
+    log: log.child("copies"),
   });
   shutdown.add("copies", () => copies.close());
   return copies;
@@ -370,11 +504,18 @@ function startUpkeep(
     holdMs: () => config.spool.holdHours * hourMs,
     keepPrintedMs: () => config.spool.keepPrintedHours * hourMs,
     // Documents of the print room's orders wait as long as these are open.
-    jobs: () => accounting.ask({ name: "jobs" }).filter((job) => job.spoolBox === box && job.order === undefined),
+    jobs: () =>
+      accounting.ask({ name: "jobs" }).filter((job) => job.spoolBox === box && job.order === undefined),
     needed: (id) => {
       const job = accounting.ask({ name: "job", id });
       const isOurs = job?.spoolBox === box || job?.copy === box;
-      return isOurs || isUnsure(id) || intake.fresh(id) !== undefined || releases.knows(id) || copies?.isTaking(id) === true;
+      return (
+        isOurs ||
+        isUnsure(id) ||
+        intake.fresh(id) !== undefined ||
+        releases.knows(id) ||
+        copies?.isTaking(id) === true
+      );
     },
     cancel: (job, reason) => accounting.propose({ name: "cancel-job", job, reason, by }),
     warn: (job, leftMs) => accounting.propose({ name: "warn-expiry", job, until: clock.now() + leftMs, by }),

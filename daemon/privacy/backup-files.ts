@@ -50,7 +50,8 @@ export async function expireBackups(data: string, until: number): Promise<readon
     await rm(keyBeside(file), { force: true });
     deleted.push(file);
   }
-  if (deleted.length > 0) await replaceFile(listIn(data), JSON.stringify(backups.filter(({ file }) => !deleted.includes(file))));
+  if (deleted.length > 0)
+    await replaceFile(listIn(data), JSON.stringify(backups.filter(({ file }) => !deleted.includes(file))));
   return deleted;
 }
 

@@ -35,27 +35,47 @@ export async function erasePerson(
   { user, by, formerLogins, salt, now, isRepeated }: ErasureInput,
 ): Promise<Refusal | { done: true }> {
   const findPayments = (): readonly Payment[] =>
-    isRepeated ? [] : accounting.ask({ name: "payments", user: user.id }).filter((payment) => isOpenPayment(payment, now));
+    isRepeated
+      ? []
+      : accounting.ask({ name: "payments", user: user.id }).filter((payment) => isOpenPayment(payment, now));
   const { own = 0, debt = 0, reserved = 0 } = accounting.ask({ name: "user-credit", user: user.id }) ?? {};
   // Checked before the account is closed. Credit that is lent to boxes is recalled after that.
-  const open = refusesOpenMoney(user.name || user.login || user.id, { own: own - debt, reserved, lent: 0, payments: findPayments() }, now);
+  const open = refusesOpenMoney(
+    user.name || user.login || user.id,
+    { own: own - debt, reserved, lent: 0, payments: findPayments() },
+    now,
+  );
   if (open) return open;
   if (!user.closed) {
     const closed = await closePerson(accounting, user, by, "erased");
     if (isRefusal(closed)) return closed;
     // A copy of the state that lacks the closing may lack a payment that began before it.
-    if (!accounting.ask({ name: "user", id: user.id })?.closed) return refuse("changed-meanwhile", { kind: "user", name: user.login });
+    if (!accounting.ask({ name: "user", id: user.id })?.closed)
+      return refuse("changed-meanwhile", { kind: "user", name: user.login });
   }
   const tokens = accounting.ask({ name: "queue-tokens", user: user.id }).map(({ id }) => id);
   const sessions = accounting.ask({ name: "sessions", user: user.id }).map(({ id }) => id);
   // Another person may have the login by now: what they did stays theirs.
-  const isTheirs = (login: string): boolean => (accounting.ask({ name: "user-by-login", login })?.id ?? user.id) === user.id;
-  const logins = [user.login, ...(user.logins ?? []), ...formerLogins].filter((login) => login !== "" && isTheirs(login));
+  const isTheirs = (login: string): boolean =>
+    (accounting.ask({ name: "user-by-login", login })?.id ?? user.id) === user.id;
+  const logins = [user.login, ...(user.logins ?? []), ...formerLogins].filter(
+    (login) => login !== "" && isTheirs(login),
+  );
   const marks = marksOf(salt, { user: user.id, logins, names: [user.name, user.email, user.enteredEmail] });
   const signIns = accounting.ask({ name: "sign-ins-of", user: user.id });
   const refunds = refundsOf(accounting, user.id).map(({ reservation }) => reservation);
   const payments = findPayments().map(({ id }) => id);
-  return accounting.propose({ name: "erase-user", by, user: user.id, marks, tokens, sessions, signIns, refunds, payments });
+  return accounting.propose({
+    name: "erase-user",
+    by,
+    user: user.id,
+    marks,
+    tokens,
+    sessions,
+    signIns,
+    refunds,
+    payments,
+  });
 }
 
 /** Refunds that a person asked for, with their own words. */
@@ -71,7 +91,9 @@ export type ErasedList = readonly { readonly user: UserId; readonly at: number }
 export async function readErased(directory: string): Promise<ErasedList> {
   try {
     const list = JSON.parse(await readFile(join(directory, erasedName), "utf8")) as ErasedList;
-    return Array.isArray(list) ? list.filter(({ user, at }) => typeof user === "string" && typeof at === "number") : [];
+    return Array.isArray(list)
+      ? list.filter(({ user, at }) => typeof user === "string" && typeof at === "number")
+      : [];
   } catch {
     return [];
   }
@@ -92,10 +114,15 @@ export function keepErased(directory: string, erased: ErasedList): Promise<void>
 async function addErased(directory: string, erased: ErasedList): Promise<void> {
   const before = await readErased(directory);
   const all = new Map(before.map(({ user, at }) => [user, at]));
-  const isNew = ({ user, at }: ErasedList[number]): boolean => at > (all.get(user) ?? Number.NEGATIVE_INFINITY);
+  const isNew = ({ user, at }: ErasedList[number]): boolean =>
+    at > (all.get(user) ?? Number.NEGATIVE_INFINITY);
   const later = erased.filter(isNew);
   for (const { user, at } of later) if (isNew({ user, at })) all.set(user, at);
-  if (later.length > 0) await replaceFile(join(directory, erasedName), JSON.stringify(Array.from(all, ([user, at]) => ({ user, at }))));
+  if (later.length > 0)
+    await replaceFile(
+      join(directory, erasedName),
+      JSON.stringify(Array.from(all, ([user, at]) => ({ user, at }))),
+    );
 }
 
 interface RepeatParts {
@@ -113,10 +140,24 @@ export async function repeatErasures({ data, box, accounting, log }: RepeatParts
     if (!user || user.login === "" || (user.erasedAt ?? Number.NEGATIVE_INFINITY) >= at) continue;
     const { own = 0, debt = 0 } = accounting.ask({ name: "user-credit", user: id }) ?? {};
     // Nothing was left when they were erased: what the backup still has was paid out since.
-    const settled = { name: "adjust", by, user: id, id: `erased.${id}.${at}` as CommandId, reason: "paid out before the erasure" } as const;
+    const settled = {
+      name: "adjust",
+      by,
+      user: id,
+      id: `erased.${id}.${at}` as CommandId,
+      reason: "paid out before the erasure",
+    } as const;
     if (own !== debt) await accounting.propose({ ...settled, amount: money(debt - own), own: true });
-    const erased = await erasePerson(accounting, { user, by, formerLogins: [], salt: box, now: at, isRepeated: true });
-    if (isRefusal(erased)) log.error("an erasure could not be repeated", { user: id, refused: erased.refused });
+    const erased = await erasePerson(accounting, {
+      user,
+      by,
+      formerLogins: [],
+      salt: box,
+      now: at,
+      isRepeated: true,
+    });
+    if (isRefusal(erased))
+      log.error("an erasure could not be repeated", { user: id, refused: erased.refused });
     else log.warn("an erasure was repeated: the restored backup is older", { user: id });
   }
 }

@@ -30,14 +30,20 @@ export async function removeLeavers(parts: LeaverParts): Promise<number> {
   let removed = 0;
   await together(await findLeavers(parts), async ({ id, sources = [] }) => {
     const linked = sources.map((source) => userIdOf(source.name, source.id));
-    const outcome = await accounting.propose({ name: "remove-user", by: { kind: "box", name: box }, user: id, linked });
+    const outcome = await accounting.propose({
+      name: "remove-user",
+      by: { kind: "box", name: box },
+      user: id,
+      linked,
+    });
     if (!isRefusal(outcome) && outcome.removed) removed += 1;
   });
   const isGone = (id: UserId): boolean => accounting.ask({ name: "user", id }) === undefined;
   await accounting.trim("/q/token/", ({ user }) => isGone(user), breathe);
   await accounting.trim("/q/linked/", isGone, breathe);
   await accounting.trim("/q/delegation/", ({ from, to }) => isGone(from) || isGone(to), breathe);
-  const isSpent = (lent: Allowance): boolean => !isQuotaAccount(lent.account) && outstanding(lent) === 0 && isGone(ownerOf(lent.account));
+  const isSpent = (lent: Allowance): boolean =>
+    !isQuotaAccount(lent.account) && outstanding(lent) === 0 && isGone(ownerOf(lent.account));
   await accounting.trim("/q/allowance/", isSpent, breathe);
   return removed;
 }
@@ -48,7 +54,9 @@ async function findLeavers({ accounting, books, box, clock }: LeaverParts): Prom
   const days = daysOfLeavers(accounting.ask({ name: "retention" }));
   const heardAt = lastHeard(accounting, box);
   const isDue = ({ closed, visit, closedAt = Number.POSITIVE_INFINITY }: User): boolean =>
-    closed && visit === undefined && (closedAt > now || (daysAfter(closedAt, days) <= now && closedAt < heardAt));
+    closed &&
+    visit === undefined &&
+    (closedAt > now || (daysAfter(closedAt, days) <= now && closedAt < heardAt));
   const found: User[] = [];
   for (let after: UserId | undefined; ; ) {
     const users = accounting.ask({ name: "users-after", limit: lookedAtAtOnce, ...defined({ after }) });
@@ -59,9 +67,12 @@ async function findLeavers({ accounting, books, box, clock }: LeaverParts): Prom
   }
   if (found.length === 0) return found;
   const busy = await busyPeople(accounting, () => clock.sleep(0));
-  const isFree = ({ id }: User): boolean => !busy.has(id) && accounting.ask({ name: "jobs", user: id }).length === 0;
-  const hasNothing = ({ id }: User): boolean => (accounting.ask({ name: "user-credit", user: id })?.balance ?? 0) === 0;
-  const hasRested = ({ id }: User): boolean => (books.statement(userAccount(id), { limit: 1 })[0]?.at ?? 0) <= daysAgo(now, shortestStay);
+  const isFree = ({ id }: User): boolean =>
+    !busy.has(id) && accounting.ask({ name: "jobs", user: id }).length === 0;
+  const hasNothing = ({ id }: User): boolean =>
+    (accounting.ask({ name: "user-credit", user: id })?.balance ?? 0) === 0;
+  const hasRested = ({ id }: User): boolean =>
+    (books.statement(userAccount(id), { limit: 1 })[0]?.at ?? 0) <= daysAgo(now, shortestStay);
   return found.filter((user) => isFree(user) && hasNothing(user) && hasRested(user));
 }
 
@@ -75,7 +86,10 @@ const lastHeard = (accounting: LeaverParts["accounting"], box: BoxId): number =>
   );
 
 /** People with an open order, payment or refund, or with a row that some ledger does not have yet. */
-async function busyPeople(accounting: LeaverParts["accounting"], breathe: () => Promise<void>): Promise<ReadonlySet<UserId>> {
+async function busyPeople(
+  accounting: LeaverParts["accounting"],
+  breathe: () => Promise<void>,
+): Promise<ReadonlySet<UserId>> {
   const busy = new Set<UserId>([
     ...accounting.ask({ name: "orders" }).flatMap((order) => (isOpenOrder(order) ? [order.user] : [])),
     ...accounting.ask({ name: "payments" }).map(({ user }) => user),

@@ -15,7 +15,9 @@ export interface LeftoverDeadlines {
 /** Answers the names of what was deleted. */
 export async function deleteLeftovers(data: string, before: LeftoverDeadlines): Promise<readonly string[]> {
   const former = (await namesIn(data)).filter((name) => formerData.test(name));
-  const journals = (await namesIn(join(data, "journal"))).filter((name) => name.startsWith("before-")).map((name) => join("journal", name));
+  const journals = (await namesIn(join(data, "journal")))
+    .filter((name) => name.startsWith("before-"))
+    .map((name) => join("journal", name));
   const imports = (await namesIn(join(data, "imports"))).map((name) => join("imports", name));
   const deleted: string[] = [];
   for (const [names, until] of [

@@ -41,18 +41,32 @@ export interface FileSettings {
 type Cells = readonly (string | number | undefined)[];
 
 /** Fields that are left out: hashes of secrets serve only the box. */
-const secretFields: ReadonlySet<string> = new Set(["password", "pin", "code", "cards", "hash", "secret", "salt", "salts", "deleted"]);
+const secretFields: ReadonlySet<string> = new Set([
+  "password",
+  "pin",
+  "code",
+  "cards",
+  "hash",
+  "secret",
+  "salt",
+  "salts",
+  "deleted",
+]);
 
 /** The same for programs, without secrets, and safe inside a page. */
 const jsonOf = (data: PersonData): string =>
-  JSON.stringify(data, (name, value: unknown) => (secretFields.has(name) && name !== "" ? undefined : value)).replaceAll("<", "\\u003c");
+  JSON.stringify(data, (name, value: unknown) =>
+    secretFields.has(name) && name !== "" ? undefined : value,
+  ).replaceAll("<", "\\u003c");
 
 export function personFile(data: PersonData, settings: FileSettings): string {
   const { language, now } = settings;
   const { user, cards, clouds, devices, browsers, messages, waiting, refunds, payments } = data;
-  const date = (at: number | undefined): string => (at === undefined ? "" : formatDate(language, at, settings.zone));
+  const date = (at: number | undefined): string =>
+    at === undefined ? "" : formatDate(language, at, settings.zone);
   const title = say(language, "privacy.file", { name: user.name || user.login });
-  const head = (...names: readonly ("date" | "title" | "what")[]): string[] => names.map((name) => say(language, `privacy.file.${name}`));
+  const head = (...names: readonly ("date" | "title" | "what")[]): string[] =>
+    names.map((name) => say(language, `privacy.file.${name}`));
   const sections = [
     table(settings, say(language, "privacy.file.profile"), [], profileOf(user)),
     table(
@@ -78,7 +92,10 @@ export function personFile(data: PersonData, settings: FileSettings): string {
       settings,
       say(language, "privacy.file.messages"),
       head("date", "what"),
-      messages.map((message) => [date(message.at), messageSentence(language, message, settings.currency, message.title ?? "")]),
+      messages.map((message) => [
+        date(message.at),
+        messageSentence(language, message, settings.currency, message.title ?? ""),
+      ]),
     ),
     table(
       settings,
@@ -91,7 +108,10 @@ export function personFile(data: PersonData, settings: FileSettings): string {
       settings,
       say(language, "admin.page.refunds"),
       head("date", "what"),
-      refunds.map(({ at, reason, decision }) => [date(at), [reason, decision?.reason].filter(Boolean).join(" · ")]),
+      refunds.map(({ at, reason, decision }) => [
+        date(at),
+        [reason, decision?.reason].filter(Boolean).join(" · "),
+      ]),
     ),
     table(
       settings,
@@ -112,12 +132,23 @@ ${sections.join("\n")}
 }
 
 const scanTable = ({ scans }: PersonData, settings: FileSettings, date: (at: number) => string): string => {
-  const heads = (["date", "title", "printer", "pages"] as const).map((name) => say(settings.language, `privacy.file.${name}`));
-  const rows = scans.map(({ at, name, arrived, scanner, pages }) => [date(at), arrived?.name ?? name, scanner, pages]);
+  const heads = (["date", "title", "printer", "pages"] as const).map((name) =>
+    say(settings.language, `privacy.file.${name}`),
+  );
+  const rows = scans.map(({ at, name, arrived, scanner, pages }) => [
+    date(at),
+    arrived?.name ?? name,
+    scanner,
+    pages,
+  ]);
   return table(settings, say(settings.language, "privacy.file.scans"), heads, rows);
 };
 
-const cloudTable = (clouds: PersonData["clouds"], settings: FileSettings, date: (at: number) => string): string => {
+const cloudTable = (
+  clouds: PersonData["clouds"],
+  settings: FileSettings,
+  date: (at: number) => string,
+): string => {
   const heads = (["date", "what"] as const).map((name) => say(settings.language, `privacy.file.${name}`));
   const rows = clouds.map(({ since, address, login }) => [date(since), `${address} ${login}`]);
   return table(settings, say(settings.language, "privacy.file.clouds"), heads, rows);
@@ -126,21 +157,34 @@ const cloudTable = (clouds: PersonData["clouds"], settings: FileSettings, date: 
 /** Fields of the profile as they are named in the store, with their plain values. */
 const profileOf = (user: User): Cells[] =>
   Object.entries(user).flatMap(([name, value]) => {
-    if (secretFields.has(name) || value === undefined || (typeof value === "object" && !Array.isArray(value))) return [];
+    if (secretFields.has(name) || value === undefined || (typeof value === "object" && !Array.isArray(value)))
+      return [];
     const text = Array.isArray(value)
       ? value
-          .map((each: unknown) => (typeof each === "object" && each !== null ? String((each as { name?: string }).name ?? "") : each))
+          .map((each: unknown) =>
+            typeof each === "object" && each !== null ? String((each as { name?: string }).name ?? "") : each,
+          )
           .join(", ")
       : String(value);
     return text === "" ? [] : [[name, text]];
   });
 
-function ledgerTables({ user, rows }: PersonData, settings: FileSettings, date: (at: number) => string): string[] {
+function ledgerTables(
+  { user, rows }: PersonData,
+  settings: FileSettings,
+  date: (at: number) => string,
+): string[] {
   const { language, currency } = settings;
-  const heads = (...names: readonly (keyof typeof headKeys)[]): string[] => names.map((name) => say(language, headKeys[name]));
+  const heads = (...names: readonly (keyof typeof headKeys)[]): string[] =>
+    names.map((name) => say(language, headKeys[name]));
   const amountOf = (amount: number): string => formatMoney(language, money(amount), currency);
   const stateOf = (row: JobRow): string =>
-    say(language, row.service && row.service !== "print" ? `copier.made.${row.service}` : `timeline.state.${endOfJob(row)}`);
+    say(
+      language,
+      row.service && row.service !== "print"
+        ? `copier.made.${row.service}`
+        : `timeline.state.${endOfJob(row)}`,
+    );
   const jobs = rows.flatMap((row): Cells[] =>
     row.kind === "job"
       ? [[date(row.at), stateOf(row), row.title, row.printer, row.impressions, amountOf(row.charged)]]
@@ -155,7 +199,9 @@ function ledgerTables({ user, rows }: PersonData, settings: FileSettings, date: 
         .filter(({ account }) => account === userAccount(user.id))
         .map(({ amount, balance = 0 }) => [
           date(row.at),
-          row.kind === "charge" ? say(language, "privacy.file.charge") : say(language, `timeline.state.${row.kind}`),
+          row.kind === "charge"
+            ? say(language, "privacy.file.charge")
+            : say(language, `timeline.state.${row.kind}`),
           row.title ?? row.reason,
           row.by.name,
           amountOf(amount),
@@ -163,11 +209,23 @@ function ledgerTables({ user, rows }: PersonData, settings: FileSettings, date: 
         ]),
     );
   const acts = rows.flatMap((row): Cells[] =>
-    row.kind === "audit" ? [[date(row.at), [row.act, row.detail].filter(Boolean).join(": "), row.reason, row.by.name]] : [],
+    row.kind === "audit"
+      ? [[date(row.at), [row.act, row.detail].filter(Boolean).join(": "), row.reason, row.by.name]]
+      : [],
   );
   return [
-    table(settings, say(language, "privacy.file.jobs"), heads("date", "state", "title", "printer", "pages", "amount"), jobs),
-    table(settings, say(language, "privacy.file.money"), heads("date", "what", "reason", "by", "amount", "balance"), moved),
+    table(
+      settings,
+      say(language, "privacy.file.jobs"),
+      heads("date", "state", "title", "printer", "pages", "amount"),
+      jobs,
+    ),
+    table(
+      settings,
+      say(language, "privacy.file.money"),
+      heads("date", "what", "reason", "by", "amount", "balance"),
+      moved,
+    ),
     table(settings, say(language, "privacy.file.acts"), heads("date", "what", "reason", "by"), acts),
   ];
 }
@@ -185,16 +243,30 @@ const headKeys = {
   by: "privacy.file.by",
 } as const;
 
-function table({ language }: FileSettings, title: string, heads: readonly string[], rows: readonly Cells[]): string {
-  const cells = (row: Cells, tag: "td" | "th"): string => row.map((cell = "") => `<${tag}>${safe(String(cell))}</${tag}>`).join("");
+function table(
+  { language }: FileSettings,
+  title: string,
+  heads: readonly string[],
+  rows: readonly Cells[],
+): string {
+  const cells = (row: Cells, tag: "td" | "th"): string =>
+    row.map((cell = "") => `<${tag}>${safe(String(cell))}</${tag}>`).join("");
   const body = rows.map((row) => `<tr>${cells(row, "td")}</tr>`).join("\n");
   const head = heads.length === 0 ? "" : `<thead><tr>${cells(heads, "th")}</tr></thead>`;
-  const content = rows.length === 0 ? `<p>${safe(say(language, "privacy.file.none"))}</p>` : `<table>${head}<tbody>${body}</tbody></table>`;
+  const content =
+    rows.length === 0
+      ? `<p>${safe(say(language, "privacy.file.none"))}</p>`
+      : `<table>${head}<tbody>${body}</tbody></table>`;
   return `<h2>${safe(title)}</h2>\n${content}`;
 }
 
 const safe = (text: string): string =>
-  text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;").replaceAll("'", "&#39;");
+  text
+    .replaceAll("&", "&amp;")
+    .replaceAll("<", "&lt;")
+    .replaceAll(">", "&gt;")
+    .replaceAll('"', "&quot;")
+    .replaceAll("'", "&#39;");
 
 const style = `body{font:15px/1.5 system-ui,sans-serif;max-width:1000px;margin:32px auto;padding:0 16px;color:#1d2630}h2{font-size:18px;margin-top:32px}
 table{border-collapse:collapse;width:100%}td,th{text-align:left;padding:4px 12px 4px 0;border-bottom:1px solid #e4ded4;overflow-wrap:anywhere;vertical-align:top}`;

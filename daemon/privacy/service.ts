@@ -50,10 +50,16 @@ export class Privacy {
   }
 
   /** `accounting`: as the caller may use it. */
-  async erase(user: User, by: Actor, accounting: Pick<Accounting, "ask" | "propose">): Promise<{ readonly backupsEnd: number } | Refusal> {
+  async erase(
+    user: User,
+    by: Actor,
+    accounting: Pick<Accounting, "ask" | "propose">,
+  ): Promise<{ readonly backupsEnd: number } | Refusal> {
     const { box, data, clock } = this.#parts;
     const rows = await this.#rowsOf(user);
-    const formerLogins = [...new Set(rows.flatMap((row) => ("login" in row && row.login !== undefined ? [row.login] : [])))];
+    const formerLogins = [
+      ...new Set(rows.flatMap((row) => ("login" in row && row.login !== undefined ? [row.login] : []))),
+    ];
     const erased = await erasePerson(accounting, { user, by, formerLogins, salt: box, now: clock.now() });
     if (isRefusal(erased)) return erased;
     // A backup may be restored before the upkeep has written it.

@@ -23,7 +23,10 @@ import { deleteLeftovers } from "./leftovers.ts";
 export interface PrivacyUpkeepParts {
   readonly data: string;
   readonly box: BoxId;
-  readonly accounting: Pick<BoxAccounting, "ask" | "amend" | "forgetTitles" | "follow" | "propose" | "outbox" | "trim">;
+  readonly accounting: Pick<
+    BoxAccounting,
+    "ask" | "amend" | "forgetTitles" | "follow" | "propose" | "outbox" | "trim"
+  >;
   readonly books: Pick<Books, "rows" | "file" | "statement">;
   readonly kept: Pick<LogFiles, "forget">;
   /** Answers false where the clock was set wrong: by a year too much, everything would be over. */
@@ -62,7 +65,8 @@ export function keepPrivacy(parts: PrivacyUpkeepParts & { readonly shutdown: Shu
   const task = every(everyMs, "delete personal data", () => upkeep.run(), { clock, log });
   const stopFirst = clock.after(firstAfterMs, () => void task.soon());
   // Each box deletes its own copies at once, whichever of them erases a person.
-  const lastErasure = (): number => Math.max(0, ...parts.accounting.ask({ name: "erasures" }).map(({ at }) => at));
+  const lastErasure = (): number =>
+    Math.max(0, ...parts.accounting.ask({ name: "erasures" }).map(({ at }) => at));
   let known = lastErasure();
   const unfollow = parts.accounting.follow(({ kind }) => {
     const last = kind === "rows" ? lastErasure() : known;
@@ -103,13 +107,16 @@ export class PrivacyUpkeep {
     await forgetInImports(data, isErased);
     this.#parts.forgetPasswords(isErased);
     const rows = await this.#deleteWords({ retention, erased, now });
-    accounting.forgetTitles(({ job, endedAt }) => endedAt < daysAgo(now, retention.titles) || erased.has(job.sender.user, endedAt));
+    accounting.forgetTitles(
+      ({ job, endedAt }) => endedAt < daysAgo(now, retention.titles) || erased.has(job.sender.user, endedAt),
+    );
     await this.#parts.kept.forget(
       (raw) => {
         const line = writtenLine(raw);
         if (line === undefined) return false;
         return (
-          line.at < daysAgo(now, retention.log) || [line.event, ...Object.values(line.facts)].some((text) => erased.isIn(text, line.at))
+          line.at < daysAgo(now, retention.log) ||
+          [line.event, ...Object.values(line.facts)].some((text) => erased.isIn(text, line.at))
         );
       },
       () => clock.sleep(0),
@@ -125,21 +132,25 @@ export class PrivacyUpkeep {
         return fresh.length === 0 ? undefined : fresh;
       });
       // No backup holds them any more, and no ledger.
-      const confirmed = Math.min(...accounting.ask({ name: "boxes" }).flatMap((box) => (box.removed ? [] : [box.erasedUpTo ?? 0])));
+      const confirmed = Math.min(
+        ...accounting.ask({ name: "boxes" }).flatMap((box) => (box.removed ? [] : [box.erasedUpTo ?? 0])),
+      );
       const isOver = ({ at }: Erasure): boolean => daysAfter(at, retention.backups) < now && at <= confirmed;
       await accounting.amend("/q/erased/", (each) => (isOver(each) ? undefined : each));
       const people = await removeLeavers(this.#parts);
       if (people > 0) log.info("people who left long ago were removed", { people });
     }
     await this.#rewrite(now, Math.max(0, ...erasures.map(({ at }) => at)));
-    if (rows + leftovers.length + backups.length > 0) log.info("personal data was deleted", { rows, leftovers, backups });
+    if (rows + leftovers.length + backups.length > 0)
+      log.info("personal data was deleted", { rows, leftovers, backups });
   }
 
   /** Tells the others that this ledger no longer names any user who was erased until then. */
   async #confirm(erasedUpTo: number): Promise<void> {
     const { accounting, box } = this.#parts;
     const before = accounting.ask({ name: "box", id: box })?.erasedUpTo ?? 0;
-    if (erasedUpTo > before) await accounting.propose({ name: "report-box", by: { kind: "box", name: box }, box, erasedUpTo });
+    if (erasedUpTo > before)
+      await accounting.propose({ name: "report-box", by: { kind: "box", name: box }, box, erasedUpTo });
   }
 
   async #deleteWords(due: Parameters<typeof dueWords>[1]): Promise<number> {
@@ -167,7 +178,8 @@ export class PrivacyUpkeep {
     const { rewrittenAt = erasedAt === 0 ? now : 0 } = JSON.parse(text) as { rewrittenAt?: number };
     const isSince = (at: number): boolean => rewrittenAt <= at && at <= now;
     const isDue =
-      Math.abs(now - rewrittenAt) >= rewriteEveryMs || (erasedAt > 0 && (isSince(erasedAt) || isSince(erasedAt + answersKeptMs)));
+      Math.abs(now - rewrittenAt) >= rewriteEveryMs ||
+      (erasedAt > 0 && (isSince(erasedAt) || isSince(erasedAt + answersKeptMs)));
     if (isDue && rewrittenAt !== now) await this.#parts.rewriteState();
     if (isDue || text === "{}") await replaceFile(file, JSON.stringify({ rewrittenAt: now }));
   }

@@ -19,20 +19,33 @@ interface DeviceColumn extends Pick<ReportColumn, "head" | "kind"> {
 }
 
 const numberOf = (cause: AlertCause): DeviceColumn => ({
-  ...{ head: `report.column.alert-${cause}`, kind: "count", cause },
+  head: `report.column.alert-${cause}`,
+  kind: "count",
+  cause,
   value: ({ counts }) => counts[cause],
 });
-const hoursOut: DeviceColumn = { head: "report.column.hours-out", kind: "decimal", value: ({ outMs }) => outMs / hourMs };
+const hoursOut: DeviceColumn = {
+  head: "report.column.hours-out",
+  kind: "decimal",
+  value: ({ outMs }) => outMs / hourMs,
+};
 const uptime: DeviceColumn = {
   head: "report.column.uptime",
   kind: "percent",
   value: ({ outMs }, ms) => (ms <= 0 ? undefined : Math.max(0, 1 - outMs / ms)),
 };
 
-const exposure: DeviceColumn = { head: "report.column.exposure", kind: "money", value: ({ charged }) => charged };
+const exposure: DeviceColumn = {
+  head: "report.column.exposure",
+  kind: "money",
+  value: ({ charged }) => charged,
+};
 
 /** Columns of the report, and those that its bars stack. */
-export const operations: { readonly columns: readonly DeviceColumn[]; readonly bars: readonly DeviceColumn[] } = {
+export const operations: {
+  readonly columns: readonly DeviceColumn[];
+  readonly bars: readonly DeviceColumn[];
+} = {
   columns: [...alertCauses.map(numberOf), hoursOut, uptime, exposure],
   bars: [hoursOut],
 };
@@ -51,25 +64,49 @@ interface DeviceTableParts extends TableParts {
 }
 
 /** Longest out of order first. */
-export function operationsTable({ name, language, currency, period, missing = [], lines, ms, upTo }: DeviceTableParts): ReportTable {
+export function operationsTable({
+  name,
+  language,
+  currency,
+  period,
+  missing = [],
+  lines,
+  ms,
+  upTo,
+}: DeviceTableParts): ReportTable {
   const { columns, bars } = operations;
-  const valuesOf = (line: DeviceSums, of: number): ReportTableRow["values"] => columns.map(({ value }) => value(line, of) ?? null);
-  const alertsOf = ({ counts }: DeviceSums): number => Object.values(counts).reduce((sum, count) => sum + count, 0);
-  const sorted = lines.toSorted((a, b) => b.outMs - a.outMs || alertsOf(b) - alertsOf(a) || (a.title < b.title ? -1 : 1));
+  const valuesOf = (line: DeviceSums, of: number): ReportTableRow["values"] =>
+    columns.map(({ value }) => value(line, of) ?? null);
+  const alertsOf = ({ counts }: DeviceSums): number =>
+    Object.values(counts).reduce((sum, count) => sum + count, 0);
+  const sorted = lines.toSorted(
+    (a, b) => b.outMs - a.outMs || alertsOf(b) - alertsOf(a) || (a.title < b.title ? -1 : 1),
+  );
   return {
-    ...{ title: say(language, `report.${name}`), ...period, currency, upTo, by: "device", notes: missing },
+    title: say(language, `report.${name}`),
+    ...period,
+    currency,
+    upTo,
+    by: "device",
+    notes: missing,
     columns: [
       { head: say(language, "report.column.device"), kind: "text" },
       ...columns.map(({ head, kind, cause }) => ({ head: say(language, head), kind, ...defined({ cause }) })),
     ],
     rows: sorted.map((line) => ({ key: line.key, name: line.title, values: valuesOf(line, ms) })),
-    total: { key: "", name: say(language, "report.total"), values: valuesOf(lines.reduce(sum, noAlerts), ms * lines.length) },
+    total: {
+      key: "",
+      name: say(language, "report.total"),
+      values: valuesOf(lines.reduce(sum, noAlerts), ms * lines.length),
+    },
     bars: bars.map((column) => columns.indexOf(column)),
   };
 }
 
 const sum = (one: DeviceSums, other: DeviceSums): DeviceSums => ({
-  counts: Object.fromEntries(alertCauses.map((cause) => [cause, one.counts[cause] + other.counts[cause]])) as DeviceSums["counts"],
+  counts: Object.fromEntries(
+    alertCauses.map((cause) => [cause, one.counts[cause] + other.counts[cause]]),
+  ) as DeviceSums["counts"],
   outMs: one.outMs + other.outMs,
   charged: (one.charged ?? 0) + (other.charged ?? 0),
 });
@@ -89,7 +126,13 @@ export function alertsTable(parts: AlertsTableParts): ReportTable {
   const { name, language, currency, period, missing = [], alerts, titleOf, timeOf, now, upTo } = parts;
   const hours = alerts.map(({ since, until = now }) => Math.max(0, until - since) / hourMs);
   return {
-    ...{ title: say(language, `report.${name}`), ...period, currency, upTo, by: "alert", bars: [], notes: missing },
+    title: say(language, `report.${name}`),
+    ...period,
+    currency,
+    upTo,
+    by: "alert",
+    bars: [],
+    notes: missing,
     columns: [
       { head: say(language, "report.column.alert"), kind: "text" },
       { head: say(language, "report.column.begin"), kind: "time" },
@@ -101,13 +144,18 @@ export function alertsTable(parts: AlertsTableParts): ReportTable {
       name: `${titleOf(alert.device)} · ${alertText(language, alert)}`,
       values: [timeOf(alert.since), alert.until === undefined ? null : timeOf(alert.until), hours[i] ?? 0],
     })),
-    total: { key: "", name: say(language, "report.total"), values: [null, null, hours.reduce((all, each) => all + each, 0)] },
+    total: {
+      key: "",
+      name: say(language, "report.total"),
+      values: [null, null, hours.reduce((all, each) => all + each, 0)],
+    },
   };
 }
 
 /** The printer's own reasons, where they say more than the cause. */
 function alertText(language: Language, { cause, supply, keywords = "" }: Alert): string {
-  if (supply !== undefined) return say(language, "report.alert.supply", { name: supplyName(language, supply) });
+  if (supply !== undefined)
+    return say(language, "report.alert.supply", { name: supplyName(language, supply) });
   if (cause === "stopped" && keywords !== "") return standstillSentence(language, keywords.split(", "));
   return say(language, cause === "supply" ? "report.column.alert-supply" : `report.alert.${cause}`);
 }

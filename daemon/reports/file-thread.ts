@@ -32,7 +32,8 @@ async function* partsOf(order: ReportFileOrder | VoucherSheetOrder | PaperOrder)
   const { table, as, language, site } = order;
   const count = table.rows.length + (table.left ?? 0);
   let done = 0;
-  const told = (rows: readonly ReportTableRow[]): void => tell({ part: Math.min(1, (done += rows.length) / Math.max(1, count)) });
+  const told = (rows: readonly ReportTableRow[]): void =>
+    tell({ part: Math.min(1, (done += rows.length) / Math.max(1, count)) });
   if (as === "csv") {
     yield csvHead(table, language);
     for await (const rows of pagesOf(order)) {

@@ -49,7 +49,8 @@ interface FileSources {
 }
 
 /** Makes the file of a report in a worker thread, and answers all of its bytes. */
-export const reportFile = (order: ReportFileOrder, sources?: FileSources): Promise<Uint8Array> => whole(made(order, sources));
+export const reportFile = (order: ReportFileOrder, sources?: FileSources): Promise<Uint8Array> =>
+  whole(made(order, sources));
 /** Makes the PDF of a paper in a worker thread. */
 export const paperFile = (order: PaperOrder): Promise<Uint8Array> => whole(made(order));
 /** Makes the PDF of vouchers to cut in a worker thread. */
@@ -69,10 +70,15 @@ async function* made(
   order: ReportFileOrder | VoucherSheetOrder | PaperOrder,
   { more, tell = () => undefined }: FileSources = {},
 ): AsyncGenerator<Uint8Array, undefined> {
-  const worker = new Worker(new URL("./file-thread.ts", import.meta.url), { workerData: order, resourceLimits });
+  const worker = new Worker(new URL("./file-thread.ts", import.meta.url), {
+    workerData: order,
+    resourceLimits,
+  });
   const pages = more?.[Symbol.asyncIterator]();
   try {
-    for await (const [news] of on(worker, "message", { close: ["exit"] }) as AsyncIterable<readonly [FileNews]>) {
+    for await (const [news] of on(worker, "message", { close: ["exit"] }) as AsyncIterable<
+      readonly [FileNews]
+    >) {
       if (news === "end") return undefined;
       if (news === "rows") worker.postMessage((await pages?.next())?.value);
       else if ("part" in news) tell(news.part);

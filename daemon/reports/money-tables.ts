@@ -17,7 +17,13 @@ export function transactionsTable(
     return kind !== "charge" && isKey(other) ? `${known} (${fill(language, other, { till })})` : known;
   };
   return {
-    ...{ title: say(language, `report.${name}`), ...period, currency, upTo, by: "transaction", bars: [], notes: missing },
+    title: say(language, `report.${name}`),
+    ...period,
+    currency,
+    upTo,
+    by: "transaction",
+    bars: [],
+    notes: missing,
     columns: [
       { head: say(language, "report.column.transaction"), kind: "text" },
       { head: say(language, "report.column.number"), kind: "count" },
@@ -25,9 +31,15 @@ export function transactionsTable(
     ],
     rows: [
       ...lines.map(({ key, jobs, charged }) => ({ key, name: nameOf(key), values: [jobs, charged] })),
-      ...(late.jobs > 0 ? [{ key: "", name: say(language, "report.late"), values: [late.jobs, late.charged] }] : []),
+      ...(late.jobs > 0
+        ? [{ key: "", name: say(language, "report.late"), values: [late.jobs, late.charged] }]
+        : []),
     ],
-    total: { key: "", name: say(language, "report.total"), values: [total.jobs + late.jobs, total.charged + late.charged] },
+    total: {
+      key: "",
+      name: say(language, "report.total"),
+      values: [total.jobs + late.jobs, total.charged + late.charged],
+    },
   };
 }
 
@@ -59,7 +71,13 @@ export function statementTable(
   lines: readonly StatementLine[],
 ): ReportTable {
   return {
-    ...{ title: `${say(language, `report.${name}`)} · ${person}`, ...period, currency, upTo, by: "entry", bars: [], notes: [] },
+    title: `${say(language, `report.${name}`)} · ${person}`,
+    ...period,
+    currency,
+    upTo,
+    by: "entry",
+    bars: [],
+    notes: [],
     columns: [
       { head: say(language, "report.column.transaction"), kind: "text" },
       { head: say(language, "report.column.date"), kind: "date" },
@@ -68,11 +86,14 @@ export function statementTable(
     ],
     rows: lines.map(({ id, at, kind, amount, balance, about }) => ({
       key: id,
-      name: [say(language, `money.${kind}` as "money.charge"), about].filter((part) => part !== "").join(" · "),
+      name: [say(language, `money.${kind}` as "money.charge"), about]
+        .filter((part) => part !== "")
+        .join(" · "),
       values: [dayOf(at), amount, balance],
     })),
     total: {
-      ...{ key: "", name: say(language, "report.total") },
+      key: "",
+      name: say(language, "report.total"),
       values: [null, lines.reduce((sum, { amount }) => sum + amount, 0), lines[0]?.balance ?? null],
     },
   };

@@ -27,13 +27,23 @@ export function paperPdf({ paper: { title, sections }, day }: PaperOrder): Promi
     defaultStyle: { font: "Roboto", fontSize: 10, color: ink, lineHeight: 1.15 },
     info: { title, creationDate: dateOf(0) },
     footer: (page: number, pages: number) => ({
-      columns: [{ text: drawn(`${title} · ${day}`) }, { text: `${page} / ${pages}`, alignment: "right", width: "auto" }],
-      ...{ color: faint, fontSize: 8, margin: [50, 14, 50, 0] },
+      columns: [
+        { text: drawn(`${title} · ${day}`) },
+        { text: `${page} / ${pages}`, alignment: "right", width: "auto" },
+      ],
+      color: faint,
+      fontSize: 8,
+      margin: [50, 14, 50, 0],
     }),
     // No heading is the last line of a page.
     pageBreakBefore: ({ headlineLevel }: LaidOutNode, around: NodesAround) =>
-      headlineLevel === 2 && around.getFollowingNodesOnPage().length < 2 && around.getNodesOnNextPage().length > 0,
-    content: [{ text: drawn(title), fontSize: 18, bold: true, margin: [0, 0, 0, 6] }, ...sections.flatMap(partsOf)],
+      headlineLevel === 2 &&
+      around.getFollowingNodesOnPage().length < 2 &&
+      around.getNodesOnNextPage().length > 0,
+    content: [
+      { text: drawn(title), fontSize: 18, bold: true, margin: [0, 0, 0, 6] },
+      ...sections.flatMap(partsOf),
+    ],
   });
   return document.getBuffer();
 }
@@ -41,7 +51,9 @@ export function paperPdf({ paper: { title, sections }, day }: PaperOrder): Promi
 const partsOf = ({ title, text = [], list = [], table = [] }: PaperSection): Content[] => [
   { text: drawn(title), fontSize: 13, bold: true, headlineLevel: 2, margin: [0, 12, 0, 4] },
   ...text.map((line) => ({ text: drawn(line), margin: [0, 0, 0, 4] as [number, number, number, number] })),
-  ...(list.length === 0 ? [] : [{ ul: list.map(drawn), margin: [0, 0, 0, 4] as [number, number, number, number] }]),
+  ...(list.length === 0
+    ? []
+    : [{ ul: list.map(drawn), margin: [0, 0, 0, 4] as [number, number, number, number] }]),
   ...(table.length === 0 ? [] : [tableOf(table)]),
 ];
 

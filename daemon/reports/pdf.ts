@@ -10,10 +10,14 @@ import type { ReportTable, ReportTableRow } from "./table.ts";
 
 const mostBars = 12;
 const barWidth = 360;
-export const [ink, accent, faint] = ["#1c2433", "#0f766e", "#94a3b8"] as const;
+export const ink = "#1c2433";
+export const accent = "#0f766e";
+export const faint = "#94a3b8";
 
 const fonts = join(dirname(fileURLToPath(import.meta.resolve("pdfmake/package.json"))), "fonts/Roboto");
-pdfmake.addFonts({ Roboto: { normal: join(fonts, "Roboto-Regular.ttf"), bold: join(fonts, "Roboto-Medium.ttf") } });
+pdfmake.addFonts({
+  Roboto: { normal: join(fonts, "Roboto-Regular.ttf"), bold: join(fonts, "Roboto-Medium.ttf") },
+});
 pdfmake.setUrlAccessPolicy(() => false);
 pdfmake.setLocalAccessPolicy((path) => path.startsWith(fonts));
 
@@ -23,12 +27,19 @@ export const drawn = (text: string): string => text.replaceAll("\u202f", "\u00a0
 /** Lays a report out as a PDF, under the name of the site. */
 export async function pdfOf(table: ReportTable, language: Language, site: string): Promise<Uint8Array> {
   const line = (row: ReportTableRow, bold = false): Content[] =>
-    cellsOf(language, table, row).map((text, i) => ({ text: drawn(text), bold, ...(i === 0 ? {} : { alignment: "right" as const }) }));
+    cellsOf(language, table, row).map((text, i) => ({
+      text: drawn(text),
+      bold,
+      ...(i === 0 ? {} : { alignment: "right" as const }),
+    }));
   const day = (date: string): string => formatDay(language, momentOf(date), "UTC");
   const content: Content[] = [
     { text: drawn(site), color: faint, margin: [0, 0, 0, 4] },
     { text: table.title, fontSize: 18, bold: true },
-    { text: say(language, "report.period", { from: day(table.from), to: day(table.to) }), margin: [0, 2, 0, 14] },
+    {
+      text: say(language, "report.period", { from: day(table.from), to: day(table.to) }),
+      margin: [0, 2, 0, 14],
+    },
     ...bars(table, language),
     {
       table: {
@@ -54,7 +65,12 @@ export async function pdfOf(table: ReportTable, language: Language, site: string
     pageMargins: [36, 36, 36, 40],
     defaultStyle: { font: "Roboto", fontSize: 9, color: ink },
     info: { title: table.title, creationDate: dateOf(momentOf(table.to)) },
-    footer: (page: number, pages: number) => ({ text: `${page} / ${pages}`, alignment: "center", color: faint, margin: [0, 10, 0, 0] }),
+    footer: (page: number, pages: number) => ({
+      text: `${page} / ${pages}`,
+      alignment: "center",
+      color: faint,
+      margin: [0, 10, 0, 0],
+    }),
     content,
   });
   return document.getBuffer();
@@ -75,7 +91,16 @@ function bars(table: ReportTable, language: Language): Content[] {
       { width: 150, text: drawn(row.name), noWrap: true },
       {
         width: barWidth + 8,
-        canvas: [{ type: "rect", x: 0, y: 2, w: Math.max(1, (barWidth * barOf(table, row)) / most), h: 9, color: accent }],
+        canvas: [
+          {
+            type: "rect",
+            x: 0,
+            y: 2,
+            w: Math.max(1, (barWidth * barOf(table, row)) / most),
+            h: 9,
+            color: accent,
+          },
+        ],
       },
       { width: "*", text: drawn(cellText(language, barOf(table, row), columns[first + 1]?.kind, currency)) },
     ],

@@ -93,32 +93,61 @@ export function tableOf(parts: JobTableParts): ReportTable {
   const lines = linesOf(parts);
   const unknown = definition.fewerThan === undefined ? result.unknown : noSums;
   const { late = noSums } = parts;
-  const all = (definition.fewerThan === undefined ? [result.total, unknown, late] : lines).reduce<ReportSums>(sum, noSums);
+  const all = (definition.fewerThan === undefined ? [result.total, unknown, late] : lines).reduce<ReportSums>(
+    sum,
+    noSums,
+  );
   const earlier = new Map(before?.lines.map((line) => [line.key, line]));
   const beforeAll = before ? sum(before.total, before.unknown) : noSums;
-  const row = (key: string, name: string, sums: Omit<ReportLine, "key">, was: ReportSums = noSums): ReportTableRow => ({
-    ...{ key: key === "" ? "" : keyOf(key), name },
+  const row = (
+    key: string,
+    name: string,
+    sums: Omit<ReportLine, "key">,
+    was: ReportSums = noSums,
+  ): ReportTableRow => ({
+    key: key === "" ? "" : keyOf(key),
+    name,
     values: definition.columns.map(({ kind, value }) => {
       const found = value(sums, { all, before: was, paper: parts.paper } satisfies LineContext);
       return found === undefined ? null : kind === "date" ? parts.dayOf(found) : found;
     }),
   });
-  const rest = (name: string, sums: ReportSums, was?: ReportSums): ReportTableRow => ({ ...row("", name, sums, was), isRest: true });
+  const rest = (name: string, sums: ReportSums, was?: ReportSums): ReportTableRow => ({
+    ...row("", name, sums, was),
+    isRest: true,
+  });
   const { most = lines.length } = definition;
   const left = lines.slice(most);
   const others = result.others ?? { n: left.length, sums: left.reduce<ReportSums>(sum, noSums) };
   return {
-    ...{ title: say(language, `report.${parts.name}`), ...parts.period, currency: parts.currency, upTo: result.upTo, by },
+    title: say(language, `report.${parts.name}`),
+    ...parts.period,
+    currency: parts.currency,
+    upTo: result.upTo,
+    by,
     columns: [
       { head: say(language, `report.column.${by}`), kind: "text" },
-      ...definition.columns.map(({ head, kind, saved }) => ({ head: say(language, head), kind, ...defined({ saved }) })),
+      ...definition.columns.map(({ head, kind, saved }) => ({
+        head: say(language, head),
+        kind,
+        ...defined({ saved }),
+      })),
     ],
     rows: [
       ...lines
         .slice(0, most)
-        .map((line) => row(line.key, line.key === "" ? say(language, "report.none") : nameOf(line.key), line, earlier.get(line.key))),
+        .map((line) =>
+          row(
+            line.key,
+            line.key === "" ? say(language, "report.none") : nameOf(line.key),
+            line,
+            earlier.get(line.key),
+          ),
+        ),
       ...(others.n > 0 ? [rest(say(language, "report.others", { n: others.n }), others.sums)] : []),
-      ...(isShown(unknown) || isShown(before?.unknown ?? noSums) ? [rest(say(language, "report.unknown"), unknown, before?.unknown)] : []),
+      ...(isShown(unknown) || isShown(before?.unknown ?? noSums)
+        ? [rest(say(language, "report.unknown"), unknown, before?.unknown)]
+        : []),
       ...(isShown(late) ? [rest(say(language, "report.late"), late)] : []),
     ],
     ...(result.others && definition.most === undefined ? { left: result.others.n } : {}),
@@ -130,10 +159,14 @@ export function tableOf(parts: JobTableParts): ReportTable {
 
 function linesOf({ definition, result, before, complete = [] }: JobTableParts): readonly ReportLine[] {
   const known = new Set(result.lines.map(({ key }) => key));
-  const added = [...complete, ...(before?.lines ?? []).filter(isShown).map(({ key }) => ({ ...noSums, key }))];
+  const added = [
+    ...complete,
+    ...(before?.lines ?? []).filter(isShown).map(({ key }) => ({ ...noSums, key })),
+  ];
   const last = new Map(complete.map((line) => [line.key, line.last]));
   const { fewerThan } = definition;
-  if (fewerThan === undefined) return [...result.lines.filter(isShown), ...added.filter(({ key }) => !known.has(key))].toSorted(byPages);
+  if (fewerThan === undefined)
+    return [...result.lines.filter(isShown), ...added.filter(({ key }) => !known.has(key))].toSorted(byPages);
   // Printers that were removed need no decision.
   return [...result.lines.filter(({ key }) => last.has(key)), ...added.filter(({ key }) => !known.has(key))]
     .filter((line) => pagesOf(line) < fewerThan)
@@ -144,11 +177,17 @@ function linesOf({ definition, result, before, complete = [] }: JobTableParts): 
     .toSorted((a, b) => pagesOf(a) - pagesOf(b) || compared(a, b));
 }
 
-function noteOf({ language, paper }: JobTableParts, key: NonNullable<ReportDefinition["notes"]>[number]): string {
+function noteOf(
+  { language, paper }: JobTableParts,
+  key: NonNullable<ReportDefinition["notes"]>[number],
+): string {
   return say(language, key, {
-    ...{ sheets: paper.sheetsPerTree, source: paper.source },
-    ...{ energy: formatDecimal(language, energyOfSheet.wattHours, 1), ofEnergy: energyOfSheet.source },
-    ...{ carbon: formatDecimal(language, carbonOfSheet.grams, 1), ofCarbon: carbonOfSheet.source },
+    sheets: paper.sheetsPerTree,
+    source: paper.source,
+    energy: formatDecimal(language, energyOfSheet.wattHours, 1),
+    ofEnergy: energyOfSheet.source,
+    carbon: formatDecimal(language, carbonOfSheet.grams, 1),
+    ofCarbon: carbonOfSheet.source,
   });
 }
 
@@ -156,5 +195,8 @@ const compared = (a: ReportLine, b: ReportLine): number => (a.key < b.key ? -1 :
 
 const sum = (one: ReportSums, other: ReportSums): ReportSums =>
   Object.fromEntries(
-    Object.keys(noSums).map((field) => [field, one[field as keyof ReportSums] + other[field as keyof ReportSums]]),
+    Object.keys(noSums).map((field) => [
+      field,
+      one[field as keyof ReportSums] + other[field as keyof ReportSums],
+    ]),
   ) as unknown as ReportSums;

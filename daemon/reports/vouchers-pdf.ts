@@ -19,7 +19,8 @@ export interface VoucherSheetOrder {
   readonly zone: string;
 }
 
-const [columns, cardHeight] = [3, 118];
+const columns = 3;
+const cardHeight = 118;
 
 export function vouchersPdf(order: VoucherSheetOrder): Promise<Uint8Array> {
   const { codes, title } = order;
@@ -33,26 +34,51 @@ export function vouchersPdf(order: VoucherSheetOrder): Promise<Uint8Array> {
     info: { title, creationDate: dateOf(0) },
     content: [
       {
-        table: { widths: Array.from({ length: columns }, () => "*"), heights: cardHeight, dontBreakRows: true, body: rows },
-        layout: { hLineColor: () => faint, vLineColor: () => faint, hLineWidth: () => 0.5, vLineWidth: () => 0.5 },
+        table: {
+          widths: Array.from({ length: columns }, () => "*"),
+          heights: cardHeight,
+          dontBreakRows: true,
+          body: rows,
+        },
+        layout: {
+          hLineColor: () => faint,
+          vLineColor: () => faint,
+          hLineWidth: () => 0.5,
+          vLineWidth: () => 0.5,
+        },
       },
     ],
   });
   return document.getBuffer();
 }
 
-function card({ title, amount, endsAt, site, page, language, currency, zone }: VoucherSheetOrder, code: string | undefined): Content {
+function card(
+  { title, amount, endsAt, site, page, language, currency, zone }: VoucherSheetOrder,
+  code: string | undefined,
+): Content {
   if (code === undefined) return { text: "" };
   return {
     stack: [
       { text: drawn(site), color: faint },
-      { text: drawn(formatMoney(language, amount, currency)), fontSize: 20, bold: true, margin: [0, 4, 0, 0] },
+      {
+        text: drawn(formatMoney(language, amount, currency)),
+        fontSize: 20,
+        bold: true,
+        margin: [0, 4, 0, 0],
+      },
       { text: drawn(title) },
       { text: code, fontSize: 14, bold: true, margin: [0, 8, 0, 4] },
       { text: drawn(say(language, "voucher.card.use", { page })), fontSize: 7 },
       ...(endsAt === undefined
         ? []
-        : [{ text: drawn(say(language, "voucher.card.until", { day: formatDay(language, endsAt - 1, zone) })), fontSize: 7 }]),
+        : [
+            {
+              text: drawn(
+                say(language, "voucher.card.until", { day: formatDay(language, endsAt - 1, zone) }),
+              ),
+              fontSize: 7,
+            },
+          ]),
     ],
     margin: [8, 6, 8, 6],
   };

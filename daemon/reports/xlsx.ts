@@ -98,7 +98,9 @@ export class XlsxFile {
 
 /** "A" of 0, "AB" of 27. */
 const letters = (column: number): string =>
-  column < 26 ? String.fromCharCode(65 + column) : letters(Math.floor(column / 26) - 1) + letters(column % 26);
+  column < 26
+    ? String.fromCharCode(65 + column)
+    : letters(Math.floor(column / 26) - 1) + letters(column % 26);
 
 /** Text is never a formula, whatever it begins with. */
 const inline = (column: number, number: number, text: string, style: number): string =>
@@ -107,12 +109,18 @@ const inline = (column: number, number: number, text: string, style: number): st
 function figure({ columns }: ReportTable, column: number, number: number, value: number | null): string {
   if (value === null) return "";
   const kind = columns[column]?.kind ?? "count";
-  const written = kind === "money" ? value / 10_000 : kind === "date" || kind === "time" ? value / dayMs + daysBefore1970 : value;
+  const written =
+    kind === "money"
+      ? value / 10_000
+      : kind === "date" || kind === "time"
+        ? value / dayMs + daysBefore1970
+        : value;
   return `<c r="${letters(column)}${number}" s="${styles[kind]}"><v>${written}</v></c>`;
 }
 
 /** Spreadsheets count days from the end of 1899. */
-const [dayMs, daysBefore1970] = [24 * 60 * 60_000, 25_569];
+const dayMs = 24 * 60 * 60_000;
+const daysBefore1970 = 25_569;
 
 const escaped = (text: string): string =>
   text

@@ -12,6 +12,9 @@ export interface RestoreEngine<Store extends RestoredStore> {
 export interface RestoredStore {
   readonly projection: { scan(prefix: string): Iterable<{ readonly key: string; readonly value: string }> };
   get(key: string): Promise<{ readonly value: string } | undefined>;
-  commit(transaction: { compares: []; writes: { key: string; value: string | undefined }[] }): Promise<unknown>;
+  commit(transaction: {
+    compares: [];
+    writes: { key: string; value: string | undefined }[];
+  }): Promise<unknown>;
   close(): Promise<void>;
 }

@@ -77,7 +77,8 @@ export async function carryOn(data: string): Promise<RestoreState> {
   } catch (error) {
     return giveUp(data, error instanceof Error ? error.message : String(error));
   }
-  if (note.phase === "prove" && note.starts >= mostStarts) return giveUp(data, `${mostStarts} starts with it came to no end`);
+  if (note.phase === "prove" && note.starts >= mostStarts)
+    return giveUp(data, `${mostStarts} starts with it came to no end`);
   if (note.phase === "prove" && note.asked !== undefined) {
     await write(data, { ...note, starts: note.starts + 1 });
     return { is: "proving", asked: note.asked };
@@ -131,7 +132,8 @@ async function forward(data: string, start: Note): Promise<Note> {
 async function backward(data: string, start: Note): Promise<RestoreState> {
   let note = start;
   if (note.phase === "clear") {
-    for (const name of await replacedIn(data, note)) await rm(join(data, name), { recursive: true, force: true });
+    for (const name of await replacedIn(data, note))
+      await rm(join(data, name), { recursive: true, force: true });
     note = await reached(data, note, "back");
   }
   for (const name of await filesIn(kept(data, note))) await move(kept(data, note), data, name);
@@ -146,7 +148,9 @@ const ofThisBox = /^(spool|journal)$/;
 
 /** Files that the backup replaces, or that mean nothing beside it. */
 async function replacedIn(data: string, { places, ofAnother }: Note): Promise<string[]> {
-  const others = (await readdir(data)).filter((name) => ofThisLife.test(name) || (ofAnother && ofThisBox.test(name)));
+  const others = (await readdir(data)).filter(
+    (name) => ofThisLife.test(name) || (ofAnother && ofThisBox.test(name)),
+  );
   const within = places.filter((place) => !others.some((name) => place.startsWith(`${name}/`)));
   return [...new Set([...within, ...others])].filter((name) => existsSync(join(data, name)));
 }
@@ -166,7 +170,9 @@ async function filesIn(directory: string): Promise<string[]> {
 async function filesBelow(directory: string, name: string): Promise<string[]> {
   const entries = await readdir(join(directory, name), { withFileTypes: true });
   const found = await Promise.all(
-    entries.map((entry) => (entry.isDirectory() ? filesBelow(directory, join(name, entry.name)) : [join(name, entry.name)])),
+    entries.map((entry) =>
+      entry.isDirectory() ? filesBelow(directory, join(name, entry.name)) : [join(name, entry.name)],
+    ),
   );
   return found.flat();
 }
@@ -193,7 +199,8 @@ async function end(data: string): Promise<void> {
   await rm(besideOf(data), { recursive: true, force: true });
 }
 
-const write = (data: string, note: Note): Promise<void> => replaceFile(join(data, noteName), JSON.stringify(note));
+const write = (data: string, note: Note): Promise<void> =>
+  replaceFile(join(data, noteName), JSON.stringify(note));
 
 async function read(data: string): Promise<Note | undefined> {
   const text = await readFile(join(data, noteName), "utf8").catch((error: NodeJS.ErrnoException) => {

@@ -29,7 +29,11 @@ export async function beginAfresh(
   if (boxes.every(({ role }) => role === undefined)) return undefined;
   const known = boxes.find(({ id, removed }) => id === box && !removed);
   const own = known?.id ?? newId;
-  const record: BoxRecord = { id: own, name: known?.name ?? "", ...(known ? { revoked: shownBy(known) } : {}) };
+  const record: BoxRecord = {
+    id: own,
+    name: known?.name ?? "",
+    ...(known ? { revoked: shownBy(known) } : {}),
+  };
   await write(store, [
     { key: keys.box(own), value: JSON.stringify(record) },
     // Each box is counted when it says what it can do.
@@ -47,12 +51,18 @@ export async function beginAfresh(
 function awaited(former: BoxRecord): BoxRecord {
   const { id, name, joinedAt, version } = former;
   return {
-    ...{ id, name, role: "observer", awaited: true, revoked: shownBy(former) },
+    id,
+    name,
+    role: "observer",
+    awaited: true,
+    revoked: shownBy(former),
     ...defined({ joinedAt, version }),
   };
 }
 
-const shownBy = ({ serials = [], revoked = [] }: BoxRecord): readonly string[] => [...new Set([...serials, ...revoked])];
+const shownBy = ({ serials = [], revoked = [] }: BoxRecord): readonly string[] => [
+  ...new Set([...serials, ...revoked]),
+];
 
 /** Pauses the plan of the restored box, which is often a rehearsal: it would delete the backups of the box in use. */
 export async function pauseNightlyBackups(store: RestoredStore): Promise<void> {
@@ -71,7 +81,10 @@ export async function forget(store: RestoredStore, ...prefixes: readonly string[
     );
 }
 
-async function write(store: RestoredStore, writes: readonly { readonly key: string; readonly value: string | undefined }[]): Promise<void> {
+async function write(
+  store: RestoredStore,
+  writes: readonly { readonly key: string; readonly value: string | undefined }[],
+): Promise<void> {
   for (let at = 0; at < writes.length; at += writesAtOnce)
     await store.commit({ compares: [], writes: writes.slice(at, at + writesAtOnce) });
 }

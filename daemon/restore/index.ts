@@ -14,7 +14,16 @@ import { keepErased, readErased } from "../privacy/erasing.ts";
 import { makeDirectory } from "../runtime/files.ts";
 import { formatDate } from "../words/format.ts";
 import type { Log } from "../runtime/log.ts";
-import { besideOf, carryOn, type Decision, decide, forget, newIn, type RestoreRequest, type RestoreState } from "./exchange.ts";
+import {
+  besideOf,
+  carryOn,
+  type Decision,
+  decide,
+  forget,
+  newIn,
+  type RestoreRequest,
+  type RestoreState,
+} from "./exchange.ts";
 import type { RestoredStore, RestoreEngine } from "./engine.ts";
 import { prepare, type PreparedBackup, type PrepareParts } from "./prepare.ts";
 import { type Books, openBooks } from "../books/index.ts";
@@ -36,7 +45,8 @@ export interface RestoreInput {
   readonly authority?: string;
 }
 
-export interface RestoredBackup extends Pick<PreparedBackup, "keys" | "rows" | "authority" | "awaited" | "lastAt"> {
+export interface RestoredBackup
+  extends Pick<PreparedBackup, "keys" | "rows" | "authority" | "awaited" | "lastAt"> {
   readonly madeAt?: number;
   /** Rows that this box's ledger has and the backup lacks, and the folder in which that ledger is kept. */
   readonly lost?: { readonly rows: number; readonly in: string };
@@ -72,14 +82,18 @@ export async function restoreBox<Store extends RestoredStore>(
     // The box repeats these erasures when it starts.
     await keepErased(data, await readErased(dirname(file)));
     return {
-      ...{ keys, rows, awaited },
+      keys,
+      rows,
+      awaited,
       ...defined({ authority, lastAt }),
       ...(about === undefined ? {} : { madeAt: about.madeAt }),
       ...(lost === 0 ? {} : { lost: { rows: lost, in: kept } }),
     };
   } catch (error) {
-    if (error instanceof UnusableBackup && error.flaw === "no-backup") return refuse("bad-input", { field: "file", detail: error.flaw });
-    if (error instanceof UnusableBackup && ofItsSeal.has(error.flaw)) return refuse("backup-unusable", { detail: error.flaw });
+    if (error instanceof UnusableBackup && error.flaw === "no-backup")
+      return refuse("bad-input", { field: "file", detail: error.flaw });
+    if (error instanceof UnusableBackup && ofItsSeal.has(error.flaw))
+      return refuse("backup-unusable", { detail: error.flaw });
     throw error;
   } finally {
     for (const lock of locks) lock.release();
@@ -87,7 +101,8 @@ export async function restoreBox<Store extends RestoredStore>(
 }
 
 /** Key beside the backup, where no passphrase was chosen. */
-const drawnKey = (file: string): Promise<string | undefined> => readFile(keyBeside(file), "utf8").catch(() => undefined);
+const drawnKey = (file: string): Promise<string | undefined> =>
+  readFile(keyBeside(file), "utf8").catch(() => undefined);
 
 /** Not the file's fault. */
 const ofItsSeal: ReadonlySet<string> = new Set(["backup-sealed", "backup-passphrase"]);
@@ -114,7 +129,10 @@ export async function restoreStateOf(data: string, decision: Decision | undefine
 }
 
 /** Against a box that starts, and one that runs. */
-function lockBox<Store extends RestoredStore>(data: string, { lock }: RestoreEngine<Store>): { release(): void }[] {
+function lockBox<Store extends RestoredStore>(
+  data: string,
+  { lock }: RestoreEngine<Store>,
+): { release(): void }[] {
   const start = lock(data);
   try {
     return existsSync(join(data, "store")) ? [start, lock(join(data, "store"))] : [start];
@@ -155,10 +173,14 @@ async function boxIn(data: string, otherwise?: BoxId): Promise<BoxId | undefined
 }
 
 /** A box that was only ever switched on has none to speak of. What cannot be read was something. */
-const isInUse = (data: string): boolean => existsSync(fileIn(data)) && read(data, ({ rows }) => rows > 0, true);
+const isInUse = (data: string): boolean =>
+  existsSync(fileIn(data)) && read(data, ({ rows }) => rows > 0, true);
 
 /** Rows that are not in the backup; 0 also where the two are not of one history. */
-const lostHere = (data: string, { rows, hash, outbox }: Pick<PreparedBackup, "rows" | "hash" | "outbox">): number =>
+const lostHere = (
+  data: string,
+  { rows, hash, outbox }: Pick<PreparedBackup, "rows" | "hash" | "outbox">,
+): number =>
   read(data, (books) => (books.hashOf(rows) === hash ? Math.max(0, books.rows - rows - outbox.size) : 0), 0);
 
 const fileIn = (data: string): string => join(data, "books.sqlite");

@@ -66,14 +66,19 @@ export interface PrepareParts<Store extends RestoredStore> {
 const rowsAtOnce = 1_000;
 
 /** Reads identity, state and ledger of a backup into `into`, and verifies them. Throws {@link UnusableBackup}, Fault disk-full. */
-export async function prepare<Store extends RestoredStore>(parts: PrepareParts<Store>): Promise<PreparedBackup> {
+export async function prepare<Store extends RestoredStore>(
+  parts: PrepareParts<Store>,
+): Promise<PreparedBackup> {
   const backup = new BackupReader(parts.file, await unseal(parts.file, parts.passphrase));
   try {
     await backup.begin();
     const names = await readIdentity(backup, parts.into);
     const { about } = backup;
     const { lastAt: ofState, waiting, level, ...state } = await readState(backup, parts);
-    const { lastAt: ofBooks, ...books } = await readBooks(backup, parts, { waiting, salts: level >= saltedFrom });
+    const { lastAt: ofBooks, ...books } = await readBooks(backup, parts, {
+      waiting,
+      salts: level >= saltedFrom,
+    });
     await syncDirectory(join(parts.into, "store"));
     await syncDirectory(parts.into);
     const lastAt = Math.max(ofState, ofBooks);
@@ -114,8 +119,14 @@ async function readState<Store extends RestoredStore>(backup: BackupReader, part
     if (text === undefined) throw backup.damaged("the state has no head");
     const meta = JSON.parse(text) as Meta;
     if (levelOf(meta) > ownLevel)
-      throw backup.flawed("backup-newer", `a newer version of Quoin wrote its state (level ${levelOf(meta)}; this one knows ${ownLevel})`);
-    await store.commit({ compares: [], writes: [{ key: "/q/meta", value: JSON.stringify({ ...meta, incarnation }) }] });
+      throw backup.flawed(
+        "backup-newer",
+        `a newer version of Quoin wrote its state (level ${levelOf(meta)}; this one knows ${ownLevel})`,
+      );
+    await store.commit({
+      compares: [],
+      writes: [{ key: "/q/meta", value: JSON.stringify({ ...meta, incarnation }) }],
+    });
     // A browser that was signed out since, with a lost telephone, must not be signed in again: all users sign in anew.
     await forget(store, "/q/session/");
     await pauseNightlyBackups(store);
@@ -125,13 +136,18 @@ async function readState<Store extends RestoredStore>(backup: BackupReader, part
     const box = await beginAfresh(store, boxes, here);
     if (box !== undefined) await replaceFile(join(into, "box.json"), JSON.stringify({ id: box }));
     const titles = new TitleSeal(into);
-    const waiting = Array.from(store.projection.scan("/k/row/"), ({ value }) => JSON.parse(titles.openIn(value)) as OutboxRow);
+    const waiting = Array.from(
+      store.projection.scan("/k/row/"),
+      ({ value }) => JSON.parse(titles.openIn(value)) as OutboxRow,
+    );
     return {
       ...(await peopleIn(store, breathe)),
       keys,
       box: box ?? first.id,
       boxName: first.name,
-      awaited: boxes.filter(({ id, role, removed }) => id !== box && role !== undefined && !removed).map(({ name }) => name),
+      awaited: boxes
+        .filter(({ id, role, removed }) => id !== box && role !== undefined && !removed)
+        .map(({ name }) => name),
       currency: meta.currency,
       held: new Set(
         Array.from(recordsOf<Job>(store, "/q/job/"))

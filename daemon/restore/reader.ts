@@ -2,7 +2,14 @@
 import { createHash } from "node:crypto";
 import { fingerprintOf, isSigned } from "../backup/authority.ts";
 import { type BackupFlaw, UnusableBackup } from "../backup/flaw.ts";
-import { type BackupEnd, backupFormat, type BackupHead, isEndOfBackup, linesIn, sectionHead } from "../backup/index.ts";
+import {
+  type BackupEnd,
+  backupFormat,
+  type BackupHead,
+  isEndOfBackup,
+  linesIn,
+  sectionHead,
+} from "../backup/index.ts";
 
 /** The first that is signed. */
 const signedFormat = 2;
@@ -20,7 +27,10 @@ export class BackupReader {
   readonly #sealed: boolean;
   readonly #lines: AsyncIterator<string>;
 
-  constructor(file: string, { text, sealed }: { readonly text: AsyncIterable<string>; readonly sealed: boolean }) {
+  constructor(
+    file: string,
+    { text, sealed }: { readonly text: AsyncIterable<string>; readonly sealed: boolean },
+  ) {
     this.#file = file;
     this.#sealed = sealed;
     this.#lines = linesIn(text);
@@ -33,7 +43,10 @@ export class BackupReader {
     this.#head = this.about === undefined ? first : await this.#next();
     const format = this.about?.format ?? backupFormat;
     if (format > backupFormat)
-      throw this.flawed("backup-newer", `a newer version of Quoin made it (format ${format}; this one reads ${backupFormat})`);
+      throw this.flawed(
+        "backup-newer",
+        `a newer version of Quoin made it (format ${format}; this one reads ${backupFormat})`,
+      );
     if (this.#head !== sectionHead("identity"))
       throw this.about === undefined
         ? this.flawed("no-backup", "it is not a backup of a box")
@@ -42,7 +55,11 @@ export class BackupReader {
 
   async *section(name: Parameters<typeof sectionHead>[0]): AsyncGenerator<string> {
     if (this.#head !== sectionHead(name)) throw this.damaged(`its section “${name}” is not there`);
-    for (this.#head = await this.#next(); this.#head !== undefined && !this.#head.startsWith('{"section"'); this.#head = await this.#next())
+    for (
+      this.#head = await this.#next();
+      this.#head !== undefined && !this.#head.startsWith('{"section"');
+      this.#head = await this.#next()
+    )
       yield this.#head;
   }
 
@@ -54,7 +71,8 @@ export class BackupReader {
     if (end.section !== "end" || end.rows !== rows || end.sha256 !== sha256)
       throw this.damaged(`what was written after row ${rows} of the books is not as it was`);
     if (format >= signedFormat) {
-      if (authority === undefined || !isSigned(sha256 ?? "", end.signature ?? "", authority)) throw this.damaged("nobody vouches for it");
+      if (authority === undefined || !isSigned(sha256 ?? "", end.signature ?? "", authority))
+        throw this.damaged("nobody vouches for it");
       this.authority = fingerprintOf(authority);
     }
     if ((await this.#next()) !== undefined) throw this.damaged("it goes on after its end");

@@ -15,7 +15,10 @@ export async function verifyBackup(file: string, passphrase: string): Promise<vo
   }
 }
 
-async function linesOf(backup: BackupReader, section: Parameters<BackupReader["section"]>[0]): Promise<number> {
+async function linesOf(
+  backup: BackupReader,
+  section: Parameters<BackupReader["section"]>[0],
+): Promise<number> {
   let lines = 0;
   for await (const _line of backup.section(section)) lines++;
   return lines;

@@ -49,7 +49,11 @@ export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
   let cancelPatience: (() => void) | undefined;
 
   const overloaded = (): Fault =>
-    new Fault("overloaded", closed ? `${options.name} is closed` : `${options.name} is full: ${line.length} wait`, { retry: "later" });
+    new Fault(
+      "overloaded",
+      closed ? `${options.name} is closed` : `${options.name} is full: ${line.length} wait`,
+      { retry: "later" },
+    );
 
   const mayStart = (next: WaitingTask): boolean => {
     if (running >= options.mostRunning) return false;
@@ -111,7 +115,8 @@ export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
   return {
     async run(work, { weight: own = 1, signal } = {}) {
       signal?.throwIfAborted();
-      if (closed || line.length >= options.mostWaiting + Math.max(0, options.mostRunning - running)) throw overloaded();
+      if (closed || line.length >= options.mostWaiting + Math.max(0, options.mostRunning - running))
+        throw overloaded();
       await waitTurn(own, signal);
       try {
         return await work();

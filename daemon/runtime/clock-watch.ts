@@ -4,7 +4,13 @@ import { execFile } from "node:child_process";
 import { readFile, stat } from "node:fs/promises";
 import { uptime } from "node:os";
 import { join } from "node:path";
-import { type Anchor, type ClockReading, type ClockTrust, clockToleranceMs, judgeClock } from "../domain/clock-trust.ts";
+import {
+  type Anchor,
+  type ClockReading,
+  type ClockTrust,
+  clockToleranceMs,
+  judgeClock,
+} from "../domain/clock-trust.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "./clock.ts";
 import { replaceFile } from "./files.ts";
@@ -64,7 +70,12 @@ export async function watchClock({ data, clock, log, machine = thisMachine }: Pa
   const keep = async (anchor: Anchor | undefined): Promise<void> => {
     const fresh = kept.last !== undefined && Math.abs(clock.now() - kept.last) < keepEveryMs;
     const same = anchor?.by === kept.anchor?.by;
-    kept = { boot, ...(anchor ? { anchor, last: fresh && same && kept.last !== undefined ? kept.last : clock.now() } : kept) };
+    kept = {
+      boot,
+      ...(anchor
+        ? { anchor, last: fresh && same && kept.last !== undefined ? kept.last : clock.now() }
+        : kept),
+    };
     if (!fresh || !same) await replaceFile(file, JSON.stringify(kept));
   };
   const look = async (): Promise<void> => {
@@ -94,7 +105,9 @@ function readKept(text: string): Partial<StoredAnchor> {
   try {
     const { boot, anchor, last } = JSON.parse(text) as Partial<StoredAnchor>;
     const sound =
-      anchor !== undefined && [anchor.now, anchor.up].every(Number.isFinite) && ["network", "chip", "person"].includes(anchor.by);
+      anchor !== undefined &&
+      [anchor.now, anchor.up].every(Number.isFinite) &&
+      ["network", "chip", "person"].includes(anchor.by);
     return {
       ...(typeof boot === "string" ? { boot } : {}),
       ...(sound ? { anchor } : {}),
@@ -117,7 +130,9 @@ const thisMachine: MachineTime = {
     // The folder is there while the service runs: it has had no answer yet, and timedatectl, which starts a service of its own, knows no more.
     if (at === undefined && (await stat("/run/systemd/timesync").catch(() => undefined))) return false;
     // The kernel's own flag, which chrony and ntpd keep, too, and which setting the clock clears.
-    return (await answerOf("timedatectl", ["show", "--property=NTPSynchronized", "--value"])).trim() === "yes";
+    return (
+      (await answerOf("timedatectl", ["show", "--property=NTPSynchronized", "--value"])).trim() === "yes"
+    );
   },
   chip: async () => (await readFile("/sys/class/rtc/rtc0/hctosys", "utf8").catch(() => "0")).trim() === "1",
 };

@@ -41,10 +41,22 @@ export const systemClock: Clock = {
 export const dateOf = (ms: number): Date => new Date(ms);
 
 /** Hour and weekday of a moment in a time zone, or in the machine's own. `weekday`: 0 is Sunday. */
-export function localTime(at: number, timeZone?: string): { readonly hour: number; readonly weekday: number } {
-  const clock = new Intl.DateTimeFormat("en", { weekday: "short", hour: "numeric", hourCycle: "h23", ...(timeZone ? { timeZone } : {}) });
-  const part = (type: string): string => clock.formatToParts(at).find((each) => each.type === type)?.value ?? "";
-  return { hour: Number(part("hour")), weekday: ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"].indexOf(part("weekday")) };
+export function localTime(
+  at: number,
+  timeZone?: string,
+): { readonly hour: number; readonly weekday: number } {
+  const clock = new Intl.DateTimeFormat("en", {
+    weekday: "short",
+    hour: "numeric",
+    hourCycle: "h23",
+    ...(timeZone ? { timeZone } : {}),
+  });
+  const part = (type: string): string =>
+    clock.formatToParts(at).find((each) => each.type === type)?.value ?? "";
+  return {
+    hour: Number(part("hour")),
+    weekday: ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"].indexOf(part("weekday")),
+  };
 }
 
 /** Parses a moment in ISO 8601 to ms since 1970; NaN where it is none. */

@@ -67,7 +67,9 @@ export class Fault extends Error {
 export function unreachable(message: string, cause?: unknown): Fault {
   const isForbidden = (cause as { readonly code?: string } | undefined)?.code === "ERR_IP_BLOCKED";
   return new Fault("printer-failed", message, {
-    ...(isForbidden ? { retry: "never", trouble: "printer-forbidden" } : { retry: "later", trouble: "printer-unreachable" }),
+    ...(isForbidden
+      ? { retry: "never", trouble: "printer-forbidden" }
+      : { retry: "later", trouble: "printer-unreachable" }),
     cause,
   });
 }

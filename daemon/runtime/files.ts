@@ -54,7 +54,11 @@ export async function makeDirectory(path: string): Promise<void> {
     await make(resolve(path));
   } catch (cause) {
     const why = cause instanceof Error ? cause.message : String(cause);
-    throw new Fault("config-invalid", `The directory ${path} cannot be made (${why}). Name another with --data`, { retry: "later", cause });
+    throw new Fault(
+      "config-invalid",
+      `The directory ${path} cannot be made (${why}). Name another with --data`,
+      { retry: "later", cause },
+    );
   }
 }
 

@@ -1,6 +1,14 @@
 // Keeps the log in the data directory, so that it can be read after a restart and in the console: files of bounded size, the oldest
 // deleted. Written synchronously, a line at a time, so that a crash has told its reason; a full disk costs the line, never the box.
-import { appendFileSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { makeDirectory } from "./files.ts";

@@ -20,8 +20,17 @@ export function writtenLine(raw: string): LogFileLine | undefined {
     const at = Date.parse(String(time));
     const named = levels[Number(level)];
     if (named === undefined || !Number.isFinite(at)) return undefined;
-    const shown = Object.entries(facts).map(([name, fact]) => [name, typeof fact === "string" ? fact : JSON.stringify(fact)]);
-    return { at, level: named, part: String(room), event: String(msg ?? ""), facts: Object.fromEntries(shown) };
+    const shown = Object.entries(facts).map(([name, fact]) => [
+      name,
+      typeof fact === "string" ? fact : JSON.stringify(fact),
+    ]);
+    return {
+      at,
+      level: named,
+      part: String(room),
+      event: String(msg ?? ""),
+      facts: Object.fromEntries(shown),
+    };
   } catch {
     return undefined;
   }

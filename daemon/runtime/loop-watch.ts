@@ -24,20 +24,29 @@ const everyMs = 20;
 const startedAfterMs = 5_000;
 
 /** Starts measuring a while after the start. `last`: what ends the start, and is not counted. */
-export function watchLoop(clock: Clock, last: () => void, waited: ProcessorWait = waitedForProcessor()): LoopWatch {
-  let [longestMs, long] = [0, 0];
-  let [before, waitedBefore] = [0, 0];
+export function watchLoop(
+  clock: Clock,
+  last: () => void,
+  waited: ProcessorWait = waitedForProcessor(),
+): LoopWatch {
+  let longestMs = 0;
+  let long = 0;
+  let before = 0;
+  let waitedBefore = 0;
   const look = (): void => {
-    const [now, waitedNow] = [clock.monotonic(), waited.ms()];
+    const now = clock.monotonic();
+    const waitedNow = waited.ms();
     const late = now - before - everyMs - (waitedNow - waitedBefore);
     longestMs = Math.max(longestMs, late);
     if (late > noticedMs) long++;
-    [before, waitedBefore] = [now, waitedNow];
+    before = now;
+    waitedBefore = waitedNow;
     cancel = clock.after(everyMs, look);
   };
   let cancel = clock.after(startedAfterMs, () => {
     last();
-    [before, waitedBefore] = [clock.monotonic(), waited.ms()];
+    before = clock.monotonic();
+    waitedBefore = waited.ms();
     cancel = clock.after(everyMs, look);
   });
   return {
@@ -65,7 +74,8 @@ function waitedForProcessor(): ProcessorWait {
   }
   const bytes = Buffer.alloc(80);
   return {
-    ms: () => Number(bytes.toString("latin1", 0, readSync(file, bytes, 0, bytes.length, 0)).split(" ")[1]) / 1e6,
+    ms: () =>
+      Number(bytes.toString("latin1", 0, readSync(file, bytes, 0, bytes.length, 0)).split(" ")[1]) / 1e6,
     close: () => closeSync(file),
   };
 }

@@ -56,5 +56,6 @@ function collect(type: "major" | "minor"): void {
  */
 export function free(bytes: Uint8Array): void {
   const { buffer } = bytes;
-  if (bytes.length > 0 && buffer instanceof ArrayBuffer && buffer.byteLength === bytes.length) buffer.transfer(0);
+  if (bytes.length > 0 && buffer instanceof ArrayBuffer && buffer.byteLength === bytes.length)
+    buffer.transfer(0);
 }

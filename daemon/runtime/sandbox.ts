@@ -64,7 +64,12 @@ export const niceness = 10;
 const stackBytes = 8 * 1024 * 1024;
 
 /** Nothing of the daemon's own environment (it may hold secrets) reaches a helper. HOME nowhere: no caches, no settings files. */
-const scrubbed = { PATH: "/usr/local/bin:/usr/bin:/bin", LANG: "C.UTF-8", HOME: "/nonexistent", TMPDIR: scratchFolder };
+const scrubbed = {
+  PATH: "/usr/local/bin:/usr/bin:/bin",
+  LANG: "C.UTF-8",
+  HOME: "/nonexistent",
+  TMPDIR: scratchFolder,
+};
 
 /** The Node this process runs on, for helpers written in TypeScript. */
 export const ownNode = process.execPath;
@@ -76,7 +81,9 @@ export const ownNode = process.execPath;
 const probeTimeoutMs = 20_000;
 
 const succeeds = (command: string, args: readonly string[]): Promise<boolean> =>
-  new Promise((resolve) => execFile(command, args, { timeout: probeTimeoutMs, env: scrubbed }, (error) => resolve(error === null)));
+  new Promise((resolve) =>
+    execFile(command, args, { timeout: probeTimeoutMs, env: scrubbed }, (error) => resolve(error === null)),
+  );
 
 /** The full path of an installed program, or undefined. */
 export async function findProgram(name: string): Promise<string | undefined> {
@@ -111,14 +118,33 @@ const systemLinks = ["/bin", "/sbin", "/lib", "/lib32", "/lib64"];
 
 function bubble(bubblewrap: string, sees: readonly string[], scratchBytes = 1024 * 1024): string[] {
   const apart = ["--unshare-user-try", "--unshare-ipc", "--unshare-pid", "--unshare-net"];
-  const line = [bubblewrap, ...apart, "--die-with-parent", "--new-session", "--proc", "/proc", "--dev", "/dev"];
-  line.push("--size", String(scratchBytes), "--tmpfs", scratchFolder, "--size", String(socketBytes), "--tmpfs", "/tmp");
+  const line = [
+    bubblewrap,
+    ...apart,
+    "--die-with-parent",
+    "--new-session",
+    "--proc",
+    "/proc",
+    "--dev",
+    "/dev",
+  ];
+  line.push(
+    "--size",
+    String(scratchBytes),
+    "--tmpfs",
+    scratchFolder,
+    "--size",
+    String(socketBytes),
+    "--tmpfs",
+    "/tmp",
+  );
   for (const path of systemFiles) line.push("--ro-bind-try", path, path);
   for (const path of systemLinks) {
     const target = linkTarget(path);
     line.push(...(target === undefined ? ["--ro-bind-try", path, path] : ["--symlink", target, path]));
   }
-  for (const path of new Set(sees.flatMap((seen) => [seen, realPath(seen)]))) line.push("--ro-bind-try", path, path);
+  for (const path of new Set(sees.flatMap((seen) => [seen, realPath(seen)])))
+    line.push("--ro-bind-try", path, path);
   return [...line, "--remount-ro", "/"]; // it is in memory too, and has no limit
 }
 
@@ -150,19 +176,24 @@ export const findSandbox = (): Promise<Sandbox> => (found ??= trySandbox());
 async function trySandbox(): Promise<Sandbox> {
   const programs = ["prlimit", "setpriv", "unshare", "bwrap"].map(findProgram);
   const [prlimit, setpriv, unshare, bwrap] = await Promise.all(programs);
-  const limits = prlimit !== undefined && (await succeeds(prlimit, ["--core=0", `--stack=${stackBytes}`, "--nofile=64", "true"]));
-  const ends = setpriv !== undefined && (await succeeds(setpriv, ["--pdeathsig", "KILL", "--no-new-privs", "true"]));
+  const limits =
+    prlimit !== undefined &&
+    (await succeeds(prlimit, ["--core=0", `--stack=${stackBytes}`, "--nofile=64", "true"]));
+  const ends =
+    setpriv !== undefined && (await succeeds(setpriv, ["--pdeathsig", "KILL", "--no-new-privs", "true"]));
   // Root needs only a network namespace; other users need a user namespace first, where the kernel allows it.
   let network: readonly string[] | undefined;
   if (unshare !== undefined) {
     for (const flags of [["--net"], ["--map-current-user", "--net"]]) {
-      if (network === undefined && (await succeeds(unshare, [...flags, "true"]))) network = [unshare, ...flags];
+      if (network === undefined && (await succeeds(unshare, [...flags, "true"])))
+        network = [unshare, ...flags];
     }
   }
   let scratch: readonly string[] | undefined;
   for (const flags of [["--net"], ["--map-current-user", "--keep-caps", "--net"]]) {
     const line = unshare === undefined ? [] : [unshare, ...flags, "--mount", "/bin/sh", "-c", mountScratch];
-    if (scratch === undefined && (await succeeds(line[0] ?? "false", [...line.slice(1), "4096", "true"]))) scratch = line;
+    if (scratch === undefined && (await succeeds(line[0] ?? "false", [...line.slice(1), "4096", "true"])))
+      scratch = line;
   }
   const [bubblewrap = "", ...bubbled] = bwrap === undefined ? [] : bubble(bwrap, []);
   const files = bwrap !== undefined && (await succeeds(bubblewrap, [...bubbled, "true"]));
@@ -221,7 +252,8 @@ export function confine(
   const line: string[] = [];
   const bubbled = sandbox.bubblewrap !== undefined && !options.nested;
   const mounts = scratchBytes !== undefined && sandbox.scratch !== undefined && sandbox.setpriv !== undefined;
-  if (!options.nested && !bubbled) line.push(...(mounts ? [...sandbox.scratch, String(scratchBytes)] : (sandbox.network ?? [])));
+  if (!options.nested && !bubbled)
+    line.push(...(mounts ? [...sandbox.scratch, String(scratchBytes)] : (sandbox.network ?? [])));
   // After unshare: a new user namespace clears the parent-death signal (prctl(2), PR_SET_PDEATHSIG).
   if (sandbox.setpriv) line.push(sandbox.setpriv, "--pdeathsig", "KILL", "--no-new-privs");
   if (mounts) line.push("--inh-caps=-all", "--ambient-caps=-all"); // what mounting took, the program does not get
@@ -231,12 +263,18 @@ export function confine(
     if (limits.addressBytes !== undefined) line.push(`--as=${limits.addressBytes}`);
     if (limits.dataBytes !== undefined) line.push(`--data=${limits.dataBytes}`);
   }
-  if (sandbox.bubblewrap !== undefined && bubbled) line.push(...bubble(sandbox.bubblewrap, options.sees ?? [], scratchBytes));
+  if (sandbox.bubblewrap !== undefined && bubbled)
+    line.push(...bubble(sandbox.bubblewrap, options.sees ?? [], scratchBytes));
   return [...line, program, ...args];
 }
 
 /** Starts a helper in its own process group, with low priority, without the daemon's environment. */
-export function startConfined(sandbox: Sandbox, program: string, args: readonly string[], options: ConfinedOptions): ChildProcess {
+export function startConfined(
+  sandbox: Sandbox,
+  program: string,
+  args: readonly string[],
+  options: ConfinedOptions,
+): ChildProcess {
   const [command = program, ...rest] = confine(sandbox, program, args, options);
   const child = spawn(command, rest, { stdio: options.stdio, env: scrubbed, cwd: "/", detached: true });
   if (child.pid !== undefined) {

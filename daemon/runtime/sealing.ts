@@ -2,7 +2,8 @@
 import { createCipheriv, createDecipheriv, type KeyObject } from "node:crypto";
 import type { Random } from "./random.ts";
 
-const [nonceBytes, tagBytes] = [12, 16];
+const nonceBytes = 12;
+const tagBytes = 16;
 
 export interface Sealing {
   seal(text: string): string;
@@ -21,7 +22,9 @@ export const sealingUnder = (key: KeyObject, random: Random): Sealing => ({
   unseal(sealed) {
     const bytes = Buffer.from(sealed, "base64url");
     if (bytes.length < nonceBytes + tagBytes) return undefined;
-    const decipher = createDecipheriv("aes-256-gcm", key, bytes.subarray(0, nonceBytes), { authTagLength: tagBytes });
+    const decipher = createDecipheriv("aes-256-gcm", key, bytes.subarray(0, nonceBytes), {
+      authTagLength: tagBytes,
+    });
     const text = decipher.setAuthTag(bytes.subarray(-tagBytes)).update(bytes.subarray(nonceBytes, -tagBytes));
     try {
       return Buffer.concat([text, decipher.final()]).toString();

@@ -16,7 +16,15 @@ export interface Shutdown {
 export const stopLimitMs = 10_000;
 
 /** Creates the list of steps that stop a process, each within `limitMs`. */
-export function createShutdown({ clock, log, limitMs = stopLimitMs }: { clock: Clock; log: Log; limitMs?: number }): Shutdown {
+export function createShutdown({
+  clock,
+  log,
+  limitMs = stopLimitMs,
+}: {
+  clock: Clock;
+  log: Log;
+  limitMs?: number;
+}): Shutdown {
   const steps: { name: string; stop: () => Promise<void> | void }[] = [];
   let ending: Promise<readonly string[]> | undefined;
 

@@ -7,7 +7,8 @@ import { type Sealing, sealingUnder } from "./sealing.ts";
 
 /** A title in JSON. Quotation marks within texts are escaped there, so that no text can look like this field. */
 const openTitles = /"title":"((?:[^"\\]|\\.)+)"/g;
-const [openMark, sealedMark] = ['"title":"', '"sealedTitle":"'];
+const openMark = '"title":"';
+const sealedMark = '"sealedTitle":"';
 const sealedTitles = /"sealedTitle":"([\w-]+)"/g;
 
 export class TitleSeal {

@@ -36,10 +36,14 @@ const entities = new Map(Object.entries({ amp: "&", lt: "<", gt: ">", quot: '"',
  * undefined: the text is not one well-formed element. `lenient` is for devices and logs that write XML carelessly: a bare `&` and an unknown
  * entity stay as they are, and text after the first element is ignored.
  */
-export function readXml(document: string, { lenient = false }: { readonly lenient?: boolean } = {}): XmlElement | undefined {
+export function readXml(
+  document: string,
+  { lenient = false }: { readonly lenient?: boolean } = {},
+): XmlElement | undefined {
   // `trim` takes a byte order mark, too.
   const text = document.trim();
-  if (/<!(DOCTYPE|ENTITY)/i.test(text) || (!lenient && XMLValidator.validate(text) !== true)) return undefined;
+  if (/<!(DOCTYPE|ENTITY)/i.test(text) || (!lenient && XMLValidator.validate(text) !== true))
+    return undefined;
   try {
     const { children, text: outside } = elementOf("", {}, parser.parse(text) as ParsedNode[], lenient);
     return lenient || (children.length === 1 && outside.trim() === "") ? children[0] : undefined;
@@ -48,7 +52,12 @@ export function readXml(document: string, { lenient = false }: { readonly lenien
   }
 }
 
-function elementOf(name: string, written: Readonly<Record<string, string>>, nodes: readonly ParsedNode[], lenient: boolean): XmlElement {
+function elementOf(
+  name: string,
+  written: Readonly<Record<string, string>>,
+  nodes: readonly ParsedNode[],
+  lenient: boolean,
+): XmlElement {
   const children: XmlElement[] = [];
   let text = "";
   for (const node of nodes) {
@@ -57,7 +66,10 @@ function elementOf(name: string, written: Readonly<Record<string, string>>, node
     else if (key === "#cdata") text += String((node[key] as ParsedNode[])[0]?.["#text"] ?? "");
     else children.push(elementOf(localName(key), node[":@"] ?? {}, node[key] as ParsedNode[], lenient));
   }
-  const attributes = Object.entries(written).map(([key, value]) => [localName(key.slice(1)), decodeEntities(value, lenient)]);
+  const attributes = Object.entries(written).map(([key, value]) => [
+    localName(key.slice(1)),
+    decodeEntities(value, lenient),
+  ]);
   return { name, attributes: Object.fromEntries(attributes), text, children };
 }
 
@@ -65,12 +77,20 @@ const localName = (name: string): string => name.slice(name.indexOf(":") + 1);
 
 /** Throws at an unknown entity, unless `lenient`. */
 const decodeEntities = (text: string, lenient: boolean): string =>
-  text.replaceAll(/&(?:#x([\da-fA-F]{1,6})|#(\d{1,7})|(\w{1,32}));/g, (whole, hex?: string, decimal?: string, name?: string) => {
-    const point = hex === undefined ? Number(decimal) : Number.parseInt(hex, 16);
-    const character = name === undefined ? (point > 0 && point <= 0x10ffff ? String.fromCodePoint(point) : undefined) : entities.get(name);
-    if (character === undefined && !lenient) throw new Error(`unknown entity ${whole}`);
-    return character ?? whole;
-  });
+  text.replaceAll(
+    /&(?:#x([\da-fA-F]{1,6})|#(\d{1,7})|(\w{1,32}));/g,
+    (whole, hex?: string, decimal?: string, name?: string) => {
+      const point = hex === undefined ? Number(decimal) : Number.parseInt(hex, 16);
+      const character =
+        name === undefined
+          ? point > 0 && point <= 0x10ffff
+            ? String.fromCodePoint(point)
+            : undefined
+          : entities.get(name);
+      if (character === undefined && !lenient) throw new Error(`unknown entity ${whole}`);
+      return character ?? whole;
+    },
+  );
 
 /** All elements of that name below one, in their order. */
 export function* elementsNamed(element: XmlElement, name: string): Generator<XmlElement> {
@@ -81,4 +101,5 @@ export function* elementsNamed(element: XmlElement, name: string): Generator<Xml
 }
 
 /** First child of an element with this name. */
-export const childNamed = ({ children }: XmlElement, name: string): XmlElement | undefined => children.find((child) => child.name === name);
+export const childNamed = ({ children }: XmlElement, name: string): XmlElement | undefined =>
+  children.find((child) => child.name === name);

@@ -7,7 +7,15 @@ import type { Clock } from "../runtime/clock.ts";
 import { judgeMissingPage } from "./escl-feeder.ts";
 import { findQuirks, type ScannerQuirks } from "./escl-quirks.ts";
 import { ScanCutOff } from "./scan-cut-off.ts";
-import { jobIdOf, orderOf, readAbilities, readStatus, type ScannerAbilities, type ScannerStatus, type ScanWish } from "./escl-messages.ts";
+import {
+  jobIdOf,
+  orderOf,
+  readAbilities,
+  readStatus,
+  type ScannerAbilities,
+  type ScannerStatus,
+  type ScanWish,
+} from "./escl-messages.ts";
 
 export interface EsclParts {
   readonly clock: Clock;
@@ -20,7 +28,8 @@ export interface EsclParts {
 }
 
 /** Scanners asleep need up to 20 s; a page in colour at 300 dpi takes 10 s on the slowest. */
-const [answerMs, pageMs] = [30_000, 90_000];
+const answerMs = 30_000;
+const pageMs = 90_000;
 const busyAgainMs = 1_000;
 const mostTextBytes = 1024 * 1024;
 /** A3 in colour at 300 dpi, hardly compressed. */
@@ -55,9 +64,11 @@ interface ScanJob {
   readonly signal: AbortSignal;
 }
 
-const notMade = (why: "busy" | "jam" | "silent" | "size"): Refusal => refuse("scan-not-made", { detail: `scan-${why}` });
+const notMade = (why: "busy" | "jam" | "silent" | "size"): Refusal =>
+  refuse("scan-not-made", { detail: `scan-${why}` });
 
-const portOf = ({ protocol, port }: URL): number => (port === "" ? (protocol === "https:" ? 443 : 80) : Number(port));
+const portOf = ({ protocol, port }: URL): number =>
+  port === "" ? (protocol === "https:" ? 443 : 80) : Number(port);
 
 export class EsclScanner {
   readonly #parts: EsclParts;
@@ -81,10 +92,15 @@ export class EsclScanner {
       if (status.isJammed) return notMade("jam");
       if (status.isBusy) return notMade("busy");
       const ticket = orderOf(wish, abilities, status);
-      if (typeof ticket === "string") return ticket === "too-large" ? notMade("size") : refuse("scan-not-made");
+      if (typeof ticket === "string")
+        return ticket === "too-large" ? notMade("size") : refuse("scan-not-made");
       if (quirks.needsPortInHost) this.#host = `${this.#base.hostname}:${portOf(this.#base)}`;
       const host = quirks.needsLocalhost ? "localhost" : undefined;
-      const begun = await this.#ask(new URL("ScanJobs", this.#base), { method: "POST", body: ticket.xml, host, signal }, 0);
+      const begun = await this.#ask(
+        new URL("ScanJobs", this.#base),
+        { method: "POST", body: ticket.xml, host, signal },
+        0,
+      );
       if (begun.status === 503 || begun.status === 409) return notMade("busy");
       // Only the path counts: scanners name another host than the one that they were asked at, or half an IPv6 address.
       const path = (begun.headers.location ?? "").replace(/^(https?:)?\/\/[^/]*/i, "");
@@ -102,7 +118,10 @@ export class EsclScanner {
     const response = await this.#ask(new URL("ScannerCapabilities", this.#base), { signal }, mostTextBytes);
     const abilities = response.status === 200 ? readAbilities(response.body.toString()) : undefined;
     const status = abilities && (await this.#readStatus(signal));
-    return abilities && status && { abilities, status, quirks: findQuirks(abilities.model, response.headers.server) };
+    return (
+      abilities &&
+      status && { abilities, status, quirks: findQuirks(abilities.model, response.headers.server) }
+    );
   }
 
   async #readStatus(signal: AbortSignal): Promise<ScannerStatus | undefined> {
@@ -116,7 +135,8 @@ export class EsclScanner {
     try {
       for (let pages = 0; ; pages++) {
         const start = clock.monotonic();
-        const page = pages > 0 && !job.isFromFeeder ? await this.#endGlassScan(job) : await this.#readPage(job);
+        const page =
+          pages > 0 && !job.isFromFeeder ? await this.#endGlassScan(job) : await this.#readPage(job);
         isComplete = page === undefined;
         if (page === undefined) return;
         if (pages === maxPages) throw new ScanCutOff("limit", `the scan has more than ${maxPages} pages`);
@@ -127,7 +147,9 @@ export class EsclScanner {
     } finally {
       // Without this, the scanner would stay busy, and hold the rest for a user who left.
       if (!isComplete || !job.quirks.keepsEndedJobs)
-        await this.#ask(job.url, { method: "DELETE", signal: clock.timeout(answerMs) }, 0).catch(() => undefined);
+        await this.#ask(job.url, { method: "DELETE", signal: clock.timeout(answerMs) }, 0).catch(
+          () => undefined,
+        );
     }
   }
 
@@ -147,23 +169,40 @@ export class EsclScanner {
       const job = status?.jobs.find(({ id }) => id === jobIdOf(url.pathname));
       const verdict = judgeMissingPage({ httpStatus: response.status, status, job, tries, quirks });
       if (verdict === "end") return undefined;
-      if (verdict !== "wait") throw new ScanCutOff(verdict, `the scanner answered with HTTP status ${response.status} for a page`);
+      if (verdict !== "wait")
+        throw new ScanCutOff(verdict, `the scanner answered with HTTP status ${response.status} for a page`);
       await this.#parts.clock.sleep(busyAgainMs, signal);
     }
   }
 
   /** `maxBytes` 0: the body is not waited for. Kyocera's drop a TLS connection before they have sent that of a new job. */
-  async #ask(url: URL, { method = "GET", body, host = this.#host, signal }: EsclRequest, maxBytes: number): Promise<EsclResponse> {
+  async #ask(
+    url: URL,
+    { method = "GET", body, host = this.#host, signal }: EsclRequest,
+    maxBytes: number,
+  ): Promise<EsclResponse> {
     // The scan may have been stopped between two pages: a listener added after this would miss that.
     signal.throwIfAborted();
-    const late = AbortSignal.any([signal, this.#parts.clock.timeout(url.pathname.endsWith("/NextDocument") ? pageMs : answerMs)]);
+    const late = AbortSignal.any([
+      signal,
+      this.#parts.clock.timeout(url.pathname.endsWith("/NextDocument") ? pageMs : answerMs),
+    ]);
     const socket = await this.#connect(url, late);
     const abort = (): void => void socket.destroy(new Error("the scanner did not answer in time"));
     late.addEventListener("abort", abort, { once: true });
     try {
       const answer = await new Promise<IncomingMessage>((resolve, reject) => {
-        const headers = { host, connection: "close", ...(body === undefined ? {} : { "content-type": "text/xml" }) };
-        const request = httpRequest({ createConnection: () => socket, method, path: url.pathname.replace(/\/$/, ""), headers });
+        const headers = {
+          host,
+          connection: "close",
+          ...(body === undefined ? {} : { "content-type": "text/xml" }),
+        };
+        const request = httpRequest({
+          createConnection: () => socket,
+          method,
+          path: url.pathname.replace(/\/$/, ""),
+          headers,
+        });
         request.once("response", resolve).on("error", reject).end(body);
       });
       const chunks: Buffer[] = [];
@@ -188,7 +227,11 @@ export class EsclScanner {
     const host = hostname.replace(/^\[|\]$/g, "");
     const plain = connectPlain({ host, port, blockList: this.#parts.closed(port) });
     const socket = isSecure
-      ? connectTls({ socket: plain, ...(isIP(host) === 0 ? { servername: host } : {}), rejectUnauthorized: false })
+      ? connectTls({
+          socket: plain,
+          ...(isIP(host) === 0 ? { servername: host } : {}),
+          rejectUnauthorized: false,
+        })
       : plain;
     await new Promise<void>((resolve, reject) => {
       const abort = (): void => reject(new Error("the scanner did not answer in time"));

@@ -28,12 +28,20 @@ const maxTries = {
 } as const;
 
 /** `wait`: ask again; `end`: the scan is whole; else the reason why it is cut off. */
-export function judgeMissingPage({ httpStatus, status, job, tries, quirks }: MissingPage): "wait" | "end" | "jam" | "scanner" {
-  const waitFor = <Verdict>(limit: number, verdict: Verdict): Verdict | "wait" => (tries < limit ? "wait" : verdict);
+export function judgeMissingPage({
+  httpStatus,
+  status,
+  job,
+  tries,
+  quirks,
+}: MissingPage): "wait" | "end" | "jam" | "scanner" {
+  const waitFor = <Verdict>(limit: number, verdict: Verdict): Verdict | "wait" =>
+    tries < limit ? "wait" : verdict;
   if (status?.isJammed) return "jam";
   if (job?.state === "Aborted" || job?.state === "Canceled") return "scanner";
   if (httpStatus === 503 && job?.state !== "Completed") return waitFor(maxTries.pending, "scanner");
-  const soundsEnded = [404, 410, 503].includes(httpStatus) || (httpStatus === 409 && status?.isLoaded === false);
+  const soundsEnded =
+    [404, 410, 503].includes(httpStatus) || (httpStatus === 409 && status?.isLoaded === false);
   if (!soundsEnded || status === undefined) return waitFor(maxTries.idle, "scanner");
   if (job !== undefined && job.pagesToTransfer > 0) return waitFor(maxTries.pending, "scanner");
   if (job?.state === "Completed") return "end";

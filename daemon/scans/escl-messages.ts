@@ -65,19 +65,31 @@ function parse(text: string, name: string): XmlElement | undefined {
 
 /** All elements at this path, each step a name. */
 const at = (element: XmlElement, ...path: readonly string[]): readonly XmlElement[] =>
-  path.reduce((found, step) => found.flatMap(({ children }) => children.filter(({ name }) => name === step)), [element]);
+  path.reduce(
+    (found, step) => found.flatMap(({ children }) => children.filter(({ name }) => name === step)),
+    [element],
+  );
 
-const textAt = (element: XmlElement, ...path: readonly string[]): string | undefined => at(element, ...path)[0]?.text.trim() || undefined;
+const textAt = (element: XmlElement, ...path: readonly string[]): string | undefined =>
+  at(element, ...path)[0]?.text.trim() || undefined;
 
 const colorModes = { RGB24: "color", Grayscale8: "grey" } as const;
 /** A4, where a scanner does not say how large its glass is. */
-const [usualWidth, usualHeight] = [2480, 3508];
+const usualWidth = 2480;
+const usualHeight = 3508;
 
 function sourceOf(caps: XmlElement | undefined): ScanSource | undefined {
   if (caps === undefined) return undefined;
   const profile = ["SettingProfiles", "SettingProfile"] as const;
   const modes = at(caps, ...profile, "ColorModes", "ColorMode");
-  const discrete = at(caps, ...profile, "SupportedResolutions", "DiscreteResolutions", "DiscreteResolution", "XResolution");
+  const discrete = at(
+    caps,
+    ...profile,
+    "SupportedResolutions",
+    "DiscreteResolutions",
+    "DiscreteResolution",
+    "XResolution",
+  );
   const colors = modes.flatMap(({ text }) => colorModes[text.trim() as keyof typeof colorModes] ?? []);
   return {
     width: Number(textAt(caps, "MaxWidth") ?? usualWidth),
@@ -91,11 +103,9 @@ function sourceOf(caps: XmlElement | undefined): ScanSource | undefined {
 export function readAbilities(text: string): ScannerAbilities | undefined {
   const caps = parse(text, "ScannerCapabilities");
   if (caps === undefined) return undefined;
-  const [platen, feeder, duplex] = [
-    sourceOf(at(caps, "Platen", "PlatenInputCaps")[0]),
-    sourceOf(at(caps, "Adf", "AdfSimplexInputCaps")[0]),
-    sourceOf(at(caps, "Adf", "AdfDuplexInputCaps")[0]),
-  ];
+  const platen = sourceOf(at(caps, "Platen", "PlatenInputCaps")[0]);
+  const feeder = sourceOf(at(caps, "Adf", "AdfSimplexInputCaps")[0]);
+  const duplex = sourceOf(at(caps, "Adf", "AdfDuplexInputCaps")[0]);
   const model = textAt(caps, "MakeAndModel");
   const feederPosition = textAt(caps, "Adf", "Justification", "XImagePosition");
   return defined({ model, platen, feeder, duplex, feederPosition });
@@ -110,7 +120,9 @@ export function readStatus(text: string): ScannerStatus | undefined {
   return {
     // Testing: HP's warm up.
     isBusy: /^(Processing|Testing)$/.test(textAt(status, "State") ?? ""),
-    isJammed: /Jam|Mispick|HatchOpen|DoorOpen|MultipickDetected|InputTrayFailed|DuplexPageToo/.test(feeder ?? ""),
+    isJammed: /Jam|Mispick|HatchOpen|DoorOpen|MultipickDetected|InputTrayFailed|DuplexPageToo/.test(
+      feeder ?? "",
+    ),
     isFeeding: feeder === "ScannerAdfProcessing",
     jobs: at(status, "Jobs", "JobInfo").map((job) => ({
       id: jobIdOf(textAt(job, "JobUri") ?? ""),
@@ -145,7 +157,8 @@ const roundingSlack = 24;
 function chooseArea(size: ScanSize, { width, height }: ScanSource): Area | undefined {
   if (size === "any") return [Math.min(width, maxLength), Math.min(height, maxLength)];
   const [short, long] = paperAreas[size];
-  const fits = (across: number, down: number): boolean => across <= width + roundingSlack && down <= height + roundingSlack;
+  const fits = (across: number, down: number): boolean =>
+    across <= width + roundingSlack && down <= height + roundingSlack;
   if (fits(short, long)) return [Math.min(short, width), Math.min(long, height)];
   return fits(long, short) ? [Math.min(long, width), Math.min(short, height)] : undefined;
 }
@@ -156,17 +169,27 @@ export function orderOf(
   abilities: ScannerAbilities,
   { isLoaded }: Pick<ScannerStatus, "isLoaded">,
 ): ScanTicket | "no-source" | "too-large" {
-  const fromFeeder = (isLoaded ?? abilities.platen === undefined) ? (wish.duplex && abilities.duplex) || abilities.feeder : undefined;
+  const fromFeeder =
+    (isLoaded ?? abilities.platen === undefined)
+      ? (wish.duplex && abilities.duplex) || abilities.feeder
+      : undefined;
   const source = fromFeeder ?? abilities.platen;
   if (source === undefined) return "no-source";
   const area = chooseArea(wish.size ?? "any", source);
   if (area === undefined) return "too-large";
   const [width, height] = area;
   const position = fromFeeder && abilities.feederPosition;
-  const offset = Math.floor((source.width - width) * (position === "Center" ? 0.5 : position === "Right" ? 1 : 0));
-  const dpi = source.resolutions.toSorted((a, b) => Math.abs(a - wantedDpi) - Math.abs(b - wantedDpi))[0] ?? wantedDpi;
+  const offset = Math.floor(
+    (source.width - width) * (position === "Center" ? 0.5 : position === "Right" ? 1 : 0),
+  );
+  const dpi =
+    source.resolutions.toSorted((a, b) => Math.abs(a - wantedDpi) - Math.abs(b - wantedDpi))[0] ?? wantedDpi;
   const color =
-    wish.color === "grey" && source.colors.includes("grey") ? "Grayscale8" : source.colors.includes("color") ? "RGB24" : "Grayscale8";
+    wish.color === "grey" && source.colors.includes("grey")
+      ? "Grayscale8"
+      : source.colors.includes("color")
+        ? "RGB24"
+        : "Grayscale8";
   const isDuplex = fromFeeder !== undefined && fromFeeder === abilities.duplex;
   const xml = `<?xml version="1.0" encoding="UTF-8"?>
 <scan:ScanSettings xmlns:scan="http://schemas.hp.com/imaging/escl/2011/05/03" xmlns:pwg="http://www.pwg.org/schemas/2010/12/sm">

@@ -17,7 +17,10 @@ export interface ScannerQuirks {
 export function findQuirks(model = "", server: string | readonly string[] = ""): ScannerQuirks {
   const isSmallXerox = model === "B205" || model === "B215";
   return {
-    needsLocalhost: server === "HP_Compact_Server" || model === "HP LaserJet MFP M630" || model === "HP Color LaserJet FlowMFP M578",
+    needsLocalhost:
+      server === "HP_Compact_Server" ||
+      model === "HP LaserJet MFP M630" ||
+      model === "HP Color LaserJet FlowMFP M578",
     needsPortInHost: /^EPSON /i.test(model),
     needsPause: /^Brother /i.test(model),
     hidesLatePages: isSmallXerox || model === "WorkCentre 3345",

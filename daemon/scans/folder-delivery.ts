@@ -30,7 +30,9 @@ export interface FolderFile {
   readonly open: () => AsyncIterable<Uint8Array>;
 }
 
-export type FolderOutcome = { readonly name: string } | { readonly problem: ScanProblem; readonly told: string };
+export type FolderOutcome =
+  | { readonly name: string }
+  | { readonly problem: ScanProblem; readonly told: string };
 
 /** A server that is off is noticed sooner; this ends one that hangs in the middle. */
 const silenceMs = 60_000;
@@ -38,7 +40,11 @@ const silenceMs = 60_000;
 const mostAlike = 99;
 
 /** Answers the name of the file there. A file that is there already is never replaced: the new one is numbered. */
-export async function deliverToFolder(account: FolderAccount, file: FolderFile, clock: Clock): Promise<FolderOutcome> {
+export async function deliverToFolder(
+  account: FolderAccount,
+  file: FolderFile,
+  clock: Clock,
+): Promise<FolderOutcome> {
   const program = await findProgram("smbclient");
   if (program === undefined) return { problem: "folder-program", told: "" };
   const run = (commands: readonly string[], document?: () => AsyncIterable<Uint8Array>): Promise<string> =>
@@ -50,7 +56,8 @@ export async function deliverToFolder(account: FolderAccount, file: FolderFile, 
   if (!listedBytes(listed, partial).includes(file.bytes)) {
     const failure = failureOf(`${sent}\n${listed}`);
     // After a refused password another connection would be one more wrong try.
-    if (failure.problem === "folder-full" || failure.problem === "folder-failed") await run([`del "${partial}"`]);
+    if (failure.problem === "folder-full" || failure.problem === "folder-failed")
+      await run([`del "${partial}"`]);
     return failure;
   }
   if (file.sha256 !== undefined && (await hashThere(account, partial, clock)) !== file.sha256) {
@@ -62,7 +69,9 @@ export async function deliverToFolder(account: FolderAccount, file: FolderFile, 
     // Without -f a name that is taken is refused by the server itself.
     const renamed = await run([`rename "${partial}" "${name}"`, `ls "${name}"`]);
     if (/OBJECT_NAME_COLLISION/.test(renamed)) continue;
-    return listedBytes(renamed, name).includes(file.bytes) && !/NT_STATUS/.test(renamed) ? { name } : failureOf(renamed);
+    return listedBytes(renamed, name).includes(file.bytes) && !/NT_STATUS/.test(renamed)
+      ? { name }
+      : failureOf(renamed);
   }
   await run([`del "${partial}"`]);
   return { problem: "folder-failed", told: `${mostAlike} files are called ${file.name}` };
@@ -70,18 +79,30 @@ export async function deliverToFolder(account: FolderAccount, file: FolderFile, 
 
 async function hashThere(account: FolderAccount, name: string, clock: Clock): Promise<string> {
   const hash = createHash("sha256");
-  await inFolder({ account, commands: [`get "${name}" -`], clock, received: (piece) => void hash.update(piece) });
+  await inFolder({
+    account,
+    commands: [`get "${name}" -`],
+    clock,
+    received: (piece) => void hash.update(piece),
+  });
   return hash.digest("hex");
 }
 
 /** Says whether no such file is there any more. */
 export async function deleteFromFolder(account: FolderAccount, name: string, clock: Clock): Promise<boolean> {
   const output = await inFolder({ account, commands: [`del "${fileName(name)}"`], clock });
-  return output !== undefined && (!/NT_STATUS|no answer/.test(output) || /NO_SUCH_FILE|OBJECT_NAME_NOT_FOUND/.test(output));
+  return (
+    output !== undefined &&
+    (!/NT_STATUS|no answer/.test(output) || /NO_SUCH_FILE|OBJECT_NAME_NOT_FOUND/.test(output))
+  );
 }
 
 /** Writes a small file, also in the place of one that is there. */
-export async function replaceInFolder(account: FolderAccount, { name, text }: { name: string; text: string }, clock: Clock): Promise<void> {
+export async function replaceInFolder(
+  account: FolderAccount,
+  { name, text }: { name: string; text: string },
+  clock: Clock,
+): Promise<void> {
   const document = async function* (): AsyncGenerator<Uint8Array> {
     yield Buffer.from(text);
   };
@@ -112,9 +133,15 @@ const listedBytes = (listing: string, name: string): readonly number[] =>
 
 /** Names of NTSTATUS as smbclient prints them; the first that fits counts. */
 const failures: readonly (readonly [words: RegExp, problem: ScanProblem])[] = [
-  [/LOGON_FAILURE|WRONG_PASSWORD|NO_SUCH_USER|PASSWORD_EXPIRED|PASSWORD_MUST_CHANGE|ACCOUNT_\w+|LOGON_TYPE/, "folder-password"],
+  [
+    /LOGON_FAILURE|WRONG_PASSWORD|NO_SUCH_USER|PASSWORD_EXPIRED|PASSWORD_MUST_CHANGE|ACCOUNT_\w+|LOGON_TYPE/,
+    "folder-password",
+  ],
   [/DISK_FULL|QUOTA_EXCEEDED/, "folder-full"],
-  [/BAD_NETWORK_NAME|OBJECT_NAME_NOT_FOUND|OBJECT_PATH_NOT_FOUND|NOT_A_DIRECTORY|NO_SUCH_FILE/, "folder-missing"],
+  [
+    /BAD_NETWORK_NAME|OBJECT_NAME_NOT_FOUND|OBJECT_PATH_NOT_FOUND|NOT_A_DIRECTORY|NO_SUCH_FILE/,
+    "folder-missing",
+  ],
   [/ACCESS_DENIED|MEDIA_WRITE_PROTECTED|NETWORK_ACCESS_DENIED/, "folder-denied"],
   [
     /CONNECTION|HOST_UNREACHABLE|NETWORK_UNREACHABLE|IO_TIMEOUT|UNSUCCESSFUL|PIPE_BROKEN|NOT_FOUND|UNEXPECTED_NETWORK_ERROR|NETWORK_NAME_DELETED|USER_SESSION_DELETED|no answer/,
@@ -123,8 +150,14 @@ const failures: readonly (readonly [words: RegExp, problem: ScanProblem])[] = [
 ];
 
 function failureOf(output: string): { readonly problem: ScanProblem; readonly told: string } {
-  const told = output.split("\n").find((line) => /NT_STATUS|no answer/.test(line)) ?? output.trim().split("\n").at(-1) ?? "";
-  return { problem: failures.find(([words]) => words.test(output))?.[1] ?? "folder-failed", told: told.slice(0, 300) };
+  const told =
+    output.split("\n").find((line) => /NT_STATUS|no answer/.test(line)) ??
+    output.trim().split("\n").at(-1) ??
+    "";
+  return {
+    problem: failures.find(([words]) => words.test(output))?.[1] ?? "folder-failed",
+    told: told.slice(0, 300),
+  };
 }
 
 interface ClientRun {
@@ -138,19 +171,32 @@ interface ClientRun {
 }
 
 /** Answers everything that it printed. The password goes through a pipe: arguments and environments are read by others. */
-async function runClient({ program, account, commands, document, received, clock }: ClientRun): Promise<string> {
+async function runClient({
+  program,
+  account,
+  commands,
+  document,
+  received,
+  clock,
+}: ClientRun): Promise<string> {
   const { share, port, folder, user, password } = account;
   const options = ["client smb encrypt=desired", "client min protocol=SMB2_02", "unix charset=UTF-8"];
   const child = spawn(
     program,
     [
       share,
-      ...[`--user=${user}`, "--configfile=/dev/null", "--timeout=20", `--port=${port}`],
+      `--user=${user}`,
+      "--configfile=/dev/null",
+      "--timeout=20",
+      `--port=${port}`,
       ...options.map((option) => `--option=${option}`),
       ...(folder === "" ? [] : [`--directory=${folder.replace(/^\//, "")}`]),
       `--command=${commands.join(";")}`,
     ],
-    { stdio: ["pipe", "pipe", "pipe", "pipe"], env: { PATH: "/usr/bin:/bin", LANG: "C.UTF-8", HOME: "/nonexistent", PASSWD_FD: "3" } },
+    {
+      stdio: ["pipe", "pipe", "pipe", "pipe"],
+      env: { PATH: "/usr/bin:/bin", LANG: "C.UTF-8", HOME: "/nonexistent", PASSWD_FD: "3" },
+    },
   );
   const secret = child.stdio[3] as NodeJS.WritableStream;
   secret.on("error", () => undefined);
@@ -162,7 +208,8 @@ async function outputOf(
   child: ChildProcess,
   { clock, document, received }: Pick<ClientRun, "clock" | "document" | "received">,
 ): Promise<string> {
-  let [output, broken]: [string, unknown] = ["", undefined];
+  let output: string = "";
+  let broken: unknown;
   let stop = (): void => undefined;
   const heard = (): void => {
     stop();
@@ -193,12 +240,14 @@ async function outputOf(
       yield piece;
     }
   };
-  await pipeline(Readable.from(pieces(), { objectMode: false }), stdin).catch((error: NodeJS.ErrnoException) => {
-    // A client that gave up says why itself; a document that cannot be read is the box's own trouble.
-    if (error.code === "EPIPE" || error.code === "ERR_STREAM_PREMATURE_CLOSE") return;
-    broken = error;
-    child.kill("SIGKILL");
-  });
+  await pipeline(Readable.from(pieces(), { objectMode: false }), stdin).catch(
+    (error: NodeJS.ErrnoException) => {
+      // A client that gave up says why itself; a document that cannot be read is the box's own trouble.
+      if (error.code === "EPIPE" || error.code === "ERR_STREAM_PREMATURE_CLOSE") return;
+      broken = error;
+      child.kill("SIGKILL");
+    },
+  );
   await ended;
   stop();
   if (broken !== undefined) throw broken;

@@ -28,7 +28,9 @@ export function parsePort(argument: string): DataAddress | undefined {
   if (!/^\s*\d{1,3}(\s*,\s*\d{1,3}){5}\s*$/.test(argument)) return undefined;
   const numbers = argument.split(",").map(Number);
   const [high = 0, low = 0] = numbers.slice(4);
-  return numbers.every((number) => number < 256) ? { host: numbers.slice(0, 4).join("."), port: high * 256 + low } : undefined;
+  return numbers.every((number) => number < 256)
+    ? { host: numbers.slice(0, 4).join("."), port: high * 256 + low }
+    : undefined;
 }
 
 /** Parses the argument of EPRT: `|1|192.0.2.9|50000|`, with any character for the bar. */
@@ -114,7 +116,12 @@ export class FtpData {
   #connect(port: number): Promise<Socket | undefined> {
     const { clock, closed } = this.#parts;
     return new Promise((resolve) => {
-      const data = connect({ host: this.#clientAddress, port, localAddress: this.ownAddress, blockList: closed(port) });
+      const data = connect({
+        host: this.#clientAddress,
+        port,
+        localAddress: this.ownAddress,
+        blockList: closed(port),
+      });
       const cancel = clock.after(connectMs, () => data.destroy());
       const settle = (result: Socket | undefined): void => {
         cancel();

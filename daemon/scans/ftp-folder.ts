@@ -70,16 +70,20 @@ export class FtpFolder {
   /** Names and entries directly in a folder. */
   list(folder: string): readonly (readonly [name: string, entry: FtpEntry])[] {
     this.#forgetOld();
-    return [...this.#entries].flatMap(([path, entry]) => (posix.dirname(path) === folder ? [[posix.basename(path), entry] as const] : []));
+    return [...this.#entries].flatMap(([path, entry]) =>
+      posix.dirname(path) === folder ? [[posix.basename(path), entry] as const] : [],
+    );
   }
 
   makeFolder(path: string): void {
-    if (path !== "/" && !this.find(path)) this.#set(path, { kind: "folder", at: this.#parts.clock.now(), bytes: 0 });
+    if (path !== "/" && !this.find(path))
+      this.#set(path, { kind: "folder", at: this.#parts.clock.now(), bytes: 0 });
   }
 
   /** Scans in it stay. */
   removeFolder(path: string): void {
-    for (const [each, { kind }] of this.#entries) if (kind !== "scan" && `${each}/`.startsWith(`${path}/`)) this.#entries.delete(each);
+    for (const [each, { kind }] of this.#entries)
+      if (kind !== "scan" && `${each}/`.startsWith(`${path}/`)) this.#entries.delete(each);
   }
 
   /** A scan that is no longer provisional stays its owner's. */
@@ -106,10 +110,15 @@ export class FtpFolder {
   }
 
   /** Stores a file, or with `isAppended` extends one. Where `data` throws amid a scan, what came is kept; else this throws, too. */
-  async store(path: string, data: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, isAppended: boolean): Promise<StoreOutcome> {
+  async store(
+    path: string,
+    data: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+    isAppended: boolean,
+  ): Promise<StoreOutcome> {
     const before = this.find(path);
     const earlier = before?.kind === "scan" ? this.#parts.scans.provisional(before.id) : undefined;
-    if (isAppended && before?.kind === "scan") return earlier ? this.#extend(path, earlier, data) : "too-late";
+    if (isAppended && before?.kind === "scan")
+      return earlier ? this.#extend(path, earlier, data) : "too-late";
     const start = isAppended && before?.kind === "service-file" ? [before.content] : [];
     const stored = await this.#storeNew(path, concatenate(start, data));
     if (stored === undefined) return "stored";
@@ -120,11 +129,20 @@ export class FtpFolder {
   }
 
   /** Sealed documents do not grow: the earlier part and the new one become a new scan. */
-  async #extend(path: string, earlier: Scan, data: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<StoreOutcome> {
+  async #extend(
+    path: string,
+    earlier: Scan,
+    data: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  ): Promise<StoreOutcome> {
     const { scans } = this.#parts;
     this.#cancelTimer(earlier.id);
     try {
-      const extended = await this.#takeScan(path, concatenate(scans.read(earlier.id), data), earlier.near ?? [], earlier.owner);
+      const extended = await this.#takeScan(
+        path,
+        concatenate(scans.read(earlier.id), data),
+        earlier.near ?? [],
+        earlier.owner,
+      );
       if (isRefusal(extended)) return extended;
       await this.#discard(earlier.id);
       return "stored";
@@ -140,7 +158,8 @@ export class FtpFolder {
     let content: Buffer = Buffer.alloc(0);
     for (let next = await data.next(); !next.done; next = await data.next()) {
       content = Buffer.concat([content, next.value]);
-      if (content.length > maxServiceFileBytes || startsLikeScan(content)) return this.#takeScan(path, concatenate([content], data), near);
+      if (content.length > maxServiceFileBytes || startsLikeScan(content))
+        return this.#takeScan(path, concatenate([content], data), near);
     }
     if (isSmallScan(path, content)) return this.#takeScan(path, concatenate([content], []), near);
     log.info("a scanner's test or lock file is not kept", { scanner: this.#scanner, bytes: content.length });
@@ -148,10 +167,22 @@ export class FtpFolder {
     return undefined;
   }
 
-  async #takeScan(path: string, document: AsyncIterable<Uint8Array>, near: readonly UserId[], owner?: UserId): Promise<Scan | Refusal> {
+  async #takeScan(
+    path: string,
+    document: AsyncIterable<Uint8Array>,
+    near: readonly UserId[],
+    owner?: UserId,
+  ): Promise<Scan | Refusal> {
     const { scans, clock } = this.#parts;
     const name = scanNameOf(path);
-    const scan = await scans.take({ scanner: this.#scanner, name, document, near, isProvisional: true, ...defined({ owner }) });
+    const scan = await scans.take({
+      scanner: this.#scanner,
+      name,
+      document,
+      near,
+      isProvisional: true,
+      ...defined({ owner }),
+    });
     if (isRefusal(scan)) return scan;
     this.#set(path, { kind: "scan", at: clock.now(), bytes: scan.bytes, id: scan.id });
     this.#confirmLater(scan.id, path);
@@ -163,7 +194,13 @@ export class FtpFolder {
     this.#cancelTimer(id);
     const scan = scans.provisional(id);
     if (!scan) return;
-    const kind = scan.isCut ? "cut" : isTemporary(path) ? "temporary" : hasEndMark(scan.format) ? "whole" : "openEnded";
+    const kind = scan.isCut
+      ? "cut"
+      : isTemporary(path)
+        ? "temporary"
+        : hasEndMark(scan.format)
+          ? "whole"
+          : "openEnded";
     const confirm = (): void => {
       this.#timers.delete(id);
       void scans.confirm(id);
@@ -209,6 +246,8 @@ export class FtpFolder {
   }
 }
 
-async function* concatenate(...parts: readonly (AsyncIterable<Uint8Array> | Iterable<Uint8Array>)[]): AsyncGenerator<Uint8Array> {
+async function* concatenate(
+  ...parts: readonly (AsyncIterable<Uint8Array> | Iterable<Uint8Array>)[]
+): AsyncGenerator<Uint8Array> {
   for (const part of parts) yield* part;
 }

@@ -15,7 +15,10 @@ export interface FtpListener {
 
 const maxClients = 40;
 
-export async function startFtpListener({ host, port }: Listen, parts: FtpListenerParts): Promise<FtpListener> {
+export async function startFtpListener(
+  { host, port }: Listen,
+  parts: FtpListenerParts,
+): Promise<FtpListener> {
   const sessions = new Set<FtpSession>();
   const folders = new Map<ScannerName, FtpFolder>();
   const folderOf = (scanner: ScannerName): FtpFolder => {

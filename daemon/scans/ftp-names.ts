@@ -16,16 +16,20 @@ const temporaryEnding = /(\.(te?mp|part|partial|filepart|upload)|~)$/i;
 export const decodeArgument = (argument: string): string => decodeClientText(Buffer.from(argument, "latin1"));
 
 /** The absolute path that `argument` names in `folder`. Copiers write backslashes, too. */
-export const resolvePath = (folder: string, argument: string): string => posix.resolve("/", folder, argument.replaceAll("\\", "/"));
+export const resolvePath = (folder: string, argument: string): string =>
+  posix.resolve("/", folder, argument.replaceAll("\\", "/"));
 
 /** Says whether a file is still to be renamed, by its name. */
-export const isTemporary = (path: string): boolean => temporaryEnding.test(path) || /^[.~]/.test(posix.basename(path));
+export const isTemporary = (path: string): boolean =>
+  temporaryEnding.test(path) || /^[.~]/.test(posix.basename(path));
 
 /** The name of the scan that was stored at a path. */
-export const scanNameOf = (path: string): string => decodeArgument(posix.basename(path)).replace(temporaryEnding, "");
+export const scanNameOf = (path: string): string =>
+  decodeArgument(posix.basename(path)).replace(temporaryEnding, "");
 
 /** Says whether a copier would take a folder of this name for another machine's lock, or for a document that is in its way. */
-export const mustBeCreated = (path: string): boolean => /(^|\.)(lck|lock)$|\.(pdf|tiff?|jpe?g|xps|xsm)$/i.test(posix.basename(path));
+export const mustBeCreated = (path: string): boolean =>
+  /(^|\.)(lck|lock)$|\.(pdf|tiff?|jpe?g|xps|xsm)$/i.test(posix.basename(path));
 
 /** Says whether a file begins as a scan does. */
 export function startsLikeScan(start: Buffer): boolean {
@@ -37,11 +41,19 @@ export function startsLikeScan(start: Buffer): boolean {
 export function isSmallScan(path: string, content: Buffer): boolean {
   if (startsLikeScan(content)) return true;
   const name = posix.basename(path);
-  return content.length >= minTextScanBytes && /\.(txt|rtf|csv)$/i.test(name) && !/(?<![a-z])(test|lock|check)/i.test(name);
+  return (
+    content.length >= minTextScanBytes &&
+    /\.(txt|rtf|csv)$/i.test(name) &&
+    !/(?<![a-z])(test|lock|check)/i.test(name)
+  );
 }
 
 /** Says whether a name matches a pattern in which `*` stands for any characters. */
 export function matchesPattern(name: string, pattern: string): boolean {
   const parts = pattern.split("*");
-  return name.startsWith(parts[0] ?? "") && name.endsWith(parts.at(-1) ?? "") && parts.every((part) => name.includes(part));
+  return (
+    name.startsWith(parts[0] ?? "") &&
+    name.endsWith(parts.at(-1) ?? "") &&
+    parts.every((part) => name.includes(part))
+  );
 }

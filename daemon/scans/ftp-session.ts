@@ -3,7 +3,14 @@
 import { isIPv4, type Socket } from "node:net";
 import type { ScannerName } from "../domain/ids.ts";
 import type { Log } from "../runtime/log.ts";
-import { bareAddress, type DataAddress, FtpData, type FtpDataParts, parseExtendedPort, parsePort } from "./ftp-data.ts";
+import {
+  bareAddress,
+  type DataAddress,
+  FtpData,
+  type FtpDataParts,
+  parseExtendedPort,
+  parsePort,
+} from "./ftp-data.ts";
 import type { FtpEntry, FtpFolder, StoreOutcome } from "./ftp-folder.ts";
 import { writeListing, writeTime } from "./ftp-listing.ts";
 import { decodeArgument, mustBeCreated, resolvePath } from "./ftp-names.ts";
@@ -49,7 +56,13 @@ const fixedReplies: Readonly<Record<string, Reply>> = {
 const features = ["EPRT", "EPSV", "MDTM", "REST STREAM", "SIZE", "UTF8"];
 
 /** Older names of the commands for folders (RFC 775). */
-const aliases: Readonly<Record<string, string>> = { XCWD: "CWD", XCUP: "CDUP", XMKD: "MKD", XRMD: "RMD", XPWD: "PWD" };
+const aliases: Readonly<Record<string, string>> = {
+  XCWD: "CWD",
+  XCUP: "CDUP",
+  XMKD: "MKD",
+  XRMD: "RMD",
+  XPWD: "PWD",
+};
 
 export class FtpSession {
   /** Resolves when the connection has closed and its last command is done. */
@@ -104,7 +117,8 @@ export class FtpSession {
 
   #reply([code, text]: Reply): void {
     if (this.#socket.writableLength > maxUnreadBytes) this.abort();
-    if (this.#socket.writable) this.#socket.write(`${code}${text.includes("\n") ? "-" : " "}${text}\r\n`, "latin1");
+    if (this.#socket.writable)
+      this.#socket.write(`${code}${text.includes("\n") ? "-" : " "}${text}\r\n`, "latin1");
   }
 
   #receive(text: string): void {
@@ -117,7 +131,8 @@ export class FtpSession {
     if (isTooLong || this.#waitingCommands > maxWaitingCommands) return this.abort();
     for (const line of lines) {
       // Telnet signs may come before ABOR.
-      const [, word = "", argument = ""] = /^[^A-Za-z]*([A-Za-z]+) ?(.*)$/.exec(line.replace(/[\0\r]/g, "")) ?? [];
+      const [, word = "", argument = ""] =
+        /^[^A-Za-z]*([A-Za-z]+) ?(.*)$/.exec(line.replace(/[\0\r]/g, "")) ?? [];
       const verb = word.toUpperCase();
       if (verb === "ABOR") this.#transfer?.destroy();
       this.#lastCommand = this.#lastCommand.then(() => this.#answer(aliases[verb] ?? verb, argument));
@@ -138,7 +153,8 @@ export class FtpSession {
 
   #execute(verb: string, argument: string): Reply | Promise<Reply> {
     if (verb === "QUIT") return [221, "Goodbye"];
-    if (verb === "FEAT") return [211, `Features\r\n${features.map((feature) => ` ${feature}\r\n`).join("")}211 End`];
+    if (verb === "FEAT")
+      return [211, `Features\r\n${features.map((feature) => ` ${feature}\r\n`).join("")}211 End`];
     if (verb === "PASS") return this.#signIn(decodeArgument(argument));
     if (verb === "USER") {
       this.#user = decodeArgument(argument).trim();
@@ -211,7 +227,8 @@ export class FtpSession {
   /** Any folder that a scanner was told to use is there. */
   #enter(path: string, folder: FtpFolder): Reply {
     const entry = folder.find(path);
-    if (path.length > maxLineBytes || (entry ? entry.kind !== "folder" : mustBeCreated(path))) return [550, "No such folder"];
+    if (path.length > maxLineBytes || (entry ? entry.kind !== "folder" : mustBeCreated(path)))
+      return [550, "No such folder"];
     this.#currentPath = path;
     return [250, "Here"];
   }
@@ -232,14 +249,19 @@ export class FtpSession {
 
   #prepareActive(address: DataAddress | undefined): Reply {
     if (address === undefined) return [501, "That is no address"];
-    return this.#data.prepareActive(address) ? [200, "Yes"] : [504, "Only to your own address, and a port from 1024 on"];
+    return this.#data.prepareActive(address)
+      ? [200, "Yes"]
+      : [504, "Only to your own address, and a port from 1024 on"];
   }
 
   async #preparePassive(isExtended: boolean): Promise<Reply> {
     const port = await this.#data.preparePassive();
     if (port === undefined) return [425, "No port is free"];
     if (isExtended) return [229, `Entering Extended Passive Mode (|||${port}|)`];
-    return [227, `Entering Passive Mode (${[...this.#data.ownAddress.split("."), port >> 8, port & 255].join(",")})`];
+    return [
+      227,
+      `Entering Passive Mode (${[...this.#data.ownAddress.split("."), port >> 8, port & 255].join(",")})`,
+    ];
   }
 
   /** Opens the data connection, and has `use` carry out the transfer. */
@@ -262,7 +284,9 @@ export class FtpSession {
 
   #send(content: Buffer): Promise<Reply> {
     return this.#runTransfer(async (data) => {
-      const isSent = await new Promise<boolean>((resolve) => data.end(content, (error?: Error) => resolve(!error)));
+      const isSent = await new Promise<boolean>((resolve) =>
+        data.end(content, (error?: Error) => resolve(!error)),
+      );
       return isSent ? [226, "Sent"] : transferBroken;
     });
   }
@@ -272,7 +296,8 @@ export class FtpSession {
     this.#restartAt = 0;
     const entry = folder.find(path);
     if (path === "/" || entry?.kind === "folder") return [553, "That is a folder"];
-    if (offset !== 0 && offset !== entry?.bytes) return [554, "Resume at the file's end, or send it from its beginning"];
+    if (offset !== 0 && offset !== entry?.bytes)
+      return [554, "Resume at the file's end, or send it from its beginning"];
     return this.#runTransfer(async (data) => {
       let isBroken = false;
       const pieces = async function* (): AsyncGenerator<Uint8Array> {
@@ -298,5 +323,7 @@ const quotePath = (path: string): string => `"${path.replaceAll('"', '""')}"`;
 
 function replyToStore(outcome: StoreOutcome): Reply {
   if (outcome === "stored") return [226, "Taken"];
-  return outcome === "too-late" ? [550, "That scan has been handed over; send a new file"] : [552, "There is no room for this document"];
+  return outcome === "too-late"
+    ? [550, "That scan has been handed over; send a new file"]
+    : [552, "There is no room for this document"];
 }

@@ -12,7 +12,9 @@ import type { Log } from "../runtime/log.ts";
 import type { Scan } from "./scan-store.ts";
 import { type Scans, unknownScan } from "./scans.ts";
 
-export type ScanAct = { readonly act: "claim" | "keep" | "remove" } | { readonly act: "send"; readonly to: ScanTarget };
+export type ScanAct =
+  | { readonly act: "claim" | "keep" | "remove" }
+  | { readonly act: "send"; readonly to: ScanTarget };
 
 export interface ScansOfPerson {
   readonly scans: readonly Scan[];
@@ -37,7 +39,9 @@ export interface PersonalScansParts {
 
 type PeerCall = Parameters<Parameters<DocumentPeers["serve"]>[1]>[0];
 
-const [listPath, actPath, documentPath] = ["scans", "scan-act", "scan-document"] as const;
+const listPath = "scans";
+const actPath = "scan-act";
+const documentPath = "scan-document";
 /** A page waits for the slowest box no longer than this. */
 const patienceMs = 2_000;
 
@@ -46,7 +50,9 @@ export class PersonalScans {
 
   constructor(parts: PersonalScansParts) {
     this.#parts = parts;
-    parts.others?.peers.serve(listPath, async (call) => ({ body: this.#listHere((await this.#asked(call)).user) }));
+    parts.others?.peers.serve(listPath, async (call) => ({
+      body: this.#listHere((await this.#asked(call)).user),
+    }));
     parts.others?.peers.serve(actPath, async (call) => {
       const { user, scan, act } = await this.#asked(call);
       return { body: act ? await this.#actHere(user, scan, act) : unknownScan(scan) };
@@ -64,13 +70,21 @@ export class PersonalScans {
    * Finds the user for whom another box asks. An observer's disk can be stolen, so an observer must show the user's browser, in a session
    * that a voter opened; without it, the request is for no user.
    */
-  async #asked({ node, query, body }: PeerCall): Promise<{ readonly user: UserId; readonly scan: ScanId; readonly act?: ScanAct }> {
+  async #asked({
+    node,
+    query,
+    body,
+  }: PeerCall): Promise<{ readonly user: UserId; readonly scan: ScanId; readonly act?: ScanAct }> {
     const { accounting, clock } = this.#parts;
-    const { shown, act } = JSON.parse(await textOf(body)) as { readonly shown: string; readonly act?: ScanAct };
+    const { shown, act } = JSON.parse(await textOf(body)) as {
+      readonly shown: string;
+      readonly act?: ScanAct;
+    };
     const asked = { scan: query.get("scan") as ScanId, ...defined({ act }) };
     const user = query.get("user") as UserId;
     if (accounting.ask({ name: "box", id: node as BoxId })?.role !== "observer") return { user, ...asked };
-    const [person, session] = [accounting.ask({ name: "user", id: user }), accounting.ask({ name: "session", id: tokenHash(shown) })];
+    const person = accounting.ask({ name: "user", id: user });
+    const session = accounting.ask({ name: "session", id: tokenHash(shown) });
     const isShown =
       person !== undefined &&
       session?.user === user &&
@@ -85,14 +99,17 @@ export class PersonalScans {
   async list(user: UserId, shown = ""): Promise<ScansOfPerson> {
     const answers = await Promise.all(
       this.#boxes().map((box) =>
-        this.#ask<ScansOfPerson>(box, listPath, { user }, { shown }).catch((error: unknown): ScansOfPerson => {
-          this.#parts.log.warn("a box did not tell its scans", { box, error });
-          return { scans: [], unclaimed: [] };
-        }),
+        this.#ask<ScansOfPerson>(box, listPath, { user }, { shown }).catch(
+          (error: unknown): ScansOfPerson => {
+            this.#parts.log.warn("a box did not tell its scans", { box, error });
+            return { scans: [], unclaimed: [] };
+          },
+        ),
       ),
     );
     const all = [this.#listHere(user), ...answers];
-    const merged = (which: keyof ScansOfPerson): readonly Scan[] => all.flatMap((each) => each[which]).sort((a, b) => b.at - a.at);
+    const merged = (which: keyof ScansOfPerson): readonly Scan[] =>
+      all.flatMap((each) => each[which]).sort((a, b) => b.at - a.at);
     return { scans: merged("scans"), unclaimed: merged("unclaimed") };
   }
 
@@ -100,7 +117,9 @@ export class PersonalScans {
     const here = await this.#actHere(user, id, act);
     if (!isRefusal(here) || here.refused !== "no-such-thing") return here;
     for (const box of this.#boxes()) {
-      const there = await this.#ask<Scan | Refusal>(box, actPath, { user, scan: id }, { shown, act }).catch(() => here);
+      const there = await this.#ask<Scan | Refusal>(box, actPath, { user, scan: id }, { shown, act }).catch(
+        () => here,
+      );
       if (!isRefusal(there) || there.refused !== "no-such-thing") return there;
     }
     return here;
@@ -138,16 +157,21 @@ export class PersonalScans {
     return JSON.parse(await textOf(answer?.body ?? (async function* () {})())) as T;
   }
 
-  #own = (user: UserId, id: ScanId): Scan | undefined => this.#parts.scans.of(user).find((scan) => scan.id === id);
+  #own = (user: UserId, id: ScanId): Scan | undefined =>
+    this.#parts.scans.of(user).find((scan) => scan.id === id);
 
   #listHere(user: UserId): ScansOfPerson {
     const { scans } = this.#parts;
-    return { scans: scans.of(user).filter(({ leavingSince }) => leavingSince === undefined), unclaimed: scans.claimable(user) };
+    return {
+      scans: scans.of(user).filter(({ leavingSince }) => leavingSince === undefined),
+      unclaimed: scans.claimable(user),
+    };
   }
 
   async #actHere(user: UserId, id: ScanId, asked: ScanAct): Promise<Scan | Refusal> {
     const { scans } = this.#parts;
-    if (asked.act === "claim") return scans.claimable(user).some((scan) => scan.id === id) ? scans.assign(id, user) : unknownScan(id);
+    if (asked.act === "claim")
+      return scans.claimable(user).some((scan) => scan.id === id) ? scans.assign(id, user) : unknownScan(id);
     const scan = this.#own(user, id);
     if (!scan) return unknownScan(id);
     if (asked.act === "send") return scans.send(id, asked.to);

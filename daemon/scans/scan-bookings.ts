@@ -43,15 +43,29 @@ export class ScanBookings {
 
   async #book(): Promise<void> {
     const { store, accounting, box, nextNumber, title, log } = this.#parts;
-    for (const { id, scanner, owner: user, pages = 0, faxTo, problem, isFromTerminal = false } of store.unbooked()) {
+    for (const {
+      id,
+      scanner,
+      owner: user,
+      pages = 0,
+      faxTo,
+      problem,
+      isFromTerminal = false,
+    } of store.unbooked()) {
       if (user === undefined) continue;
       if (!countsScans(accounting, scanner, isFromTerminal)) {
         const service = faxTo === undefined ? ("scan" as const) : ("fax" as const);
         const booked = await accounting
           .propose({
-            ...{ name: "book-copies" as const, by: { kind: "box" as const, name: box }, copier: scanner as string as CopierName, user },
+            name: "book-copies" as const,
+            by: { kind: "box" as const, name: box },
+            copier: scanner as string as CopierName,
+            user,
             // The id of the scan: told twice, it is booked once.
-            ...{ job: id as string as JobId, number: await nextNumber(), service, title: title(service) },
+            job: id as string as JobId,
+            number: await nextNumber(),
+            service,
+            title: title(service),
             ...defined({
               isInternetFax: service === "fax" || undefined,
               review: problem === "right-missing" ? ("copied-without-right" as const) : undefined,

@@ -23,6 +23,9 @@ export function deliveredName({ name, isCut }: Pick<Scan, "name" | "isCut">, lan
 }
 
 /** The warning for the owner of a scan; undefined where it is whole. */
-export function describeCut({ isCut, cutReason }: Pick<Scan, "isCut" | "cutReason">, language: Language): string | undefined {
+export function describeCut(
+  { isCut, cutReason }: Pick<Scan, "isCut" | "cutReason">,
+  language: Language,
+): string | undefined {
   return isCut && say(language, cutReason ? `scan.cut.${cutReason}` : "portal.scans.cut");
 }

@@ -36,7 +36,12 @@ const longPausesMs: Readonly<Partial<Record<ScanProblem, number>>> = {
   "folder-off": 60 * secondMs,
 };
 /** Failures of the server, not of one person's folder. */
-const ofServer: ReadonlySet<ScanProblem> = new Set<ScanProblem>(["folder-away", "folder-password", "folder-full", "folder-program"]);
+const ofServer: ReadonlySet<ScanProblem> = new Set<ScanProblem>([
+  "folder-away",
+  "folder-password",
+  "folder-full",
+  "folder-program",
+]);
 
 type Failure = { readonly problem: ScanProblem; readonly told: string };
 
@@ -45,7 +50,9 @@ export class ScanDeliveries {
   readonly #task: ScheduledTask;
   readonly #running = new Map<ScanId, Promise<void>>();
   /** The file server failed: no scan is sent there before `until`, unless its settings change. */
-  #halt: { readonly until: number; readonly problem: ScanProblem; readonly version: number | undefined } | undefined;
+  #halt:
+    | { readonly until: number; readonly problem: ScanProblem; readonly version: number | undefined }
+    | undefined;
 
   constructor(parts: ScanDeliveriesParts) {
     this.#parts = parts;
@@ -65,7 +72,9 @@ export class ScanDeliveries {
   async trial(user: User, folder: ScanFolder): Promise<FolderOutcome> {
     const text = Buffer.from(`${say(this.#parts.language(), "scan.trial.text")}\n`);
     const outcome = await this.#toFolder(folder, user, {
-      ...{ name: say(this.#parts.language(), "scan.trial.name"), id: "trial", bytes: text.length },
+      name: say(this.#parts.language(), "scan.trial.name"),
+      id: "trial",
+      bytes: text.length,
       open: async function* () {
         yield text;
       },
@@ -78,7 +87,9 @@ export class ScanDeliveries {
     const now = this.#parts.clock.now();
     const due = this.#parts.store
       .list()
-      .filter(({ id, arrived, leavingSince }) => !arrived && leavingSince === undefined && !this.#running.has(id))
+      .filter(
+        ({ id, arrived, leavingSince }) => !arrived && leavingSince === undefined && !this.#running.has(id),
+      )
       .filter(({ nextAt }) => nextAt !== undefined && nextAt <= now)
       .toReversed();
     for (const scan of due) {
@@ -86,9 +97,14 @@ export class ScanDeliveries {
       if (scan.to === "folder" && this.#isHalted()) continue;
       const run = this.#deliver(scan)
         .catch((error: unknown) =>
-          this.#failed(scan, { problem: `${scan.to === "folder" ? "folder" : "mail"}-failed`, told: String(error) }),
+          this.#failed(scan, {
+            problem: `${scan.to === "folder" ? "folder" : "mail"}-failed`,
+            told: String(error),
+          }),
         )
-        .catch((error: unknown) => this.#parts.log.error("a scan was not delivered", { error, scan: scan.id }))
+        .catch((error: unknown) =>
+          this.#parts.log.error("a scan was not delivered", { error, scan: scan.id }),
+        )
         .finally(() => {
           this.#running.delete(scan.id);
           this.soon();
@@ -100,7 +116,9 @@ export class ScanDeliveries {
   #isHalted(): boolean {
     const { accounting, clock } = this.#parts;
     return (
-      this.#halt !== undefined && this.#halt.until > clock.now() && this.#halt.version === accounting.ask({ name: "scanning" }).version
+      this.#halt !== undefined &&
+      this.#halt.until > clock.now() &&
+      this.#halt.version === accounting.ask({ name: "scanning" }).version
     );
   }
 
@@ -120,12 +138,14 @@ export class ScanDeliveries {
     const pause = longPausesMs[problem] ?? pausesMs[Math.min(tries, pausesMs.length - 1)] ?? 0;
     const until = clock.now() + pause;
     log.warn("a scan was not delivered", { scan: id, problem, told });
-    if (ofServer.has(problem)) this.#halt = { until, problem, version: accounting.ask({ name: "scanning" }).version };
+    if (ofServer.has(problem))
+      this.#halt = { until, problem, version: accounting.ask({ name: "scanning" }).version };
     await store.change(id, { problem, tries: tries + 1, nextAt: isLasting(problem) ? undefined : until });
     // Scans that wait for the same server have the same reason.
     if (!ofServer.has(problem)) return;
     for (const other of store.list())
-      if (other.to === to && other.nextAt !== undefined && other.problem !== problem) await store.change(other.id, { problem });
+      if (other.to === to && other.nextAt !== undefined && other.problem !== problem)
+        await store.change(other.id, { problem });
   }
 
   #languageOf({ language }: User): Language {
@@ -136,14 +156,20 @@ export class ScanDeliveries {
     const { folder } = this.#parts.accounting.ask({ name: "scanning" });
     if (!folder) return { problem: "folder-off", told: "" };
     const name = deliveredName(scan, this.#languageOf(user));
-    return this.#toFolder(folder, user, { name, id: scan.id, bytes: scan.bytes, open: () => this.#parts.store.read(scan.id) });
+    return this.#toFolder(folder, user, {
+      name,
+      id: scan.id,
+      bytes: scan.bytes,
+      open: () => this.#parts.store.read(scan.id),
+    });
   }
 
   async #toFolder(folder: ScanFolder, { login }: User, file: FolderFile): Promise<FolderOutcome> {
     const place = folderOf(folder, login);
     if (!place) return { problem: "folder-login", told: "" };
     const password = folder.secret === undefined ? "" : this.#parts.secrets.unseal(folder.secret);
-    if (password === undefined) return { problem: "folder-password", told: "the kept password cannot be opened" };
+    if (password === undefined)
+      return { problem: "folder-password", told: "the kept password cannot be opened" };
     return deliverToFolder({ ...place, user: folder.user, password }, file, this.#parts.clock);
   }
 
@@ -153,17 +179,23 @@ export class ScanDeliveries {
     const faxTo = scan.to === "fax" ? scan.faxTo : undefined;
     const to = faxTo ?? user.email;
     if (!to) return { problem: "mail-missing", told: "" };
-    if (scan.bytes > accounting.ask({ name: "scanning" }).mailBytes) return { problem: "mail-large", told: "" };
+    if (scan.bytes > accounting.ask({ name: "scanning" }).mailBytes)
+      return { problem: "mail-large", told: "" };
     const pieces: Uint8Array[] = [];
     for await (const piece of store.read(scan.id)) pieces.push(piece);
     const language = this.#languageOf(user);
     const name = deliveredName(scan, language);
-    const text = [say(language, "scan.mail.text"), describeCut(scan, language)].filter((line) => line !== undefined).join("\n\n");
+    const text = [say(language, "scan.mail.text"), describeCut(scan, language)]
+      .filter((line) => line !== undefined)
+      .join("\n\n");
     // A fax machine would print a text, or refuse it: a fax is its TIFF alone.
     const texts = faxTo === undefined ? { text } : { text: "", html: "" };
     // Without the mailer's queue, which keeps its mail in clear: the scan waits here, sealed.
     const failure = await mailer.attempt({
-      ...{ to, language, subject: name, ...texts },
+      to,
+      language,
+      subject: name,
+      ...texts,
       attachments: [{ name, type: scan.format, data: Buffer.concat(pieces).toString("base64") }],
     });
     if (!failure) return { name: to };

@@ -28,25 +28,30 @@ function moveHeightToHeader(jpeg: Buffer): void {
   if (linesAt < 0) return;
   for (let at = 2; at + 10 < linesAt; at += 2 + jpeg.readUInt16BE(at + 2)) {
     const marker = jpeg[at + 1] ?? 0;
-    if (marker >= 0xc0 && marker <= 0xc2) return void jpeg.writeUInt16BE(jpeg.readUInt16BE(linesAt + numberOfLines.length), at + 5);
+    if (marker >= 0xc0 && marker <= 0xc2)
+      return void jpeg.writeUInt16BE(jpeg.readUInt16BE(linesAt + numberOfLines.length), at + 5);
   }
 }
 
 function pageOf(bytes: Uint8Array): PicturePage {
   const jpeg = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-  if (jpeg.lastIndexOf(endOfImage) <= jpeg.lastIndexOf(startOfScan)) throw new Error("a scanned page has no end");
+  if (jpeg.lastIndexOf(endOfImage) <= jpeg.lastIndexOf(startOfScan))
+    throw new Error("a scanned page has no end");
   moveHeightToHeader(jpeg);
   const picture = jpegPicture(jpeg);
   if (!picture) throw new Error("a scanned page is no JPEG");
   const { width, height, stream, orientation = 1 } = picture;
   const scale = inch / dpiOf(jpeg);
-  const [wide, high] = [width * scale, height * scale];
+  const wide = width * scale;
+  const high = height * scale;
   const about = `/Type/XObject/Subtype/Image/Width ${width}/Height ${height}/BitsPerComponent 8${stream.about}`;
   return {
     picture: { about, bytes: stream.bytes },
     width: wide,
     height: high,
-    ...(orientation === 1 ? {} : { matrix: placement(orientation, { left: 0, bottom: 0, width: wide, height: high }) }),
+    ...(orientation === 1
+      ? {}
+      : { matrix: placement(orientation, { left: 0, bottom: 0, width: wide, height: high }) }),
   };
 }
 
@@ -63,7 +68,10 @@ export interface ScanPdfOptions {
 const pageOverheadBytes = 1024;
 
 /** Writes the PDF. Where the pages break off, or there is no room for the next one, those that came are a whole PDF. */
-export async function* scanPdf(pages: AsyncIterable<Uint8Array>, options: ScanPdfOptions): AsyncGenerator<Uint8Array> {
+export async function* scanPdf(
+  pages: AsyncIterable<Uint8Array>,
+  options: ScanPdfOptions,
+): AsyncGenerator<Uint8Array> {
   const iterator = pages[Symbol.asyncIterator]();
   try {
     yield* writePages(iterator, options);
@@ -73,7 +81,10 @@ export async function* scanPdf(pages: AsyncIterable<Uint8Array>, options: ScanPd
   }
 }
 
-async function* writePages(pages: AsyncIterator<Uint8Array>, { counted, broken, hasRoom }: ScanPdfOptions): AsyncGenerator<Uint8Array> {
+async function* writePages(
+  pages: AsyncIterator<Uint8Array>,
+  { counted, broken, hasRoom }: ScanPdfOptions,
+): AsyncGenerator<Uint8Array> {
   let pictureBytes = 0;
   let overheadBytes = pageOverheadBytes;
   let writtenBytes = 0;
@@ -85,7 +96,8 @@ async function* writePages(pages: AsyncIterator<Uint8Array>, { counted, broken, 
       pictureBytes += next.value.length;
       overheadBytes += pageOverheadBytes;
       const totalBytes = pictureBytes + overheadBytes;
-      if (!(await hasRoom(totalBytes, totalBytes - writtenBytes))) throw new ScanCutOff("limit", "there is no room for another page");
+      if (!(await hasRoom(totalBytes, totalBytes - writtenBytes)))
+        throw new ScanCutOff("limit", "there is no room for another page");
       counted();
       return page;
     } catch (error) {

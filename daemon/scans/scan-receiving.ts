@@ -24,7 +24,10 @@ const endMarks: Readonly<Partial<Record<DocumentFormat, string>>> = {
 export const hasEndMark = (format: DocumentFormat): boolean => endMarks[format] !== undefined;
 
 /** Stores a document. Where the connection breaks, what came is kept. */
-export async function receiveScan(document: AsyncIterable<Uint8Array>, arriving: ArrivingScan): Promise<ReceivedScan | Refusal> {
+export async function receiveScan(
+  document: AsyncIterable<Uint8Array>,
+  arriving: ArrivingScan,
+): Promise<ReceivedScan | Refusal> {
   let start: Buffer = Buffer.alloc(0);
   let end: Buffer = Buffer.alloc(0);
   let isBroken = false;
@@ -36,7 +39,8 @@ export async function receiveScan(document: AsyncIterable<Uint8Array>, arriving:
     }
   };
   for await (const piece of pieces()) {
-    if (start.length < startBytes) start = Buffer.concat([start, piece.subarray(0, startBytes - start.length)]);
+    if (start.length < startBytes)
+      start = Buffer.concat([start, piece.subarray(0, startBytes - start.length)]);
     end = Buffer.concat([end, piece.subarray(-endBytes)]).subarray(-endBytes);
     const refused = await arriving.write(piece);
     if (refused) return refused;

@@ -69,13 +69,18 @@ export interface ScanStoreParts {
   /** Folder of its own, below the data. */
   readonly directory: string;
   readonly boxKey: Uint8Array;
-  readonly limits: { readonly documentBytes: number; readonly totalBytes: number; readonly keepFreeBytes: number };
+  readonly limits: {
+    readonly documentBytes: number;
+    readonly totalBytes: number;
+    readonly keepFreeBytes: number;
+  };
   readonly clock: Pick<Clock, "now">;
   readonly random: Random;
   readonly log: Log;
 }
 
-const [documentEnd, recordEnd] = [".scan", ".about"] as const;
+const documentEnd = ".scan";
+const recordEnd = ".about";
 /** Sealed bytes that are collected before they are written. */
 const writtenAtOnce = 1024 * 1024;
 const nonceBytes = 12;
@@ -91,7 +96,8 @@ export class ScanStore {
 
   private constructor(parts: ScanStoreParts) {
     this.#parts = parts;
-    const derive = (use: string): Buffer => Buffer.from(hkdfSync("sha256", parts.boxKey, "", `quoin scans ${use}`, 32));
+    const derive = (use: string): Buffer =>
+      Buffer.from(hkdfSync("sha256", parts.boxKey, "", `quoin scans ${use}`, 32));
     this.#keys = spoolKeys(derive("documents"));
     this.#recordKey = createSecretKey(derive("records"));
   }
@@ -105,7 +111,9 @@ export class ScanStore {
 
   /** Newest first. */
   list(): readonly Scan[] {
-    return [...this.#scans.values()].filter(({ isGone }) => !isGone).sort((a, b) => b.at - a.at || (a.id < b.id ? 1 : -1));
+    return [...this.#scans.values()]
+      .filter(({ isGone }) => !isGone)
+      .sort((a, b) => b.at - a.at || (a.id < b.id ? 1 : -1));
   }
 
   get(id: string): Scan | undefined {
@@ -177,7 +185,10 @@ export class ScanStore {
   }
 
   /** Changes fields of a scan's record. A scan that was deleted before the change stays deleted. */
-  change(id: ScanId, changed: { readonly [Field in keyof Scan]?: Scan[Field] | undefined }): Promise<Scan | undefined> {
+  change(
+    id: ScanId,
+    changed: { readonly [Field in keyof Scan]?: Scan[Field] | undefined },
+  ): Promise<Scan | undefined> {
     return this.#inTurn(async () => {
       const before = this.get(id);
       if (!before) return undefined;
@@ -189,7 +200,11 @@ export class ScanStore {
 
   /** Destroys the document; the record tells that it arrived. */
   async arrived(id: ScanId, name: string): Promise<void> {
-    await this.change(id, { arrived: { at: this.#parts.clock.now(), name }, nextAt: undefined, problem: undefined });
+    await this.change(id, {
+      arrived: { at: this.#parts.clock.now(), name },
+      nextAt: undefined,
+      problem: undefined,
+    });
     await destroyFile(this.#path(id, documentEnd));
   }
 
@@ -203,7 +218,16 @@ export class ScanStore {
       const scan = this.#scans.get(id);
       if (!scan || !isUnbooked(scan)) return this.#forget(id);
       const { scanner, at, format, bytes, pages, owner, faxTo } = scan;
-      await this.#keep({ id, scanner, at, name: "", format, bytes, ...defined({ pages, owner, faxTo }), isGone: true });
+      await this.#keep({
+        id,
+        scanner,
+        at,
+        name: "",
+        format,
+        bytes,
+        ...defined({ pages, owner, faxTo }),
+        isGone: true,
+      });
       await destroyFile(this.#path(id, documentEnd));
     });
   }
@@ -227,7 +251,10 @@ export class ScanStore {
   async refuses(whole: number, more: number): Promise<Refusal | undefined> {
     const { directory, limits } = this.#parts;
     if (whole > limits.documentBytes) return refuse("document-too-large", { bytes: whole });
-    const stored = [...this.#scans.values()].reduce((sum, { bytes, arrived, isGone }) => sum + (arrived || isGone ? 0 : bytes), 0);
+    const stored = [...this.#scans.values()].reduce(
+      (sum, { bytes, arrived, isGone }) => sum + (arrived || isGone ? 0 : bytes),
+      0,
+    );
     if (stored + this.#arriving + more > limits.totalBytes) return refuse("spool-full");
     const { bavail, bsize } = await statfs(directory);
     return bavail * bsize - more < limits.keepFreeBytes ? refuse("spool-full") : undefined;
@@ -259,13 +286,17 @@ export class ScanStore {
       }
     }
     for (const name of names.filter((each) => each.endsWith(documentEnd)))
-      if (!this.get(name.slice(0, -documentEnd.length)) && !unopened.has(name.replace(documentEnd, recordEnd)))
+      if (
+        !this.get(name.slice(0, -documentEnd.length)) &&
+        !unopened.has(name.replace(documentEnd, recordEnd))
+      )
         await destroyFile(join(directory, name));
     await syncDirectory(directory);
   }
 }
 
-const isUnbooked = ({ isBooked, isHeld, owner, pages = 0 }: Scan): boolean => !isBooked && !isHeld && owner !== undefined && pages > 0;
+const isUnbooked = ({ isBooked, isHeld, owner, pages = 0 }: Scan): boolean =>
+  !isBooked && !isHeld && owner !== undefined && pages > 0;
 
 /** The format of the spool binds a document to an id. */
 const asJob = (id: ScanId): JobId => id as unknown as JobId;

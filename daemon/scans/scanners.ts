@@ -16,7 +16,12 @@ const copierOf = (accounting: State, name: string): Copier | undefined =>
 export const scannersOf = (accounting: State): readonly Scanner[] =>
   accounting.ask({ name: "scanning" }).scanners.map((scanner) => {
     const copier = copierOf(accounting, scanner.name);
-    return copier ? { ...defined({ title: copier.title, address: copier.address, terminal: copier.terminal }), ...scanner } : scanner;
+    return copier
+      ? {
+          ...defined({ title: copier.title, address: copier.address, terminal: copier.terminal }),
+          ...scanner,
+        }
+      : scanner;
   });
 
 /** Says whether the pages are booked by the machine's own counters. A scan that a terminal started has no user code. */
@@ -36,7 +41,8 @@ function machineOf(accounting: State, scanner: string): GroupedPrinter {
 /** Says whether a user's groups may send Internet faxes from a scanner. */
 export function maySendFaxes(accounting: State, user: UserId, scanner: string): boolean {
   const groups = accounting.ask({ name: "user", id: user })?.groups ?? [];
-  return judgeRight(accounting.ask({ name: "rights" }), groups, "ifax", machineOf(accounting, scanner)).allowed;
+  return judgeRight(accounting.ask({ name: "rights" }), groups, "ifax", machineOf(accounting, scanner))
+    .allowed;
 }
 
 /** Destinations that a user may choose, at a scanner by the rights of the printer that is the same machine. */

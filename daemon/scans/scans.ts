@@ -104,7 +104,16 @@ export class Scans {
   }
 
   /** Durable when it resolves; pages are counted and the scan is delivered afterwards. */
-  async take({ scanner, name, document, owner, faxTo, isHeld, told, ...incoming }: IncomingScan): Promise<Scan | Refusal> {
+  async take({
+    scanner,
+    name,
+    document,
+    owner,
+    faxTo,
+    isHeld,
+    told,
+    ...incoming
+  }: IncomingScan): Promise<Scan | Refusal> {
     const { store } = this.#parts;
     const near = owner === undefined ? (incoming.near ?? this.usersAt(scanner)) : [];
     const arriving = await store.begin();
@@ -120,13 +129,19 @@ export class Scans {
       return received;
     }
     const { format, isWhole } = received;
-    const { pages, cutReason } = told?.() ?? { pages: undefined, cutReason: isWhole ? undefined : ("transfer" as const) };
+    const { pages, cutReason } = told?.() ?? {
+      pages: undefined,
+      cutReason: isWhole ? undefined : ("transfer" as const),
+    };
     // A scan that two people could have made is given to neither.
     const theirs = owner ?? (near.length === 1 ? near[0] : undefined);
     const about = { scanner, name: this.#nameOf(name, format), near, ...cutFields(cutReason) };
     const to = faxTo === undefined ? incoming.to : ("fax" as const);
     const scan = await arriving
-      .end(format, { ...about, ...defined({ pages, owner: theirs, to, faxTo, isHeld, isFromTerminal: isHeld }) })
+      .end(format, {
+        ...about,
+        ...defined({ pages, owner: theirs, to, faxTo, isHeld, isFromTerminal: isHeld }),
+      })
       .catch(async (error: unknown) => {
         await arriving.abort();
         throw error;
@@ -154,7 +169,8 @@ export class Scans {
 
   /** Destroys a held or provisional scan: nothing of it is booked. */
   async discard(id: ScanId): Promise<void> {
-    if (this.#provisional.delete(id) || this.#parts.store.get(id)?.isHeld) await this.#parts.store.destroy(id);
+    if (this.#provisional.delete(id) || this.#parts.store.get(id)?.isHeld)
+      await this.#parts.store.destroy(id);
   }
 
   async rename(id: ScanId, name: string): Promise<void> {
@@ -169,7 +185,9 @@ export class Scans {
 
   /** Lists the unclaimed scans that may be this user's. */
   claimable(user: UserId): readonly Scan[] {
-    return this.#parts.store.list().filter(({ owner, near = [] }) => owner === undefined && near.includes(user));
+    return this.#parts.store
+      .list()
+      .filter(({ owner, near = [] }) => owner === undefined && near.includes(user));
   }
 
   all(): readonly Scan[] {
@@ -199,7 +217,12 @@ export class Scans {
     if (!this.targets(scan.owner, scan.scanner).includes(to))
       return refuse("right-missing", { function: functionOf[to], name: scan.scanner });
     if (this.#provisional.has(id)) await this.#confirmForOwner(id);
-    const sent = await store.change(id, { to, problem: undefined, tries: 0, nextAt: to === "portal" ? undefined : clock.now() });
+    const sent = await store.change(id, {
+      to,
+      problem: undefined,
+      tries: 0,
+      nextAt: to === "portal" ? undefined : clock.now(),
+    });
     this.#tell();
     this.#deliveries.soon();
     return sent ?? unknownScan(id);
@@ -213,7 +236,9 @@ export class Scans {
     await store.change(id, { leavingSince: since });
     clock.after(undoMs, () => {
       if (store.get(id)?.leavingSince === since)
-        void this.remove(id).catch((error: unknown) => log.error("a scan was not deleted", { error, scan: id }));
+        void this.remove(id).catch((error: unknown) =>
+          log.error("a scan was not deleted", { error, scan: id }),
+        );
     });
   }
 
@@ -253,7 +278,8 @@ export class Scans {
   async #resume(): Promise<void> {
     for (const scan of this.#parts.store.list().toReversed()) {
       if (this.#closing.signal.aborted) return;
-      if (!scan.arrived && (scan.isHeld || scan.pages === undefined || isUnplanned(scan))) await this.#settle(scan);
+      if (!scan.arrived && (scan.isHeld || scan.pages === undefined || isUnplanned(scan)))
+        await this.#settle(scan);
     }
   }
 
@@ -271,7 +297,13 @@ export class Scans {
   }
 
   /** A file that came in part has no pages, and costs nothing: its scanner sends it again, or its owner scans again. */
-  async #count({ id, format, bytes, cutReason, faxTo }: Scan): Promise<Pick<Scan, "pages" | "isCut" | "cutReason">> {
+  async #count({
+    id,
+    format,
+    bytes,
+    cutReason,
+    faxTo,
+  }: Scan): Promise<Pick<Scan, "pages" | "isCut" | "cutReason">> {
     if (format === "application/octet-stream" || cutReason === "transfer") return {};
     const { inspect, store, clock } = this.#parts;
     const signal = AbortSignal.any([clock.timeout(countMs), this.#closing.signal]);
@@ -279,7 +311,9 @@ export class Scans {
     if (facts === undefined) return {};
     if (!isRefusal(facts)) return { pages: facts.pages.length };
     // A TIFF has no mark at its end: only reading it shows that a part is missing.
-    return format === "image/tiff" && facts.refused === "document-damaged" && faxTo === undefined ? cutFields("transfer") : {};
+    return format === "image/tiff" && facts.refused === "document-damaged" && faxTo === undefined
+      ? cutFields("transfer")
+      : {};
   }
 
   /** Chooses the destination. What broke off goes nowhere by itself. */
@@ -296,8 +330,16 @@ export class Scans {
     const { accounting, store, clock, log } = this.#parts;
     const here = scannersOf(accounting).filter((each) => each.terminal === terminal);
     for (const { id, scanner, owner, at, near = [] } of store.list()) {
-      if (owner !== undefined || clock.now() - at > claimMs || near.includes(user) || !here.some(({ name }) => name === scanner)) continue;
-      await store.change(id, { near: [...near, user] }).catch((error: unknown) => log.warn("a scan's record was not written", { error }));
+      if (
+        owner !== undefined ||
+        clock.now() - at > claimMs ||
+        near.includes(user) ||
+        !here.some(({ name }) => name === scanner)
+      )
+        continue;
+      await store
+        .change(id, { near: [...near, user] })
+        .catch((error: unknown) => log.warn("a scan's record was not written", { error }));
     }
   }
 
@@ -315,7 +357,11 @@ export class Scans {
 
   #nameOf(given: string | undefined, format: DocumentFormat): string {
     const { clock, zone } = this.#parts;
-    const time = new Intl.DateTimeFormat("sv-SE", { dateStyle: "short", timeStyle: "short", timeZone: zone }).format(clock.now());
+    const time = new Intl.DateTimeFormat("sv-SE", {
+      dateStyle: "short",
+      timeStyle: "short",
+      timeZone: zone,
+    }).format(clock.now());
     const name = fileName(given ?? `Scan ${time.replace(":", ".")}`);
     const ending = endings[format];
     return ending === undefined || /\.[A-Za-z]\w{2,4}$/.test(name) ? name : `${name}.${ending}`;
@@ -324,9 +370,12 @@ export class Scans {
 
 /** Says whether a scan has an owner, and neither a destination with a time nor a reason to stay. */
 const isUnplanned = ({ owner, to, isCut, nextAt, problem, arrived }: Scan): boolean =>
-  owner !== undefined && !arrived && (to === undefined || (to !== "portal" && !isCut && nextAt === undefined && problem === undefined));
+  owner !== undefined &&
+  !arrived &&
+  (to === undefined || (to !== "portal" && !isCut && nextAt === undefined && problem === undefined));
 
-const cutFields = (cutReason: CutReason | undefined): Pick<Scan, "isCut" | "cutReason"> => (cutReason ? { isCut: true, cutReason } : {});
+const cutFields = (cutReason: CutReason | undefined): Pick<Scan, "isCut" | "cutReason"> =>
+  cutReason ? { isCut: true, cutReason } : {};
 
 /** Builds the refusal for a scan that does not exist. */
 export const unknownScan = (name: string): Refusal => refuse("no-such-thing", { kind: "scan", name });

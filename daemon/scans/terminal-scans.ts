@@ -65,11 +65,20 @@ export class TerminalScans {
 
   /** Answers at once; `of` tells how it goes on. */
   start(terminal: TerminalName, order: ScanOrder): Refusal | undefined {
-    if (order.scanner.escl === undefined) return refuse("no-such-thing", { kind: "scanner", name: order.scanner.name });
-    if (this.#scans.get(terminal)?.state === "scanning") return refuse("scan-not-made", { detail: "scan-busy" });
+    if (order.scanner.escl === undefined)
+      return refuse("no-such-thing", { kind: "scanner", name: order.scanner.name });
+    if (this.#scans.get(terminal)?.state === "scanning")
+      return refuse("scan-not-made", { detail: "scan-busy" });
     void this.#send(terminal);
     const stop = new AbortController();
-    this.#scans.set(terminal, { user: order.user, scanner: order.scanner.name, to: order.to, state: "scanning", pages: 0, stop });
+    this.#scans.set(terminal, {
+      user: order.user,
+      scanner: order.scanner.name,
+      to: order.to,
+      state: "scanning",
+      pages: 0,
+      stop,
+    });
     void this.#run(terminal, order, stop.signal).catch((error: unknown) => {
       this.#parts.log.error("a scan at a terminal failed", { error, terminal });
       this.#change(terminal, { state: "failed", refusal: refuse("scan-not-made") });
@@ -123,9 +132,20 @@ export class TerminalScans {
     };
     remain();
     try {
-      const outcome = await this.#scan(terminal, order, signal, new EsclScanner(order.scanner.escl ?? "", { clock, closed, accept }));
+      const outcome = await this.#scan(
+        terminal,
+        order,
+        signal,
+        new EsclScanner(order.scanner.escl ?? "", { clock, closed, accept }),
+      );
       if (isRefusal(outcome)) this.#change(terminal, { state: "failed", refusal: outcome });
-      else this.#change(terminal, { state: "ready", scan: outcome.id, bytes: outcome.bytes, ...defined({ cutReason: outcome.cutReason }) });
+      else
+        this.#change(terminal, {
+          state: "ready",
+          scan: outcome.id,
+          bytes: outcome.bytes,
+          ...defined({ cutReason: outcome.cutReason }),
+        });
       this.#sendIfLeft(terminal);
     } finally {
       isRunning = false;
@@ -134,7 +154,12 @@ export class TerminalScans {
     }
   }
 
-  async #scan(terminal: TerminalName, order: ScanOrder, signal: AbortSignal, device: EsclScanner): Promise<Scan | Refusal> {
+  async #scan(
+    terminal: TerminalName,
+    order: ScanOrder,
+    signal: AbortSignal,
+    device: EsclScanner,
+  ): Promise<Scan | Refusal> {
     const { scanner, user, to, color, duplex, size } = order;
     const found = await device.scan({ color, duplex, size }, signal);
     if (isRefusal(found)) return found;

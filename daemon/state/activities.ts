@@ -9,7 +9,11 @@ import type { StateReader } from "./reader.ts";
 import type { View } from "./view.ts";
 
 /** Says whether a user may print for an activity: one of their own, or any open one if they have all. */
-export function mayPrintFor(view: Pick<View, "get">, { activities = [] }: Pick<User, "activities">, activity: string): boolean {
+export function mayPrintFor(
+  view: Pick<View, "get">,
+  { activities = [] }: Pick<User, "activities">,
+  activity: string,
+): boolean {
   if (activity === everyActivity) return false;
   if (activities.includes(activity)) return true;
   if (!activities.includes(everyActivity)) return false;
@@ -18,15 +22,24 @@ export function mayPrintFor(view: Pick<View, "get">, { activities = [] }: Pick<U
 }
 
 /** Activity that a job counts for: the chosen one if the person has it, else their only one. Any other word counts for nothing. */
-export function activityOf(view: Pick<View, "get">, user: User, chosen: string | undefined): string | undefined {
+export function activityOf(
+  view: Pick<View, "get">,
+  user: User,
+  chosen: string | undefined,
+): string | undefined {
   if (chosen !== undefined && mayPrintFor(view, user, chosen)) return chosen;
   return hasChoice(user) ? undefined : user.activities?.[0];
 }
 
 /** Refuses until a person who is asked for an activity has chosen one. */
-export function needsActivity({ asksActivity, activities = [] }: User, activity: string | undefined): Refusal | undefined {
+export function needsActivity(
+  { asksActivity, activities = [] }: User,
+  activity: string | undefined,
+): Refusal | undefined {
   if (!asksActivity || activity !== undefined || activities.length === 0) return undefined;
-  return refuse("activity-needed", { activities: activities.filter((each) => each !== everyActivity).join("\n") });
+  return refuse("activity-needed", {
+    activities: activities.filter((each) => each !== everyActivity).join("\n"),
+  });
 }
 
 /** The code that was typed whole comes first, then the one chosen last, then those that begin with what is searched. */
@@ -41,7 +54,8 @@ export function activitiesOf(
     const text = plain(`${choice.name} ${choice.title ?? ""}`);
     if (!words.every((word) => text.includes(word))) return [];
     const isLast = choice.name === user?.lastActivity;
-    const place = plain(choice.name) === begins ? 0 : isLast ? 1 : begins !== "" && text.startsWith(begins) ? 2 : 3;
+    const place =
+      plain(choice.name) === begins ? 0 : isLast ? 1 : begins !== "" && text.startsWith(begins) ? 2 : 3;
     return [{ choice, text, place }];
   });
   found.sort((a, b) => a.place - b.place || (a.text < b.text ? -1 : 1));
@@ -53,7 +67,8 @@ function choicesOf(state: StateReader, own: readonly string[] = []): readonly Ac
   return own.map((name) => choiceOf(state.get(keys.unit("activity", name)) ?? { name }));
 }
 
-const choiceOf = ({ name, title }: ActivityChoice): ActivityChoice => (title === undefined ? { name } : { name, title });
+const choiceOf = ({ name, title }: ActivityChoice): ActivityChoice =>
+  title === undefined ? { name } : { name, title };
 
 /** Activities are the first of all units, by their keys. */
 function* everyOne(state: StateReader): Generator<Unit> {

@@ -1,5 +1,11 @@
 // Commands about nightly backups.
-import type { BackupFailure, BackupFile, BackupPlan, BackupSecrets, NightlyBackup } from "../domain/nightly-backup.ts";
+import type {
+  BackupFailure,
+  BackupFile,
+  BackupPlan,
+  BackupSecrets,
+  NightlyBackup,
+} from "../domain/nightly-backup.ts";
 import type { BoxId } from "../domain/ids.ts";
 import type { SeenVersion } from "./seen-version.ts";
 

@@ -5,7 +5,9 @@ import { keys } from "./keys.ts";
 import type { Answer, Query, TillView, VoucherBatchView } from "./queries.ts";
 import type { StateReader } from "./reader.ts";
 
-export type CashDeskQuery = Query<"tills" | "till" | "vat" | "voucher-batches" | "voucher-batch" | "has-voucher">;
+export type CashDeskQuery = Query<
+  "tills" | "till" | "vat" | "voucher-batches" | "voucher-batch" | "has-voucher"
+>;
 
 export function cashDeskQuestion(query: CashDeskQuery, state: StateReader): Answer<CashDeskQuery["name"]> {
   switch (query.name) {
@@ -36,9 +38,16 @@ function voucherBatches(state: StateReader): VoucherBatchView[] {
   const sums = new Map<string, { used: number; open: number }>();
   for (const { batch, usedAt, amount } of state.scan("/q/voucher/")) {
     const sum = sums.get(batch) ?? { used: 0, open: 0 };
-    sums.set(batch, usedAt === undefined ? { ...sum, open: sum.open + amount } : { ...sum, used: sum.used + 1 });
+    sums.set(
+      batch,
+      usedAt === undefined ? { ...sum, open: sum.open + amount } : { ...sum, used: sum.used + 1 },
+    );
   }
   return [...state.scan("/q/voucher-batch/")]
     .sort((a, b) => b.madeAt - a.madeAt)
-    .map((batch) => ({ batch, used: sums.get(batch.id)?.used ?? 0, open: money(sums.get(batch.id)?.open ?? 0) }));
+    .map((batch) => ({
+      batch,
+      used: sums.get(batch.id)?.used ?? 0,
+      open: money(sums.get(batch.id)?.open ?? 0),
+    }));
 }

@@ -121,7 +121,10 @@ export interface CommandTypes
   "raise-level": [object, { level: number }];
 
   /** The first administrator; refused ever after. */
-  "claim-box": [{ user: UserId; login: string; displayName: string; password: string; language?: string }, User];
+  "claim-box": [
+    { user: UserId; login: string; displayName: string; password: string; language?: string },
+    User,
+  ];
   "add-user": [
     {
       user: UserId;
@@ -160,16 +163,36 @@ export interface CommandTypes
       change: Partial<
         Pick<
           User,
-          | ("name" | "limited" | "department" | "groups" | "email" | "enteredEmail" | "password" | "pin" | "roles" | "language")
+          | (
+              | "name"
+              | "limited"
+              | "department"
+              | "groups"
+              | "email"
+              | "enteredEmail"
+              | "password"
+              | "pin"
+              | "roles"
+              | "language"
+            )
           | ("release" | "titlesHidden" | "moreTime")
         >
       > &
-        Partial<LaterProfile> & { readonly logins?: readonly string[]; readonly scope?: RoleScope; readonly overdraft?: Money };
+        Partial<LaterProfile> & {
+          readonly logins?: readonly string[];
+          readonly scope?: RoleScope;
+          readonly overdraft?: Money;
+        };
     } & SeenVersion,
     User,
   ];
   /** Adds or changes a site, group, department or activity. An empty text takes the field away. */
-  "set-unit": [{ unit: Pick<Unit, "kind" | "name"> & Partial<Omit<Unit, "closed">> & { closed?: boolean } } & SeenVersion, Unit];
+  "set-unit": [
+    {
+      unit: Pick<Unit, "kind" | "name"> & Partial<Omit<Unit, "closed">> & { closed?: boolean };
+    } & SeenVersion,
+    Unit,
+  ];
   /** Forgets what was set for a unit. The word stays on the people who have it. */
   "remove-unit": [{ kind: UnitKind; unit: string }, { done: true }];
   /** Sets the quota of a user, a department or an activity, or of each person in a group. Without limits it is removed. */
@@ -177,7 +200,12 @@ export interface CommandTypes
   "reset-quota": [{ owner: QuotaOwner }, { done: true }];
   /** Sets the ticks of one group: for all printers, a group of printers, or one. `null` takes a tick away; `everybody` is a group, too. */
   "set-right": [
-    { group: string; ticks: { readonly [F in PrinterFunction]?: boolean | null }; printer?: PrinterName; printerGroup?: string },
+    {
+      group: string;
+      ticks: { readonly [F in PrinterFunction]?: boolean | null };
+      printer?: PrinterName;
+      printerGroup?: string;
+    },
     GroupRights,
   ];
   "set-report-mail": [{ mail: Omit<ReportMail, "sent"> }, ReportMail];
@@ -197,7 +225,12 @@ export interface CommandTypes
   /** `user` lets `to` release their waiting documents until `endsAt`, ms since 1970. Given again, the new end counts. */
   "set-delegation": [{ user: UserId; to: UserId; endsAt: number }, Delegation];
   "remove-delegation": [{ user: UserId; to: UserId }, { done: true }];
-  "set-source": [{ source: Pick<Source, "name" | "kind"> & Partial<Omit<Source, "paused">> & { paused?: boolean } } & SeenVersion, Source];
+  "set-source": [
+    {
+      source: Pick<Source, "name" | "kind"> & Partial<Omit<Source, "paused">> & { paused?: boolean };
+    } & SeenVersion,
+    Source,
+  ];
   /** Its people stay, with every field free to change. */
   "remove-source": [{ source: SourceName }, { done: true }];
   /** `run`: the number after that of the last one; two boxes that begin at once have one run. */
@@ -232,13 +265,19 @@ export interface CommandTypes
   ];
   /** The source has them no more. Who is in no other one leaves: cards, codes and sign-ins end at once, whatever is printing. */
   "leave-source": [{ source: SourceName; run: number; user: UserId }, User];
-  "set-provider": [{ provider: Pick<IdentityProvider, "name" | "kind" | "address"> & ProviderChange } & SeenVersion, IdentityProvider];
+  "set-provider": [
+    { provider: Pick<IdentityProvider, "name" | "kind" | "address"> & ProviderChange } & SeenVersion,
+    IdentityProvider,
+  ];
   "remove-provider": [{ provider: ProviderName }, { done: true }];
   /** Records a provider's answer. One that came before is refused. `over`: earlier ones that could not come again, as the caller saw them. */
   "record-sign-in": [{ signIn: Omit<ProvenSignIn, "at" | "used">; over: readonly string[] }, { done: true }];
   "set-cloud-access": [{ user: UserId; access: Omit<CloudAccess, "since"> }, { done: true }];
   "remove-cloud-access": [{ user: UserId; kind: CloudKind }, { done: true }];
-  "set-second-factor": [{ user: UserId; secret: string; recovery: readonly string[]; period: number }, { done: true }];
+  "set-second-factor": [
+    { user: UserId; secret: string; recovery: readonly string[]; period: number },
+    { done: true },
+  ];
   "remove-second-factor": [{ user: UserId }, { done: true }];
   /** Spends a code of the app, by its period, or a recovery code, by its hash. */
   "spend-second-factor": [{ user: UserId; period?: number; recovery?: string }, { done: true }];
@@ -283,7 +322,10 @@ export interface CommandTypes
 
   /** Beyond the most of one person the `oldest` the caller saw ends. */
   /** `signIn`: the provider's answer that proves the user. It opens one session. */
-  "open-session": [{ user: UserId; hash: string; address: string; agent: string; oldest?: string; signIn?: string }, { done: true }];
+  "open-session": [
+    { user: UserId; hash: string; address: string; agent: string; oldest?: string; signIn?: string },
+    { done: true },
+  ];
   "see-session": [{ hash: string }, { done: true }];
   "end-session": [{ hash: string }, { done: true }];
 
@@ -300,7 +342,10 @@ export interface CommandTypes
   "choose-notice": [{ user: UserId; event: NoticeEvent; notice?: NoticeLevel; mail?: boolean }, User];
   /** A job that was not taken, or not printed, by itself: its sender is told why. `job`: it waits. */
   /** `strength`: of the sender of a document that was not taken. */
-  "tell-refusal": [{ user: UserId; title: string; refusal: Refusal; job?: JobId; strength?: IdentityStrength }, { done: true }];
+  "tell-refusal": [
+    { user: UserId; title: string; refusal: Refusal; job?: JobId; strength?: IdentityStrength },
+    { done: true },
+  ];
   /** A browser that shows a person's messages while no page is open. */
   "add-push": [{ user: UserId; push: PushAddress }, { done: true }];
   "remove-push": [{ user: UserId; endpoint: string }, { done: true }];
@@ -339,7 +384,10 @@ export interface CommandTypes
   "move-job": [{ job: JobId; queue: QueueName }, Job];
   "cancel-job": [{ job: JobId; reason: string }, { done: true }];
   /** Documents that were printed without a box, from the log of a print server or a computer. */
-  "count-prints": [{ printer: PrinterName; prints: readonly CountedPrint[] }, { counted: number; impressions: number }];
+  "count-prints": [
+    { printer: PrinterName; prints: readonly CountedPrint[] },
+    { counted: number; impressions: number },
+  ];
   /** Warns the owner of a job that will expire. `until`: when it does unless it is released, ms since 1970. */
   "warn-expiry": [{ job: JobId; until: number }, { done: true }];
   /** Keeps every box from releasing a job whose deletion can be undone for `ms`; 0: it was undone. */
@@ -382,17 +430,29 @@ export interface CommandTypes
   "record-backup": [{ boxes: readonly { box: BoxId; held: number; safe: number }[] }, { done: true }];
   /** `epoch`: the one that ends. Its open reservations and what is set aside for it, as the caller saw them; a few at a time, until none is left. */
   "declare-dead": [
-    { box: BoxId; epoch: number; reason: string; reservations: readonly ReservationId[]; accounts: readonly AccountId[] },
+    {
+      box: BoxId;
+      epoch: number;
+      reason: string;
+      reservations: readonly ReservationId[];
+      accounts: readonly AccountId[];
+    },
     { done: true },
   ];
 }
 
 /** Fields of a user that exist from feature level 2 on. */
-type LaterProfile = Pick<User, "comment" | "homeFolder" | "activities" | "asksActivity" | "site" | "kind" | "endsAt">;
+type LaterProfile = Pick<
+  User,
+  "comment" | "homeFolder" | "activities" | "asksActivity" | "site" | "kind" | "endsAt"
+>;
 
 /** Fields of a provider that may be changed. An empty text or no takes the field away. */
 type ProviderChange = Partial<
-  Omit<IdentityProvider, "name" | "kind" | "address" | "addsPeople" | "offered" | "version"> & { addsPeople: boolean; offered: boolean }
+  Omit<IdentityProvider, "name" | "kind" | "address" | "addsPeople" | "offered" | "version"> & {
+    addsPeople: boolean;
+    offered: boolean;
+  }
 >;
 
 export interface SyncAnswer {
@@ -454,10 +514,25 @@ export type JournalFact =
   | { readonly kind: "act"; readonly command: Command<PlainAct> }
   /** `here`: set aside for this box, where it may have been spent since. Not where the same payment may have been booked before. */
   /** `receipt`: as it was handed out. */
-  | { readonly kind: "paid-in"; readonly command: Command<"top-up">; readonly here: boolean; readonly receipt?: string }
+  | {
+      readonly kind: "paid-in";
+      readonly command: Command<"top-up">;
+      readonly here: boolean;
+      readonly receipt?: string;
+    }
   /** `instead`: the reservation this attempt would have been elsewhere; should it come late, it is void. */
-  | { readonly kind: "reserved"; readonly command: Command<"reserve">; readonly reservation: Reservation; readonly instead: ReservationId }
-  | { readonly kind: "settled"; readonly command: Command<"settle">; readonly settlement: Settlement; readonly of: PrintOwner }
+  | {
+      readonly kind: "reserved";
+      readonly command: Command<"reserve">;
+      readonly reservation: Reservation;
+      readonly instead: ReservationId;
+    }
+  | {
+      readonly kind: "settled";
+      readonly command: Command<"settle">;
+      readonly settlement: Settlement;
+      readonly of: PrintOwner;
+    }
   | { readonly kind: "voided"; readonly command: Command<"void"> }
   /** Allowance given back. 0: there was nothing. */
   | { readonly kind: "returned"; readonly account: AccountId; readonly amount: Money };

@@ -7,12 +7,18 @@ import type { SeenVersion } from "./seen-version.ts";
 
 export interface CopierCommandTypes {
   /** Adds or changes a copier. A field that is not given stays as it is; an empty text takes it away. */
-  "set-copier": [{ copier: Pick<Copier, "name"> & Partial<Omit<Copier, "version" | "movedAt" | "found">> } & SeenVersion, Copier];
+  "set-copier": [
+    { copier: Pick<Copier, "name"> & Partial<Omit<Copier, "version" | "movedAt" | "found">> } & SeenVersion,
+    Copier,
+  ];
   "remove-copier": [{ copier: CopierName }, { done: true }];
   /** Records the counters that were found at the copier as `version` set it up. A report about another version is dropped. */
   "report-copier": [{ copier: CopierName; version: number; found: FoundCounters }, { done: true }];
   /** Gives each user the first of their codes for copiers that is free, unless they have one. `indexes`: hashes of these codes. */
-  "give-copier-codes": [{ people: readonly { readonly user: UserId; readonly indexes: readonly string[] }[] }, { done: true }];
+  "give-copier-codes": [
+    { people: readonly { readonly user: UserId; readonly indexes: readonly string[] }[] },
+    { done: true },
+  ];
   /**
    * Books pages that a copier counted, once for each `job`. Without a `user` they are listed and not charged, for the reason in
    * `review`.

@@ -31,15 +31,23 @@ export function termsAt(
   state: StateReader,
   { copier: name, user: id, activity: chosen, made = [] }: Query<"copier-terms">,
 ): CopierTerms | undefined {
-  const [copier, user] = [state.get(keys.copier(name)), state.get(keys.user(id))];
+  const copier = state.get(keys.copier(name));
+  const user = state.get(keys.user(id));
   if (!copier || !user || !isPresent(user, state.at)) return undefined;
   const own = pricesThere(state, copier, user);
-  const priceOf = (service: "copy" | "scan" | "fax", color: boolean) => quoteCopies(service, [{ color, size: "a4", count: 1 }], own).total;
+  const priceOf = (service: "copy" | "scan" | "fax", color: boolean) =>
+    quoteCopies(service, [{ color, size: "a4", count: 1 }], own).total;
   const account = creditNow(state, id, state.at)?.account;
   // A rule about many pages closes the copier before they are too many.
   const nextCopies = 1 + (copier.trial?.runsOn ?? 0);
   const judged = (color: boolean) =>
-    judgeCopies(state, { copier, user, own, at: state.at, sides: tally(made, [{ color, size: "a4" }], nextCopies) });
+    judgeCopies(state, {
+      copier,
+      user,
+      own,
+      at: state.at,
+      sides: tally(made, [{ color, size: "a4" }], nextCopies),
+    });
   const activity = judged(false).activity ?? activityOf(state, user, chosen);
   const leftIn = (unit: "pages" | "color"): number | undefined => {
     const lefts = limitsFor(state, user, activity).flatMap((each) =>
@@ -49,10 +57,17 @@ export function termsAt(
   };
   const isAllowed = (each: CopierFunction): boolean =>
     (each === "scan" ? mayScan(state, copier, user) : mayUse(state, copier, user, each)) &&
-    (each === "scan" || each === "fax" || (each === "copy" ? judged(false).allowed : judged(true).allowsColor));
+    (each === "scan" ||
+      each === "fax" ||
+      (each === "copy" ? judged(false).allowed : judged(true).allowsColor));
   return {
     functions: isOpenAt(state, copier, state.at) ? copierFunctions.filter(isAllowed) : [],
-    prices: { copy: priceOf("copy", false), "copy-color": priceOf("copy", true), scan: priceOf("scan", false), fax: priceOf("fax", false) },
+    prices: {
+      copy: priceOf("copy", false),
+      "copy-color": priceOf("copy", true),
+      scan: priceOf("scan", false),
+      fax: priceOf("fax", false),
+    },
     ...(copier.interface === "counters" ? { sizePrices: sizePricesOf(own) } : {}),
     ...(account?.limited ? { credit: spendable(account) } : {}),
     ...defined({ pages: leftIn("pages"), colorPages: leftIn("color") }),
@@ -67,6 +82,9 @@ function scanPrice(state: StateReader, { copier, user, pages }: Query<"scan-pric
 }
 
 function sizePricesOf(own: OwnPrices): NonNullable<CopierTerms["sizePrices"]> {
-  const priceOf = (size: SizeClass, color: boolean): Money => quoteCopies("copy", [{ color, size, count: 1 }], own).total;
-  return Object.fromEntries(countedSizes.map((size) => [size, { mono: priceOf(size, false), color: priceOf(size, true) }]));
+  const priceOf = (size: SizeClass, color: boolean): Money =>
+    quoteCopies("copy", [{ color, size, count: 1 }], own).total;
+  return Object.fromEntries(
+    countedSizes.map((size) => [size, { mono: priceOf(size, false), color: priceOf(size, true) }]),
+  );
 }

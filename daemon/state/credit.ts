@@ -20,8 +20,13 @@ interface Credit {
 }
 
 /** Finds the regular grant of a person: only limited users who have not left get one. */
-export function entitlementOf(records: Records, user: User | undefined, account: Account): Entitlement & Pick<Credit, "plan"> {
-  const plan = !user || user.closed || !account.limited ? undefined : planFor(records.get(keys.grantPlans), user.groups);
+export function entitlementOf(
+  records: Records,
+  user: User | undefined,
+  account: Account,
+): Entitlement & Pick<Credit, "plan"> {
+  const plan =
+    !user || user.closed || !account.limited ? undefined : planFor(records.get(keys.grantPlans), user.groups);
   const keepsRecord = plan !== undefined && levelOf(records.get(keys.meta)) >= grantRecordsFrom;
   return { ...defined({ plan }), closed: user?.closed ?? false, keepsRecord };
 }

@@ -46,9 +46,14 @@ export class Debtors {
   }
 
   list({ all, within = "everywhere", limit }: DebtorQuery): DebtorList {
-    const found = [...this.#debtors.values()].filter((debtor) => (all || debtor.standing !== "present") && isWithin(within, debtor));
+    const found = [...this.#debtors.values()].filter(
+      (debtor) => (all || debtor.standing !== "present") && isWithin(within, debtor),
+    );
     const total = money(found.reduce((sum, { amount }) => sum + amount, 0));
-    const debtors = limit === 0 ? [] : found.sort((a, b) => b.amount - a.amount || a.id.localeCompare(b.id)).slice(0, limit);
+    const debtors =
+      limit === 0
+        ? []
+        : found.sort((a, b) => b.amount - a.amount || a.id.localeCompare(b.id)).slice(0, limit);
     return { debtors, count: found.length, total };
   }
 }

@@ -23,7 +23,10 @@ export interface IntegrationCommandTypes {
   /** All fields, in their order. */
   "set-job-fields": [{ fields: readonly JobField[] }, { fields: readonly JobField[] }];
   "set-approval-rule": [{ rule: ApprovalRule }, ApprovalRule];
-  "ask-approval": [{ act: Pick<LargeAct, "id" | "kind" | "box" | "people" | "amount" | "user" | "rule"> }, LargeAct];
+  "ask-approval": [
+    { act: Pick<LargeAct, "id" | "kind" | "box" | "people" | "amount" | "user" | "rule"> },
+    LargeAct,
+  ];
   /** Only another administrator approves; the one who asked may take it back. */
   "judge-act": [{ act: string; approved: boolean }, LargeAct];
   /** The box has carried it out, or could not. */

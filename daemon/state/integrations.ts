@@ -8,10 +8,14 @@ const names = ["api-keys", "webhooks", "job-fields", "approval-rule", "large-act
 type IntegrationQuery = Query<(typeof names)[number]>;
 
 /** Says whether `integrationQuestion` answers this query. */
-export const isIntegrationQuery = (query: Query): query is IntegrationQuery => names.some((name) => name === query.name);
+export const isIntegrationQuery = (query: Query): query is IntegrationQuery =>
+  names.some((name) => name === query.name);
 
 /** Answers a query about integrations from the state; large acts come newest first. */
-export function integrationQuestion(query: IntegrationQuery, state: StateReader): Answer<IntegrationQuery["name"]> {
+export function integrationQuestion(
+  query: IntegrationQuery,
+  state: StateReader,
+): Answer<IntegrationQuery["name"]> {
   switch (query.name) {
     case "api-keys":
       return Object.values(state.get(keys.apiKeys) ?? {});

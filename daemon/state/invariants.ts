@@ -47,7 +47,8 @@ function* moneyBreaches(state: WholeState): Generator<string> {
     if (account.reserved !== open)
       yield `account ${account.id} says ${account.reserved} is set aside, its reservations and orders say ${open}`;
     const out = allowed.get(account.id) ?? 0;
-    if (account.allowances !== out) yield `account ${account.id} says ${account.allowances} is set aside for boxes, they say ${out}`;
+    if (account.allowances !== out)
+      yield `account ${account.id} says ${account.allowances} is set aside for boxes, they say ${out}`;
     const free = left(account) + (account.owed ?? 0);
     // A quota that was lowered stays below 0 until its next day, month or year.
     if (account.limited && free < 0 && !isQuotaAccount(account.id))
@@ -68,29 +69,36 @@ function* jobBreaches(state: WholeState): Generator<string> {
     const job = state.get(keys.job(reservation.job)) as Job | undefined;
     if (job?.reservation !== reservation.id && !isJournalled(reservation))
       yield `reservation ${reservation.id} is open and its job does not know it`;
-    if (state.get(keys.resolve(reservation.id)) !== undefined) yield `reservation ${reservation.id} is open and resolved`;
+    if (state.get(keys.resolve(reservation.id)) !== undefined)
+      yield `reservation ${reservation.id} is open and resolved`;
   }
   for (const job of state.scan("/q/job/")) {
     if (job.reservation !== undefined && !open.has(job.reservation))
       yield `job ${job.id} names reservation ${job.reservation}, which is not there`;
     if ((job.state === "processing") !== (job.reservation !== undefined))
       yield `job ${job.id} is ${job.state} ${job.reservation ? "with" : "without"} a reservation`;
-    if (job.sender.user !== undefined && !state.get(keys.user(job.sender.user))) yield `job ${job.id} belongs to nobody known`;
+    if (job.sender.user !== undefined && !state.get(keys.user(job.sender.user)))
+      yield `job ${job.id} belongs to nobody known`;
   }
 }
 
 function* indexBreaches(state: WholeState): Generator<string> {
-  let [open, visits] = [0, 0];
+  let open = 0;
+  let visits = 0;
   for (const user of state.scan("/q/user/")) {
     if (user.closed) continue;
     if (user.visit === undefined) open += 1;
     else visits += 1;
-    if (state.get(keys.login(user.realm, user.login)) !== user.id) yield `login ${user.login} does not lead to its user`;
+    if (state.get(keys.login(user.realm, user.login)) !== user.id)
+      yield `login ${user.login} does not lead to its user`;
     for (const card of user.cards) {
       if ((state.get(keys.card(card)) as { user?: string } | undefined)?.user !== user.id)
         yield `a card of ${user.login} does not lead to them`;
     }
-    if (user.code !== undefined && (state.get(keys.code(user.code)) as { user?: string } | undefined)?.user !== user.id)
+    if (
+      user.code !== undefined &&
+      (state.get(keys.code(user.code)) as { user?: string } | undefined)?.user !== user.id
+    )
       yield `the code of ${user.login} does not lead to them`;
   }
   const counted = state.get(keys.userCount) ?? 0;

@@ -55,7 +55,11 @@ export class JobIndex {
   #remember(last: Job, row: JobRow): void {
     const { ended, at, impressions, charged, expected, price, reason, review } = row;
     this.#ended.set(last.id, {
-      ...{ job: last, state: ended, endedAt: at, impressions, charged },
+      job: last,
+      state: ended,
+      endedAt: at,
+      impressions,
+      charged,
       ...(expected ? { expected } : {}),
       ...(price ? { price } : {}),
       ...(reason ? { reason } : {}),
@@ -72,7 +76,8 @@ export class JobIndex {
   /** Ended jobs stay without their titles. */
   forgetTitles(isOver: (ended: EndedJob) => boolean): void {
     for (const [id, ended] of this.#ended)
-      if (ended.job.title !== "" && isOver(ended)) this.#ended.set(id, { ...ended, job: { ...ended.job, title: "" } });
+      if (ended.job.title !== "" && isOver(ended))
+        this.#ended.set(id, { ...ended, job: { ...ended.job, title: "" } });
   }
 
   job(id: JobId): Job | undefined {

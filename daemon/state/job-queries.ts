@@ -9,7 +9,15 @@ import type { Answer, JobFilter, Query } from "./queries.ts";
 import type { StateReader } from "./reader.ts";
 
 export type JobQuery = Query<
-  "job" | "job-by-number" | "jobs" | "ended-job" | "ended-jobs" | "quote" | "reservation" | "reservations" | "resolution"
+  | "job"
+  | "job-by-number"
+  | "jobs"
+  | "ended-job"
+  | "ended-jobs"
+  | "quote"
+  | "reservation"
+  | "reservations"
+  | "resolution"
 >;
 
 export function jobQuestion(query: JobQuery, state: StateReader): Answer<JobQuery["name"]> {
@@ -55,7 +63,8 @@ function quoteJob(state: StateReader, query: Query<"quote">): Quote | Refusal {
   const job = state.jobs.job(query.job);
   if (!job) return { refused: "job-not-found" };
   const ticket = query.ticket ?? job.ticket;
-  const printers = query.printer === undefined ? (state.get(keys.queue(job.queue))?.printers ?? []) : [query.printer];
+  const printers =
+    query.printer === undefined ? (state.get(keys.queue(job.queue))?.printers ?? []) : [query.printer];
   let best: Quote | Refusal = { refused: "no-such-thing", with: { kind: "printer", name: "" } };
   for (const printer of printers) {
     const priced = priceRelease(state, job, printer, ticket, state.engines);

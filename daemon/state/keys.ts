@@ -126,10 +126,12 @@ export const keys = {
   /** Users who were here before a directory named them, by the id that the directory would have given them. */
   linked: (id: UserId) => `/q/linked/${id}` as const,
   delegation: (from: UserId, to: UserId) => `/q/delegation/${from}/${to}` as const,
-  unit: (kind: UnitKind, name: string) => `/q/unit/${kind}/${encodeURIComponent(name.toWellFormed())}` as const,
+  unit: (kind: UnitKind, name: string) =>
+    `/q/unit/${kind}/${encodeURIComponent(name.toWellFormed())}` as const,
   quota: (kind: Exclude<QuotaOwner["kind"], "group">, name: string) =>
     `/q/quota/${kind}/${encodeURIComponent(plain(name).toWellFormed())}` as const,
-  quotaUsage: ({ kind, name }: QuotaOwner) => `/q/usage/${kind}/${encodeURIComponent(plain(name).toWellFormed())}` as const,
+  quotaUsage: ({ kind, name }: QuotaOwner) =>
+    `/q/usage/${kind}/${encodeURIComponent(plain(name).toWellFormed())}` as const,
   groupQuotas: "/q/quotas/group",
   grantPlans: "/q/grant-plans",
   rights: "/q/rights",
@@ -259,7 +261,12 @@ export interface Records {
   "/q/factor/": SecondFactor;
   "/q/cloud/": Readonly<Partial<Record<CloudKind, CloudAccess>>>;
   /** Index of cards. The last characters and the time are absent in old records. `endsAt`: of a card that is lent. */
-  "/q/card/": { readonly user: UserId; readonly ends?: string; readonly addedAt?: number; readonly endsAt?: number };
+  "/q/card/": {
+    readonly user: UserId;
+    readonly ends?: string;
+    readonly addedAt?: number;
+    readonly endsAt?: number;
+  };
   /** Index of codes. `digits`: length, to warn users whose code becomes too short to sign in; absent in old records. */
   "/q/code/": { readonly user: UserId; readonly digits?: number };
   "/q/lock/": Lock;

@@ -70,8 +70,12 @@ function quotaLines(state: StateReader, { owner, activity }: Query<"quota-lines"
   return limits.map((each) => {
     const account = quotaAccountOf(state, state.at, each.owner, each);
     return {
-      ...{ owner: each.owner, unit: measureOf(each.unit, account), limit: account.limit },
-      ...{ used: account.limit - account.balance, left: Math.max(0, left(account)), span: each.quota.span },
+      owner: each.owner,
+      unit: measureOf(each.unit, account),
+      limit: account.limit,
+      used: account.limit - account.balance,
+      left: Math.max(0, left(account)),
+      span: each.quota.span,
       next: spanAt(each.quota, state.at).next,
       aside: account.allowances > 0 ? asideFor(state, account.id) : [],
     };
@@ -79,10 +83,15 @@ function quotaLines(state: StateReader, { owner, activity }: Query<"quota-lines"
 }
 
 function dueGrants(state: StateReader, { after, limit }: Query<"due-grants">): Answer<"due-grants"> {
-  const page = [...state.scan("/q/user/", { limit, ...(after === undefined ? {} : { after: keys.user(after) }) })];
+  const page = [
+    ...state.scan("/q/user/", { limit, ...(after === undefined ? {} : { after: keys.user(after) }) }),
+  ];
   const isDue = ({ id }: User): boolean => creditNow(state, id, state.at)?.isDue ?? false;
   const last = page.at(-1);
-  return { users: page.filter(isDue).map(({ id }) => id), ...(page.length === limit && last ? { next: last.id } : {}) };
+  return {
+    users: page.filter(isDue).map(({ id }) => id),
+    ...(page.length === limit && last ? { next: last.id } : {}),
+  };
 }
 
 /** Part of an account that is set aside for each box. */

@@ -40,17 +40,24 @@ export class SortedIndex<T extends { readonly id: string }> {
   /** Records after a place, near ones first; absent: all. To be iterated at once. */
   *behind(place: SortPosition | undefined, down: boolean): Generator<T, void> {
     const end = this.#parts.length - 1;
-    let { part, i } = place ? this.#find(place.at, place.id) : down ? { part: end, i: this.#part(end).length } : { part: 0, i: 0 };
-    if (down) for (; part >= 0; i = this.#parts[--part]?.length ?? 0) while (i > 0) yield this.#part(part)[--i] as T;
+    let { part, i } = place
+      ? this.#find(place.at, place.id)
+      : down
+        ? { part: end, i: this.#part(end).length }
+        : { part: 0, i: 0 };
+    if (down)
+      for (; part >= 0; i = this.#parts[--part]?.length ?? 0) while (i > 0) yield this.#part(part)[--i] as T;
     else {
       if (this.#part(part)[i]?.id === place?.id) i++;
-      for (; part <= end; part++, i = 0) for (const together = this.#part(part); i < together.length; i++) yield together[i] as T;
+      for (; part <= end; part++, i = 0)
+        for (const together = this.#part(part); i < together.length; i++) yield together[i] as T;
     }
   }
 
   /** Finds the first record that is not before this place. */
   #find(at: string | number, id: string): { readonly part: number; readonly i: number } {
-    const isBefore = (item: T | undefined): boolean => item !== undefined && compare(this.#by(item), item.id, at, id) < 0;
+    const isBefore = (item: T | undefined): boolean =>
+      item !== undefined && compare(this.#by(item), item.id, at, id) < 0;
     const part = Math.min(
       firstNot(this.#parts.length, (i) => isBefore(this.#part(i).at(-1))),
       this.#parts.length - 1,

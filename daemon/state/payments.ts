@@ -21,7 +21,8 @@ const names = [
 ] as const;
 export type PaymentQuery = Query<(typeof names)[number]>;
 
-export const isPaymentQuery = (query: Query): query is PaymentQuery => names.some((name) => name === query.name);
+export const isPaymentQuery = (query: Query): query is PaymentQuery =>
+  names.some((name) => name === query.name);
 
 export function paymentQuestion(query: PaymentQuery, state: StateReader): Answer<PaymentQuery["name"]> {
   switch (query.name) {
@@ -32,7 +33,10 @@ export function paymentQuestion(query: PaymentQuery, state: StateReader): Answer
     case "payment-secrets":
       return state.get(keys.contractSecrets(query.contract)) ?? {};
     case "payment":
-      return state.get(keys.payment(query.id)) ?? (query.user === undefined ? undefined : state.get(keys.paid(query.user, query.id)));
+      return (
+        state.get(keys.payment(query.id)) ??
+        (query.user === undefined ? undefined : state.get(keys.paid(query.user, query.id)))
+      );
     case "payments":
       return paymentsOf(state, query);
     case "payments-open":
@@ -48,7 +52,9 @@ export function paymentQuestion(query: PaymentQuery, state: StateReader): Answer
     case "print-room":
       return state.get(keys.printRoom);
     case "orders":
-      return [...state.scan("/q/order/")].filter(({ user }) => query.user === undefined || user === query.user).sort((a, b) => b.at - a.at);
+      return [...state.scan("/q/order/")]
+        .filter(({ user }) => query.user === undefined || user === query.user)
+        .sort((a, b) => b.at - a.at);
     default:
       return unreachable(query);
   }
@@ -56,6 +62,8 @@ export function paymentQuestion(query: PaymentQuery, state: StateReader): Answer
 
 function paymentsOf(state: StateReader, { user }: Query<"payments">): Payment[] {
   const paid = state.scan(user === undefined ? "/q/paid/" : (`/q/paid/${user}/` as "/q/paid/"));
-  const others = [...state.scan("/q/payment/")].filter((payment) => user === undefined || payment.user === user);
+  const others = [...state.scan("/q/payment/")].filter(
+    (payment) => user === undefined || payment.user === user,
+  );
   return [...paid, ...others].sort((a, b) => b.at - a.at);
 }

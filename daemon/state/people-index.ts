@@ -12,7 +12,16 @@ import { Debtors } from "./debtors.ts";
 import { SortedIndex, type SortPosition } from "./ordered.ts";
 import { type Block, SearchTexts } from "./search-texts.ts";
 
-export const peopleColumns = ["login", "name", "department", "groups", "credit", "reserved", "cards", "role"] as const;
+export const peopleColumns = [
+  "login",
+  "name",
+  "department",
+  "groups",
+  "credit",
+  "reserved",
+  "cards",
+  "role",
+] as const;
 export type PeopleColumn = (typeof peopleColumns)[number];
 
 const searched = ["login", "name", "department", "groups"] as const;
@@ -74,7 +83,14 @@ const unitsOf = ({ site, groups = [], department, activities = [] }: User): read
   ...activities.flatMap((name) => (name === everyActivity ? [] : [{ kind: "activity" as const, name }])),
 ];
 
-const nowhere: UnitLabels = { department: "", groups: "", units: [], site: undefined, departmentName: undefined, members: 0 };
+const nowhere: UnitLabels = {
+  department: "",
+  groups: "",
+  units: [],
+  site: undefined,
+  departmentName: undefined,
+  members: 0,
+};
 
 /** Its fields are given one by one: a hundred thousand objects made by spreading others took a tenth more memory. */
 class Person implements Record<PeopleColumn, string | number> {
@@ -142,7 +158,9 @@ export class PeopleIndex {
     const known = this.#people.get(user.id);
     const person = known ?? new Person(user.id, this.#texts);
     const after = { ...now, department: now.belonging.department, groups: now.belonging.groups };
-    const moves = [...this.#orders].filter(([column]) => !known || known[column] !== after[column]).map(([, people]) => people);
+    const moves = [...this.#orders]
+      .filter(([column]) => !known || known[column] !== after[column])
+      .map(([, people]) => people);
     if (known) for (const people of moves) people.delete(known);
     if (searched.some((column) => person[column] !== after[column])) person.block.text = undefined;
     if (known && !known.closed) known.belonging.members -= 1;
@@ -156,7 +174,8 @@ export class PeopleIndex {
     this.#people.set(user.id, person);
     if (person.closed) this.#left.add(person);
     else this.#left.delete(person);
-    if (!user.closed && (user.endsAt !== undefined || user.leavingSince !== undefined)) this.#ending.add(user.id);
+    if (!user.closed && (user.endsAt !== undefined || user.leavingSince !== undefined))
+      this.#ending.add(user.id);
     else this.#ending.delete(user.id);
   }
 
@@ -210,11 +229,22 @@ export class PeopleIndex {
     const members = new Map<string, number>();
     for (const belonging of this.#belongings.values())
       for (const unit of belonging.units)
-        if (unit.kind === kind && belonging.members > 0) members.set(unit.name, (members.get(unit.name) ?? 0) + belonging.members);
+        if (unit.kind === kind && belonging.members > 0)
+          members.set(unit.name, (members.get(unit.name) ?? 0) + belonging.members);
     return members;
   }
 
-  page({ sort, down, words, closed, guests = false, unit, within = "everywhere", after, limit }: PeopleQuery): PeoplePage {
+  page({
+    sort,
+    down,
+    words,
+    closed,
+    guests = false,
+    unit,
+    within = "everywhere",
+    after,
+    limit,
+  }: PeopleQuery): PeoplePage {
     const found = this.#found({ words, closed, guests, unit, within });
     const few = found !== undefined && found.length <= mostSorted;
     const people = few ? new SortedIndex((person) => person[sort], found) : this.#ordered(sort);
@@ -238,8 +268,17 @@ export class PeopleIndex {
     this.#searches++;
     const found: Person[] = [];
     const belongings = unit || within !== "everywhere" ? this.#belongingsIn(unit, within) : undefined;
-    for (const person of words.length > 0 ? this.#texts.search(words) : closed ? this.#left : this.#people.values()) {
-      if (person.closed !== closed || (closed && !person.owed) || (guests && !person.guest) || belongings?.has(person.belonging) === false)
+    for (const person of words.length > 0
+      ? this.#texts.search(words)
+      : closed
+        ? this.#left
+        : this.#people.values()) {
+      if (
+        person.closed !== closed ||
+        (closed && !person.owed) ||
+        (guests && !person.guest) ||
+        belongings?.has(person.belonging) === false
+      )
         continue;
       person.foundBy = this.#searches;
       found.push(person);
@@ -248,8 +287,10 @@ export class PeopleIndex {
   }
 
   #belongingsIn(unit: UnitName | undefined, within: Reach): ReadonlySet<UnitLabels> {
-    const isOf = ({ units }: UnitLabels): boolean => !unit || units.some(({ kind, name }) => kind === unit.kind && name === unit.name);
-    const isSeen = ({ site, departmentName: department }: UnitLabels): boolean => isWithin(within, { ...defined({ site, department }) });
+    const isOf = ({ units }: UnitLabels): boolean =>
+      !unit || units.some(({ kind, name }) => kind === unit.kind && name === unit.name);
+    const isSeen = ({ site, departmentName: department }: UnitLabels): boolean =>
+      isWithin(within, { ...defined({ site, department }) });
     return new Set(this.#belongings.values().filter((belonging) => isOf(belonging) && isSeen(belonging)));
   }
 
@@ -292,7 +333,10 @@ export class PeopleIndex {
     const belonging = {
       department: plain(user.department ?? ""),
       groups: plain(user.groups?.join(", ") ?? ""),
-      ...{ units, site: user.site, departmentName: user.department, members: 0 },
+      units,
+      site: user.site,
+      departmentName: user.department,
+      members: 0,
     };
     this.#belongings.set(key, belonging);
     return belonging;

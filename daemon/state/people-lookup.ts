@@ -22,19 +22,28 @@ export const userAt = (state: StateReader, id: UserId | undefined): User | undef
 };
 
 /** Finds a user by their exact login, or by a name as a computer or a person gives it. */
-export function userByName(query: Query<"user-by-login" | "user-by-name">, state: StateReader): User | undefined {
+export function userByName(
+  query: Query<"user-by-login" | "user-by-name">,
+  state: StateReader,
+): User | undefined {
   if (query.name === "user-by-login") return personWithLogin(query.login, peopleByName(state));
-  const user = personNamed(query.typed, state.domains ?? "any", { ...peopleByName(state), ...namesakes(state) });
+  const user = personNamed(query.typed, state.domains ?? "any", {
+    ...peopleByName(state),
+    ...namesakes(state),
+  });
   return user && query.present && !isPresent(user, state.at) ? undefined : user;
 }
 
 /** Finds people by login where only a domain tells several of them apart. */
 const namesakes = (state: StateReader): Pick<PeopleByName<User>, "byLogin" | "byDomain"> => ({
-  byLogin: (login) => (state.get(keys.namesakes(login)) ? undefined : userAt(state, state.get(keys.login("local", login)))),
+  byLogin: (login) =>
+    state.get(keys.namesakes(login)) ? undefined : userAt(state, state.get(keys.login("local", login))),
   byDomain(login, domain) {
     const isTheirs = ({ sources = [] }: User): boolean =>
       sources.some(({ name }) =>
-        [name, ...(state.get(keys.source(name))?.domains ?? [])].some((each) => loginOf(each) === loginOf(domain)),
+        [name, ...(state.get(keys.source(name))?.domains ?? [])].some(
+          (each) => loginOf(each) === loginOf(domain),
+        ),
       );
     return first(state.get(keys.namesakes(login)) ?? [state.get(keys.login("local", login))], (id) => {
       const user = userAt(state, id);
@@ -49,9 +58,14 @@ export const peopleByName = (state: StateReader): PeopleByName<User> => ({
   byEmail: (address) => {
     // An address cannot be taken from its owner by naming it as one's own. One that a directory gives cannot be changed by its owner.
     const isGiven = ({ sources = [] }: User): boolean =>
-      sources.some(({ name, fields }) => fields.includes("email") && state.get(keys.source(name)) !== undefined);
-    const isTheirs = (user: User): boolean => isGiven(user) || (user.enteredEmail !== undefined && emailOf(user.enteredEmail) === address);
-    const [user, another] = state.people.withEmail(address).flatMap((id) => [userAt(state, id) ?? []].flat().filter(isTheirs));
+      sources.some(
+        ({ name, fields }) => fields.includes("email") && state.get(keys.source(name)) !== undefined,
+      );
+    const isTheirs = (user: User): boolean =>
+      isGiven(user) || (user.enteredEmail !== undefined && emailOf(user.enteredEmail) === address);
+    const [user, another] = state.people
+      .withEmail(address)
+      .flatMap((id) => [userAt(state, id) ?? []].flat().filter(isTheirs));
     return another === undefined ? user : undefined;
   },
 });
@@ -67,8 +81,12 @@ export function cardOf(state: StateReader, id: string): CardOf | undefined {
 }
 
 /** Finds the user of a code, or of a card that is still valid, by the first of the indexes that leads to one. */
-export function userByIndex({ name, indexes }: Query<"user-by-card" | "user-by-code">, state: StateReader): User | undefined {
-  if (name === "user-by-code") return first(indexes, (index) => userAt(state, state.get(keys.code(index))?.user));
+export function userByIndex(
+  { name, indexes }: Query<"user-by-card" | "user-by-code">,
+  state: StateReader,
+): User | undefined {
+  if (name === "user-by-code")
+    return first(indexes, (index) => userAt(state, state.get(keys.code(index))?.user));
   return first(indexes, (index) => {
     const card = state.get(keys.card(index));
     return card && isCardValid(card, state.at) ? userAt(state, card.user) : undefined;

@@ -40,7 +40,10 @@ export interface PrinterCommandTypes {
    * Adds or changes a queue. A field that is not given stays as it is; a new queue accepts named senders and reports to each client what
    * suits it.
    */
-  "set-queue": [{ queue: Pick<Queue, "name" | "mode" | "printers"> & Partial<Queue>; makeDefault: boolean } & SeenVersion, Queue];
+  "set-queue": [
+    { queue: Pick<Queue, "name" | "mode" | "printers"> & Partial<Queue>; makeDefault: boolean } & SeenVersion,
+    Queue,
+  ];
   "remove-queue": [{ queue: QueueName }, { done: true }];
   /** Sizes that are not given stay as they are. */
   "set-price": [{ profile: PriceChange } & SeenVersion, PriceProfile];

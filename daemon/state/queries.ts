@@ -151,7 +151,10 @@ export interface Questions {
   /** Cards of one user, in the order they were added. */
   cards: [{ user: UserId }, readonly CardOf[]];
   /** A page of a list of people. */
-  people: [PeopleQuery, { readonly users: readonly User[]; readonly total: number; readonly next?: SortPosition }];
+  people: [
+    PeopleQuery,
+    { readonly users: readonly User[]; readonly total: number; readonly next?: SortPosition },
+  ];
   debtors: [DebtorQuery, DebtorList];
   /** Delegations that a user gave, or has, and that are in force. */
   delegations: [{ user: UserId }, readonly Delegation[]];
@@ -177,7 +180,10 @@ export interface Questions {
   "quota-lines": [{ owner: QuotaOwner; activity?: string }, readonly QuotaLine[]];
   "grant-plans": [object, GrantPlans];
   /** People of one page whose regular grant, or the end of one, is not in the ledger yet. */
-  "due-grants": [{ after?: UserId; limit: number }, { readonly users: readonly UserId[]; readonly next?: UserId }];
+  "due-grants": [
+    { after?: UserId; limit: number },
+    { readonly users: readonly UserId[]; readonly next?: UserId },
+  ];
   rights: [object, Rights];
   /** Reports that go out by mail. */
   "report-mails": [object, readonly ReportMail[]];
@@ -324,5 +330,7 @@ export interface Questions {
 }
 
 export type QueryName = keyof Questions;
-export type Query<N extends QueryName = QueryName> = N extends QueryName ? { readonly name: N } & Questions[N][0] : never;
+export type Query<N extends QueryName = QueryName> = N extends QueryName
+  ? { readonly name: N } & Questions[N][0]
+  : never;
 export type Answer<N extends QueryName> = Questions[N][1];

@@ -29,9 +29,19 @@ import { copierQuestion } from "./copier-terms.ts";
 import { isPaymentQuery, type PaymentQuery, paymentQuestion } from "./payments.ts";
 import { limitQuestion, type LimitQuery } from "./limits.ts";
 import type { StateReader } from "./reader.ts";
-import { first, userAt, userByName, peopleByName, cards, cardOf, userByIndex, printCode } from "./people-lookup.ts";
+import {
+  first,
+  userAt,
+  userByName,
+  peopleByName,
+  cards,
+  cardOf,
+  userByIndex,
+  printCode,
+} from "./people-lookup.ts";
 
-export const answer = <N extends QueryName>(query: Query<N>, state: StateReader): Answer<N> => question(query, state) as Answer<N>;
+export const answer = <N extends QueryName>(query: Query<N>, state: StateReader): Answer<N> =>
+  question(query, state) as Answer<N>;
 
 function question(query: Query, state: StateReader): Answer<QueryName> {
   switch (query.name) {
@@ -54,9 +64,13 @@ function question(query: Query, state: StateReader): Answer<QueryName> {
     case "session":
       return state.get(keys.session(query.id));
     case "queue-tokens":
-      return [...state.scan("/q/token/")].filter(({ user }) => user === query.user).sort((a, b) => a.createdAt - b.createdAt);
+      return [...state.scan("/q/token/")]
+        .filter(({ user }) => user === query.user)
+        .sort((a, b) => a.createdAt - b.createdAt);
     case "sessions":
-      return [...state.scan("/q/session/")].filter(({ user }) => user === query.user).sort((a, b) => a.createdAt - b.createdAt);
+      return [...state.scan("/q/session/")]
+        .filter(({ user }) => user === query.user)
+        .sort((a, b) => a.createdAt - b.createdAt);
     case "messages":
       return state.get(keys.messages(query.user)) ?? [];
     case "debtors":
@@ -194,7 +208,9 @@ const endedUsers = (state: StateReader): User[] =>
     .flatMap((id) => state.get(keys.user(id)) ?? [])
     .filter((user) => !user.closed && !isPresent(user, state.at));
 
-type UnitQuery = Query<"units" | "unit" | "activities-of" | "users-after" | "sources" | "source" | "run" | "person-of-source">;
+type UnitQuery = Query<
+  "units" | "unit" | "activities-of" | "users-after" | "sources" | "source" | "run" | "person-of-source"
+>;
 
 /** Answers questions about groups, departments, activities and sites, and about the directories that people come from. */
 function unitQuestion(query: UnitQuery, state: StateReader): Answer<UnitQuery["name"]> {
@@ -206,7 +222,12 @@ function unitQuestion(query: UnitQuery, state: StateReader): Answer<UnitQuery["n
     case "activities-of":
       return activitiesOf(state, query);
     case "users-after":
-      return [...state.scan("/q/user/", { limit: query.limit, ...(query.after === undefined ? {} : { after: keys.user(query.after) }) })];
+      return [
+        ...state.scan("/q/user/", {
+          limit: query.limit,
+          ...(query.after === undefined ? {} : { after: keys.user(query.after) }),
+        }),
+      ];
     case "sources":
       return [...state.scan("/q/source/")].sort((a, b) => a.order - b.order);
     case "source":
@@ -355,7 +376,9 @@ function printingQuestion(query: PrintingQuery, state: StateReader): Answer<Prin
     case "screen":
       return state.get(keys.screen(query.id));
     case "screens":
-      return [...state.scan("/q/screen/")].filter(({ terminal }) => terminal === query.terminal).sort((a, b) => a.createdAt - b.createdAt);
+      return [...state.scan("/q/screen/")]
+        .filter(({ terminal }) => terminal === query.terminal)
+        .sort((a, b) => a.createdAt - b.createdAt);
     default:
       return unreachable(query);
   }
@@ -367,7 +390,9 @@ function issuerAt(state: StateReader, { box, at }: Query<"issuer">): string | un
 }
 
 function queueWithoutCapitals(state: StateReader, typed: string): Queue | undefined {
-  const [queue, another] = [...state.scan("/q/queue/")].filter(({ name }) => name.toLowerCase() === typed.toLowerCase());
+  const [queue, another] = [...state.scan("/q/queue/")].filter(
+    ({ name }) => name.toLowerCase() === typed.toLowerCase(),
+  );
   return another === undefined ? queue : undefined;
 }
 
@@ -377,7 +402,9 @@ function people(state: StateReader, asked: Query<"people">): Answer<"people"> {
 }
 
 const delegations = (state: StateReader, user: UserId): Delegation[] =>
-  [...state.scan("/q/delegation/")].filter((each) => (each.from === user || each.to === user) && isInForce(each, state.at));
+  [...state.scan("/q/delegation/")].filter(
+    (each) => (each.from === user || each.to === user) && isInForce(each, state.at),
+  );
 
 function sharedJobs(state: StateReader, { user: id, operates, printers = [] }: Query<"shared-jobs">): Job[] {
   const user = userAt(state, id);
@@ -392,8 +419,11 @@ function sharedJobs(state: StateReader, { user: id, operates, printers = [] }: Q
     const owner = isOperator ? userAt(state, sender.user) : undefined;
     return owner !== undefined && isWithin(reach, owner);
   };
-  const all = isAdmin || isOperator ? state.jobs.all() : [...owners].flatMap((owner) => [...state.jobs.jobsOf(owner)]);
-  return [...all].filter((job) => isHeld(job) && isShareable(job) && isTheirs(job)).sort((a, b) => (a.id < b.id ? -1 : 1));
+  const all =
+    isAdmin || isOperator ? state.jobs.all() : [...owners].flatMap((owner) => [...state.jobs.jobsOf(owner)]);
+  return [...all]
+    .filter((job) => isHeld(job) && isShareable(job) && isTheirs(job))
+    .sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 
 function units(state: StateReader, kind: UnitKind): UnitView[] {
@@ -414,7 +444,8 @@ const closedUsers = (state: StateReader, { login, owed = false }: Query<"closed-
     // The index knows logins without their accents, and "rené" is not "rene".
     .filter((user) => loginOf(user.login) === loginOf(login));
 
-const withAccount = (user: User | undefined): User | undefined => (user?.visit === undefined ? user : undefined);
+const withAccount = (user: User | undefined): User | undefined =>
+  user?.visit === undefined ? user : undefined;
 
 function shortCodes(state: StateReader): User[] {
   const digits = codeDigits(state.get(keys.userCount) ?? 0);
@@ -428,8 +459,13 @@ function userCredit(state: StateReader, id: UserId): PersonCredit | undefined {
   if (!credit) return undefined;
   const { account, plan } = credit;
   return {
-    ...{ balance: account.balance, reserved: money(account.reserved), spendable: spendable(account), limited: account.limited },
-    ...{ own: ownMoney(account), debt: debtOf(account), grants: leftOfGrants(account) },
+    balance: account.balance,
+    reserved: money(account.reserved),
+    spendable: spendable(account),
+    limited: account.limited,
+    own: ownMoney(account),
+    debt: debtOf(account),
+    grants: leftOfGrants(account),
     ...(plan ? { coming: findNextGrant(account, plan, state.at) } : {}),
   };
 }

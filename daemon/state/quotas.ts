@@ -31,7 +31,10 @@ export function quotaOf(view: Records, { kind, name }: QuotaOwner): Quota | unde
 }
 
 /** Limits of a user in their own name. */
-export function ownLimits(view: Records, { id, groups = [] }: Pick<User, "id" | "groups">): readonly OwnLimit[] {
+export function ownLimits(
+  view: Records,
+  { id, groups = [] }: Pick<User, "id" | "groups">,
+): readonly OwnLimit[] {
   const own = quotaOf(view, { kind: "user", name: id });
   const all = own ? {} : (view.get(keys.groupQuotas) ?? {});
   return limitsOf(
@@ -67,7 +70,8 @@ export function limitsOfOwner(view: Records, owner: QuotaOwner): readonly OwnLim
   return quota ? limitsIn(quota) : [];
 }
 
-export const zoneOfOwner = (view: Records, owner: QuotaOwner): string => limitsOfOwner(view, owner)[0]?.quota.zone ?? "UTC";
+export const zoneOfOwner = (view: Records, owner: QuotaOwner): string =>
+  limitsOfOwner(view, owner)[0]?.quota.zone ?? "UTC";
 
 /** Account of the rest now, by today's terms and with all that its owner used in this span. One of a span without a print is made here. */
 export function quotaAccountOf(view: Records, today: number, owner: QuotaOwner, own: OwnLimit): QuotaAccount {
@@ -99,7 +103,10 @@ export function lentAccountOf(view: Records, today: number, owner: QuotaOwner, o
   const current = quotaAccountOf(view, today, owner, own);
   const isOpen = storedQuotaAccount(view, current.id) !== undefined;
   if (isOpen && spendable(current) > 0) return current;
-  const ended = [view.get(keys.quotaUsage(owner))?.accounts[unit], quotaAccount(owner, unit, firstBefore(quota.span, first))]
+  const ended = [
+    view.get(keys.quotaUsage(owner))?.accounts[unit],
+    quotaAccount(owner, unit, firstBefore(quota.span, first)),
+  ]
     .flatMap((id) => storedQuotaAccount(view, id) ?? [])
     .find((account) => account.id !== current.id && account.next <= first && spendable(account) > 0);
   if (ended) return { ...ended, ...(current.sheets ? { sheets: true } : {}) };

@@ -70,7 +70,11 @@ export class View {
    */
   part<T>(at: number, act: (view: View, stamp: Stamp) => T, done: (answer: T) => boolean = () => true): T {
     const stamp = { ...this.#stamp, at };
-    const view = new View((key) => ({ value: this.get(key as Key), revision: 0 }), stamp, this.#rowsBefore + this.#rows);
+    const view = new View(
+      (key) => ({ value: this.get(key as Key), revision: 0 }),
+      stamp,
+      this.#rowsBefore + this.#rows,
+    );
     const answer = act(view, stamp);
     if (!done(answer)) return answer;
     for (const [key, value] of view.writes) this.writes.set(key, value);

@@ -8,7 +8,8 @@ export const legible = (text: string): string =>
     .trim();
 
 /** Letters, digits, signs and rules of one cell each: nearly every line, and measured by counting. */
-const simple = /^[\u0020-\u007e\u00a0-\u00ac\u00ae-\u02ff\u2010-\u2027\u202f-\u205e\u20a0-\u20bf\u2500-\u257f]*$/;
+const simple =
+  /^[\u0020-\u007e\u00a0-\u00ac\u00ae-\u02ff\u2010-\u2027\u202f-\u205e\u20a0-\u20bf\u2500-\u257f]*$/;
 
 const segments = new Intl.Segmenter(undefined, { granularity: "grapheme" });
 
@@ -42,7 +43,8 @@ export function cut(text: string, most: number): string {
 }
 
 function head(text: string, most: number): string {
-  let [taken, room] = ["", most];
+  let taken = "";
+  let room = most;
   for (const letter of letters(text)) {
     room -= cells(letter);
     if (room < 0) break;

@@ -16,7 +16,13 @@ export function leaving(turn: Transition, state: SignedInState): State {
 /** Counts a payment by card like coins, for people without an account. */
 export const withPayment = (visit: Visit, amount: number): Visit =>
   visit.person.guest
-    ? { ...visit, coins: { amount: money((visit.coins?.amount ?? 0) + amount), returnable: visit.coins?.returnable ?? false } }
+    ? {
+        ...visit,
+        coins: {
+          amount: money((visit.coins?.amount ?? 0) + amount),
+          returnable: visit.coins?.returnable ?? false,
+        },
+      }
     : visit;
 
 export const changeMoves: TransitionTable<"change"> = {

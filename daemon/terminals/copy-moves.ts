@@ -2,16 +2,28 @@
 import { withFound } from "./found-activities.ts";
 import { listed } from "./list-keys.ts";
 import { follow } from "./refresh-moves.ts";
-import { type ActivitySearch, choicesOnPage, readingMs, type State, type StateNamed, type TerminalKey } from "./states.ts";
+import {
+  type ActivitySearch,
+  choicesOnPage,
+  readingMs,
+  type State,
+  type StateNamed,
+  type TerminalKey,
+} from "./states.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
 import type { Visit } from "./visit.ts";
 
 /** The list, after the activity of copies where the copier asks for it. */
 export const withActivity = (turn: Transition, visit: Visit): State =>
-  visit.asksCopies ? { name: "copy-activity", visit, activities: searched(turn, visit, "", 0), since: turn.now } : listed(visit);
+  visit.asksCopies
+    ? { name: "copy-activity", visit, activities: searched(turn, visit, "", 0), since: turn.now }
+    : listed(visit);
 
 const searched = (turn: Transition, { person }: Visit, search: string, from: number): ActivitySearch => ({
-  ...{ found: [], total: 0, search, from },
+  found: [],
+  total: 0,
+  search,
+  from,
   id: turn.ask({ name: "activities", of: { user: person.id }, search, from }),
 });
 

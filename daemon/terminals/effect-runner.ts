@@ -71,7 +71,11 @@ export class EffectRunner {
       case "sign-in-by-code":
         return this.#ask(effect.id, () => service.signInByCode(effect.code, terminal.name), known);
       case "sign-in-by-login":
-        return this.#ask(effect.id, () => service.signInByLogin(effect.login, effect.secret, terminal.name), known);
+        return this.#ask(
+          effect.id,
+          () => service.signInByLogin(effect.login, effect.secret, terminal.name),
+          known,
+        );
       case "begin-sale":
       case "sell-card":
         return this.#sell(effect);
@@ -103,16 +107,37 @@ export class EffectRunner {
         return this.#read(effect.id, (id) => {
           const userCredit = service.userCredit(effect.user);
           const messages = service.messages(effect.user);
-          const listed = { jobs: service.jobs(effect.user, terminal), automatic: service.automaticQueues(), messages };
+          const listed = {
+            jobs: service.jobs(effect.user, terminal),
+            automatic: service.automaticQueues(),
+            messages,
+          };
           const cards = service.takesCards?.(terminal.name) === true ? { cards: true as const } : {};
-          const copies = service.asksCopies?.(effect.user, terminal.name) === true ? { asksCopies: true as const } : {};
-          return { name: "listed", id, ...listed, ...cards, ...copies, ...(userCredit ? { userCredit } : {}) };
+          const copies =
+            service.asksCopies?.(effect.user, terminal.name) === true ? { asksCopies: true as const } : {};
+          return {
+            name: "listed",
+            id,
+            ...listed,
+            ...cards,
+            ...copies,
+            ...(userCredit ? { userCredit } : {}),
+          };
         });
       case "price":
-        return this.#read(effect.id, (id) => ({ name: "priced", id, ...pricesOf(service, effect.asks, terminal) }));
+        return this.#read(effect.id, (id) => ({
+          name: "priced",
+          id,
+          ...pricesOf(service, effect.asks, terminal),
+        }));
       case "activities":
         return this.#read(effect.id, (id) => {
-          const { activities: found, total } = service.activities(effect.of, effect.search, effect.from, effect.field);
+          const { activities: found, total } = service.activities(
+            effect.of,
+            effect.search,
+            effect.from,
+            effect.field,
+          );
           return { name: "activities", id, found, total };
         });
       case "release":
@@ -135,11 +160,19 @@ export class EffectRunner {
     }
   }
 
-  #ask<T>(id: number, question: () => Promise<T>, answer: (id: number, value: Exclude<T, { refused: unknown }>) => Input): void {
+  #ask<T>(
+    id: number,
+    question: () => Promise<T>,
+    answer: (id: number, value: Exclude<T, { refused: unknown }>) => Input,
+  ): void {
     const asked = (async (): Promise<void> => {
       try {
         const value = await question();
-        this.#hear(isRefusal(value) ? { name: "failed", id, problem: value } : answer(id, value as Exclude<T, { refused: unknown }>));
+        this.#hear(
+          isRefusal(value)
+            ? { name: "failed", id, problem: value }
+            : answer(id, value as Exclude<T, { refused: unknown }>),
+        );
       } catch (error) {
         this.#hear({ name: "failed", id, problem: this.#problem(error) });
       }
@@ -217,7 +250,11 @@ const actor = ({ login }: Person): Actor => ({ kind: "user", name: login });
 const known = (id: number, user: User): Input => ({ name: "known", id, person: personOf(user) });
 
 const personOf = (user: User): Person => ({
-  ...{ id: user.id, login: user.login, name: user.name, hasPin: user.pin !== undefined, release: user.release },
+  id: user.id,
+  login: user.login,
+  name: user.name,
+  hasPin: user.pin !== undefined,
+  release: user.release,
   ...(user.titlesHidden ? { titlesHidden: true } : {}),
   ...(user.moreTime ? { moreTime: true } : {}),
   ...(user.visit !== undefined ? { guest: true } : {}),

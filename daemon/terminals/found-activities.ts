@@ -14,9 +14,17 @@ interface SearchState {
 export function withFound<S extends SearchState>(
   state: S,
   now: number,
-  { id, found, total }: { readonly id: number; readonly found: readonly ActivityChoice[]; readonly total: number },
+  {
+    id,
+    found,
+    total,
+  }: { readonly id: number; readonly found: readonly ActivityChoice[]; readonly total: number },
 ): S {
   const { activities } = state;
   if (activities?.id !== id) return state;
-  return { ...state, activities: { ...activities, found, total }, since: activities.search === "" ? now : now - readingMs };
+  return {
+    ...state,
+    activities: { ...activities, found, total },
+    since: activities.search === "" ? now : now - readingMs,
+  };
 }

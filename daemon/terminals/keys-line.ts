@@ -10,7 +10,8 @@ import { choicesOnPage } from "./states.ts";
 const listKeys = ({ jobs }: { readonly jobs: number }, { language }: Viewer): string =>
   jobs > 0 ? `   ${say(language, "keys.choose")}` : "";
 
-const byCard = (missing: Money, reader: Viewer): string => say(reader.language, "keys.by-card", { amount: price(reader, missing) });
+const byCard = (missing: Money, reader: Viewer): string =>
+  say(reader.language, "keys.by-card", { amount: price(reader, missing) });
 
 export function keysLine(screen: Screen, reader: Viewer): string {
   const { language } = reader;
@@ -34,7 +35,10 @@ export function keysLine(screen: Screen, reader: Viewer): string {
       return `${say(language, screen.message.notice === "confirm" ? "keys.told" : "keys.on")}${listKeys(screen, reader)}`;
     case "list":
       if (screen.jobs === 0) return say(language, "keys.list.none");
-      return say(language, screen.pages > 1 ? "keys.list.more" : screen.chosen > 0 ? "keys.list.chosen" : "keys.list");
+      return say(
+        language,
+        screen.pages > 1 ? "keys.list.more" : screen.chosen > 0 ? "keys.list.chosen" : "keys.list",
+      );
     case "job":
       return jobKeys(screen, reader);
     case "copies":
@@ -64,7 +68,10 @@ export function keysLine(screen: Screen, reader: Viewer): string {
       if (!screen.choices) return say(language, "keys.question");
       return activityKeys(screen, reader);
     case "result":
-      return say(language, screen.waiting > 0 ? "keys.result" : screen.copies ? "keys.result.copies" : "keys.result.none");
+      return say(
+        language,
+        screen.waiting > 0 ? "keys.result" : screen.copies ? "keys.result.copies" : "keys.result.none",
+      );
     default:
       return unreachable(screen);
   }
@@ -90,6 +97,9 @@ function basketKeys(screen: ScreenOf<"basket">, reader: Viewer): string {
   const { impressions: n, total } = screen.covered ?? screen;
   const ready = n > 0 && (screen.missing === undefined || screen.covered);
   if (screen.missing !== undefined && screen.cards && !screen.covered) return byCard(screen.missing, reader);
-  const other = say(language, screen.digitsChoose ? "keys.choose" : screen.otherPrinter ? "keys.basket.printer" : "keys.basket");
+  const other = say(
+    language,
+    screen.digitsChoose ? "keys.choose" : screen.otherPrinter ? "keys.basket.printer" : "keys.basket",
+  );
   return `${other}   ${ready ? say(language, "keys.print", { n, total: price(reader, total) }) : say(language, "keys.back")}`;
 }

@@ -5,7 +5,17 @@ import { leaving } from "./change-moves.ts";
 import { isDigit } from "./sign-in-moves.ts";
 import type { State, StateNamed, TerminalKey } from "./states.ts";
 import type { Transition } from "./transition.ts";
-import { choosable, choosing, chosenRows, nextPage, type Row, rowsOnPage, shownRows, toggled, type Visit } from "./visit.ts";
+import {
+  choosable,
+  choosing,
+  chosenRows,
+  nextPage,
+  type Row,
+  rowsOnPage,
+  shownRows,
+  toggled,
+  type Visit,
+} from "./visit.ts";
 
 /** Clears the choice of rows. */
 export const noneChosen = (visit: Visit): Visit => choosing(visit, () => false);
@@ -42,7 +52,8 @@ export function pressedOnList(turn: Transition, visit: Visit, key: TerminalKey):
 }
 
 /** Handles a key as on a list that has just been opened: what was chosen before is not chosen now. */
-export const pressedAfresh = (turn: Transition, visit: Visit, key: TerminalKey): State => pressedOnList(turn, noneChosen(visit), key);
+export const pressedAfresh = (turn: Transition, visit: Visit, key: TerminalKey): State =>
+  pressedOnList(turn, noneChosen(visit), key);
 
 function picked(visit: Visit, digit: TerminalKey): StateNamed<"list"> {
   if (digit === "0") return listed(choosable(visit).length > 0 ? allChosen(visit) : noneChosen(visit));

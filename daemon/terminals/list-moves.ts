@@ -43,7 +43,11 @@ export const choosingMoves: TransitionTable<"opening" | "list" | "basket" | "del
     listed: (turn, state, input) => {
       if (input.id !== state.visit.listing) return state;
       const { messages = [], asksCopies } = input;
-      const visit = { ...state.visit, ...defined({ asksCopies }), ...(messages.length === 0 ? {} : { messages }) };
+      const visit = {
+        ...state.visit,
+        ...defined({ asksCopies }),
+        ...(messages.length === 0 ? {} : { messages }),
+      };
       return { ...state, visit: relisted(turn, visit, input) };
     },
     priced: (turn, state, { id, prices, elsewhere }) => {
@@ -51,11 +55,14 @@ export const choosingMoves: TransitionTable<"opening" | "list" | "basket" | "del
       const visit = withPrices(state.visit, prices, elsewhere);
       const rows = state.automatic ? automaticRows(visit) : [];
       if (rows.length === 0 || turn.background.length >= mostBackground) return welcome(turn, visit);
-      return rows.some(isDearer) ? askedFirst(turn, visit) : beginRun(turn, visit, unseen(rows), { byCard: true });
+      return rows.some(isDearer)
+        ? askedFirst(turn, visit)
+        : beginRun(turn, visit, unseen(rows), { byCard: true });
     },
     failed: (turn, state, { id, problem }) =>
       id === state.visit.listing || id === state.visit.pricing ? shutOut(turn, state, problem) : state,
-    tick: (turn, state) => (turn.now >= state.since + answerMs ? shutOut(turn, state, { fault: "timeout" }) : state),
+    tick: (turn, state) =>
+      turn.now >= state.since + answerMs ? shutOut(turn, state, { fault: "timeout" }) : state,
   },
   list: {
     ...follow<StateNamed<"list">>(),
@@ -94,7 +101,10 @@ export const choosingMoves: TransitionTable<"opening" | "list" | "basket" | "del
     ...follow<StateNamed<"notice">>(),
     key: (turn, { visit }, { key }) => {
       // # tries again what was chosen; a digit begins anew.
-      const next = key === "back" || visit.rows.length === 0 ? listed(visit) : (begunAgain(visit, key) ?? pressedOnList(turn, visit, key));
+      const next =
+        key === "back" || visit.rows.length === 0
+          ? listed(visit)
+          : (begunAgain(visit, key) ?? pressedOnList(turn, visit, key));
       return isSignedIn(next) ? turn.fetch(next) : next;
     },
   },
@@ -102,8 +112,11 @@ export const choosingMoves: TransitionTable<"opening" | "list" | "basket" | "del
 
 /** State that asks for the secret of a locked job. */
 export const askedFor = (visit: Visit, job: JobId, now: number): StateNamed<"secret"> => ({
-  ...{ name: "secret", visit, job },
-  ...{ digits: "", since: now },
+  name: "secret",
+  visit,
+  job,
+  digits: "",
+  since: now,
 });
 
 /** Somewhere else it costs less: the card alone prints nothing before its owner has seen the price here, and said yes with # or the card again. */
@@ -133,7 +146,9 @@ export function yesOf(state: State, now: number): Session["yes"] {
   const seen = state.name === "countdown" ? state.under : state;
   if (seen.name !== "job" && seen.name !== "basket") return undefined;
   const { person, asked } = seen.visit;
-  return asked === undefined || now < asked + readingMs ? undefined : { person: person.id, to: told(seen.visit) };
+  return asked === undefined || now < asked + readingMs
+    ? undefined
+    : { person: person.id, to: told(seen.visit) };
 }
 
 /** Summary of a choice: jobs, printers, options and prices. */
@@ -150,20 +165,34 @@ export const asking = (turn: Transition, visit: Visit, jobs: readonly JobId[]): 
   jobs.length === 0 ? undefined : { name: "deleting", visit, jobs, waiting: [], since: turn.now };
 
 /** Keeps the user's own jobs: only owners delete their documents. */
-export const ownOf = (visit: Visit, jobs: readonly JobId[]): readonly JobId[] => jobs.filter((job) => !rowOf(visit, job)?.job.owner);
+export const ownOf = (visit: Visit, jobs: readonly JobId[]): readonly JobId[] =>
+  jobs.filter((job) => !rowOf(visit, job)?.job.owner);
 
-function answered(turn: Transition, state: StateNamed<"deleting">, id: number, problem = state.problem): State {
+function answered(
+  turn: Transition,
+  state: StateNamed<"deleting">,
+  id: number,
+  problem = state.problem,
+): State {
   if (!state.waiting.includes(id)) return state;
   const waiting = state.waiting.filter((waited) => waited !== id);
   if (waiting.length > 0) return { ...state, waiting, ...(problem ? { problem } : {}) };
-  return turn.fetch(problem ? { name: "notice", visit: noneChosen(state.visit), problem } : listed(noneChosen(state.visit)));
+  return turn.fetch(
+    problem ? { name: "notice", visit: noneChosen(state.visit), problem } : listed(noneChosen(state.visit)),
+  );
 }
 
 /** The person said yes to what they see. What cannot be printed is said, never tried; what the credit does not cover stays. */
-export function accept(turn: Transition, state: SignedInState, rows: readonly Row[], how?: Pick<PrintRun, "byCard">): State {
+export function accept(
+  turn: Transition,
+  state: SignedInState,
+  rows: readonly Row[],
+  how?: Pick<PrintRun, "byCard">,
+): State {
   const { visit } = state;
   if (visit.repricedAt !== undefined && turn.now < visit.repricedAt + readingMs) return state;
-  if (turn.session.printers.length === 0) return notice(visit, refuse("no-such-thing", { kind: "printer", name: "" }));
+  if (turn.session.printers.length === 0)
+    return notice(visit, refuse("no-such-thing", { kind: "printer", name: "" }));
   if (turn.background.length >= mostBackground) return notice(visit, refuse("printer-busy"));
   if (rows.some((row) => !offerOf(row))) return state;
   const printable = rows.filter(priceOf);
@@ -176,7 +205,8 @@ export function accept(turn: Transition, state: SignedInState, rows: readonly Ro
   const byCard = payable.length === 0 ? payingByCard(turn, visit, printable) : undefined;
   if (byCard) return byCard;
   if (payable.length === 0) {
-    const lack = (of: readonly Row[]): Refusal => refuse("account-limit-reached", { missing: missingFor(visit, of) });
+    const lack = (of: readonly Row[]): Refusal =>
+      refuse("account-limit-reached", { missing: missingFor(visit, of) });
     for (const row of printable) tellRefused(turn, visit, row, lack([row]));
     return notice(visit, lack(printable));
   }
@@ -186,5 +216,6 @@ export function accept(turn: Transition, state: SignedInState, rows: readonly Ro
 /** Has a refusal recorded that needed no attempt at a release. */
 function tellRefused(turn: Transition, { person }: Visit, row: Row, refusal: Refusal | undefined): void {
   const printer = offerOf(row)?.printer;
-  if (refusal && printer !== undefined) turn.tell({ name: "refused", job: row.job.id, printer, refusal, person });
+  if (refusal && printer !== undefined)
+    turn.tell({ name: "refused", job: row.job.id, printer, refusal, person });
 }

@@ -44,7 +44,8 @@ export const tellingMoves: TransitionTable<"told"> = {
       const isRead = turn.now >= since + messageReadMs && (message?.notice !== "confirm" || key === "enter");
       if (message && isRead) confirm(turn, state, message);
       // With a single document # is the list's key; otherwise it goes on to the next message.
-      if (key === "back" || (key === "enter" && (visit.rows.length === 0 || choosable(visit).length > 1))) return next(turn, state);
+      if (key === "back" || (key === "enter" && (visit.rows.length === 0 || choosable(visit).length > 1)))
+        return next(turn, state);
       return pressedAfresh(turn, withoutMessages(visit), key);
     },
     read: (turn, state, { message: id }) => {

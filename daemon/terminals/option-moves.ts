@@ -1,5 +1,11 @@
 // Moves of a user who chooses a document's paper and finishing: a list of options, and for each a list of its values. PURE.
-import { type OptionChoice, optionChoices, type OptionName, unsetValue, withOptionValues } from "../domain/option-choices.ts";
+import {
+  type OptionChoice,
+  optionChoices,
+  type OptionName,
+  unsetValue,
+  withOptionValues,
+} from "../domain/option-choices.ts";
 import { listed } from "./list-keys.ts";
 import { follow } from "./refresh-moves.ts";
 import type { ChoiceEntry } from "./screen.ts";
@@ -18,14 +24,22 @@ export const optionMoves: TransitionTable<"choices"> = {
       const row = rowOf(visit, job);
       if (!row) return listed(visit);
       const { entries, page, pages } = choicesPage(row, state);
-      const overview = { name: "choices", visit, job, page: option === undefined ? 1 : pageOfOption(row, option) } as const;
+      const overview = {
+        name: "choices",
+        visit,
+        job,
+        page: option === undefined ? 1 : pageOfOption(row, option),
+      } as const;
       if (key === "back" && option !== undefined) return overview;
       if (key === "back" || key === "enter") return { name: "job", visit, job };
       if (key === "0") return { ...state, page: (page % pages) + 1 };
       const entry = entries[Number(key) - 1];
       if (entry === undefined) return state;
       if (option === undefined) return { ...state, option: entry.option, page: 1 };
-      return { ...overview, visit: turn.price(withTicket(visit, job, withOptionValues(row.ticket, { [option]: entry.value }))) };
+      return {
+        ...overview,
+        visit: turn.price(withTicket(visit, job, withOptionValues(row.ticket, { [option]: entry.value }))),
+      };
     },
   },
 };
@@ -35,11 +49,19 @@ export const choicesHere = ({ ticket, offers }: Row): readonly OptionChoice[] =>
   optionChoices(
     ticket,
     offers.flatMap(({ options }) => options ?? []),
-  ).filter(({ name, values }) => !((name === "staple" || name === "punch") && values.every((value) => value === "none" || value === name)));
+  ).filter(
+    ({ name, values }) =>
+      !(
+        (name === "staple" || name === "punch") &&
+        values.every((value) => value === "none" || value === name)
+      ),
+  );
 
 /** Lists the options of a row that are set. */
 export const chosenOptions = (row: Row): readonly ChoiceEntry[] =>
-  choicesHere(row).flatMap(({ name, value }) => (value === unsetValue(name) ? [] : [{ option: name, value }]));
+  choicesHere(row).flatMap(({ name, value }) =>
+    value === unsetValue(name) ? [] : [{ option: name, value }],
+  );
 
 const pageOfOption = (row: Row, option: OptionName): number =>
   Math.floor(
@@ -56,7 +78,9 @@ export function choicesPage(
 ): { readonly entries: readonly ChoiceEntry[]; readonly page: number; readonly pages: number } {
   const all = choicesHere(row).flatMap(({ name, value, values }): readonly ChoiceEntry[] => {
     if (option === undefined) return [{ option: name, value }];
-    return name === option ? values.map((each) => ({ option, value: each, ...(each === value ? { chosen: true } : {}) })) : [];
+    return name === option
+      ? values.map((each) => ({ option, value: each, ...(each === value ? { chosen: true } : {}) }))
+      : [];
   });
   const pages = Math.max(1, Math.ceil(all.length / entriesOnPage));
   const page = Math.min(wanted, pages);

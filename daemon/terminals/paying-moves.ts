@@ -23,8 +23,11 @@ export function payingByCard(turn: Transition, visit: Visit, rows: readonly Row[
 export const payingMoves: TransitionTable<"paying"> = {
   paying: {
     paid: (turn, state, { id }) =>
-      id === state.id ? beginRun(turn, withPayment(noneChosen(state.visit), state.amount), state.orders) : state,
-    failed: (turn, state, { id, problem }) => (id === state.id ? turn.fetch({ name: "notice", visit: state.visit, problem }) : state),
+      id === state.id
+        ? beginRun(turn, withPayment(noneChosen(state.visit), state.amount), state.orders)
+        : state,
+    failed: (turn, state, { id, problem }) =>
+      id === state.id ? turn.fetch({ name: "notice", visit: state.visit, problem }) : state,
     key: (turn, state, { key }) => {
       if (key === "back") turn.tell({ name: "cancel-card" });
       return state;

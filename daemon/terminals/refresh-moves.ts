@@ -3,7 +3,17 @@ import { defined } from "../domain/defined.ts";
 import { listed } from "./list-keys.ts";
 import type { InputNamed, SignedInState, State } from "./states.ts";
 import type { Transition } from "./transition.ts";
-import { chosenRows, offerOf, priceOf, type Row, rowOf, sumOf, type Visit, withJobs, withPrices } from "./visit.ts";
+import {
+  chosenRows,
+  offerOf,
+  priceOf,
+  type Row,
+  rowOf,
+  sumOf,
+  type Visit,
+  withJobs,
+  withPrices,
+} from "./visit.ts";
 
 /** Returns the moves that keep a signed-in state up to date. Only the answer to the latest listing or pricing counts. */
 export function follow<S extends SignedInState>(): {
@@ -14,14 +24,20 @@ export function follow<S extends SignedInState>(): {
   return {
     changed: (turn, state, { user }) => (user === state.visit.person.id ? turn.fetch(state) : state),
     listed: (turn, state, input) =>
-      input.id === state.visit.listing ? withoutGoneJobs({ ...state, visit: relisted(turn, state.visit, input) }) : state,
+      input.id === state.visit.listing
+        ? withoutGoneJobs({ ...state, visit: relisted(turn, state.visit, input) })
+        : state,
     priced: (turn, state, { id, prices, elsewhere }) =>
       id === state.visit.pricing ? repriced(turn, state, withPrices(state.visit, prices, elsewhere)) : state,
   };
 }
 
 /** Puts newly listed jobs and credit into a visit, and asks for their prices. */
-export function relisted(turn: Transition, visit: Visit, { jobs, automatic, userCredit, cards }: InputNamed<"listed">): Visit {
+export function relisted(
+  turn: Transition,
+  visit: Visit,
+  { jobs, automatic, userCredit, cards }: InputNamed<"listed">,
+): Visit {
   return turn.price({ ...withJobs(visit, jobs, turn.busy()), ...defined({ automatic, userCredit, cards }) });
 }
 
@@ -39,8 +55,10 @@ function withoutGoneJobs(state: SignedInState): SignedInState {
 
 /** A total that became another under the person's eyes is marked: it is not accepted in the same breath. */
 function repriced(turn: Transition, state: SignedInState, visit: Visit): State {
-  const rows = (of: Visit): Row[] => (state.name === "job" ? of.rows.filter((row) => row.job.id === state.job) : chosenRows(of));
-  const [before, after] = [rows(state.visit), rows(visit)];
+  const rows = (of: Visit): Row[] =>
+    state.name === "job" ? of.rows.filter((row) => row.job.id === state.job) : chosenRows(of);
+  const before = rows(state.visit);
+  const after = rows(visit);
   const moved = before.some(priceOf) && before.every((row) => offerOf(row)) && sumOf(before) !== sumOf(after);
   return { ...state, visit: moved ? { ...visit, repricedAt: turn.now } : visit };
 }

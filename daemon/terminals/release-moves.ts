@@ -29,19 +29,43 @@ import { withFound } from "./found-activities.ts";
 import { begunAgain } from "./list-keys.ts";
 import { welcome } from "./message-moves.ts";
 import type { TransitionTable, Transition } from "./transition.ts";
-import { atCheapest, bySending, isDearer, newVisit, offerOf, priceOf, type Row, type Visit, withJobs, withPrices } from "./visit.ts";
+import {
+  atCheapest,
+  bySending,
+  isDearer,
+  newVisit,
+  offerOf,
+  priceOf,
+  type Row,
+  type Visit,
+  withJobs,
+  withPrices,
+} from "./visit.ts";
 
 /** Begins to release the orders of a visit, one after the other. */
-export const beginRun = (turn: Transition, visit: Visit, orders: readonly Order[], how: Pick<PrintRun, "byCard"> = {}): State =>
-  onward(turn, visit, { person: visit.person, left: orders, ended: [], ...how });
+export const beginRun = (
+  turn: Transition,
+  visit: Visit,
+  orders: readonly Order[],
+  how: Pick<PrintRun, "byCard"> = {},
+): State => onward(turn, visit, { person: visit.person, left: orders, ended: [], ...how });
 
 /** Order that a user places by confirming a row at the price they see. */
 export function orderOf(row: Row): Order[] {
-  const [offer, quote] = [offerOf(row), priceOf(row)];
+  const offer = offerOf(row);
+  const quote = priceOf(row);
   if (!offer || !quote) return [];
   const { id: job, title } = row.job;
   const { ticket, instead } = row;
-  const order = { job, title, printer: offer.printer, ticket, impressions: quote.impressions, shown: quote.total, effect: effectOf(quote) };
+  const order = {
+    job,
+    title,
+    printer: offer.printer,
+    ticket,
+    impressions: quote.impressions,
+    shown: quote.total,
+    effect: effectOf(quote),
+  };
   return [instead === undefined ? order : { ...order, instead }];
 }
 
@@ -53,14 +77,19 @@ const isAutomatic = ({ person, automatic = [] }: Visit, queue: QueueName): boole
 export const automaticRows = (visit: Visit): Row[] =>
   bySending(
     visit.rows.filter(
-      ({ job }) => !job.owner && isAutomatic(visit, job.queue) && atLeast(job.sender.strength, "bound") && !isSentTwice(job),
+      ({ job }) =>
+        !job.owner &&
+        isAutomatic(visit, job.queue) &&
+        atLeast(job.sender.strength, "bound") &&
+        !isSentTwice(job),
     ),
   )
     .map(atCheapest)
     .filter(priceOf);
 
 /** Orders without a price that was shown. */
-export const unseen = (rows: readonly Row[]): Order[] => rows.flatMap(orderOf).map(({ shown: _shown, effect: _effect, ...order }) => order);
+export const unseen = (rows: readonly Row[]): Order[] =>
+  rows.flatMap(orderOf).map(({ shown: _shown, effect: _effect, ...order }) => order);
 
 /** The next order, or the result. */
 function onward(turn: Transition, visit: Visit, run: PrintRun): State {
@@ -81,7 +110,8 @@ const closed = ({ current: _, ...run }: PrintRun, order: Order, outcome: Outcome
 
 /** The price and the effect of the rules now, where a release was refused because one of them has changed. */
 function newTerms(problem: Problem): { readonly total: Money; readonly effect?: string } | undefined {
-  const { total, effect } = ("refused" in problem && problem.refused === "price-changed" && problem.with) || {};
+  const { total, effect } =
+    ("refused" in problem && problem.refused === "price-changed" && problem.with) || {};
   if (typeof total !== "number" || !Number.isSafeInteger(total)) return undefined;
   return { total: money(total), ...(typeof effect === "string" ? { effect } : {}) };
 }
@@ -96,9 +126,15 @@ function questionIn(
   if (problem.refused === "rule-asks") return { text: String(problem.with?.["message"] ?? "") };
   if (problem.refused === "job-field-needed") {
     const field = String(problem.with?.["field"] ?? "");
-    return { text: String(problem.with?.["name"] ?? ""), field, activities: searched(turn, job, { search: "", from: 0, field }) };
+    return {
+      text: String(problem.with?.["name"] ?? ""),
+      field,
+      activities: searched(turn, job, { search: "", from: 0, field }),
+    };
   }
-  return problem.refused === "activity-needed" ? { text: "", activities: searched(turn, job, { search: "", from: 0 }) } : undefined;
+  return problem.refused === "activity-needed"
+    ? { text: "", activities: searched(turn, job, { search: "", from: 0 }) }
+    : undefined;
 }
 
 const searched = (
@@ -106,11 +142,17 @@ const searched = (
   job: Order["job"],
   { search, from, field }: Pick<ActivitySearch, "search" | "from"> & { readonly field?: string | undefined },
 ): ActivitySearch => ({
-  ...{ found: [], total: 0, search, from },
+  found: [],
+  total: 0,
+  search,
+  from,
   id: turn.ask({ name: "activities", of: { job }, search, from, ...defined({ field }) }),
 });
 
-function answerIn({ activities, field, order }: StateNamed<"question">, key: TerminalKey): JobAnswer | undefined {
+function answerIn(
+  { activities, field, order }: StateNamed<"question">,
+  key: TerminalKey,
+): JobAnswer | undefined {
   if (!activities) return key === "enter" ? { agreed: true } : undefined;
   const activity = activities.found[Number(key) - 1]?.name;
   if (activity === undefined) return undefined;
@@ -118,9 +160,16 @@ function answerIn({ activities, field, order }: StateNamed<"question">, key: Ter
 }
 
 /** The next page of activities, or the first again. */
-function nextActivities(turn: Transition, state: StateNamed<"question">, { search, from, total }: ActivitySearch): State {
+function nextActivities(
+  turn: Transition,
+  state: StateNamed<"question">,
+  { search, from, total }: ActivitySearch,
+): State {
   const next = from + choicesOnPage < total ? from + choicesOnPage : 0;
-  return { ...state, activities: searched(turn, state.order.job, { search, from: next, field: state.field }) };
+  return {
+    ...state,
+    activities: searched(turn, state.order.job, { search, from: next, field: state.field }),
+  };
 }
 
 type Answer = Extract<Input, { readonly name: "progress" | "ended" | "failed" }>;
@@ -142,7 +191,11 @@ function answer(run: PrintRun, input: Answer): PrintRun | undefined {
 }
 
 /** Says whether a user is there to be told. */
-function attended(turn: Transition, state: StateNamed<"releasing"> | StateNamed<"stopped">, input: Answer): State {
+function attended(
+  turn: Transition,
+  state: StateNamed<"releasing"> | StateNamed<"stopped">,
+  input: Answer,
+): State {
   const { visit } = state;
   const run = answer(state.run, input);
   if (!run) return state;
@@ -155,8 +208,10 @@ function attended(turn: Transition, state: StateNamed<"releasing"> | StateNamed<
       return { name: "price-changed", visit, run: without(state.run), order, ...terms, since: turn.now };
   }
   const asked = state.run.current?.order;
-  const question = input.name === "failed" && asked && !isAway ? questionIn(turn, input.problem, asked) : undefined;
-  if (question && asked) return { name: "question", visit, run: without(state.run), order: asked, ...question, since: turn.now };
+  const question =
+    input.name === "failed" && asked && !isAway ? questionIn(turn, input.problem, asked) : undefined;
+  if (question && asked)
+    return { name: "question", visit, run: without(state.run), order: asked, ...question, since: turn.now };
   if (!run.current) return isAway ? onwardAlone(turn, state, run) : onward(turn, visit, run);
   if (run.current.progress?.state === "stopped" && !run.current.stopping) {
     return state.name === "stopped" ? { ...state, run } : { name: "stopped", visit, run, since: turn.now };
@@ -176,14 +231,19 @@ function stopAsked(turn: Transition, state: StateNamed<"stopped">): State {
   const { visit } = state;
   const run = turn.stop(state.run);
   if (!deserted(state, turn.now)) return { name: "releasing", visit, run };
-  return { name: "releasing", visit: { ...newVisit(visit.person, turn.now), sealed: true }, run: { ...run, ended: [] } };
+  return {
+    name: "releasing",
+    visit: { ...newVisit(visit.person, turn.now), sealed: true },
+    run: { ...run, ended: [] },
+  };
 }
 
 const without = ({ current: _, ...run }: PrintRun): PrintRun => run;
 
 /** Signs out a user who left a stopped printer alone, once it goes on: the next person at the pad must not find their list. */
 const away = (turn: Transition, state: StateNamed<"releasing"> | StateNamed<"stopped">): boolean =>
-  state.name === "stopped" && turn.now >= state.visit.touchedAt + quietFor(state.visit) + countdownFor(state.visit);
+  state.name === "stopped" &&
+  turn.now >= state.visit.touchedAt + quietFor(state.visit) + countdownFor(state.visit);
 
 function onwardAlone(turn: Transition, { visit }: { readonly visit: Visit }, run: PrintRun): State {
   const next = run.current ? run : turn.advance(run);
@@ -192,11 +252,15 @@ function onwardAlone(turn: Transition, { visit }: { readonly visit: Visit }, run
 
 /** The list as it will be once it is fetched: a digit must not mean a document that has come out. */
 function withoutPrinted(visit: Visit, run: PrintRun): Visit {
-  const printed = new Set(run.ended.flatMap((ended) => ("settled" in ended && !ended.settled.heldAgain ? [ended.order.job] : [])));
+  const printed = new Set(
+    run.ended.flatMap((ended) => ("settled" in ended && !ended.settled.heldAgain ? [ended.order.job] : [])),
+  );
   return { ...visit, rows: visit.rows.filter(({ job }) => !printed.has(job.id)) };
 }
 
-export const releasingMoves: TransitionTable<"releasing" | "stopped" | "price-changed" | "question" | "result"> = {
+export const releasingMoves: TransitionTable<
+  "releasing" | "stopped" | "price-changed" | "question" | "result"
+> = {
   releasing: {
     progress: attended,
     ended: attended,
@@ -222,37 +286,59 @@ export const releasingMoves: TransitionTable<"releasing" | "stopped" | "price-ch
       if (again) return turn.fetch(again);
       if (key === "back") return onward(turn, visit, kept);
       if (key !== "enter" || turn.now < since + readingMs) return state;
-      return onward(turn, visit, { ...run, left: [{ ...order, shown: total, ...defined({ effect }) }, ...run.left] });
+      return onward(turn, visit, {
+        ...run,
+        left: [{ ...order, shown: total, ...defined({ effect }) }, ...run.left],
+      });
     },
   },
   question: {
     key: (turn, state, { key }) => {
       const { visit, run, order, since } = state;
       if (key === "back") return onward(turn, visit, closed(run, order, { kept: true }));
-      if (key === "0" && state.activities && state.activities.total > choicesOnPage) return nextActivities(turn, state, state.activities);
+      if (key === "0" && state.activities && state.activities.total > choicesOnPage)
+        return nextActivities(turn, state, state.activities);
       const said = turn.now < since + readingMs ? undefined : answerIn(state, key);
-      return said ? onward(turn, visit, { ...run, left: [{ ...order, said: { ...order.said, ...said } }, ...run.left] }) : state;
+      return said
+        ? onward(turn, visit, { ...run, left: [{ ...order, said: { ...order.said, ...said } }, ...run.left] })
+        : state;
     },
     search: (turn, state, { text }) =>
-      state.activities ? { ...state, activities: searched(turn, state.order.job, { search: text, from: 0, field: state.field }) } : state,
+      state.activities
+        ? {
+            ...state,
+            activities: searched(turn, state.order.job, { search: text, from: 0, field: state.field }),
+          }
+        : state,
     activities: (turn, state, answer) => withFound(state, turn.now, answer),
   },
   result: {
     changed: (turn, state, { user }) => (user === state.visit.person.id ? turn.fetch(state) : state),
     listed: (turn, state, { id, jobs, userCredit }) => {
       if (id !== state.visit.listing) return state;
-      return { ...state, visit: turn.price({ ...withJobs(state.visit, jobs, turn.busy()), ...(userCredit ? { userCredit } : {}) }) };
+      return {
+        ...state,
+        visit: turn.price({
+          ...withJobs(state.visit, jobs, turn.busy()),
+          ...(userCredit ? { userCredit } : {}),
+        }),
+      };
     },
     priced: (turn, state, { id, prices, elsewhere }) => {
       if (id !== state.visit.pricing) return state;
       const visit = withPrices(state.visit, prices, elsewhere);
       // Jobs that were still being inspected when the card was read are added; those that were tried need a new order.
       const tried = new Set(state.run.ended.map(({ order }) => order.job));
-      const fresh = state.automatic ? automaticRows(visit).filter((row) => !tried.has(row.job.id) && !isDearer(row)) : [];
-      return fresh.length === 0 ? { ...state, visit } : onward(turn, visit, { ...state.run, left: unseen(fresh) });
+      const fresh = state.automatic
+        ? automaticRows(visit).filter((row) => !tried.has(row.job.id) && !isDearer(row))
+        : [];
+      return fresh.length === 0
+        ? { ...state, visit }
+        : onward(turn, visit, { ...state.run, left: unseen(fresh) });
     },
     key: (turn, state, { key }) => {
-      if (key === "back" || (key === "enter" && state.visit.rows.length === 0 && !state.visit.asksCopies)) return leaving(turn, state);
+      if (key === "back" || (key === "enter" && state.visit.rows.length === 0 && !state.visit.asksCopies))
+        return leaving(turn, state);
       const again = begunAgain(state.visit, key);
       if (again) return turn.fetch(again);
       if (key !== "enter") return state;

@@ -34,7 +34,11 @@ export const saleMoves: TransitionTable<"card-sale"> = {
       if (state.sold) return turn.leave(state);
       if (key === "back") return givenUp(turn, state);
       if (key !== "enter" || !isCovered(state)) return state;
-      return { ...state, waiting: turn.ask({ name: "sell-card", user: state.visit.person.id }), since: turn.now };
+      return {
+        ...state,
+        waiting: turn.ask({ name: "sell-card", user: state.visit.person.id }),
+        since: turn.now,
+      };
     },
     sold: (turn, state, { id, login, credit }) => {
       if (id !== state.waiting) return state;

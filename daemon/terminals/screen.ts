@@ -108,7 +108,12 @@ interface TerminalPrinters {
 
 export type Screen =
   /** `cutOff`: the box is, from those that decide. `sellsCards`: # buys one, for this price. */
-  | ({ readonly state: "idle"; readonly terminal: TerminalName; readonly cutOff?: true; readonly sellsCards?: Money } & TerminalPrinters)
+  | ({
+      readonly state: "idle";
+      readonly terminal: TerminalName;
+      readonly cutOff?: true;
+      readonly sellsCards?: Money;
+    } & TerminalPrinters)
   /** The same, and which queue prints beside it. */
   | ({ readonly state: "identify"; readonly queue: QueueName } & TerminalPrinters)
   | { readonly state: "code"; readonly digits: number }
@@ -153,9 +158,20 @@ export type Screen =
       readonly takesCard?: true;
     } & Header)
   /** Field for the number of copies. `now`: the number that holds where nothing is typed. */
-  | ({ readonly state: "copies"; readonly title: string; readonly now: number; readonly digits: string } & Header)
+  | ({
+      readonly state: "copies";
+      readonly title: string;
+      readonly now: number;
+      readonly digits: string;
+    } & Header)
   /** The first page to be printed; with `from`, the last one. */
-  | ({ readonly state: "pages"; readonly title: string; readonly now: number; readonly digits: string; readonly from?: number } & Header)
+  | ({
+      readonly state: "pages";
+      readonly title: string;
+      readonly now: number;
+      readonly digits: string;
+      readonly from?: number;
+    } & Header)
   /** A page of a job's print options; with `option`, of that option's values. The digits 1 to 4 choose an entry. */
   | ({
       readonly state: "choices";
@@ -188,7 +204,12 @@ export type Screen =
       readonly digitsChoose?: true;
     } & Header)
   /** Without a code, change is coming. */
-  | ({ readonly state: "change"; readonly code?: string; readonly amount?: Money; readonly problem?: Problem } & Header)
+  | ({
+      readonly state: "change";
+      readonly code?: string;
+      readonly amount?: Money;
+      readonly problem?: Problem;
+    } & Header)
   /** `ready`: the coins cover it. `busy`: it is coming. `login`, `balance`: it is theirs. */
   | ({
       readonly state: "card-sale";

@@ -14,8 +14,25 @@ import { takesCard } from "./list-moves.ts";
 import { legible } from "./cell-text.ts";
 import { isCovered } from "./sale-moves.ts";
 import { mayStop } from "./release-moves.ts";
-import type { BackgroundPrint, EndedView, Header, Options, ProgressView, RowView, Screen, ScreenOf } from "./screen.ts";
-import { type OrderEnd, readingMs, type PrintRun, type Session, type SignedInState, type State, type StateNamed } from "./states.ts";
+import type {
+  BackgroundPrint,
+  EndedView,
+  Header,
+  Options,
+  ProgressView,
+  RowView,
+  Screen,
+  ScreenOf,
+} from "./screen.ts";
+import {
+  type OrderEnd,
+  readingMs,
+  type PrintRun,
+  type Session,
+  type SignedInState,
+  type State,
+  type StateNamed,
+} from "./states.ts";
 import {
   choosable,
   chosenRows,
@@ -59,11 +76,19 @@ function shown(session: Session, state: State, now: number): Screen {
     case "checking-pin":
       return { state: "checking" };
     case "pin":
-      return { state: "pin", digits: state.digits.length, ...(state.problem ? { problem: state.problem } : {}) };
+      return {
+        state: "pin",
+        digits: state.digits.length,
+        ...(state.problem ? { problem: state.problem } : {}),
+      };
     case "message":
       return { state: "message", problem: state.problem };
     case "countdown":
-      return { state: "countdown", seconds: Math.max(0, Math.ceil((state.until - now) / 1000)), under: shown(session, state.under, now) };
+      return {
+        state: "countdown",
+        seconds: Math.max(0, Math.ceil((state.until - now) / 1000)),
+        under: shown(session, state.under, now),
+      };
     default:
       return signedIn(session, state, now);
   }
@@ -75,7 +100,14 @@ function behind({ background }: Session): { readonly behind?: readonly Backgroun
     if (!current) return [];
     const { order, progress } = current;
     const stopped = progress?.state === "stopped";
-    return [{ printer: order.printer, impressions: progress?.impressions ?? 0, expected: order.impressions, stopped }];
+    return [
+      {
+        printer: order.printer,
+        impressions: progress?.impressions ?? 0,
+        expected: order.impressions,
+        stopped,
+      },
+    ];
   });
   return all.length === 0 ? {} : { behind: all };
 }
@@ -89,11 +121,22 @@ function signedIn(session: Session, state: SignedInState, now: number): Screen {
       return { state: "opening", ...header };
     case "job":
       return row
-        ? { state: "job", ...(state.more ? { more: true } : {}), ...jobView(session, visit, row, now), ...header }
+        ? {
+            state: "job",
+            ...(state.more ? { more: true } : {}),
+            ...jobView(session, visit, row, now),
+            ...header,
+          }
         : listView(visit, header);
     case "copies":
       return row
-        ? { state: "copies", title: titleFor(visit.person, row.job.title), now: row.ticket.copies, digits: state.digits, ...header }
+        ? {
+            state: "copies",
+            title: titleFor(visit.person, row.job.title),
+            now: row.ticket.copies,
+            digits: state.digits,
+            ...header,
+          }
         : listView(visit, header);
     case "pages":
       return row ? { ...pagesView(state, row), ...header } : listView(visit, header);
@@ -102,7 +145,13 @@ function signedIn(session: Session, state: SignedInState, now: number): Screen {
     case "secret": {
       const lock = row && lockOf(row.job);
       return lock
-        ? { state: "secret", lock, title: titleFor(visit.person, row.job.title), ...secretView(state), ...header }
+        ? {
+            state: "secret",
+            lock,
+            title: titleFor(visit.person, row.job.title),
+            ...secretView(state),
+            ...header,
+          }
         : listView(visit, header);
     }
     case "told":
@@ -114,7 +163,11 @@ function signedIn(session: Session, state: SignedInState, now: number): Screen {
     case "basket":
       return { state: "basket", ...basketView(session, visit, now), ...header };
     case "change":
-      return { state: "change", ...defined({ code: state.code, amount: state.amount, problem: state.problem }), ...header };
+      return {
+        state: "change",
+        ...defined({ code: state.code, amount: state.amount, problem: state.problem }),
+        ...header,
+      };
     case "card-sale":
       return { state: "card-sale", ...saleView(state), ...header };
     case "paying":
@@ -127,11 +180,22 @@ function signedIn(session: Session, state: SignedInState, now: number): Screen {
       return { state: "releasing", ...progressView(state.run), ...header };
     case "stopped":
       // This screen may stay for minutes: it shows the printer and the reason, which help any passer-by, and neither owner nor title.
-      return { state: "stopped", mayStop: mayStop(state.run), ...progressView(state.run), person: header.person };
+      return {
+        state: "stopped",
+        mayStop: mayStop(state.run),
+        ...progressView(state.run),
+        person: header.person,
+      };
     case "price-changed":
       return { state: "price-changed", ...priceChangeView(state), ...header };
     case "question":
-      return { state: "question", title: titleFor(visit.person, state.order.title), text: state.text, ...choicesIn(state), ...header };
+      return {
+        state: "question",
+        title: titleFor(visit.person, state.order.title),
+        text: state.text,
+        ...choicesIn(state),
+        ...header,
+      };
     case "result":
       return { state: "result", ...resultView(state), ...header };
   }
@@ -139,23 +203,42 @@ function signedIn(session: Session, state: SignedInState, now: number): Screen {
 
 function priceChangeView({ visit, order, total, effect }: StateNamed<"price-changed">) {
   const rules = effect === undefined ? {} : { effect: parseEffect(effect) };
-  return { title: titleFor(visit.person, order.title), printer: order.printer, before: order.shown ?? total, total, ...rules };
+  return {
+    title: titleFor(visit.person, order.title),
+    printer: order.printer,
+    before: order.shown ?? total,
+    total,
+    ...rules,
+  };
 }
 
 function saleView(state: StateNamed<"card-sale">) {
   const { price, waiting, sold } = state;
   const ready = !sold && waiting === undefined && isCovered(state);
-  return { price, ready, busy: waiting !== undefined, ...defined({ login: sold?.login, balance: sold?.credit }) };
+  return {
+    price,
+    ready,
+    busy: waiting !== undefined,
+    ...defined({ login: sold?.login, balance: sold?.credit }),
+  };
 }
 
-function choicesIn({ activities }: Pick<StateNamed<"question">, "activities">): Pick<ScreenOf<"question">, "choices" | "total" | "search"> {
+function choicesIn({
+  activities,
+}: Pick<StateNamed<"question">, "activities">): Pick<ScreenOf<"question">, "choices" | "total" | "search"> {
   if (!activities) return {};
   const { found, total, search } = activities;
-  const choices = found.map(({ name, title }) => (title === undefined || title === name ? name : `${name} · ${title}`));
+  const choices = found.map(({ name, title }) =>
+    title === undefined || title === name ? name : `${name} · ${title}`,
+  );
   return { choices, total, ...(search === "" ? {} : { search }) };
 }
 
-const deletingView = ({ visit, jobs, waiting }: StateNamed<"deleting">): Omit<ScreenOf<"deleting">, "state" | keyof Header> => ({
+const deletingView = ({
+  visit,
+  jobs,
+  waiting,
+}: StateNamed<"deleting">): Omit<ScreenOf<"deleting">, "state" | keyof Header> => ({
   titles: jobs.map((job) => titleFor(visit.person, rowOf(visit, job)?.job.title ?? "")),
   busy: waiting.length > 0,
 });
@@ -166,7 +249,10 @@ const choicesView = (state: StateNamed<"choices">, row: Row): Omit<ScreenOf<"cho
   ...defined({ option: state.option, price: priceOf(row)?.total }),
 });
 
-const pagesView = ({ visit, digits, from }: StateNamed<"pages">, row: Row): Omit<ScreenOf<"pages">, keyof Header> => ({
+const pagesView = (
+  { visit, digits, from }: StateNamed<"pages">,
+  row: Row,
+): Omit<ScreenOf<"pages">, keyof Header> => ({
   state: "pages",
   title: titleFor(visit.person, row.job.title),
   digits,
@@ -178,7 +264,15 @@ function toldView({ visit, of }: StateNamed<"told">, header: Header): Screen {
   const [message, ...rest] = visit.messages ?? [];
   if (!message) return listView(visit, header);
   const title = message.title === undefined ? {} : { title: titleFor(visit.person, message.title) };
-  return { state: "told", message: { ...message, ...title }, place: of - rest.length, of, busy: false, jobs: visit.rows.length, ...header };
+  return {
+    state: "told",
+    message: { ...message, ...title },
+    place: of - rest.length,
+    of,
+    busy: false,
+    jobs: visit.rows.length,
+    ...header,
+  };
 }
 
 const secretView = ({ digits, waiting, problem }: StateNamed<"secret">) => ({
@@ -190,7 +284,10 @@ const secretView = ({ digits, waiting, problem }: StateNamed<"secret">) => ({
 /** `rows`: what is looked at. The credit of a user says nothing about documents that others pay for. */
 function headerOf(visit: Visit, rows: readonly Row[]): Header {
   const credit = rows.some(({ job }) => job.owner) ? undefined : limitOf(visit);
-  return { person: visit.person.name, ...defined({ credit, coins: visit.coins, cards: visit.cards, copied: visit.copied }) };
+  return {
+    person: visit.person.name,
+    ...defined({ credit, coins: visit.coins, cards: visit.cards, copied: visit.copied }),
+  };
 }
 
 /** Returns the title of a row; another user's document has its owner's name in front. */
@@ -202,9 +299,14 @@ const rowView =
   (row: Row): RowView => ({ ...rowFacts(row), title: titleOf(person, row) });
 
 function rowFacts(row: Row): Omit<RowView, "title"> {
-  const [offer, price, refusal] = [offerOf(row), priceOf(row), refusalOf(row)];
-  const [stopped, nearest, leavesOut] = [stoppedOf(row), nearestOf(row), offer?.leavesOut];
-  const [lock, ruled] = [lockOf(row.job), ruledOf(row)];
+  const offer = offerOf(row);
+  const price = priceOf(row);
+  const refusal = refusalOf(row);
+  const stopped = stoppedOf(row);
+  const nearest = nearestOf(row);
+  const leavesOut = offer?.leavesOut;
+  const lock = lockOf(row.job);
+  const ruled = ruledOf(row);
   const impressions = price?.impressions ?? row.job.document?.facts?.pages.length;
   return {
     job: row.job.id,
@@ -246,7 +348,12 @@ function listView(visit: Visit, header: Header): ScreenOf<"list"> {
   };
 }
 
-function jobView(session: Session, visit: Visit, row: Row, now: number): Omit<ScreenOf<"job">, "state" | keyof Header> {
+function jobView(
+  session: Session,
+  visit: Visit,
+  row: Row,
+  now: number,
+): Omit<ScreenOf<"job">, "state" | keyof Header> {
   const { ticket } = row;
   const price = priceOf(row);
   const missing = price ? missingFor(visit, [row]) : 0;
@@ -266,7 +373,8 @@ function jobView(session: Session, visit: Visit, row: Row, now: number): Omit<Sc
 /** Colours that can be chosen: none where a rule prints in black for good. */
 function colorsOf(row: Row): Pick<Options, "color" | "offers"> {
   if (!hasColor(row)) return {};
-  if (ruledOf(row).includes("black")) return offerOf(row)?.keepsColor ? { color: "monochrome", offers: "color" } : {};
+  if (ruledOf(row).includes("black"))
+    return offerOf(row)?.keepsColor ? { color: "monochrome", offers: "color" } : {};
   const refusal = refusalOf(row);
   return { color: row.ticket.color, ...(refusal && isOnlyColor(refusal) ? { offers: "black" } : {}) };
 }
@@ -279,7 +387,11 @@ const changeable = (row: Row): Partial<Options> => ({
   ...(choicesHere(row).length > 0 ? { printOptions: chosenOptions(row) } : {}),
 });
 
-function basketView(session: Session, visit: Visit, now: number): Omit<ScreenOf<"basket">, "state" | keyof Header> {
+function basketView(
+  session: Session,
+  visit: Visit,
+  now: number,
+): Omit<ScreenOf<"basket">, "state" | keyof Header> {
   const rows = chosenRows(visit);
   const total = sumOf(rows);
   const missing = missingFor(visit, rows);
@@ -299,10 +411,12 @@ function basketView(session: Session, visit: Visit, now: number): Omit<ScreenOf<
   };
 }
 
-const sides = (rows: readonly Row[]): number => rows.reduce((sum, row) => sum + (priceOf(row)?.impressions ?? 0), 0);
+const sides = (rows: readonly Row[]): number =>
+  rows.reduce((sum, row) => sum + (priceOf(row)?.impressions ?? 0), 0);
 
 /** Said for a while longer than it is guarded. */
-const lately = (visit: Visit, now: number): boolean => visit.repricedAt !== undefined && now < visit.repricedAt + 10 * readingMs;
+const lately = (visit: Visit, now: number): boolean =>
+  visit.repricedAt !== undefined && now < visit.repricedAt + 10 * readingMs;
 
 function progressView(run: PrintRun): ProgressView {
   const { current } = run;
@@ -325,7 +439,8 @@ function progressView(run: PrintRun): ProgressView {
 
 function resultView({ run, visit }: StateNamed<"result">): Omit<ScreenOf<"result">, "state" | keyof Header> {
   const ended = run.ended.map((one) => endedView(run.person, one));
-  const sum = (of: (view: EndedView) => number | undefined): number => ended.reduce((total, view) => total + (of(view) ?? 0), 0);
+  const sum = (of: (view: EndedView) => number | undefined): number =>
+    ended.reduce((total, view) => total + (of(view) ?? 0), 0);
   return {
     ended,
     impressions: sum((view) => view.impressions),

@@ -93,7 +93,11 @@ export const newSession = (terminal: TerminalName, printers: readonly PrinterNam
 });
 
 /** Applies one input to a session; returns the next session and the effects to run. */
-export function step(session: Session, input: Input, now: number): { readonly session: Session; readonly effects: readonly Effect[] } {
+export function step(
+  session: Session,
+  input: Input,
+  now: number,
+): { readonly session: Session; readonly effects: readonly Effect[] } {
   const turn = new Transition(input.name === "tick" ? unset(session) : session, now);
   if (input.name === "card") return cardRead(turn, input.number);
   if (input.name === "stay") return done(turn, stayed(session.state, now));
@@ -107,15 +111,22 @@ function cardRead(turn: Transition, number: string): ReturnType<typeof step> {
   const { session, now } = turn;
   const { state, card } = session;
   if (holdsMoney(state)) return done(turn, state);
-  if (card?.number === number && now - card.at < sameCardMs) return done(turn, state, { number, at: now, lies: true });
+  if (card?.number === number && now - card.at < sameCardMs)
+    return done(turn, state, { number, at: now, lies: true });
   if (isSignedIn(state)) turn.leave(state);
   if (state.name === "countdown") turn.leave(state.under);
   turn.ahead = [];
   const id = turn.ask({ name: "sign-in-by-card", number });
-  return done(turn, { name: "checking", id, since: now }, { number, at: now, lies: false }, yesOf(state, now));
+  return done(
+    turn,
+    { name: "checking", id, since: now },
+    { number, at: now, lies: false },
+    yesOf(state, now),
+  );
 }
 
-const isLookingUp = ({ name }: State): boolean => name === "checking" || name === "checking-pin" || name === "opening";
+const isLookingUp = ({ name }: State): boolean =>
+  name === "checking" || name === "checking-pin" || name === "opening";
 
 /** Replays keys that were pressed during a query, on the resulting screen. None of them accepts a price, which was not shown yet. */
 function caughtUp(turn: Transition, state: State): State {
@@ -146,7 +157,9 @@ function moved(turn: Transition, state: State, input: Input): State {
 }
 
 const cell = (turn: Transition, state: State, input: Input): State | undefined => {
-  const row = table[state.name] as Partial<Record<InputName, (turn: Transition, state: State, input: Input) => State>>;
+  const row = table[state.name] as Partial<
+    Record<InputName, (turn: Transition, state: State, input: Input) => State>
+  >;
   return row[input.name]?.(turn, state, input);
 };
 
@@ -173,7 +186,10 @@ function stayed(state: State, now: number): State {
   return isSignedIn(seen) ? touched(seen, now) : state;
 }
 
-const touched = (state: SignedInState, now: number): SignedInState => ({ ...state, visit: { ...state.visit, touchedAt: now } });
+const touched = (state: SignedInState, now: number): SignedInState => ({
+  ...state,
+  visit: { ...state.visit, touchedAt: now },
+});
 
 /** Time at which a visit is quiet too long; undefined where it waits for something else. */
 function quietAt(state: SignedInState): number | undefined {
@@ -184,9 +200,11 @@ function quietAt(state: SignedInState): number | undefined {
     return Math.max(state.since, state.visit.touchedAt) + automaticResultMs;
   // A word of letters is typed on a page, which says nothing before it is whole.
   // Hoppers turn for seconds, and a code is written down.
-  if (state.name === "change") return Math.max(state.since, state.visit.touchedAt) + 2 * quietFor(state.visit);
+  if (state.name === "change")
+    return Math.max(state.since, state.visit.touchedAt) + 2 * quietFor(state.visit);
   if (isSale(state) && state.waiting !== undefined) return undefined;
-  if (state.name === "secret") return state.waiting === undefined ? state.visit.touchedAt + 2 * quietFor(state.visit) : undefined;
+  if (state.name === "secret")
+    return state.waiting === undefined ? state.visit.touchedAt + 2 * quietFor(state.visit) : undefined;
   return state.visit.touchedAt + quietFor(state.visit);
 }
 
@@ -249,9 +267,15 @@ const stillYes = ({ session: { yes } }: Transition, { name }: State): Session["y
   name === "checking" || name === "pin" || name === "checking-pin" || name === "opening" ? yes : undefined;
 
 /** The step is made; the one timer is set anew where it has changed. */
-function done(turn: Transition, state: State, card = lately(turn, state), yes = stillYes(turn, state)): ReturnType<typeof step> {
+function done(
+  turn: Transition,
+  state: State,
+  card = lately(turn, state),
+  yes = stillYes(turn, state),
+): ReturnType<typeof step> {
   const wakeAt = deadline(state, turn.now);
-  if (wakeAt !== turn.session.wakeAt) turn.tell(wakeAt === undefined ? { name: "wake" } : { name: "wake", at: wakeAt });
+  if (wakeAt !== turn.session.wakeAt)
+    turn.tell(wakeAt === undefined ? { name: "wake" } : { name: "wake", at: wakeAt });
   const { terminal, printers } = turn.session;
   return {
     session: {

@@ -98,7 +98,13 @@ export type State =
       /** Price of the card that is wanted. */
       readonly price?: Money;
     }
-  | { readonly name: "pin"; readonly person: Person; readonly digits: string; readonly touchedAt: number; readonly problem?: Problem }
+  | {
+      readonly name: "pin";
+      readonly person: Person;
+      readonly digits: string;
+      readonly touchedAt: number;
+      readonly problem?: Problem;
+    }
   | { readonly name: "checking-pin"; readonly person: Person; readonly id: number; readonly since: number }
   | { readonly name: "message"; readonly problem: Problem; readonly until: number }
   | SignedInState
@@ -109,16 +115,33 @@ export type SignedInState =
   /** The first of the visit's messages, shown `since` then. */
   | { readonly name: "told"; readonly visit: Visit; readonly of: number; readonly since: number }
   /** The copier beside the terminal waits for the activity that copies are for. */
-  | { readonly name: "copy-activity"; readonly visit: Visit; readonly activities: ActivitySearch; readonly since: number }
+  | {
+      readonly name: "copy-activity";
+      readonly visit: Visit;
+      readonly activities: ActivitySearch;
+      readonly since: number;
+    }
   /** `unchosen`: print was pressed, and several documents were possible. */
   | { readonly name: "list"; readonly visit: Visit; readonly unchosen?: true }
   /** `more`: a screen without room for all that can be changed shows the rest. */
   | { readonly name: "job"; readonly visit: Visit; readonly job: JobId; readonly more?: boolean }
   | { readonly name: "copies"; readonly visit: Visit; readonly job: JobId; readonly digits: string }
   /** The first page to be printed is typed; `from`: that is known, and the last one is. */
-  | { readonly name: "pages"; readonly visit: Visit; readonly job: JobId; readonly digits: string; readonly from?: number }
+  | {
+      readonly name: "pages";
+      readonly visit: Visit;
+      readonly job: JobId;
+      readonly digits: string;
+      readonly from?: number;
+    }
   /** A page of the job's print options; `option`: a page of that option's values. */
-  | { readonly name: "choices"; readonly visit: Visit; readonly job: JobId; readonly option?: OptionName; readonly page: number }
+  | {
+      readonly name: "choices";
+      readonly visit: Visit;
+      readonly job: JobId;
+      readonly option?: OptionName;
+      readonly page: number;
+    }
   /** The secret of a locked job is typed; `waiting`: it is being checked. */
   | {
       readonly name: "secret";
@@ -192,7 +215,13 @@ export type SignedInState =
       readonly field?: string;
       readonly since: number;
     }
-  | { readonly name: "result"; readonly visit: Visit; readonly run: PrintRun; readonly since: number; readonly automatic: boolean };
+  | {
+      readonly name: "result";
+      readonly visit: Visit;
+      readonly run: PrintRun;
+      readonly since: number;
+      readonly automatic: boolean;
+    };
 
 /** Says whether a state belongs to a visit. */
 export const isSignedIn = (state: State): state is SignedInState => "visit" in state;
@@ -252,7 +281,12 @@ export type Input =
       readonly prices: readonly PricedOffer[];
       readonly elsewhere?: ReadonlyMap<JobId, OtherPrinter>;
     }
-  | { readonly name: "activities"; readonly id: number; readonly found: readonly ActivityChoice[]; readonly total: number }
+  | {
+      readonly name: "activities";
+      readonly id: number;
+      readonly found: readonly ActivityChoice[];
+      readonly total: number;
+    }
   | { readonly name: "deleted"; readonly id: number }
   | { readonly name: "unlocked"; readonly id: number }
   | { readonly name: "confirmed"; readonly id: number }
@@ -270,7 +304,12 @@ export type InputNamed<N extends InputName> = Extract<Input, { readonly name: N 
 export type Effect =
   | { readonly name: "sign-in-by-card"; readonly id: number; readonly number: string }
   | { readonly name: "sign-in-by-code"; readonly id: number; readonly code: string }
-  | { readonly name: "sign-in-by-login"; readonly id: number; readonly login: string; readonly secret: string }
+  | {
+      readonly name: "sign-in-by-login";
+      readonly id: number;
+      readonly login: string;
+      readonly secret: string;
+    }
   | { readonly name: "begin-sale"; readonly id: number }
   | { readonly name: "sell-card"; readonly id: number; readonly user: UserId }
   | { readonly name: "check-pin"; readonly id: number; readonly user: UserId; readonly pin: string }
@@ -288,12 +327,24 @@ export type Effect =
     }
   | { readonly name: "release"; readonly id: number; readonly order: Order; readonly person: Person }
   /** Reports a refusal without an attempt to release: the terminal knew the price and the credit. */
-  | { readonly name: "refused"; readonly job: JobId; readonly printer: PrinterName; readonly refusal: Refusal; readonly person: Person }
+  | {
+      readonly name: "refused";
+      readonly job: JobId;
+      readonly printer: PrinterName;
+      readonly refusal: Refusal;
+      readonly person: Person;
+    }
   | { readonly name: "stop"; readonly release: number }
   /** The user who watched this release has left. */
   | { readonly name: "leave"; readonly release: number }
   | { readonly name: "delete"; readonly id: number; readonly job: JobId; readonly person: Person }
-  | { readonly name: "unlock"; readonly id: number; readonly job: JobId; readonly secret: string; readonly person: Person }
+  | {
+      readonly name: "unlock";
+      readonly id: number;
+      readonly job: JobId;
+      readonly secret: string;
+      readonly person: Person;
+    }
   | { readonly name: "confirm"; readonly id: number; readonly message: string; readonly person: Person }
   | { readonly name: "give-back"; readonly id: number; readonly amount: Money }
   | { readonly name: "pay-by-card"; readonly id: number; readonly user: UserId; readonly amount: Money }
@@ -328,7 +379,8 @@ export const countdownMs = 10_000;
 /** Factor for both, for users who asked for more time. */
 const moreTimes = 3;
 /** Longer where a copier is open: people turn the pages of a book on its glass, and touch no key. */
-export const quietFor = ({ person, copied }: Visit): number => (person.moreTime || copied ? moreTimes : 1) * quietMs;
+export const quietFor = ({ person, copied }: Visit): number =>
+  (person.moreTime || copied ? moreTimes : 1) * quietMs;
 /** Returns the length of a visit's countdown in milliseconds: longer for a user who needs more time. */
 export const countdownFor = ({ person }: Visit): number => (person.moreTime ? moreTimes : 1) * countdownMs;
 /** A code or PIN begun and left lying is forgotten. */

@@ -55,17 +55,33 @@ export interface TerminalService {
   userCredit(user: UserId): CreditView | undefined;
   /** Releases a job. `said`: an answer about the document, kept with it first. `at`: the terminal and its user. */
   release(
-    request: ReleaseRequest & { readonly said?: JobAnswer; readonly at: { readonly terminal: TerminalName; readonly user: UserId } },
+    request: ReleaseRequest & {
+      readonly said?: JobAnswer;
+      readonly at: { readonly terminal: TerminalName; readonly user: UserId };
+    },
   ): Promise<Refusal | Pick<RunningRelease, "done" | "follow" | "leave" | "stop">>;
   /** Unlocks a job while the visit `lasts`; wrong tries are counted. */
-  unlock(job: JobId, secret: string, by: Actor, lasts: () => boolean): Promise<{ readonly done: true } | Refusal>;
+  unlock(
+    job: JobId,
+    secret: string,
+    by: Actor,
+    lasts: () => boolean,
+  ): Promise<{ readonly done: true } | Refusal>;
   /** Records a refusal that the terminal told by itself. Never rejects. */
   refused(request: Pick<ReleaseRequest, "job" | "printer" | "by">, refusal: Refusal): Promise<void>;
   deleteJob(job: JobId, by: Actor): Promise<unknown>;
   /** Lets coins in for this user until the visit ends. undefined: the terminal takes none. */
-  takeCoins?(user: UserId, place: TerminalName, heard: { coin(amount: Money): void; backAsked(): void }): CoinSlot | undefined;
+  takeCoins?(
+    user: UserId,
+    place: TerminalName,
+    heard: { coin(amount: Money): void; backAsked(): void },
+  ): CoinSlot | undefined;
   /** Opens the copier beside the terminal for this user until the visit ends. undefined: there is none. */
-  openCopier?(user: UserId, place: TerminalName, copied: (pages: number, amount: Money) => void): OpenCopier | undefined;
+  openCopier?(
+    user: UserId,
+    place: TerminalName,
+    copied: (pages: number, amount: Money) => void,
+  ): OpenCopier | undefined;
   /** Says whether the copier there opens only once this user has chosen an activity. */
   asksCopies?(user: UserId, place: TerminalName): boolean;
   /** Cards can pay for a print there. */
@@ -78,7 +94,10 @@ export interface TerminalService {
   /** Begins the visit into which a buyer's coins fall; `paid`: what is in it already. */
   beginSale?(place: TerminalName): Promise<{ readonly user: User; readonly paid: Money } | Refusal>;
   /** Gives a card out and makes the visit its account. */
-  sellCard?(user: UserId, place: TerminalName): Promise<{ readonly login: string; readonly credit: Money } | Refusal>;
+  sellCard?(
+    user: UserId,
+    place: TerminalName,
+  ): Promise<{ readonly login: string; readonly credit: Money } | Refusal>;
   /** Calls `changed` whenever cards are sold, or no longer. The answer ends it. */
   followSales?(changed: () => void): () => void;
   /** Calls `changed` whenever the person's jobs or credit, a price, or a printer, may be another. The answer ends it. */

@@ -54,7 +54,13 @@ export const pageMs = 2_500;
 const togetherMs = 100;
 
 /** States in which a payment by card may still be spent. */
-const prints: ReadonlySet<Session["state"]["name"]> = new Set(["releasing", "stopped", "price-changed", "question", "countdown"] as const);
+const prints: ReadonlySet<Session["state"]["name"]> = new Set([
+  "releasing",
+  "stopped",
+  "price-changed",
+  "question",
+  "countdown",
+] as const);
 
 /** Creates a terminal: a session with its timer, its effects and its screen. */
 export const createTerminal = (parts: TerminalParts): TerminalHandle => new Shell(parts);
@@ -100,7 +106,10 @@ class Shell implements TerminalHandle {
     this.#session = newSession(parts.terminal.name, parts.terminal.printers);
     this.#shown = JSON.stringify(this.screen());
     this.#shownAt = parts.clock.monotonic();
-    const unfollow = [parts.cutOff.follow(() => this.#show()), parts.service.followSales?.(() => this.#show())];
+    const unfollow = [
+      parts.cutOff.follow(() => this.#show()),
+      parts.service.followSales?.(() => this.#show()),
+    ];
     this.#unfollowOffers = () => {
       for (const end of unfollow) end?.();
     };
@@ -163,7 +172,9 @@ class Shell implements TerminalHandle {
   /** A box that is cut off sells no cards: their accounts would not be known elsewhere. */
   #offers(): Pick<ScreenOf<"idle">, "cutOff" | "sellsCards"> {
     const { cutOff, service, terminal } = this.#parts;
-    return cutOff.since() === undefined ? defined({ sellsCards: service.cardPrice?.(terminal.name) }) : { cutOff: true };
+    return cutOff.since() === undefined
+      ? defined({ sellsCards: service.cardPrice?.(terminal.name) })
+      : { cutOff: true };
   }
 
   cards(): number {
@@ -236,8 +247,10 @@ class Shell implements TerminalHandle {
           coin: (amount) => this.#hear({ name: "coin", amount, returnable: this.#slot?.givesBack === true }),
           backAsked: () => this.giveBack(),
         });
-        this.#copier = this.#parts.service.openCopier?.(effect.user, this.#parts.terminal.name, (pages, amount) =>
-          this.#hear({ name: "copied", pages, amount }),
+        this.#copier = this.#parts.service.openCopier?.(
+          effect.user,
+          this.#parts.terminal.name,
+          (pages, amount) => this.#hear({ name: "copied", pages, amount }),
         );
         this.#unfollow = this.#parts.service.follow(effect.user, () => {
           this.#cancelChange ??= this.#parts.clock.after(togetherMs, () => {
@@ -266,8 +279,9 @@ class Shell implements TerminalHandle {
       case "wake": {
         this.#cancelWake();
         if (effect.at !== undefined) {
-          this.#cancelWake = this.#parts.clock.after(Math.max(0, effect.at - this.#parts.clock.monotonic()), () =>
-            this.#hear({ name: "tick" }),
+          this.#cancelWake = this.#parts.clock.after(
+            Math.max(0, effect.at - this.#parts.clock.monotonic()),
+            () => this.#hear({ name: "tick" }),
           );
         }
         return;

@@ -1,5 +1,12 @@
 // Moves of a user who changes how a document is printed: a key for each choice, numbers typed. Each choice is priced anew. PURE.
-import { laidOut, layoutOf, mostCopies, type PageLayout, type Sides, type Ticket } from "../domain/document.ts";
+import {
+  laidOut,
+  layoutOf,
+  mostCopies,
+  type PageLayout,
+  type Sides,
+  type Ticket,
+} from "../domain/document.ts";
 import { type Finishing, finishings } from "../domain/finishes.ts";
 import { lockOf } from "../domain/job.ts";
 import { accept, askedFor, asking } from "./list-moves.ts";
@@ -18,7 +25,8 @@ export const changingMoves: TransitionTable<"job" | "copies" | "pages"> = {
       const { visit, job } = state;
       const row = rowOf(visit, job);
       if (!row || key === "back") return listed(visit);
-      if (key === "enter") return lockOf(row.job) ? askedFor(visit, job, turn.now) : accept(turn, state, [row]);
+      if (key === "enter")
+        return lockOf(row.job) ? askedFor(visit, job, turn.now) : accept(turn, state, [row]);
       if (key === "5") return { ...state, visit: atNextPrinter(visit, [job], turn.session.printers) };
       // Another's document is printed as its owner sent it.
       if (row.job.owner) return state;
@@ -51,10 +59,14 @@ export const changingMoves: TransitionTable<"job" | "copies" | "pages"> = {
       const last = row ? pagesIn(row) : 0;
       const typed = typedOn(digits, key, last);
       if (typed !== undefined) return { ...state, digits: typed };
-      if (key === "back") return from === undefined ? { name: "job", visit, job } : { name: "pages", visit, job, digits: "" };
+      if (key === "back")
+        return from === undefined ? { name: "job", visit, job } : { name: "pages", visit, job, digits: "" };
       if (!row) return listed(visit);
       // A number that is not typed stays as shown; one beyond the last page is the last page.
-      const page = Math.min(Math.max(1, Number(digits === "" ? (from === undefined ? 1 : last) : digits)), last);
+      const page = Math.min(
+        Math.max(1, Number(digits === "" ? (from === undefined ? 1 : last) : digits)),
+        last,
+      );
       if (from === undefined) return { name: "pages", visit, job, digits: "", from: page };
       return { name: "job", visit: rewritten(turn, visit, row, only(row.ticket, from, page, last)), job };
     },
@@ -94,7 +106,8 @@ function otherwise(row: Row, key: TerminalKey): Ticket | undefined {
 function otherColors(row: Row): Ticket | undefined {
   const { asSent, ...ticket } = row.ticket;
   if (asSent) return ticket;
-  if (ruledOf(row).includes("black")) return offerOf(row)?.keepsColor ? { ...ticket, asSent: true } : undefined;
+  if (ruledOf(row).includes("black"))
+    return offerOf(row)?.keepsColor ? { ...ticket, asSent: true } : undefined;
   return { ...ticket, color: ticket.color === "monochrome" ? "auto" : "monochrome" };
 }
 
@@ -103,7 +116,8 @@ const sidesInTurn: readonly Sides[] = ["one-sided", "two-sided-long-edge", "two-
 const layoutsInTurn: readonly PageLayout[] = ["1", "2", "4", "booklet"];
 
 /** The next one; of what is not among them, the first. */
-const after = <Choice>(all: readonly Choice[], now: Choice): Choice => all[(all.indexOf(now) + 1) % all.length] ?? now;
+const after = <Choice>(all: readonly Choice[], now: Choice): Choice =>
+  all[(all.indexOf(now) + 1) % all.length] ?? now;
 
 /** Counts the pages of a row's document; 0 while they are not known. */
 export const pagesIn = (row: Row): number => row.job.document?.facts?.pages.length ?? 0;
@@ -117,10 +131,17 @@ export const hasColor = (row: Row): boolean => /[A-Z]/.test(row.job.document?.fa
 /**
  * Says whether there is a second side to print on, however the pages are laid: raster pages carry their own sides, a single page has none.
  */
-export const hasBacks = (row: Row): boolean => row.job.document?.facts?.sidesInside === undefined && hasPages(row);
+export const hasBacks = (row: Row): boolean =>
+  row.job.document?.facts?.sidesInside === undefined && hasPages(row);
 
 /** Finishing that the printers here offer, and the one already chosen. */
-export const finishingsHere = ({ offers, ticket: { finishing: asked = "none" } }: Row): readonly Finishing[] =>
-  finishings.filter((each) => each === "none" || each === asked || offers.some((offer) => offer.finishings?.includes(each)));
+export const finishingsHere = ({
+  offers,
+  ticket: { finishing: asked = "none" },
+}: Row): readonly Finishing[] =>
+  finishings.filter(
+    (each) => each === "none" || each === asked || offers.some((offer) => offer.finishings?.includes(each)),
+  );
 
-const rewritten = (turn: Transition, visit: Visit, row: Row, ticket: Ticket): Visit => turn.price(withTicket(visit, row.job.id, ticket));
+const rewritten = (turn: Transition, visit: Visit, row: Row, ticket: Ticket): Visit =>
+  turn.price(withTicket(visit, row.job.id, ticket));

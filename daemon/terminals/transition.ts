@@ -18,7 +18,9 @@ import { asks, newVisit, type Person, type Visit } from "./visit.ts";
 
 /** Part of the table of moves: state × input → the next state. */
 export type TransitionTable<S extends StateName = StateName> = {
-  readonly [N in S]: { readonly [I in InputName]?: (turn: Transition, state: StateNamed<N>, input: InputNamed<I>) => State };
+  readonly [N in S]: {
+    readonly [I in InputName]?: (turn: Transition, state: StateNamed<N>, input: InputNamed<I>) => State;
+  };
 };
 
 /** Effects that are answered, without the id they get here. */
@@ -71,7 +73,12 @@ export class Transition {
   /** Begins a visit after a successful sign-in: the user's jobs are fetched. */
   open(person: Person): State {
     this.tell({ name: "signed-in", user: person.id });
-    return this.fetch({ name: "opening", visit: newVisit(person, this.now), since: this.now, automatic: person.release !== "manual" });
+    return this.fetch({
+      name: "opening",
+      visit: newVisit(person, this.now),
+      since: this.now,
+      automatic: person.release !== "manual",
+    });
   }
 
   /** Begins the visit of a card's buyer: there is nothing to list. */
@@ -85,7 +92,10 @@ export class Transition {
   /** The same state, its list asked for anew; a sealed visit has none. */
   fetch<S extends SignedInState>(state: S): S {
     if (state.visit.sealed) return state;
-    return { ...state, visit: { ...state.visit, listing: this.ask({ name: "list", user: state.visit.person.id }) } };
+    return {
+      ...state,
+      visit: { ...state.visit, listing: this.ask({ name: "list", user: state.visit.person.id }) },
+    };
   }
 
   price(visit: Visit): Visit {

@@ -42,13 +42,17 @@ const fitted = (line: string): string => plainSpaces(cut(line, padColumns));
 /** A sentence, two lines at a time. */
 function pages(sentence: string): TwoLines[] {
   const lines = wrap(sentence, padColumns);
-  return lines.flatMap((line, index): TwoLines[] => (index % 2 === 0 ? [[line, lines[index + 1] ?? ""]] : []));
+  return lines.flatMap((line, index): TwoLines[] =>
+    index % 2 === 0 ? [[line, lines[index + 1] ?? ""]] : [],
+  );
 }
 
 const idlePages = (screen: ScreenOf<"idle">, reader: Viewer): TwoLines[] => [
   [say(reader.language, "pad.idle.1"), say(reader.language, "pad.idle.2")],
   ...(screen.cutOff ? pages(say(reader.language, "pad.idle.cut-off")) : []),
-  ...(screen.sellsCards === undefined ? [] : [[say(reader.language, "pad.buy-card.1"), say(reader.language, "pad.buy-card.2")] as const]),
+  ...(screen.sellsCards === undefined
+    ? []
+    : [[say(reader.language, "pad.buy-card.1"), say(reader.language, "pad.buy-card.2")] as const]),
   ...behindPages(screen.behind, reader),
 ];
 
@@ -64,9 +68,14 @@ function drawn(screen: Screen, reader: Viewer): TwoLines[] {
     case "checking":
       return [[say(language, "pad.checking.1"), say(language, "pad.checking.2")]];
     case "pin": {
-      const prompt: TwoLines = [say(language, "pad.pin", { dots: typed(screen.digits) }), say(language, "pad.entry")];
+      const prompt: TwoLines = [
+        say(language, "pad.pin", { dots: typed(screen.digits) }),
+        say(language, "pad.entry"),
+      ];
       // The problem disappears when the user types again.
-      return screen.problem && screen.digits === 0 ? [...pages(problemText(reader, screen.problem)), prompt] : [prompt];
+      return screen.problem && screen.digits === 0
+        ? [...pages(problemText(reader, screen.problem)), prompt]
+        : [prompt];
     }
     case "message":
       return pages(problemText(reader, screen.problem));
@@ -90,7 +99,10 @@ function drawn(screen: Screen, reader: Viewer): TwoLines[] {
     case "basket":
       return basketPages(screen, reader);
     case "change":
-      return [...pages(changeText(screen, reader)), ...(screen.code === undefined ? [] : [[screen.code, ""] as const])];
+      return [
+        ...pages(changeText(screen, reader)),
+        ...(screen.code === undefined ? [] : [[screen.code, ""] as const]),
+      ];
     case "card-sale":
       return salePages(screen, reader);
     case "paying":
@@ -115,7 +127,9 @@ function drawn(screen: Screen, reader: Viewer): TwoLines[] {
 
 const salePages = (screen: ScreenOf<"card-sale">, reader: Viewer): TwoLines[] => [
   ...pages(saleText(screen, reader)),
-  ...(screen.ready ? [[say(reader.language, "pad.card-sale.1"), say(reader.language, "pad.card-sale.2")] as const] : []),
+  ...(screen.ready
+    ? [[say(reader.language, "pad.card-sale.1"), say(reader.language, "pad.card-sale.2")] as const]
+    : []),
 ];
 
 const deletingPage = ({ busy, titles }: ScreenOf<"deleting">, { language }: Viewer): TwoLines =>
@@ -123,7 +137,10 @@ const deletingPage = ({ busy, titles }: ScreenOf<"deleting">, { language }: View
     ? [say(language, "pad.deleting.busy"), ""]
     : [say(language, "pad.deleting.1", { n: titles.length }), say(language, "pad.deleting.2")];
 
-const newPricePages = ({ total, title, printer, effect }: ScreenOf<"price-changed">, reader: Viewer): TwoLines[] => [
+const newPricePages = (
+  { total, title, printer, effect }: ScreenOf<"price-changed">,
+  reader: Viewer,
+): TwoLines[] => [
   amount(say(reader.language, effect ? "pad.rules-changed" : "pad.repriced"), total, reader),
   ...(effect ? effectSentences(reader.language, effect) : []).flatMap((sentence) => pages(sentence)),
   [titleText(reader, title), printerText(reader, printer)],
@@ -135,7 +152,9 @@ function questionPages(screen: ScreenOf<"question">, reader: Viewer): TwoLines[]
   const { language } = reader;
   const more = (screen.total ?? 0) > choicesOnPage;
   const keys = screen.copies ? "pad.copy-activity" : "pad.activity";
-  const choices = screen.choices?.map((choice, i): TwoLines => [`${i + 1} ${choice}`, say(language, more ? `${keys}.more` : keys)]);
+  const choices = screen.choices?.map(
+    (choice, i): TwoLines => [`${i + 1} ${choice}`, say(language, more ? `${keys}.more` : keys)],
+  );
   const yesOrNo: TwoLines = [say(language, "pad.price-changed.1"), say(language, "pad.price-changed.2")];
   return [...pages(questionText(screen, reader)), ...(choices ?? [yesOrNo])];
 }
@@ -146,14 +165,25 @@ const noticePages = ({ problem, jobs }: ScreenOf<"notice">, reader: Viewer): Two
 ];
 
 function numberPage(screen: ScreenOf<"copies" | "pages">, { language }: Viewer): TwoLines {
-  const asked = screen.state === "copies" ? "pad.copies.1" : screen.from === undefined ? "pad.pages.from" : "pad.pages.to";
-  return [say(language, asked, { digits: screen.digits || `[${screen.now}]` }), say(language, "pad.copies.2")];
+  const asked =
+    screen.state === "copies"
+      ? "pad.copies.1"
+      : screen.from === undefined
+        ? "pad.pages.from"
+        : "pad.pages.to";
+  return [
+    say(language, asked, { digits: screen.digits || `[${screen.now}]` }),
+    say(language, "pad.copies.2"),
+  ];
 }
 
 function secretPages({ busy, lock, digits, problem }: ScreenOf<"secret">, reader: Viewer): TwoLines[] {
   const { language } = reader;
   if (busy) return [[say(language, "pad.secret.busy"), ""]];
-  const prompt: TwoLines = [say(language, `pad.secret.${lock}`), digits === 0 ? say(language, "pad.entry") : typed(digits)];
+  const prompt: TwoLines = [
+    say(language, `pad.secret.${lock}`),
+    digits === 0 ? say(language, "pad.entry") : typed(digits),
+  ];
   return problem && digits === 0 ? [...pages(problemText(reader, problem)), prompt] : [prompt];
 }
 
@@ -183,18 +213,38 @@ function outlookPages(row: RowView, reader: Viewer): TwoLines[] {
   return [
     ...(sentTwice ? pages(say(language, "job.twice.why")) : []),
     ...(away ? pages(say(language, "job.away.why", { box: away.box })) : []),
-    ...(stopped ? [[name, say(language, "pad.standing")] as const, ...pages(reasonsText(reader, stopped))] : []),
+    ...(stopped
+      ? [[name, say(language, "pad.standing")] as const, ...pages(reasonsText(reader, stopped))]
+      : []),
     ...leavesOut.map((what): TwoLines => [name, say(language, `pad.leaves-out.${what}`)]),
     ...ruled.flatMap((change) => pages(say(language, `rule.becomes.${change}`))),
-    ...(ruledActivity === undefined ? [] : pages(say(language, "rule.becomes.activity", { activity: ruledActivity }))),
-    ...(nearest ? [amount(say(language, other, { printer: printerText(reader, nearest.printer) }), nearest.price, reader)] : []),
+    ...(ruledActivity === undefined
+      ? []
+      : pages(say(language, "rule.becomes.activity", { activity: ruledActivity }))),
+    ...(nearest
+      ? [
+          amount(
+            say(language, other, { printer: printerText(reader, nearest.printer) }),
+            nearest.price,
+            reader,
+          ),
+        ]
+      : []),
   ];
 }
 
 /** Other way to confirm, and the credit that is left afterwards; empty for users who need none, or have too little. */
-const remains = ({ credit, takesCard }: Header & { takesCard?: true }, total: Money, reader: Viewer): TwoLines[] => [
-  ...(takesCard ? [[say(reader.language, "pad.card-again.1"), say(reader.language, "pad.card-again.2")] as const] : []),
-  ...(credit === undefined || total > credit ? [] : [amount(say(reader.language, "pad.remains"), money(credit - total), reader)]),
+const remains = (
+  { credit, takesCard }: Header & { takesCard?: true },
+  total: Money,
+  reader: Viewer,
+): TwoLines[] => [
+  ...(takesCard
+    ? [[say(reader.language, "pad.card-again.1"), say(reader.language, "pad.card-again.2")] as const]
+    : []),
+  ...(credit === undefined || total > credit
+    ? []
+    : [amount(say(reader.language, "pad.remains"), money(credit - total), reader)]),
 ];
 
 /** Dots for typed digits, as many as there is room for beside the label. */
@@ -212,13 +262,18 @@ function rowPage(row: RowView, before: string, reader: Viewer): TwoLines {
     row.price !== undefined
       ? price(reader, row.price)
       : say(language, row.refusal ? "pad.impossible" : row.checking ? "pad.examining" : "pad.pricing");
-  const counted = row.impressions === undefined ? cost : say(language, "pad.pages", { n: row.impressions, price: cost });
-  return [`${before}${titleText(reader, row.title)}`, plainSpaces(counted).length <= padColumns ? counted : cost];
+  const counted =
+    row.impressions === undefined ? cost : say(language, "pad.pages", { n: row.impressions, price: cost });
+  return [
+    `${before}${titleText(reader, row.title)}`,
+    plainSpaces(counted).length <= padColumns ? counted : cost,
+  ];
 }
 
 function listPages(screen: ScreenOf<"list">, reader: Viewer): TwoLines[] {
   const { language } = reader;
-  const credit = screen.credit === undefined ? [] : [amount(say(language, "pad.credit"), screen.credit, reader)];
+  const credit =
+    screen.credit === undefined ? [] : [amount(say(language, "pad.credit"), screen.credit, reader)];
   if (screen.jobs === 0) return [[say(language, "pad.list.none"), say(language, "pad.leave")], ...credit];
   return [
     ...(screen.unchosen ? [[say(language, "pad.unchosen.1"), say(language, "pad.unchosen.2")] as const] : []),
@@ -237,7 +292,8 @@ function listPages(screen: ScreenOf<"list">, reader: Viewer): TwoLines[] {
 }
 
 /** A value below its name, on as many pages as it needs. */
-const namedPages = (name: string, value: string): TwoLines[] => wrap(value, padColumns).map((line): TwoLines => [name, line]);
+const namedPages = (name: string, value: string): TwoLines[] =>
+  wrap(value, padColumns).map((line): TwoLines => [name, line]);
 
 const choicePages = (screen: ScreenOf<"choices">, { language }: Viewer): TwoLines[] => [
   ...choiceSentences(screen, language).flatMap(([name, value]) => namedPages(name, value)),
@@ -249,23 +305,42 @@ function jobPages(screen: ScreenOf<"job">, reader: Viewer): TwoLines[] {
   const { row, options, missing, repriced } = screen;
   const total = missing === undefined ? row.price : undefined;
   return [
-    ...(repriced && row.price !== undefined ? [amount(say(language, "pad.repriced"), row.price, reader)] : []),
+    ...(repriced && row.price !== undefined
+      ? [amount(say(language, "pad.repriced"), row.price, reader)]
+      : []),
     rowPage(row, "", reader),
     ...outlookPages(row, reader),
-    ...(total === undefined ? [] : [[price(reader, total), say(language, "pad.print-back")] as const, ...remains(screen, total, reader)]),
+    ...(total === undefined
+      ? []
+      : [
+          [price(reader, total), say(language, "pad.print-back")] as const,
+          ...remains(screen, total, reader),
+        ]),
     ...(row.refusal ? pages(problemText(reader, row.refusal)) : []),
     ...(row.lock ? [[say(language, `pad.secret.${row.lock}`), say(language, "pad.locked")] as const] : []),
-    ...(missing === undefined ? [] : [amount(say(language, screen.cards ? "pad.by-card" : "pad.missing"), missing, reader)]),
+    ...(missing === undefined
+      ? []
+      : [amount(say(language, screen.cards ? "pad.by-card" : "pad.missing"), missing, reader)]),
     ...(row.owner ? [] : [[say(language, "pad.copies"), String(options.copies)] as const]),
-    ...(options.color ? [[say(language, "pad.color"), say(language, `color.short.${options.color}`)] as const] : []),
-    ...(options.sides ? [[say(language, "pad.sides"), say(language, `sides.short.${options.sides}`)] as const] : []),
-    ...(options.otherPrinter ? [[say(language, "pad.printer"), printerText(reader, row.printer)] as const] : []),
-    ...(options.finishing ? [[say(language, "pad.finishing"), say(language, `ticket.finishing.${options.finishing}`)] as const] : []),
+    ...(options.color
+      ? [[say(language, "pad.color"), say(language, `color.short.${options.color}`)] as const]
+      : []),
+    ...(options.sides
+      ? [[say(language, "pad.sides"), say(language, `sides.short.${options.sides}`)] as const]
+      : []),
+    ...(options.otherPrinter
+      ? [[say(language, "pad.printer"), printerText(reader, row.printer)] as const]
+      : []),
+    ...(options.finishing
+      ? [[say(language, "pad.finishing"), say(language, `ticket.finishing.${options.finishing}`)] as const]
+      : []),
     ...(options.pages === undefined
       ? []
       : [[say(language, "pad.pages.which"), options.pages || say(language, "ticket.pages.all")] as const]),
     ...(options.layout ? [[say(language, "pad.layout"), layoutText(reader, options.layout)] as const] : []),
-    ...(options.printOptions ? namedPages(say(language, "pad.print-options"), summarizeOptions(language, options.printOptions)) : []),
+    ...(options.printOptions
+      ? namedPages(say(language, "pad.print-options"), summarizeOptions(language, options.printOptions))
+      : []),
     [row.owner ? "" : say(language, "pad.delete"), say(language, "pad.back")],
   ];
 }
@@ -277,7 +352,10 @@ function basketPages(screen: ScreenOf<"basket">, reader: Viewer): TwoLines[] {
   const outlooks = rows.flatMap((row) => outlookPages(row, reader));
   const ready = screen.impressions > 0 && (missing === undefined || covered !== undefined);
   const remove = say(language, screen.digitsChoose ? "pad.choose" : "pad.delete");
-  const paid = covered ?? { count: rows.filter((row) => row.price !== undefined).length, total: screen.total };
+  const paid = covered ?? {
+    count: rows.filter((row) => row.price !== undefined).length,
+    total: screen.total,
+  };
   return [
     ...(screen.repriced ? [amount(say(language, "pad.repriced"), screen.total, reader)] : []),
     ...(missing === undefined ? [] : [amount(say(language, "pad.missing"), missing, reader)]),
@@ -289,7 +367,10 @@ function basketPages(screen: ScreenOf<"basket">, reader: Viewer): TwoLines[] {
         ]
       : []),
     [ready ? say(language, "pad.print") : remove, say(language, "pad.back")],
-    ...refused.flatMap((row) => [rowPage(row, "", reader), ...(row.refusal ? pages(problemText(reader, row.refusal)) : [])]),
+    ...refused.flatMap((row) => [
+      rowPage(row, "", reader),
+      ...(row.refusal ? pages(problemText(reader, row.refusal)) : []),
+    ]),
     [remove, screen.otherPrinter ? say(language, "pad.printer") : ""],
   ];
 }
@@ -302,7 +383,10 @@ function printingPages(screen: ScreenOf<"releasing" | "stopped">, reader: Viewer
   if (screen.stopping) return [[first, say(language, "pad.releasing.stopping")]];
   if (screen.state === "stopped") {
     return [
-      [say(language, "pad.stopped"), say(language, screen.mayStop ? "pad.stopped.offer" : "pad.stopped.leave")],
+      [
+        say(language, "pad.stopped"),
+        say(language, screen.mayStop ? "pad.stopped.offer" : "pad.stopped.leave"),
+      ],
       ...pages(reasonsText(reader, screen.reasons)),
       ...(screen.keeps ? pages(say(language, "pad.stopped.keeps")) : []),
       ...(count === undefined ? [] : [[first, count] as const]),
@@ -312,8 +396,15 @@ function printingPages(screen: ScreenOf<"releasing" | "stopped">, reader: Viewer
   if (screen.progress !== "waiting") return [[first, say(language, "pad.releasing.sending")]];
   const { ahead, reasons } = screen;
   return [
-    [first, ahead === undefined ? say(language, "pad.releasing.waiting") : say(language, "pad.releasing.ahead", { n: ahead })],
-    ...(reasons.length === 0 ? [] : pages(say(language, "screen.releasing.standstill", { reasons: reasonsText(reader, reasons) }))),
+    [
+      first,
+      ahead === undefined
+        ? say(language, "pad.releasing.waiting")
+        : say(language, "pad.releasing.ahead", { n: ahead }),
+    ],
+    ...(reasons.length === 0
+      ? []
+      : pages(say(language, "screen.releasing.standstill", { reasons: reasonsText(reader, reasons) }))),
   ];
 }
 
@@ -326,7 +417,12 @@ function resultPages(screen: ScreenOf<"result">, reader: Viewer): TwoLines[] {
   return [
     ...(none && unknown > 0
       ? pages(say(language, "screen.result.unknown", { n: unknown }))
-      : [[none ? say(language, "pad.result.none") : say(language, "pad.result.printed", { n }), price(reader, charged)] as const]),
+      : [
+          [
+            none ? say(language, "pad.result.none") : say(language, "pad.result.printed", { n }),
+            price(reader, charged),
+          ] as const,
+        ]),
     ...(refunded > 0 ? [amount(say(language, "pad.result.refunded"), refunded, reader)] : []),
     ...screen.ended.flatMap((ended) => endedPages(ended, reader)),
     ...(screen.credit === undefined ? [] : [amount(say(language, "pad.credit"), screen.credit, reader)]),
@@ -340,18 +436,28 @@ function resultPages(screen: ScreenOf<"result">, reader: Viewer): TwoLines[] {
 function endedPages(ended: EndedView, reader: Viewer): TwoLines[] {
   const { language } = reader;
   const title = titleText(reader, ended.title);
-  if (ended.problem) return [[title, say(language, "pad.result.kept")], ...pages(problemText(reader, ended.problem))];
+  if (ended.problem)
+    return [[title, say(language, "pad.result.kept")], ...pages(problemText(reader, ended.problem))];
   if (ended.waits) {
     const why = whyText(reader, ended.printer, ended.reasons);
     return [[title, say(language, "pad.result.kept")], ...(why === "" ? [] : pages(why))];
   }
-  if (isUnknown(ended)) return [[title, say(language, "pad.result.unsure")], ...pages(reviewText(reader, ended.review))];
+  if (isUnknown(ended))
+    return [[title, say(language, "pad.result.unsure")], ...pages(reviewText(reader, ended.review))];
   const short = (ended.impressions ?? 0) < ended.expected;
   return [
-    ...(short ? [[title, say(language, "pad.releasing.pages", { out: ended.impressions ?? 0, n: ended.expected })] as const] : []),
+    ...(short
+      ? [
+          [
+            title,
+            say(language, "pad.releasing.pages", { out: ended.impressions ?? 0, n: ended.expected }),
+          ] as const,
+        ]
+      : []),
     ...(ended.review === undefined ? [] : pages(reviewText(reader, ended.review))),
   ];
 }
 
 /** The page a display shows that has turned `turned` times. */
-export const pageDue = (all: readonly TwoLines[], turned: number): TwoLines => all[turned % Math.max(1, all.length)] ?? ["", ""];
+export const pageDue = (all: readonly TwoLines[], turned: number): TwoLines =>
+  all[turned % Math.max(1, all.length)] ?? ["", ""];

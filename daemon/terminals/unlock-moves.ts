@@ -17,12 +17,14 @@ export const unlockingMoves: TransitionTable<"secret"> = {
     key: (turn, state, { key }) => {
       const { visit, job, digits } = state;
       if (state.waiting !== undefined) return state;
-      if (isDigit(key)) return { ...askedFor(visit, job, turn.now), digits: `${digits}${key}`.slice(0, mostDigits) };
+      if (isDigit(key))
+        return { ...askedFor(visit, job, turn.now), digits: `${digits}${key}`.slice(0, mostDigits) };
       // Without a digit it says that the problem was read.
       if (key === "enter") return digits === "" ? askedFor(visit, job, turn.now) : tried(turn, state, digits);
       return digits === "" ? { name: "job", visit, job } : { ...state, digits: digits.slice(0, -1) };
     },
-    secret: (turn, state, { secret }) => (state.waiting === undefined && secret !== "" ? tried(turn, state, secret) : state),
+    secret: (turn, state, { secret }) =>
+      state.waiting === undefined && secret !== "" ? tried(turn, state, secret) : state,
     unlocked: (turn, state, { id }) => {
       const { visit, job } = state;
       if (id !== state.waiting) return state;
@@ -30,7 +32,8 @@ export const unlockingMoves: TransitionTable<"secret"> = {
       // An open copy replaces a locked document: the list knows it.
       return turn.fetch(isDocument ? { name: "list", visit } : { name: "job", visit, job });
     },
-    failed: (turn, state, { id, problem }) => (id === state.waiting ? { ...askedFor(state.visit, state.job, turn.now), problem } : state),
+    failed: (turn, state, { id, problem }) =>
+      id === state.waiting ? { ...askedFor(state.visit, state.job, turn.now), problem } : state,
     tick: (turn, state) =>
       state.waiting !== undefined && turn.now >= state.since + unlockMs
         ? { ...askedFor(state.visit, state.job, turn.now), problem: { fault: "timeout" } }

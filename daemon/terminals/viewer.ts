@@ -24,19 +24,24 @@ export interface Viewer {
 }
 
 /** Returns the name of a printer as users read it, made legible. */
-export const printerText = ({ printerName }: Viewer, printer = ""): string => legible(printerName?.(printer) ?? printer);
+export const printerText = ({ printerName }: Viewer, printer = ""): string =>
+  legible(printerName?.(printer) ?? printer);
 
 /** Formats an amount in the viewer's language and currency. */
-export const price = ({ language, currency }: Viewer, amount: Money): string => formatMoney(language, amount, currency);
+export const price = ({ language, currency }: Viewer, amount: Money): string =>
+  formatMoney(language, amount, currency);
 
 /** Text of a problem. At a terminal a card, a code or a PIN was not recognised, where a page speaks of login and password. */
 export function problemText({ language, currency, zone }: Viewer, problem: Problem): string {
   if ("fault" in problem) return faultSentence(language, problem.fault);
-  return problem.refused === "sign-in-failed" ? say(language, "screen.not-recognised") : sentence(language, problem, currency, zone);
+  return problem.refused === "sign-in-failed"
+    ? say(language, "screen.not-recognised")
+    : sentence(language, problem, currency, zone);
 }
 
 /** Returns the title of a document made legible, or the word for an untitled one. */
-export const titleText = ({ language }: Viewer, title: string): string => legible(title) || say(language, "screen.untitled");
+export const titleText = ({ language }: Viewer, title: string): string =>
+  legible(title) || say(language, "screen.untitled");
 
 /** Returns the sentence of a notification in the viewer's language. */
 export const messageText = (reader: Viewer, message: Message): string =>
@@ -50,7 +55,8 @@ export const layoutText = ({ language }: Viewer, layout: PageLayout): string =>
 export const dots = (count: number): string => "•".repeat(count);
 
 /** Says why a printer stopped: in words where there is a translation, else by the printer's own keyword. */
-export const reasonsText = ({ language }: Viewer, reasons: readonly string[]): string => standstillSentence(language, reasons.map(legible));
+export const reasonsText = ({ language }: Viewer, reasons: readonly string[]): string =>
+  standstillSentence(language, reasons.map(legible));
 
 /** Reason why nothing came out at a printer, where it has a translation; "" else. */
 export function whyText(reader: Viewer, printer: string, reasons: readonly string[] = []): string {
@@ -58,7 +64,10 @@ export function whyText(reader: Viewer, printer: string, reasons: readonly strin
   const told = new Set(reasons.flatMap((reason) => reasonSentence(language, reason) ?? []));
   return told.size === 0
     ? ""
-    : say(language, "screen.result.why", { printer: printerText(reader, printer), reasons: [...told].join(", ") });
+    : say(language, "screen.result.why", {
+        printer: printerText(reader, printer),
+        reasons: [...told].join(", "),
+      });
 }
 
 /** The price, or why there is none. */
@@ -66,23 +75,44 @@ export function costText(reader: Viewer, row: RowView): string {
   const { language, zone } = reader;
   if (row.away) return awayText(language, row.away, zone);
   if (row.lock) return say(language, `lock.${row.lock}.short`);
-  if (row.price !== undefined) return [...(row.sentTwice ? [say(language, "job.twice")] : []), price(reader, row.price)].join(" · ");
-  return say(language, row.refusal ? "screen.impossible" : row.checking ? "screen.examining" : "screen.pricing");
+  if (row.price !== undefined)
+    return [...(row.sentTwice ? [say(language, "job.twice")] : []), price(reader, row.price)].join(" · ");
+  return say(
+    language,
+    row.refusal ? "screen.impossible" : row.checking ? "screen.examining" : "screen.pricing",
+  );
 }
 
 /** Warnings about a row's printer before a user confirms: that it has stopped, what it cannot do, and where the row could go instead. */
 export function outlookTexts(reader: Viewer, row: RowView): string[] {
-  const { printer, price: here, stopped, leavesOut = [], ruled = [], ruledActivity, nearest, away, sentTwice } = row;
+  const {
+    printer,
+    price: here,
+    stopped,
+    leavesOut = [],
+    ruled = [],
+    ruledActivity,
+    nearest,
+    away,
+    sentTwice,
+  } = row;
   const { language } = reader;
-  const other = nearest && { printer: printerText(reader, nearest.printer), total: price(reader, nearest.price) };
+  const other = nearest && {
+    printer: printerText(reader, nearest.printer),
+    total: price(reader, nearest.price),
+  };
   const name = printerText(reader, printer);
   return [
     ...(sentTwice ? [say(language, "job.twice.why")] : []),
     ...(away ? [say(language, "job.away.why", { box: away.box })] : []),
-    ...(stopped ? [say(language, "screen.standing", { printer: name, reasons: reasonsText(reader, stopped) })] : []),
+    ...(stopped
+      ? [say(language, "screen.standing", { printer: name, reasons: reasonsText(reader, stopped) })]
+      : []),
     ...leavesOut.map((what) => say(language, `screen.leaves-out.${what}`, { printer: name })),
     ...ruled.map((change) => say(language, `rule.becomes.${change}`)),
-    ...(ruledActivity === undefined ? [] : [say(language, "rule.becomes.activity", { activity: ruledActivity })]),
+    ...(ruledActivity === undefined
+      ? []
+      : [say(language, "rule.becomes.activity", { activity: ruledActivity })]),
     ...(nearest && other
       ? [
           here !== undefined && !stopped
@@ -110,7 +140,10 @@ export const knownRefund = (ended: readonly EndedView[]): Money =>
 
 /** Says whether the box cannot tell what came out of a job that no longer waits. */
 export const isUnknown = ({ review, waits, impressions = 0 }: EndedView): boolean =>
-  !waits && (review === "printer-lost" || review === "stopped-without-count" || (review === "may-come-out" && impressions === 0));
+  !waits &&
+  (review === "printer-lost" ||
+    review === "stopped-without-count" ||
+    (review === "may-come-out" && impressions === 0));
 
 /** Says why a charge is to be reviewed; "" where it is not, or the reason has no sentence. */
 export const reviewText = ({ language }: Viewer, review: string | undefined): string =>
@@ -118,4 +151,6 @@ export const reviewText = ({ language }: Viewer, review: string | undefined): st
 
 /** Text about a missing document, for two lines of sixteen. */
 export const awayBriefly = ({ language, zone }: Viewer, { seenAt }: AwayBox): string =>
-  seenAt === undefined ? say(language, "job.away.never") : say(language, "pad.away", { at: formatTime(language, seenAt, zone) });
+  seenAt === undefined
+    ? say(language, "job.away.never")
+    : say(language, "pad.away", { at: formatTime(language, seenAt, zone) });

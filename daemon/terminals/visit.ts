@@ -59,7 +59,10 @@ export interface OtherPrinter {
   readonly price: Money;
 }
 
-export type PrinterOffer = PrinterOutlook & { readonly printer: PrinterName; readonly answer: Quote | Refusal };
+export type PrinterOffer = PrinterOutlook & {
+  readonly printer: PrinterName;
+  readonly answer: Quote | Refusal;
+};
 
 /** Owner of another's document that the user may release. */
 export interface JobOwner {
@@ -126,7 +129,13 @@ export const mostRows = 100;
 export const rowsOnPage = 9;
 
 /** Creates the visit of a user who just signed in, without rows yet. */
-export const newVisit = (person: Person, now: number): Visit => ({ person, touchedAt: now, rows: [], unlisted: 0, from: 0 });
+export const newVisit = (person: Person, now: number): Visit => ({
+  person,
+  touchedAt: now,
+  rows: [],
+  unlisted: 0,
+  from: 0,
+});
 
 /**
  * Rows for these jobs: the user's own before those of others, only held, none that `busy` is already printing. Newest first, but rows already shown keep
@@ -144,11 +153,21 @@ export function withJobs(visit: Visit, jobs: readonly ListedJob[], busy: Readonl
     return job ? [{ ...row, job }] : [];
   });
   const fresh = [...theirs.values()]
-    .toSorted((a, b) => Number(a.owner !== undefined) - Number(b.owner !== undefined) || b.createdAt - a.createdAt || b.number - a.number)
+    .toSorted(
+      (a, b) =>
+        Number(a.owner !== undefined) - Number(b.owner !== undefined) ||
+        b.createdAt - a.createdAt ||
+        b.number - a.number,
+    )
     .map((job): Row => ({ job, ticket: job.ticket, offers: [], chosen: false }));
   const all = [...kept, ...fresh];
   const rows = all.slice(0, mostRows);
-  return { ...visit, rows, unlisted: all.length - rows.length, from: visit.from < rows.length ? visit.from : 0 };
+  return {
+    ...visit,
+    rows,
+    unlisted: all.length - rows.length,
+    from: visit.from < rows.length ? visit.from : 0,
+  };
 }
 
 /** Every price the rows need at the printers here. */
@@ -156,7 +175,11 @@ export const asks = (visit: Visit, printers: readonly PrinterName[]): Ask[] =>
   visit.rows.flatMap(({ job, ticket }) => printers.map((printer) => ({ job: job.id, printer, ticket })));
 
 /** Replaces the offers of every row, and the printer elsewhere that is proposed for it. */
-export function withPrices(visit: Visit, priced: readonly PricedOffer[], elsewhere: ReadonlyMap<JobId, OtherPrinter> = new Map()): Visit {
+export function withPrices(
+  visit: Visit,
+  priced: readonly PricedOffer[],
+  elsewhere: ReadonlyMap<JobId, OtherPrinter> = new Map(),
+): Visit {
   const byJob = Map.groupBy(priced, ({ job }) => job);
   const withOffers = ({ elsewhere: _, ...row }: Row): Row => {
     const other = elsewhere.get(row.job.id);
@@ -181,7 +204,8 @@ export function priceOf(row: Row): Quote | undefined {
 export const ruledOf = (row: Row): readonly RuledChange[] => priceOf(row)?.ruled?.becomes ?? [];
 
 /** Another place is cheaper, and the user's own page says so. */
-export const isDearer = (row: Row): boolean => row.elsewhere !== undefined && row.elsewhere.price < (priceOf(row)?.total ?? 0);
+export const isDearer = (row: Row): boolean =>
+  row.elsewhere !== undefined && row.elsewhere.price < (priceOf(row)?.total ?? 0);
 
 /** The row as the card alone prints it: at the cheapest printer here that works and leaves nothing out. */
 export function atCheapest(row: Row): Row {
@@ -193,7 +217,8 @@ export function atCheapest(row: Row): Row {
 }
 
 /** Reasons why the row's printer does not print now; undefined: it does, or never takes the job. */
-export const stoppedOf = (row: Row): readonly string[] | undefined => (priceOf(row) ? offerOf(row)?.stopped : undefined);
+export const stoppedOf = (row: Row): readonly string[] | undefined =>
+  priceOf(row) ? offerOf(row)?.stopped : undefined;
 
 /** `here`: beside this terminal, where the key for printers leads. */
 export type NearestPrinter = OtherPrinter & {
@@ -218,19 +243,31 @@ export function nearestOf(row: Row): NearestPrinter | undefined {
   const { answer, stopped } = own;
   const [first] = all;
   if (isRefusal(answer) || stopped)
-    return first && { printer: first.printer, price: first.price, here: first.here, ...(first.whole ? {} : { inPart: true }) };
+    return (
+      first && {
+        printer: first.printer,
+        price: first.price,
+        here: first.here,
+        ...(first.whole ? {} : { inPart: true }),
+      }
+    );
   // The key goes on from one printer to the next: led back to the cheapest, a user would never reach the third.
   const next = row.offers[(row.offers.indexOf(own) + 1) % row.offers.length];
   // A printer that a rule suggests comes before cheaper ones.
   const suggested = answer.ruled?.suggested;
   const [cheapest] = all
     .filter(({ price, whole }) => whole && price < answer.total)
-    .toSorted((a, b) => Number(b.printer === suggested) - Number(a.printer === suggested) || a.price - b.price);
-  return cheapest && { printer: cheapest.printer, price: cheapest.price, here: cheapest.printer === next?.printer };
+    .toSorted(
+      (a, b) => Number(b.printer === suggested) - Number(a.printer === suggested) || a.price - b.price,
+    );
+  return (
+    cheapest && { printer: cheapest.printer, price: cheapest.price, here: cheapest.printer === next?.printer }
+  );
 }
 
 /** Still being inspected: its price comes by itself. */
-export const isChecking = ({ job }: Row): boolean => job.document?.facts === undefined && job.document?.problem === undefined;
+export const isChecking = ({ job }: Row): boolean =>
+  job.document?.facts === undefined && job.document?.problem === undefined;
 
 /** Reason why the row cannot be printed at its printer; undefined also while that is not known. */
 export function refusalOf(row: Row): Refusal | undefined {
@@ -240,21 +277,26 @@ export function refusalOf(row: Row): Refusal | undefined {
 }
 
 /** Finds the row of a job in a visit. */
-export const rowOf = (visit: Visit, job: JobId): Row | undefined => visit.rows.find((row) => row.job.id === job);
+export const rowOf = (visit: Visit, job: JobId): Row | undefined =>
+  visit.rows.find((row) => row.job.id === job);
 /** Returns the rows that the user has chosen. */
 export const chosenRows = (visit: Visit): Row[] => visit.rows.filter((row) => row.chosen);
 
 /** Rows that "all" would still choose: without those sent twice, so that no user pays twice by accident. */
-export const choosable = (visit: Visit): Row[] => visit.rows.filter((row) => !row.chosen && !isSentTwice(row.job));
+export const choosable = (visit: Visit): Row[] =>
+  visit.rows.filter((row) => !row.chosen && !isSentTwice(row.job));
 
 /** Adds up the prices of rows; a row without a price counts as 0. */
-export const sumOf = (rows: readonly Row[]): Money => money(rows.reduce((sum, row) => sum + (priceOf(row)?.total ?? 0), 0));
+export const sumOf = (rows: readonly Row[]): Money =>
+  money(rows.reduce((sum, row) => sum + (priceOf(row)?.total ?? 0), 0));
 
 /** Credit that the user may still spend; undefined: unlimited, or not known. */
-export const limitOf = (visit: Visit): Money | undefined => (visit.userCredit?.limited ? visit.userCredit.spendable : undefined);
+export const limitOf = (visit: Visit): Money | undefined =>
+  visit.userCredit?.limited ? visit.userCredit.spendable : undefined;
 
 /** Credit that the payer of a row may still spend: its owner, else the signed-in user. */
-const payingLimit = (visit: Visit, { job: { owner } }: Row): Money | undefined => (owner ? owner.limit : limitOf(visit));
+const payingLimit = (visit: Visit, { job: { owner } }: Row): Money | undefined =>
+  owner ? owner.limit : limitOf(visit);
 
 /** Amount that those who pay for these rows lack. */
 export function missingFor(visit: Visit, rows: readonly Row[]): Money {
@@ -291,7 +333,8 @@ const changed = (visit: Visit, job: JobId, change: (row: Row) => Row): Visit => 
 });
 
 /** Chooses a job's row, or takes the choice back. */
-export const toggled = (visit: Visit, job: JobId): Visit => changed(visit, job, (row) => ({ ...row, chosen: !row.chosen }));
+export const toggled = (visit: Visit, job: JobId): Visit =>
+  changed(visit, job, (row) => ({ ...row, chosen: !row.chosen }));
 /** Chooses exactly the rows for which `chosen` holds. */
 export const choosing = (visit: Visit, chosen: (row: Row) => boolean): Visit => ({
   ...visit,
@@ -309,15 +352,18 @@ export function atNextPrinter(visit: Visit, jobs: readonly JobId[], printers: re
   const nearest = first && nearestOf(first);
   const next = nearest?.here ? nearest.printer : printers[(here + 1) % Math.max(1, printers.length)];
   if (next === undefined) return visit;
-  const instead = first && nearest?.here && !stoppedOf(first) && priceOf(first) ? offerOf(first)?.printer : undefined;
+  const instead =
+    first && nearest?.here && !stoppedOf(first) && priceOf(first) ? offerOf(first)?.printer : undefined;
   const moved = ({ instead: _, ...row }: Row): Row => ({ ...row, at: next, ...defined({ instead }) });
   return { ...visit, rows: visit.rows.map((row) => (jobs.includes(row.job.id) ? moved(row) : row)) };
 }
 
 /** Number of rows on a page: with more than nine, the ninth key turns it. */
-export const pageLength = (visit: Visit): number => (visit.rows.length > rowsOnPage ? rowsOnPage - 1 : rowsOnPage);
+export const pageLength = (visit: Visit): number =>
+  visit.rows.length > rowsOnPage ? rowsOnPage - 1 : rowsOnPage;
 /** Returns the rows of the list's current page. */
-export const shownRows = (visit: Visit): Row[] => visit.rows.slice(visit.from, visit.from + pageLength(visit));
+export const shownRows = (visit: Visit): Row[] =>
+  visit.rows.slice(visit.from, visit.from + pageLength(visit));
 /** Turns to the next page of the list; after the last comes the first. */
 export const nextPage = (visit: Visit): Visit => {
   const from = visit.from + pageLength(visit);

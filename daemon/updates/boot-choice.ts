@@ -15,7 +15,12 @@ export type Environment = ReadonlyMap<string, string>;
 export function environmentIn(block: Uint8Array): Environment {
   const text = Buffer.from(block).toString("latin1");
   if (!text.startsWith(head)) return new Map();
-  return new Map(Array.from(text.slice(head.length).matchAll(/^([a-z_]+)=(.*)$/gm), ([, name = "", value = ""]) => [name, value]));
+  return new Map(
+    Array.from(text.slice(head.length).matchAll(/^([a-z_]+)=(.*)$/gm), ([, name = "", value = ""]) => [
+      name,
+      value,
+    ]),
+  );
 }
 
 /** Text fits into the first sector of the disk, which is written as a whole or not at all. */
@@ -27,13 +32,17 @@ export function environmentBlock(environment: Environment): Buffer {
 }
 
 /** The next start tries `slot`, once. */
-export const trying = (environment: Environment, slot: Slot): Environment => new Map([...environment, ["trial", slot]]);
+export const trying = (environment: Environment, slot: Slot): Environment =>
+  new Map([...environment, ["trial", slot]]);
 
 /** Every start takes `slot` from now on. */
-export const proven = (environment: Environment, slot: Slot): Environment => new Map([...environment, ["slot", slot], ["trial", ""]]);
+export const proven = (environment: Environment, slot: Slot): Environment =>
+  new Map([...environment, ["slot", slot], ["trial", ""]]);
 
 /** Reads from the kernel's arguments which slot runs, and whether it is on trial; undefined: this machine has no slots. */
-export function runningSlot(kernelArguments: string): { readonly slot: Slot; readonly onTrial: boolean } | undefined {
+export function runningSlot(
+  kernelArguments: string,
+): { readonly slot: Slot; readonly onTrial: boolean } | undefined {
   const words = kernelArguments.trim().split(/\s+/);
   const slot = (["a", "b"] as const).find((each) => words.includes(`quoin.slot=${each}`));
   return slot && { slot, onTrial: words.includes("quoin.trial") };

@@ -24,7 +24,9 @@ export const longestHeader = 4096;
 /** Writes the head of an update: its two lines of text, and their signature. */
 export function headerOf(about: BundleHeader, key: KeyObject): Buffer {
   const { version, built, edition, architecture, bytes, sha256 } = about;
-  const told = Buffer.from(`${magic}${JSON.stringify({ version, built, edition, architecture, bytes, sha256 })}\n`);
+  const told = Buffer.from(
+    `${magic}${JSON.stringify({ version, built, edition, architecture, bytes, sha256 })}\n`,
+  );
   return Buffer.concat([told, Buffer.from(`${sign(null, told, key).toString("base64")}\n`)]);
 }
 
@@ -60,7 +62,10 @@ export function openBundle(beginning: Uint8Array, keys: readonly KeyObject[]): O
 }
 
 /** Refuses what another kind of machine runs, and what is older than `running`. The same release again is welcome: it repairs a slot. */
-export function refusesRelease(header: BundleHeader, running: Release & { readonly architecture: string }): BundleProblem | undefined {
+export function refusesRelease(
+  header: BundleHeader,
+  running: Release & { readonly architecture: string },
+): BundleProblem | undefined {
   if (header.architecture !== running.architecture) return "other-machine";
   if (header.edition !== running.edition) return "other-edition";
   return isOlder(header, running) ? "older" : undefined;
@@ -68,7 +73,10 @@ export function refusesRelease(header: BundleHeader, running: Release & { readon
 
 /** Says whether `one` is older than `other`: by version, and by the time of the build where the versions are equal. */
 export function isOlder(one: Release, other: Release): boolean {
-  const [numbers, others] = [one, other].map(({ version }) => version.split(".").map(Number)) as [number[], number[]];
+  const [numbers, others] = [one, other].map(({ version }) => version.split(".").map(Number)) as [
+    number[],
+    number[],
+  ];
   const differs = others.findIndex((number, i) => number !== numbers[i]);
   return differs < 0 ? one.built < other.built : (numbers[differs] ?? 0) < (others[differs] ?? 0);
 }

@@ -23,7 +23,8 @@ export interface DiskKeyParts {
 
 export function openDiskKey({ data, placeFile = "/run/quoin-data/key-place" }: DiskKeyParts): DiskKey {
   const file = join(data, "recovery-key");
-  const textOf = async (path: string): Promise<string | undefined> => (await readFile(path, "utf8").catch(() => "")).trim() || undefined;
+  const textOf = async (path: string): Promise<string | undefined> =>
+    (await readFile(path, "utf8").catch(() => "")).trim() || undefined;
   return {
     place: async () => {
       const found = await textOf(placeFile);

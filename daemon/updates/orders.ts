@@ -20,7 +20,8 @@ const longestTrial = 8;
 /** Reads an order, and keeps the length of its trial within bounds. Throws unless it names an update in the folder of updates. */
 export function orderIn(text: string): Order {
   const { file, trialMinutes } = JSON.parse(text) as Partial<Order>;
-  if (typeof file !== "string" || !/^\/var\/lib\/quoin\/updates\/[\w-]+\.update$/.test(file)) throw new Error("the order names no update");
+  if (typeof file !== "string" || !/^\/var\/lib\/quoin\/updates\/[\w-]+\.update$/.test(file))
+    throw new Error("the order names no update");
   const minutes = Number(trialMinutes ?? 5);
   return { file, trialMinutes: Math.min(longestTrial, Math.max(1, Number.isFinite(minutes) ? minutes : 5)) };
 }

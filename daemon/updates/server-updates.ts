@@ -48,13 +48,25 @@ export function isTurnOf(box: BoxId, boxes: readonly Member[], now: number): boo
   const observers = boxes.flatMap(({ id, role }) => (role === "voter" ? [] : [id])).toSorted();
   const turn = Math.floor(now / turnMs) % turns;
   if (voters.includes(box)) return turn === (2 * voters.indexOf(box)) % turns;
-  const free = Array.from({ length: turns }, (_, each) => each).filter((each) => each % 2 === 1 || each >= 2 * voters.length);
+  const free = Array.from({ length: turns }, (_, each) => each).filter(
+    (each) => each % 2 === 1 || each >= 2 * voters.length,
+  );
   return turn === free[observers.indexOf(box) % free.length];
 }
 
 /** Takes the server's update where it is this box's turn and the release is worth trying. */
-export async function lookAtServer({ address, updates, box, boxes, zone, http, clock, log }: ServerUpdateParts): Promise<void> {
-  const [from, now] = [address(), clock.now()];
+export async function lookAtServer({
+  address,
+  updates,
+  box,
+  boxes,
+  zone,
+  http,
+  clock,
+  log,
+}: ServerUpdateParts): Promise<void> {
+  const from = address();
+  const now = clock.now();
   if (from === undefined || localTime(now, zone).hour >= untilHour || !isTurnOf(box, boxes(), now)) return;
   const running = await updates.running();
   if (running === undefined) return;
@@ -71,7 +83,11 @@ export async function lookAtServer({ address, updates, box, boxes, zone, http, c
     const release = headerIn(beginning);
     if (release === undefined || !isWorthTrying(release, running, await updates.state())) return;
     const taken = await updates.take(joined(beginning, chunks));
-    if (isRefusal(taken)) log.warn("the update of the site's server was refused", { from, why: taken.with?.["detail"] ?? taken.refused });
+    if (isRefusal(taken))
+      log.warn("the update of the site's server was refused", {
+        from,
+        why: taken.with?.["detail"] ?? taken.refused,
+      });
     else log.info("an update of the site's server is installed", { from, version: taken.version });
   } finally {
     response.close();

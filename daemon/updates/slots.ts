@@ -15,22 +15,36 @@ const partition = (name: string): string => `/dev/disk/by-partlabel/quoin-${name
 const loaderMount = "/run/quoin-boot";
 
 /** Reads the running release, its slot, and whether it is on trial. Throws on a machine that was not started from the image. */
-export async function running(): Promise<{ readonly release: Release; readonly slot: Slot; readonly onTrial: boolean }> {
+export async function running(): Promise<{
+  readonly release: Release;
+  readonly slot: Slot;
+  readonly onTrial: boolean;
+}> {
   const found = runningSlot(await readFile("/proc/cmdline", "utf8"));
   if (found === undefined) throw new Error("this machine was not started from an image of Quoin");
-  return { ...found, release: JSON.parse(await readFile(join(systemFolder, "release.json"), "utf8")) as Release };
+  return {
+    ...found,
+    release: JSON.parse(await readFile(join(systemFolder, "release.json"), "utf8")) as Release,
+  };
 }
 
 /** Public keys of those who make updates for this box. */
 export async function updateKeys(): Promise<readonly KeyObject[]> {
   const folder = join(systemFolder, "update-keys");
-  return Promise.all((await readdir(folder)).map(async (name) => createPublicKey(await readFile(join(folder, name)))));
+  return Promise.all(
+    (await readdir(folder)).map(async (name) => createPublicKey(await readFile(join(folder, name)))),
+  );
 }
 
 const chunkBytes = 1 << 20;
 
 /** Copies the system out of `bundle`, and believes only what the disk gives back. Throws where that is not what was signed. */
-export async function writeSlot(slot: Slot, bundle: FileHandle, start: number, { bytes, sha256 }: BundleHeader): Promise<void> {
+export async function writeSlot(
+  slot: Slot,
+  bundle: FileHandle,
+  start: number,
+  { bytes, sha256 }: BundleHeader,
+): Promise<void> {
   const disk = await open(partition(slot), "r+");
   try {
     const chunk = Buffer.alloc(chunkBytes);

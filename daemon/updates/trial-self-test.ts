@@ -11,7 +11,11 @@ interface TrialParts {
 }
 
 /** Begins the test at once. The answer tells its state without waiting, and repeats a test that failed; undefined: no system is on trial. */
-export function selfTestOnTrial({ updates, selfTest, log }: TrialParts): () => Promise<SelfTestState | undefined> {
+export function selfTestOnTrial({
+  updates,
+  selfTest,
+  log,
+}: TrialParts): () => Promise<SelfTestState | undefined> {
   let state: SelfTestState = "running";
   let isRunning = false;
   const run = async (): Promise<void> => {

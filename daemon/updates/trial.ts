@@ -32,7 +32,9 @@ export const beforeUpdate = (answer: BoxAnswer): BeforeUpdate => ({
 });
 
 /** Reason why a system on trial does not count as working. */
-export type Lack = { readonly is: "silent" | "data" | "documents" } | { readonly is: "printer"; readonly name: string };
+export type Lack =
+  | { readonly is: "silent" | "data" | "documents" }
+  | { readonly is: "printer"; readonly name: string };
 
 /** Compares the new system with the former one; undefined `answer`: it does not serve. */
 export function lacksOf(before: BeforeUpdate, answer: BoxAnswer | undefined): readonly Lack[] {
@@ -40,7 +42,8 @@ export function lacksOf(before: BeforeUpdate, answer: BoxAnswer | undefined): re
   const { store, books, users } = answer;
   // Users may be deleted during the trial, also at other boxes: only the loss of all of them tells of the system.
   const hasUsers = users > 0 || before.users === 0;
-  const hasData = store.breaches.length === 0 && books.problem === undefined && books.rows >= before.rows && hasUsers;
+  const hasData =
+    store.breaches.length === 0 && books.problem === undefined && books.rows >= before.rows && hasUsers;
   const reached = new Set(answering(answer));
   return [
     ...(hasData ? [] : [{ is: "data" } as const]),

@@ -80,7 +80,10 @@ async function installFrom({ file, trialMinutes }: Order): Promise<Slot | undefi
     const beginning = Buffer.alloc(longestHeader);
     await bundle.read(beginning, 0, longestHeader, 0);
     const opened = openBundle(beginning, await updateKeys());
-    const refused = typeof opened === "string" ? opened : refusesRelease(opened.header, { ...release, architecture: process.arch });
+    const refused =
+      typeof opened === "string"
+        ? opened
+        : refusesRelease(opened.header, { ...release, architecture: process.arch });
     if (refused !== undefined || typeof opened === "string") {
       await tell({ state: "refused", at: clock.now(), ...defined({ refused }) });
       return undefined;
@@ -124,7 +127,13 @@ async function settle(): Promise<void> {
   const { state, version, built, lacks } = JSON.parse(text) as UpdateState;
   // An order that is still there is followed once more.
   if (state === "writing" && existsSync(join(updateFolder, orderFile))) return;
-  if (state === "writing") return tell({ state: "failed", at: clock.now(), problem: "the box was switched off meanwhile" });
+  if (state === "writing")
+    return tell({ state: "failed", at: clock.now(), problem: "the box was switched off meanwhile" });
   if (state !== "trying") return;
-  await tell({ state: "went-back", at: clock.now(), ...defined({ version, built }), lacks: lacks ?? [{ is: "silent" }] });
+  await tell({
+    state: "went-back",
+    at: clock.now(),
+    ...defined({ version, built }),
+    lacks: lacks ?? [{ is: "silent" }],
+  });
 }

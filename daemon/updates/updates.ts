@@ -41,25 +41,38 @@ export function openUpdates(parts: UpdateParts): Updates {
   } = parts;
   let isUnderWay = false;
   const running = async (): Promise<Release | undefined> =>
-    directory === undefined ? undefined : (JSON.parse(await readFile(join(system, "release.json"), "utf8")) as Release);
+    directory === undefined
+      ? undefined
+      : (JSON.parse(await readFile(join(system, "release.json"), "utf8")) as Release);
   const keys = async (): Promise<readonly KeyObject[]> => {
     const folder = join(system, "update-keys");
-    return Promise.all((await readdir(folder)).map(async (name) => createPublicKey(await readFile(join(folder, name)))));
+    return Promise.all(
+      (await readdir(folder)).map(async (name) => createPublicKey(await readFile(join(folder, name)))),
+    );
   };
   const state = async (): Promise<UpdateState | undefined> => {
     const text = await readFile(stateFile, "utf8").catch(() => undefined);
     return text === undefined ? undefined : (JSON.parse(text) as UpdateState);
   };
 
-  const take = async (folder: string, now: Release, document: AsyncIterable<Uint8Array>): Promise<Release | Refusal> => {
+  const take = async (
+    folder: string,
+    now: Release,
+    document: AsyncIterable<Uint8Array>,
+  ): Promise<Release | Refusal> => {
     await makeDirectory(folder);
     const file = join(folder, "quoin.update");
     const beginning = await write(file, document);
     if ("refused" in beginning) return beginning;
     const opened = openBundle(beginning, await keys());
-    const problem = typeof opened === "string" ? opened : refusesRelease(opened.header, { ...now, architecture });
-    if (problem !== undefined || typeof opened === "string") return refuse("update-unusable", { detail: `update-${problem}` });
-    await replaceFile(join(folder, orderFile), JSON.stringify({ file, trialMinutes: trialMinutes() } satisfies Order));
+    const problem =
+      typeof opened === "string" ? opened : refusesRelease(opened.header, { ...now, architecture });
+    if (problem !== undefined || typeof opened === "string")
+      return refuse("update-unusable", { detail: `update-${problem}` });
+    await replaceFile(
+      join(folder, orderFile),
+      JSON.stringify({ file, trialMinutes: trialMinutes() } satisfies Order),
+    );
     return { version: opened.header.version, built: opened.header.built };
   };
 
@@ -70,7 +83,8 @@ export function openUpdates(parts: UpdateParts): Updates {
       const now = await running();
       if (directory === undefined || now === undefined) return refuse("update-by-system");
       const last = await state();
-      if (isUnderWay || last?.state === "writing" || last?.state === "trying") return refuse("update-under-way");
+      if (isUnderWay || last?.state === "writing" || last?.state === "trying")
+        return refuse("update-under-way");
       isUnderWay = true;
       try {
         const taken = await take(directory, now, document);
@@ -94,7 +108,8 @@ async function write(file: string, document: AsyncIterable<Uint8Array>): Promise
   try {
     for await (const chunk of document) {
       bytes += chunk.length;
-      if (beginning.length < longestHeader) beginning = Buffer.concat([beginning, chunk]).subarray(0, longestHeader);
+      if (beginning.length < longestHeader)
+        beginning = Buffer.concat([beginning, chunk]).subarray(0, longestHeader);
       // The rest is read all the same: an earlier answer would not arrive.
       if (bytes <= room) await out.write(chunk);
     }

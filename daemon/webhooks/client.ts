@@ -22,7 +22,8 @@ const patienceMs = 15_000;
 const secretPrefix = "whsec_";
 
 /** Writes random bytes as the secret of a webhook: its prefix, then base64. */
-export const newWebhookSecret = (bytes: Uint8Array): string => `${secretPrefix}${Buffer.from(bytes).toString("base64")}`;
+export const newWebhookSecret = (bytes: Uint8Array): string =>
+  `${secretPrefix}${Buffer.from(bytes).toString("base64")}`;
 
 /** Value of the header `webhook-signature`. `at`: seconds since 1970. */
 export function signature(secret: string, { id, body }: SignedEvent, at: number): string {
@@ -42,7 +43,12 @@ export const webhookClient =
       "webhook-signature": signature(secret, event, at),
     };
     try {
-      const { status, close } = await http.open(url, { method: "POST", headers, body: event.body, timeoutMs: patienceMs });
+      const { status, close } = await http.open(url, {
+        method: "POST",
+        headers,
+        body: event.body,
+        timeoutMs: patienceMs,
+      });
       // Its text is of no interest.
       close();
       return { status };
@@ -53,7 +59,10 @@ export const webhookClient =
   };
 
 /** A name is looked up with each connection, and judged then. */
-export function refusesReceiver(guard: Pick<Guard, "refuses">, address: string): "own-address" | "no-receiver" | undefined {
+export function refusesReceiver(
+  guard: Pick<Guard, "refuses">,
+  address: string,
+): "own-address" | "no-receiver" | undefined {
   const why = guard.refuses(targetOf(new URL(address)), false);
   return why === undefined || why === "own-address" ? why : "no-receiver";
 }

@@ -5,7 +5,13 @@ import { defined } from "../domain/defined.ts";
 import type { BoxId, RowId } from "../domain/ids.ts";
 import type { Row } from "../domain/ledger.ts";
 import { isRefusal } from "../domain/refusal.ts";
-import { type Delivery, senderLostMs, type Webhook, type WebhookFailure, webhookPauseMs } from "../domain/webhook.ts";
+import {
+  type Delivery,
+  senderLostMs,
+  type Webhook,
+  type WebhookFailure,
+  webhookPauseMs,
+} from "../domain/webhook.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import type { PostWebhook, WebhookAnswer } from "./client.ts";
@@ -31,7 +37,8 @@ const passedOver = 1_000;
 export const isTaken = ({ status = 0 }: WebhookAnswer): boolean => status >= 200 && status < 300;
 
 /** Id of the event of a row for one receiver: the same at each box and for each try. */
-export const eventId = (hook: string, row: RowId): string => hash("sha256", `${hook} ${row}`, "base64url").slice(0, 32);
+export const eventId = (hook: string, row: RowId): string =>
+  hash("sha256", `${hook} ${row}`, "base64url").slice(0, 32);
 
 /** Sender of webhooks: looks for new events at intervals, and delivers them to each receiver independently. */
 export class WebhookDeliveries {
@@ -66,7 +73,8 @@ export class WebhookDeliveries {
     const now = clock.now();
     for (const hook of accounting.ask({ name: "webhooks" })) {
       const { id, failure, sender } = hook;
-      const isElsewhere = sender !== undefined && sender.box !== box && Math.abs(now - sender.at) < senderLostMs;
+      const isElsewhere =
+        sender !== undefined && sender.box !== box && Math.abs(now - sender.at) < senderLostMs;
       if (isElsewhere || (failure && now < failure.next) || this.#running.has(id)) continue;
       const running = this.#deliver(hook)
         .catch((error: unknown) => log.error("events were not delivered", { webhook: id, error }))
@@ -79,7 +87,9 @@ export class WebhookDeliveries {
   async #deliver(hook: Webhook): Promise<void> {
     const { clock, secrets, postWebhook, books } = this.#parts;
     const secret = secrets.unseal(hook.secret) ?? "";
-    let [upTo, reported, tries] = [hook.upTo, hook.upTo, hook.failure?.tries ?? 0];
+    let upTo = hook.upTo;
+    let reported = hook.upTo;
+    let tries = hook.failure?.tries ?? 0;
     let delivered: Delivery[] = [];
     let isMine = false;
     for (const row of books.rowsAfter(hook.upTo)) {
@@ -94,16 +104,29 @@ export class WebhookDeliveries {
         tries++;
         if (!isTaken(answer)) {
           const since = tries > 1 ? hook.failure?.since : undefined;
-          const failure: WebhookFailure = { since: since ?? clock.now(), tries, next: clock.now() + webhookPauseMs(tries), ...answer };
+          const failure: WebhookFailure = {
+            since: since ?? clock.now(),
+            tries,
+            next: clock.now() + webhookPauseMs(tries),
+            ...answer,
+          };
           return void (await this.#report(hook, { upTo, delivered, failure }));
         }
-        delivered.push({ id, row: upTo + 1, type: event.type, at: clock.now(), tries, ...defined({ status: answer.status }) });
+        delivered.push({
+          id,
+          row: upTo + 1,
+          type: event.type,
+          at: clock.now(),
+          tries,
+          ...defined({ status: answer.status }),
+        });
         tries = 0;
       }
       upTo++;
       if (delivered.length < reportedAtOnce && upTo - reported < passedOver) continue;
       if (!(await this.#report(hook, { upTo, delivered }))) return;
-      [reported, delivered] = [upTo, []];
+      reported = upTo;
+      delivered = [];
     }
     if (delivered.length > 0) await this.#report(hook, { upTo, delivered });
   }
@@ -111,7 +134,13 @@ export class WebhookDeliveries {
   /** false: another box delivers, or the webhook is gone. */
   async #report({ id }: Webhook, progress: Progress): Promise<boolean> {
     const { accounting, box } = this.#parts;
-    const outcome = await accounting.propose({ name: "report-webhook", by: { kind: "box", name: box }, hook: id, box, ...progress });
+    const outcome = await accounting.propose({
+      name: "report-webhook",
+      by: { kind: "box", name: box },
+      hook: id,
+      box,
+      ...progress,
+    });
     return !isRefusal(outcome) && outcome.mine;
   }
 }

@@ -12,7 +12,12 @@ export interface WebhookEvent {
   readonly data: object;
 }
 
-const moneyTypes = { charge: "charged", refund: "refunded", "top-up": "added", adjustment: "corrected" } as const;
+const moneyTypes = {
+  charge: "charged",
+  refund: "refunded",
+  "top-up": "added",
+  adjustment: "corrected",
+} as const;
 
 /** Turns a row of the ledger into an event. undefined: the row tells of neither a job nor money. Titles of documents stay here. */
 export function eventOf(row: Row): WebhookEvent | undefined {
@@ -22,15 +27,32 @@ export function eventOf(row: Row): WebhookEvent | undefined {
 }
 
 const jobData = (row: JobRow): object => ({
-  ...{ row: row.id, job: row.job, number: row.number, queue: row.queue },
-  ...defined({ printer: row.printer, login: row.login, activity: row.activity, fields: row.fields, service: row.service }),
-  ...{ impressions: row.impressions, color: row.impressionsColor, sheets: row.sheets, charged: row.charged },
+  row: row.id,
+  job: row.job,
+  number: row.number,
+  queue: row.queue,
+  ...defined({
+    printer: row.printer,
+    login: row.login,
+    activity: row.activity,
+    fields: row.fields,
+    service: row.service,
+  }),
+  impressions: row.impressions,
+  color: row.impressionsColor,
+  sheets: row.sheets,
+  charged: row.charged,
 });
 
 function moneyData(row: MoneyRow): object {
-  const own = row.legs.find(({ account, currency }) => currency === "money" && account === userAccount(row.user));
+  const own = row.legs.find(
+    ({ account, currency }) => currency === "money" && account === userAccount(row.user),
+  );
   return {
-    ...{ row: row.id, login: row.login, amount: own?.amount ?? 0, by: row.by.name },
+    row: row.id,
+    login: row.login,
+    amount: own?.amount ?? 0,
+    by: row.by.name,
     ...defined({ balance: own?.balance, reason: row.reason, job: row.job, corrects: row.corrects }),
   };
 }

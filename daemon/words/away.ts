@@ -10,4 +10,6 @@ export interface AwayBox {
 }
 
 export const awayText = (language: Language, { seenAt }: AwayBox, zone?: string): string =>
-  seenAt === undefined ? say(language, "job.away.never") : say(language, "job.away", { at: formatMoment(language, seenAt, zone) });
+  seenAt === undefined
+    ? say(language, "job.away.never")
+    : say(language, "job.away", { at: formatMoment(language, seenAt, zone) });

@@ -16,11 +16,16 @@ interface PartResult {
 type Say = <K extends Key>(key: K, ...values: Values<K>) => string;
 
 /** Says whether a part went right, and what to tell the operator. */
-export function describeTrial(say: Say, part: ComparedPart, result: PartResult): { readonly isRight: boolean; readonly text: string } {
+export function describeTrial(
+  say: Say,
+  part: ComparedPart,
+  result: PartResult,
+): { readonly isRight: boolean; readonly text: string } {
   const { made, counted, alsoMoved, total = 0 } = result;
   if (alsoMoved) {
     const prices = alsoMoved.map((price) => say(`copier.price.${price}`)).join(", ");
-    const remedy = part !== "scan" && alsoMoved.includes("scan") ? "copier.trial.ignore-scans" : "copier.trial.again";
+    const remedy =
+      part !== "scan" && alsoMoved.includes("scan") ? "copier.trial.ignore-scans" : "copier.trial.again";
     return { isRight: false, text: `${say("copier.trial.also", { prices })} ${say(remedy)}` };
   }
   if (part === "a3") {
@@ -28,5 +33,8 @@ export function describeTrial(say: Say, part: ComparedPart, result: PartResult):
     return { isRight, text: say(isRight ? "copier.trial.right.a3" : "copier.trial.wrong.a3") };
   }
   if (made === counted) return { isRight: true, text: say(`copier.trial.right.${part}`, { n: made }) };
-  return { isRight: false, text: `${say("copier.trial.wrong", { made, counted })} ${say("copier.trial.again")}` };
+  return {
+    isRight: false,
+    text: `${say("copier.trial.wrong", { made, counted })} ${say("copier.trial.again")}`,
+  };
 }

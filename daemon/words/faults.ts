@@ -31,4 +31,5 @@ export const faultHttpStatus = (code: FaultCode): number => faults[code].http;
 /** Returns the IPP status code of a fault. */
 export const faultIppStatus = (code: FaultCode): number => ippStatuses[faults[code].ipp];
 /** Returns the sentence that users read for a fault. */
-export const faultSentence = (language: Language, code: FaultCode): string => fill(language, `fault.${code}`, {});
+export const faultSentence = (language: Language, code: FaultCode): string =>
+  fill(language, `fault.${code}`, {});

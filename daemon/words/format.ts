@@ -21,11 +21,17 @@ export function readFactor(text: string): number | undefined {
 }
 
 /** Both ways to type an amount that could mean two, each clear: "1,000" → 1.00 and 1000. undefined: it could not. */
-export function clearAmounts(language: Language, text: string): { readonly one: string; readonly other: string } | undefined {
+export function clearAmounts(
+  language: Language,
+  text: string,
+): { readonly one: string; readonly other: string } | undefined {
   const typed = readTypedAmount(text);
   if (!typed || !("either" in typed)) return undefined;
   const [decimal, thousands] = typed.either;
-  return { one: formatAmount(language, decimal), other: formatAmount(language, thousands).replace(/[.,]00$/, "") };
+  return {
+    one: formatAmount(language, decimal),
+    other: formatAmount(language, thousands).replace(/[.,]00$/, ""),
+  };
 }
 
 /** Amount for a field that can be typed over: 5,00 · 5.00. Three decimals get a fourth, for they look like thousands. */
@@ -48,7 +54,11 @@ export const formatDay = (language: Language, at: number, zone?: string): string
   return language === "fr" ? day.replace(/^1(?=\s)/, "1er") : day;
 };
 
-const spans = { day: { dateStyle: "long" }, month: { month: "long", year: "numeric" }, year: { year: "numeric" } } as const;
+const spans = {
+  day: { dateStyle: "long" },
+  month: { month: "long", year: "numeric" },
+  year: { year: "numeric" },
+} as const;
 
 /** A day, month or year by its beginning: 1 janvier 2027 · janvier 2027 · 2027. */
 export const formatSpan = (language: Language, span: keyof typeof spans, at: number, zone?: string): string =>
@@ -60,14 +70,17 @@ export const formatTime = (language: Language, at: number, zone?: string): strin
 
 /** Time within the last days or weeks: 15 déc., 18:57. */
 export const formatMoment = (language: Language, at: number, zone?: string): string =>
-  dateFormat(language, { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" }, zone).format(at);
+  dateFormat(language, { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" }, zone).format(
+    at,
+  );
 
 /** 1,00 · 1.00 */
 export const formatDecimal = (language: Language, value: number, digits: number): string =>
   value.toLocaleString(locales[language], { minimumFractionDigits: digits, maximumFractionDigits: digits });
 
 /** A rate of VAT, without its sign: 200 → 20, 55 → 5,5. */
-export const formatPercent = (language: Language, permille: number): string => (permille / 10).toLocaleString(locales[language]);
+export const formatPercent = (language: Language, permille: number): string =>
+  (permille / 10).toLocaleString(locales[language]);
 
 /** 90 secondes · 3 minutes · 2 hours · 5 jours: one unit, rounded. */
 export function formatDuration(language: Language, ms: number): string {
@@ -79,16 +92,25 @@ export function formatDuration(language: Language, ms: number): string {
         : ms < 172_800_000
           ? (["hour", 3.6e6] as const)
           : (["day", 8.64e7] as const);
-  return Math.round(ms / size).toLocaleString(locales[language], { style: "unit", unit, unitDisplay: "long" });
+  return Math.round(ms / size).toLocaleString(locales[language], {
+    style: "unit",
+    unit,
+    unitDisplay: "long",
+  });
 }
 
 /** Formats a number with the separators of a language. */
-export const formatCount = (language: Language, count: number): string => count.toLocaleString(locales[language]);
+export const formatCount = (language: Language, count: number): string =>
+  count.toLocaleString(locales[language]);
 
 /** 21.5 GB · 21,5 Go. */
 export function formatBytes(language: Language, count: number): string {
   const [unit, size] =
-    count < 1e6 ? (["kilobyte", 1e3] as const) : count < 1e9 ? (["megabyte", 1e6] as const) : (["gigabyte", 1e9] as const);
+    count < 1e6
+      ? (["kilobyte", 1e3] as const)
+      : count < 1e9
+        ? (["megabyte", 1e6] as const)
+        : (["gigabyte", 1e9] as const);
   const maximumFractionDigits = unit === "kilobyte" ? 0 : 1;
   return (count / size).toLocaleString(locales[language], { style: "unit", unit, maximumFractionDigits });
 }
@@ -114,11 +136,18 @@ function moneyFormat(language: Language, currency: string): Intl.NumberFormat {
 }
 
 /** Returns a cached formatter of dates; without `zone` it uses the time zone of the machine that runs it. */
-export function dateFormat(language: Language, options: Intl.DateTimeFormatOptions, zone: string | undefined): Intl.DateTimeFormat {
+export function dateFormat(
+  language: Language,
+  options: Intl.DateTimeFormatOptions,
+  zone: string | undefined,
+): Intl.DateTimeFormat {
   const key = `${language} ${JSON.stringify(options)} ${zone ?? ""}`;
   const known = dateFormats.get(key);
   if (known) return known;
-  const made = new Intl.DateTimeFormat(locales[language], zone === undefined ? options : { ...options, timeZone: zone });
+  const made = new Intl.DateTimeFormat(
+    locales[language],
+    zone === undefined ? options : { ...options, timeZone: zone },
+  );
   dateFormats.set(key, made);
   return made;
 }

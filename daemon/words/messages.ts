@@ -11,41 +11,74 @@ import { type Language, say } from "./index.ts";
  * Writes the sentence of a notification.
  * `title`: of the document, as the caller writes names from strangers. `zone`: of the site; absent: of the device that says it.
  */
-export function messageSentence(language: Language, message: Message, currency: string, title: string, zone?: string): string {
+export function messageSentence(
+  language: Language,
+  message: Message,
+  currency: string,
+  title: string,
+  zone?: string,
+): string {
   const { event, impressions: n = 0, problem, job, credited, facts = {} } = message;
   const amounts = [message.amount, message.refunded, Number(facts["missing"] ?? 0)];
-  const [amount, refunded, missing = ""] = amounts.map((some = 0) => formatMoney(language, money(some), currency));
+  const [amount, refunded, missing = ""] = amounts.map((some = 0) =>
+    formatMoney(language, money(some), currency),
+  );
   switch (event) {
     case "printed":
       if (facts["order"] !== undefined) {
         const { order, answer } = facts;
-        if (order === "refused") return say(language, `message.order.refused${answer ? ".why" : ""}`, { title, answer: String(answer) });
-        return say(language, order === "quoted" ? "message.order.quoted" : "message.order.printed", { title, amount: amount ?? "" });
+        if (order === "refused")
+          return say(language, `message.order.refused${answer ? ".why" : ""}`, {
+            title,
+            answer: String(answer),
+          });
+        return say(language, order === "quoted" ? "message.order.quoted" : "message.order.printed", {
+          title,
+          amount: amount ?? "",
+        });
       }
       if (message.printer !== undefined)
-        return say(language, "message.printed-at", { title, printer: message.printer, n, amount: amount ?? "" }) + lossOf(language, facts);
+        return (
+          say(language, "message.printed-at", { title, printer: message.printer, n, amount: amount ?? "" }) +
+          lossOf(language, facts)
+        );
       return say(language, "message.printed", { title, n, amount: amount ?? "" }) + lossOf(language, facts);
     case "refunded":
       if (facts["pages"] !== undefined)
-        return say(language, "message.refund-pages", { title, n: Number(facts["pages"]), reason: String(facts["reason"]) });
+        return say(language, "message.refund-pages", {
+          title,
+          n: Number(facts["pages"]),
+          reason: String(facts["reason"]),
+        });
       if (facts["decision"] !== undefined) {
         const key = facts["decision"] === "given" ? "message.refund-given" : "message.refund-refused";
         return say(language, key, { title, refunded: refunded ?? "", reason: String(facts["reason"]) });
       }
       if (message.printer !== undefined)
-        return say(language, "message.refunded-at", { title, printer: message.printer, n, refunded: refunded ?? "" });
+        return say(language, "message.refunded-at", {
+          title,
+          printer: message.printer,
+          n,
+          refunded: refunded ?? "",
+        });
       return say(language, "message.refunded", { title, n, refunded: refunded ?? "" });
     case "expired":
-      if (facts["reason"] !== undefined) return say(language, "message.deleted", { title, reason: String(facts["reason"]) });
+      if (facts["reason"] !== undefined)
+        return say(language, "message.deleted", { title, reason: String(facts["reason"]) });
       if (facts["until"] !== undefined)
-        return say(language, "message.expiring", { title, at: formatTime(language, Number(facts["until"]), zone) });
-      if (facts["sheets"] !== undefined) return say(language, "message.expired.saved", { title, n: Number(facts["sheets"]) });
+        return say(language, "message.expiring", {
+          title,
+          at: formatTime(language, Number(facts["until"]), zone),
+        });
+      if (facts["sheets"] !== undefined)
+        return say(language, "message.expired.saved", { title, n: Number(facts["sheets"]) });
       return say(language, "message.expired", { title });
     case "credit-low":
       return say(language, "message.credit-low", { amount: amount ?? "" });
     default:
       if (problem === "document-password-error") return say(language, "message.locked", { title });
-      if (problem === "card-unknown") return say(language, "message.card-unknown", { ends: String(facts["ends"]) });
+      if (problem === "card-unknown")
+        return say(language, "message.card-unknown", { ends: String(facts["ends"]) });
       if (credited) return say(language, "message.credited", { title });
       // Cut off, a box says more of it.
       if (problem === "account-limit-reached" && job && facts["missing"] && !facts["here"])
@@ -65,6 +98,8 @@ export function messageSentence(language: Language, message: Message, currency: 
 /** A second sentence that names the driver's options which a conversion lost; empty where it lost none. */
 function lossOf(language: Language, { lost }: NonNullable<Message["facts"]>): string {
   const names = driverOptions.filter((option) => String(lost).split(" ").includes(option));
-  const options = new Intl.ListFormat(language).format(names.map((option) => say(language, `driver.option.${option}`)));
+  const options = new Intl.ListFormat(language).format(
+    names.map((option) => say(language, `driver.option.${option}`)),
+  );
   return names.length === 0 ? "" : ` ${say(language, "message.converted", { options })}`;
 }

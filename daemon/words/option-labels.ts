@@ -11,27 +11,40 @@ export function optionLabel(language: Language, option: string): string {
 
 /** Returns the name of an option's value. A maker's own keyword, which no catalogue has, is shown as words: `com.hp.matte-90` as "Matte 90". */
 export function optionValueLabel(language: Language, option: string, value: string): string {
-  const key = [`option.${option}.${value}`, ...(isPaperOption(option) ? [] : [`option.finish.${value}`])].find(isKey);
+  const key = [
+    `option.${option}.${value}`,
+    ...(isPaperOption(option) ? [] : [`option.finish.${value}`]),
+  ].find(isKey);
   if (key) return fill(language, key, {});
-  if (value === "auto" || value === "none") return say(language, value === "auto" ? "option.auto" : "option.none");
-  return (isPaperOption(option) ? numberedLabel(language, option, value) : placedLabel(language, value)) ?? keywordAsWords(value);
+  if (value === "auto" || value === "none")
+    return say(language, value === "auto" ? "option.auto" : "option.none");
+  return (
+    (isPaperOption(option) ? numberedLabel(language, option, value) : placedLabel(language, value)) ??
+    keywordAsWords(value)
+  );
 }
 
-const isPaperOption = (option: string): boolean => option === "tray" || option === "paperType" || option === "outputBin";
+const isPaperOption = (option: string): boolean =>
+  option === "tray" || option === "paperType" || option === "outputBin";
 
 /** `tray-2`, `stacker-1`, `mailbox-3`. */
 function numberedLabel(language: Language, option: string, value: string): string | undefined {
   const [, kind, number = ""] = /^(tray|stacker|mailbox)-(\d+)$/.exec(value) ?? [];
   if (kind === "stacker" || kind === "mailbox") return say(language, `option.numbered.${kind}`, { number });
-  return kind && say(language, option === "tray" ? "option.numbered.tray" : "option.numbered.bin", { number });
+  return (
+    kind && say(language, option === "tray" ? "option.numbered.tray" : "option.numbered.bin", { number })
+  );
 }
 
 /** `staple-top-left`, `punch-dual-left`, `bind-top`. */
 function placedLabel(language: Language, value: string): string | undefined {
-  const [, kind, count = "", where] = /^(staple|punch-multiple|punch|edge-stitch|bind)-(?:(dual|triple|quad)-)?(.+)$/.exec(value) ?? [];
+  const [, kind, count = "", where] =
+    /^(staple|punch-multiple|punch|edge-stitch|bind)-(?:(dual|triple|quad)-)?(.+)$/.exec(value) ?? [];
   const key = `option.placed.${kind}`;
   const place = `option.place.${where}`;
-  return isKey(key) && isKey(place) ? fill(language, key, { n: counts[count] ?? 1, place: fill(language, place, {}) }) : undefined;
+  return isKey(key) && isKey(place)
+    ? fill(language, key, { n: counts[count] ?? 1, place: fill(language, place, {}) })
+    : undefined;
 }
 
 function keywordAsWords(keyword: string): string {

@@ -15,5 +15,8 @@ export const trayName = (language: Language, name: string, place: number): strin
 export function paperLevelText(language: Language, { state, level, sheets }: TrayLevel): string {
   if (state !== "measured") return fill(language, `paper-level.${state}`, {});
   const percent = level === undefined ? [] : [fill(language, "supply.level", { level })];
-  return [...percent, ...(sheets === undefined ? [] : [fill(language, "paper-level.sheets", { n: sheets })])].join(", ");
+  return [
+    ...percent,
+    ...(sheets === undefined ? [] : [fill(language, "paper-level.sheets", { n: sheets })]),
+  ].join(", ");
 }

@@ -5,7 +5,9 @@ import { type Language, locales } from "./say.ts";
 const dayMs = 24 * 60 * 60_000;
 const agoFormats = new Map<Language, Intl.RelativeTimeFormat>();
 function agoFormat(language: Language): Intl.RelativeTimeFormat {
-  const made = agoFormats.get(language) ?? new Intl.RelativeTimeFormat(locales[language], { numeric: "auto", style: "short" });
+  const made =
+    agoFormats.get(language) ??
+    new Intl.RelativeTimeFormat(locales[language], { numeric: "auto", style: "short" });
   agoFormats.set(language, made);
   return made;
 }
@@ -14,10 +16,15 @@ function agoFormat(language: Language): Intl.RelativeTimeFormat {
 export function formatRecent(language: Language, at: number, now: number, zone?: string): string {
   const minutes = Math.floor((now - at) / 60_000);
   if (minutes < 0 || now - at > 300 * dayMs) return formatWhen(language, at, zone);
-  if (minutes < 60) return minutes === 0 ? agoFormat(language).format(0, "second") : agoFormat(language).format(-minutes, "minute");
+  if (minutes < 60)
+    return minutes === 0
+      ? agoFormat(language).format(0, "second")
+      : agoFormat(language).format(-minutes, "minute");
   const dayOf = (time: number): string => formatDay(language, time, zone);
   const time = formatTime(language, at, zone);
-  for (const days of [0, 1]) if (dayOf(at) === dayOf(now - days * dayMs)) return `${agoFormat(language).format(-days, "day")}, ${time}`;
+  for (const days of [0, 1])
+    if (dayOf(at) === dayOf(now - days * dayMs))
+      return `${agoFormat(language).format(-days, "day")}, ${time}`;
   if (now - at < 6 * dayMs) return `${dateFormat(language, { weekday: "long" }, zone).format(at)}, ${time}`;
   return formatMoment(language, at, zone);
 }

@@ -45,25 +45,47 @@ export const ippStatuses = {
 
 export type IppStatus = keyof typeof ippStatuses;
 
-const notPrintedHere = ["client-error-document-format-not-supported", 415, { reason: "unsupported-document-format" }] as const;
+const notPrintedHere = [
+  "client-error-document-format-not-supported",
+  415,
+  { reason: "unsupported-document-format" },
+] as const;
 
 export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
-  "account-authorization-failed": entry("account-authorization-failed", "client-error-account-authorization-failed", 403, {
-    reason: "account-authorization-failed",
-  }),
+  "account-authorization-failed": entry(
+    "account-authorization-failed",
+    "client-error-account-authorization-failed",
+    403,
+    {
+      reason: "account-authorization-failed",
+    },
+  ),
   "account-closed": entry("account-closed", "client-error-account-closed", 403, {
     reason: "account-closed",
     more: { balance: ["balance"] },
   }),
-  "account-info-needed": entry("account-info-needed", "client-error-account-info-needed", 403, { reason: "account-info-needed" }),
+  "account-info-needed": entry("account-info-needed", "client-error-account-info-needed", 403, {
+    reason: "account-info-needed",
+  }),
   "account-limit-reached": entry("account-limit-reached", "client-error-account-limit-reached", 402, {
     reason: "account-limit-reached",
-    more: { here: ["here"], lent: ["lent", "spendable"], spendable: ["missing", "spendable"], missing: ["missing"] },
+    more: {
+      here: ["here"],
+      lent: ["lent", "spendable"],
+      spendable: ["missing", "spendable"],
+      missing: ["missing"],
+    },
   }),
-  "already-exists": entry("already-exists", "client-error-not-possible", 409, { more: { named: ["kind", "name"] } }),
+  "already-exists": entry("already-exists", "client-error-not-possible", 409, {
+    more: { named: ["kind", "name"] },
+  }),
   "backup-under-way": entry("backup-under-way", "client-error-not-possible", 409),
-  "backup-unusable": entry("backup-unusable", "client-error-bad-request", 422, { more: { detail: ["detail"] } }),
-  "bad-input": entry("bad-input", "client-error-bad-request", 400, { more: { detail: ["field", "detail"], field: ["field"] } }),
+  "backup-unusable": entry("backup-unusable", "client-error-bad-request", 422, {
+    more: { detail: ["detail"] },
+  }),
+  "bad-input": entry("bad-input", "client-error-bad-request", 400, {
+    more: { detail: ["field", "detail"], field: ["field"] },
+  }),
   "approval-needed": entry("approval-needed", "client-error-not-possible", 409),
   "approval-own": entry("approval-own", "client-error-not-authorized", 403),
   "already-claimed": entry("already-claimed", "client-error-not-possible", 410),
@@ -73,17 +95,23 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "box-needed": entry("box-needed", "client-error-not-possible", 409, { more: { named: ["name"] } }),
   "box-not-awaited": entry("box-not-awaited", "client-error-not-possible", 409),
   "box-not-new": entry("box-not-new", "client-error-not-possible", 409),
-  "box-expected": entry("box-expected", "client-error-not-possible", 409, { more: { named: ["name", "day"] } }),
+  "box-expected": entry("box-expected", "client-error-not-possible", 409, {
+    more: { named: ["name", "day"] },
+  }),
   "box-outdated": entry("box-outdated", "server-error-service-unavailable", 503),
   "box-observes": entry("box-observes", "client-error-not-authorized", 403),
   "box-silent": entry("box-silent", "server-error-temporary-error", 503, { more: { named: ["name"] } }),
-  "box-takes-no-more": entry("box-takes-no-more", "client-error-not-possible", 409, { more: { left: ["most", "left"] } }),
+  "box-takes-no-more": entry("box-takes-no-more", "client-error-not-possible", 409, {
+    more: { left: ["most", "left"] },
+  }),
   "browser-needed": entry("browser-needed", "client-error-not-authorized", 403),
   "jobs-wait-here": entry("jobs-wait-here", "client-error-not-possible", 409, { more: { counted: ["n"] } }),
   "cloud-access-ended": entry("cloud-access-ended", "client-error-not-possible", 409),
   "cloud-address": entry("cloud-address", "client-error-not-possible", 409),
   "cloud-file-missing": entry("cloud-file-missing", "client-error-not-found", 404),
-  "cloud-folder-too-large": entry("cloud-folder-too-large", "client-error-not-possible", 409, { more: { counted: ["n"] } }),
+  "cloud-folder-too-large": entry("cloud-folder-too-large", "client-error-not-possible", 409, {
+    more: { counted: ["n"] },
+  }),
   "cloud-not-told": entry("cloud-not-told", "server-error-temporary-error", 502),
   "cloud-silent": entry("cloud-silent", "server-error-temporary-error", 502),
   "cluster-already": entry("cluster-already", "client-error-not-possible", 409),
@@ -102,29 +130,46 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "card-random-number": entry("card-random-number", "client-error-not-possible", 409),
   "card-unread": entry("card-unread", "client-error-not-possible", 409),
   "card-unknown": entry("card-unknown", "client-error-not-authenticated", 401),
-  "backup-not-made": entry("backup-not-made", "server-error-temporary-error", 502, { more: { detail: ["detail"] } }),
-  "scan-not-delivered": entry("scan-not-delivered", "server-error-temporary-error", 502, { more: { detail: ["detail"] } }),
+  "backup-not-made": entry("backup-not-made", "server-error-temporary-error", 502, {
+    more: { detail: ["detail"] },
+  }),
+  "scan-not-delivered": entry("scan-not-delivered", "server-error-temporary-error", 502, {
+    more: { detail: ["detail"] },
+  }),
   "scan-not-made": entry("scan-not-made", "server-error-device-error", 502, { more: { detail: ["detail"] } }),
   "card-taken": entry("card-taken", "client-error-not-possible", 409),
-  "changed-meanwhile": entry("changed-meanwhile", "client-error-not-possible", 412, { more: { named: ["kind", "name"] } }),
+  "changed-meanwhile": entry("changed-meanwhile", "client-error-not-possible", 412, {
+    more: { named: ["kind", "name"] },
+  }),
   "code-refused": entry("code-refused", "client-error-not-possible", 409, { more: { digits: ["digits"] } }),
   "code-wrong": entry("code-wrong", "client-error-not-authenticated", 401),
   "command-conflict": entry("command-conflict", "client-error-not-possible", 422),
   "currency-fixed": entry("currency-fixed", "client-error-not-possible", 409),
   "directory-away": entry("directory-away", "server-error-temporary-error", 503),
-  "document-damaged": entry("document-damaged", "client-error-document-format-error", 422, { reason: "document-format-error" }),
-  "document-empty": entry("document-empty", "client-error-document-unprintable-error", 422, { reason: "document-unprintable-error" }),
+  "document-damaged": entry("document-damaged", "client-error-document-format-error", 422, {
+    reason: "document-format-error",
+  }),
+  "document-empty": entry("document-empty", "client-error-document-unprintable-error", 422, {
+    reason: "document-unprintable-error",
+  }),
   "document-font-missing": entry("document-font-missing", "client-error-document-unprintable-error", 422, {
     reason: "document-unprintable-error",
   }),
   "document-for-browser": entry("document-for-browser", ...notPrintedHere),
   "document-for-mail": entry("document-for-mail", ...notPrintedHere),
   "document-for-program": entry("document-for-program", ...notPrintedHere),
-  "document-format-not-supported": entry("document-format-not-supported", "client-error-document-format-not-supported", 415, {
-    reason: "unsupported-document-format",
-    more: { other: ["other"] },
+  "document-format-not-supported": entry(
+    "document-format-not-supported",
+    "client-error-document-format-not-supported",
+    415,
+    {
+      reason: "unsupported-document-format",
+      more: { other: ["other"] },
+    },
+  ),
+  "document-locked": entry("document-locked", "client-error-document-password-error", 422, {
+    reason: "document-password-error",
   }),
-  "document-locked": entry("document-locked", "client-error-document-password-error", 422, { reason: "document-password-error" }),
   "document-password-error": entry("document-password-error", "client-error-document-password-error", 422, {
     reason: "document-password-error",
   }),
@@ -133,7 +178,9 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
     reason: "document-unprintable-error",
   }),
   // The bytes exist, in a box that does not answer: the client may come back.
-  "job-not-here": entry("job-not-here", "client-error-document-access-error", 503, { reason: "resources-are-not-ready" }),
+  "job-not-here": entry("job-not-here", "client-error-document-access-error", 503, {
+    reason: "resources-are-not-ready",
+  }),
   "job-password-wait": entry("job-password-wait", "client-error-not-possible", 409, {
     reason: "job-password-wait",
     more: { operator: ["number"] },
@@ -142,13 +189,17 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
     more: { nothing: ["reservation"], shared: ["number"], uncharged: ["uncharged"], printing: ["printing"] },
   }),
   "job-not-printing": entry("job-not-printing", "client-error-not-possible", 409),
-  "job-prints-elsewhere": entry("job-prints-elsewhere", "server-error-temporary-error", 503, { more: { named: ["box", "printer"] } }),
+  "job-prints-elsewhere": entry("job-prints-elsewhere", "server-error-temporary-error", 503, {
+    more: { named: ["box", "printer"] },
+  }),
   "job-not-found": entry("job-not-found", "client-error-not-found", 404),
   "join-token-expired": entry("join-token-expired", "client-error-not-authorized", 403),
   "join-token-unknown": entry("join-token-unknown", "client-error-not-authorized", 403),
   "journal-forked": entry("journal-forked", "client-error-not-possible", 409),
   locked: entry("locked", "client-error-not-authorized", 429, { more: { until: ["until"] } }),
-  "mail-failed": entry("mail-failed", "client-error-not-possible", 502, { more: { told: ["detail", "told"], detail: ["detail"] } }),
+  "mail-failed": entry("mail-failed", "client-error-not-possible", 502, {
+    more: { told: ["detail", "told"], detail: ["detail"] },
+  }),
   "network-fixed": entry("network-fixed", "client-error-not-possible", 409),
   "network-not-pending": entry("network-not-pending", "client-error-not-possible", 410),
   "no-such-thing": entry("no-such-thing", "client-error-not-found", 404, {
@@ -156,49 +207,85 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   }),
   "update-by-system": entry("update-by-system", "client-error-not-possible", 409),
   "update-under-way": entry("update-under-way", "client-error-not-possible", 409),
-  "update-unusable": entry("update-unusable", "client-error-bad-request", 422, { more: { detail: ["detail"] } }),
+  "update-unusable": entry("update-unusable", "client-error-bad-request", 422, {
+    more: { detail: ["detail"] },
+  }),
   "password-wrong": entry("password-wrong", "client-error-document-password-error", 422),
   "pin-wrong": entry("pin-wrong", "client-error-not-authorized", 422),
-  "price-changed": entry("price-changed", "client-error-not-possible", 409, { more: { effect: ["effect", "total"], total: ["total"] } }),
+  "price-changed": entry("price-changed", "client-error-not-possible", 409, {
+    more: { effect: ["effect", "total"], total: ["total"] },
+  }),
   "copier-closed": entry("copier-closed", "client-error-not-possible", 409),
-  "copier-elsewhere": entry("copier-elsewhere", "client-error-not-possible", 409, { more: { named: ["name", "box"] } }),
+  "copier-elsewhere": entry("copier-elsewhere", "client-error-not-possible", 409, {
+    more: { named: ["name", "box"] },
+  }),
   "copier-silent": entry("copier-silent", "server-error-temporary-error", 503, { more: { named: ["name"] } }),
   "copier-codes-lower": entry("copier-codes-lower", "client-error-not-possible", 409),
   "copier-codes-other": entry("copier-codes-other", "client-error-not-possible", 409),
-  "copier-codes-unknown": entry("copier-codes-unknown", "client-error-not-possible", 409, { more: { named: ["codes"] } }),
+  "copier-codes-unknown": entry("copier-codes-unknown", "client-error-not-possible", 409, {
+    more: { named: ["codes"] },
+  }),
   "copier-counter-unknown": entry("copier-counter-unknown", "client-error-not-possible", 409),
-  "copier-profile-unknown": entry("copier-profile-unknown", "client-error-bad-request", 400, { more: { named: ["profiles"] } }),
+  "copier-profile-unknown": entry("copier-profile-unknown", "client-error-bad-request", 400, {
+    more: { named: ["profiles"] },
+  }),
   "copier-trial-first": entry("copier-trial-first", "client-error-not-possible", 409),
-  "copier-not-counted": entry("copier-not-counted", "client-error-not-possible", 409, { more: { named: ["name"] } }),
+  "copier-not-counted": entry("copier-not-counted", "client-error-not-possible", 409, {
+    more: { named: ["name"] },
+  }),
   "orders-off": entry("orders-off", "client-error-not-possible", 409),
   "order-state": entry("order-state", "client-error-not-possible", 409),
   "payment-least": entry("payment-least", "client-error-not-possible", 409, { more: { total: ["total"] } }),
   "payment-off": entry("payment-off", "client-error-not-possible", 409),
-  "payment-refused": entry("payment-refused", "client-error-not-possible", 502, { more: { told: ["name", "told"], named: ["name"] } }),
-  "payment-silent": entry("payment-silent", "server-error-temporary-error", 503, { more: { named: ["name"] } }),
+  "payment-refused": entry("payment-refused", "client-error-not-possible", 502, {
+    more: { told: ["name", "told"], named: ["name"] },
+  }),
+  "payment-silent": entry("payment-silent", "server-error-temporary-error", 503, {
+    more: { named: ["name"] },
+  }),
   "payment-credited": entry("payment-credited", "client-error-not-possible", 409),
   "payment-findings-full": entry("payment-findings-full", "client-error-not-possible", 409),
   "payments-open": entry("payments-open", "client-error-not-possible", 409),
   "transfers-off": entry("transfers-off", "client-error-not-possible", 409),
   "proof-needed": entry("proof-needed", "client-error-not-authorized", 403, { more: { most: ["most"] } }),
   "provider-off": entry("provider-off", "client-error-not-found", 404),
-  "provider-refused": entry("provider-refused", "client-error-not-authenticated", 401, { more: { named: ["name"] } }),
-  "provider-silent": entry("provider-silent", "server-error-temporary-error", 503, { more: { named: ["name"] } }),
-  "provider-unknown-person": entry("provider-unknown-person", "client-error-not-authorized", 403, { more: { named: ["login"] } }),
+  "provider-refused": entry("provider-refused", "client-error-not-authenticated", 401, {
+    more: { named: ["name"] },
+  }),
+  "provider-silent": entry("provider-silent", "server-error-temporary-error", 503, {
+    more: { named: ["name"] },
+  }),
+  "provider-unknown-person": entry("provider-unknown-person", "client-error-not-authorized", 403, {
+    more: { named: ["login"] },
+  }),
   "public-name-needed": entry("public-name-needed", "client-error-not-possible", 409),
   "printer-busy": entry("printer-busy", "server-error-busy", 503, { reason: "resources-are-not-ready" }),
-  "printer-not-calibrated": entry("printer-not-calibrated", "client-error-not-possible", 409, { more: { reason: ["name", "reason"] } }),
+  "printer-not-calibrated": entry("printer-not-calibrated", "client-error-not-possible", 409, {
+    more: { reason: ["name", "reason"] },
+  }),
   "printer-not-compatible": entry("printer-not-compatible", "client-error-not-possible", 409, {
     reason: "resources-are-not-supported",
     more: { "option-other": ["option", "other"], option: ["option"], other: ["other"] },
   }),
-  "printer-unreachable": entry("printer-unreachable", "server-error-device-error", 503, { reason: "printer-stopped" }),
-  "queue-closed": entry("queue-closed", "server-error-not-accepting-jobs", 503, { more: { named: ["name"] } }),
-  "queue-paused": entry("queue-paused", "server-error-busy", 503, { reason: "printer-stopped", more: { named: ["name"] } }),
-  "pool-stopped": entry("pool-stopped", "server-error-busy", 503, { reason: "printer-stopped", more: { named: ["name"] } }),
+  "printer-unreachable": entry("printer-unreachable", "server-error-device-error", 503, {
+    reason: "printer-stopped",
+  }),
+  "queue-closed": entry("queue-closed", "server-error-not-accepting-jobs", 503, {
+    more: { named: ["name"] },
+  }),
+  "queue-paused": entry("queue-paused", "server-error-busy", 503, {
+    reason: "printer-stopped",
+    more: { named: ["name"] },
+  }),
+  "pool-stopped": entry("pool-stopped", "server-error-busy", 503, {
+    reason: "printer-stopped",
+    more: { named: ["name"] },
+  }),
   "registration-closed": entry("registration-closed", "client-error-not-authorized", 403),
   "registration-code": entry("registration-code", "client-error-not-authenticated", 422),
-  "registration-domain": entry("registration-domain", "client-error-not-authorized", 403, { more: { named: ["domains"] } }),
+  "registration-domain": entry("registration-domain", "client-error-not-authorized", 403, {
+    more: { named: ["domains"] },
+  }),
   "registration-over": entry("registration-over", "client-error-not-possible", 410),
   "refunded-before": entry("refunded-before", "client-error-not-possible", 409),
   "restore-under-way": entry("restore-under-way", "client-error-not-possible", 409),
@@ -209,12 +296,20 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "second-factor-needed": entry("second-factor-needed", "client-error-not-authenticated", 401),
   "sign-in-over": entry("sign-in-over", "client-error-not-possible", 410),
   "sign-in-failed": entry("sign-in-failed", "client-error-not-authenticated", 401),
-  "not-at-printer": entry("not-at-printer", "client-error-not-authorized", 403, { more: { named: ["name"] } }),
+  "not-at-printer": entry("not-at-printer", "client-error-not-authorized", 403, {
+    more: { named: ["name"] },
+  }),
   // A person's own limit: the client should tell, not repeat for ever as on a temporary error.
   "spool-full": entry("spool-full", "server-error-temporary-error", 507),
   "spool-quota-reached": entry("spool-quota-reached", "server-error-too-many-jobs", 507),
   "credit-left": entry("credit-left", "client-error-not-possible", 409, {
-    more: { debt: ["name", "debt"], payment: ["name", "total"], reserved: ["reserved"], lent: ["lent"], balance: ["balance"] },
+    more: {
+      debt: ["name", "debt"],
+      payment: ["name", "total"],
+      reserved: ["reserved"],
+      lent: ["lent"],
+      balance: ["balance"],
+    },
   }),
   "field-synced": entry("field-synced", "client-error-not-possible", 409, { more: { named: ["name"] } }),
   "quota-reached": entry("quota-reached", "client-error-account-limit-reached", 402, {
@@ -235,13 +330,21 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
     reason: "account-info-needed",
     more: { named: ["name"] },
   }),
-  "activity-needed": entry("activity-needed", "client-error-account-info-needed", 409, { reason: "account-info-needed" }),
+  "activity-needed": entry("activity-needed", "client-error-account-info-needed", 409, {
+    reason: "account-info-needed",
+  }),
   "pin-needed": entry("pin-needed", "client-error-not-authorized", 403, { more: { named: ["name"] } }),
   "document-unchangeable": entry("document-unchangeable", "client-error-not-possible", 409),
   "locked-print-lost": entry("locked-print-lost", "client-error-not-possible", 409),
-  "printer-not-cleared": entry("printer-not-cleared", "client-error-not-authorized", 403, { more: { named: ["name"] } }),
-  "copier-code-missing": entry("copier-code-missing", "client-error-not-authorized", 403, { more: { named: ["name"] } }),
-  "printer-closed": entry("printer-closed", "client-error-not-possible", 409, { more: { opens: ["name", "opens"] } }),
+  "printer-not-cleared": entry("printer-not-cleared", "client-error-not-authorized", 403, {
+    more: { named: ["name"] },
+  }),
+  "copier-code-missing": entry("copier-code-missing", "client-error-not-authorized", 403, {
+    more: { named: ["name"] },
+  }),
+  "printer-closed": entry("printer-closed", "client-error-not-possible", 409, {
+    more: { opens: ["name", "opens"] },
+  }),
   "right-missing": entry("right-missing", "client-error-account-authorization-failed", 403, {
     reason: "account-authorization-failed",
     more: { named: ["function", "name"] },
@@ -252,12 +355,20 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "run-over": entry("run-over", "client-error-not-possible", 409),
   "run-under-way": entry("run-under-way", "client-error-not-possible", 409),
   "shuts-you-out": entry("shuts-you-out", "client-error-not-possible", 409),
-  "still-in-use": entry("still-in-use", "client-error-not-possible", 409, { more: { named: ["kind", "name"] } }),
-  "strength-too-low": entry("strength-too-low", "client-error-not-authorized", 403, { reason: "account-info-needed" }),
-  "test-page-not-printed": entry("test-page-not-printed", "client-error-not-possible", 409, { more: { reason: ["name", "reason"] } }),
+  "still-in-use": entry("still-in-use", "client-error-not-possible", 409, {
+    more: { named: ["kind", "name"] },
+  }),
+  "strength-too-low": entry("strength-too-low", "client-error-not-authorized", 403, {
+    reason: "account-info-needed",
+  }),
+  "test-page-not-printed": entry("test-page-not-printed", "client-error-not-possible", 409, {
+    more: { reason: ["name", "reason"] },
+  }),
   "receipt-counted": entry("receipt-counted", "client-error-not-possible", 409),
   "till-closed": entry("till-closed", "client-error-not-possible", 409, { more: { named: ["name"] } }),
-  "till-elsewhere": entry("till-elsewhere", "client-error-not-possible", 409, { more: { named: ["name", "box"] } }),
+  "till-elsewhere": entry("till-elsewhere", "client-error-not-possible", 409, {
+    more: { named: ["name", "box"] },
+  }),
   "receipt-overtaken": entry("receipt-overtaken", "client-error-not-possible", 409),
   "till-keeps-cash": entry("till-keeps-cash", "client-error-not-possible", 409),
   "till-open": entry("till-open", "client-error-not-possible", 409, { more: { named: ["name", "by"] } }),
@@ -280,9 +391,12 @@ export const httpStatus = (code: RefusalCode): number => refusals[code].http;
 /** Sentence for people. `zone` is the site's time zone, for refusals that end at a time. */
 export function sentence(language: Language, refusal: Refusal, currency: string, zone?: string): string {
   const facts = refusal.with ?? {};
-  const said = refusals[refusal.refused].sentences.find(({ needs }) => needs.every((name) => (facts[name] ?? "") !== ""));
+  const said = refusals[refusal.refused].sentences.find(({ needs }) =>
+    needs.every((name) => (facts[name] ?? "") !== ""),
+  );
   const values: Record<string, PlaceholderValue> = {};
-  for (const [name, fact] of Object.entries(facts)) values[name] = shown(language, name, fact, currency, zone);
+  for (const [name, fact] of Object.entries(facts))
+    values[name] = shown(language, name, fact, currency, zone);
   // The reason about a field is a sentence of its own, which holds the other facts.
   for (const [name, label] of [
     ["field", `field.${values["field"]}`],
@@ -305,7 +419,13 @@ const moneyFacts: ReadonlySet<string> = new Set([
   "total",
 ]);
 
-function shown(language: Language, name: string, fact: string | number, currency: string, zone: string | undefined): PlaceholderValue {
+function shown(
+  language: Language,
+  name: string,
+  fact: string | number,
+  currency: string,
+  zone: string | undefined,
+): PlaceholderValue {
   if (typeof fact === "number" && moneyFacts.has(name)) return formatMoney(language, asMoney(fact), currency);
   if (typeof fact === "number" && name === "until") return formatTime(language, fact, zone);
   if (typeof fact === "number" && name === "day") return formatDate(language, fact, zone);
@@ -329,7 +449,10 @@ function entry(
   http: number,
   rest: { reason?: string; more?: Record<string, string[]> } = {},
 ): RefusalEntry {
-  const more = Object.entries(rest.more ?? {}).map(([suffix, needs]) => ({ needs, key: `refused.${code}.${suffix}` as Key }));
+  const more = Object.entries(rest.more ?? {}).map(([suffix, needs]) => ({
+    needs,
+    key: `refused.${code}.${suffix}` as Key,
+  }));
   return {
     ipp,
     http,

@@ -11,4 +11,5 @@ export function effectSentences(language: Language, { becomes, activity }: RuleE
 }
 
 /** The same in one text, for an effect as the API and refusals carry it. */
-export const effectText = (language: Language, effect: string): string => effectSentences(language, parseEffect(effect)).join(" ");
+export const effectText = (language: Language, effect: string): string =>
+  effectSentences(language, parseEffect(effect)).join(" ");

@@ -24,12 +24,20 @@ export function say<K extends Key>(language: Language, key: K, ...values: Values
 }
 
 /** Fills a sentence whose key is found at run time, such as a refusal's; a placeholder without a value stays as it is. */
-export function fill(language: Language, key: Key, values: Readonly<Record<string, PlaceholderValue>>): string {
+export function fill(
+  language: Language,
+  key: Key,
+  values: Readonly<Record<string, PlaceholderValue>>,
+): string {
   const text = catalogues[language][key];
   const sentence = typeof text === "string" ? text : text[form(language, values["n"])];
   return typeset(language, sentence).replace(/\{(\w+)\}/g, (hole, name: string) => {
     const value = Object.hasOwn(values, name) ? values[name] : undefined;
-    return value === undefined ? hole : typeof value === "number" ? value.toLocaleString(locales[language]) : value;
+    return value === undefined
+      ? hole
+      : typeof value === "number"
+        ? value.toLocaleString(locales[language])
+        : value;
   });
 }
 
@@ -38,7 +46,8 @@ export const typeset = (language: Language, sentence: string): string =>
   language === "fr" ? sentence.replace(/ (?=[:;!?»])|(?<=«) /g, "\u00a0") : sentence;
 
 /** Says whether any loaded catalogue has this key. */
-export const isKey = (key: string): key is Key => Object.values(catalogues).some((catalogue) => Object.hasOwn(catalogue, key));
+export const isKey = (key: string): key is Key =>
+  Object.values(catalogues).some((catalogue) => Object.hasOwn(catalogue, key));
 
 const rules = { fr: new Intl.PluralRules("fr"), en: new Intl.PluralRules("en") };
 const form = (language: Language, n: PlaceholderValue | undefined): "one" | "other" =>

@@ -18,9 +18,15 @@ const frenchUnits: Readonly<Record<string, string>> = { d: "j", h: "h", min: "mi
 export function valueText(language: Language, kind: string, text: string): string {
   if (language !== "fr") return text;
   if (kind === "size")
-    return text.replace(/^([\d.]+) ?([KMGT]i?)B$/i, (_, n: string, unit: string) => `${n.replace(".", ",")}\u00a0${unit}o`);
+    return text.replace(
+      /^([\d.]+) ?([KMGT]i?)B$/i,
+      (_, n: string, unit: string) => `${n.replace(".", ",")}\u00a0${unit}o`,
+    );
   if (kind === "duration")
-    return text.replace(/^([\d.]+) ?(ms|s|min|h|d)$/, (_, n: string, unit: string) => `${n.replace(".", ",")}\u00a0${frenchUnits[unit]}`);
+    return text.replace(
+      /^([\d.]+) ?(ms|s|min|h|d)$/,
+      (_, n: string, unit: string) => `${n.replace(".", ",")}\u00a0${frenchUnits[unit]}`,
+    );
   return text;
 }
 
@@ -80,7 +86,12 @@ export function settingText(
   const { name, section, what, mustBe } = setting;
   if (language === "en") {
     const named: { readonly label: string; readonly what?: string } | undefined = of(en, name);
-    return { label: named?.label ?? name, section: enSections[section] ?? section, what: named?.what ?? what, mustBe };
+    return {
+      label: named?.label ?? name,
+      section: enSections[section] ?? section,
+      what: named?.what ?? what,
+      mustBe,
+    };
   }
   const said = of(fr, name);
   return {
@@ -94,7 +105,10 @@ export function settingText(
 const of = <T extends object>(words: T, name: string): T[keyof T] | undefined =>
   Object.hasOwn(words, name) ? words[name as keyof T] : undefined;
 
-function formOf({ entry }: DescribedSetting, bounds: { readonly least: string; readonly most: string }): string | undefined {
+function formOf(
+  { entry }: DescribedSetting,
+  bounds: { readonly least: string; readonly most: string },
+): string | undefined {
   const values: Readonly<Record<string, string>> = { ...bounds, options: entry.options?.join(", ") ?? "" };
   return musts[entry.kind]?.replace(/\{(\w+)\}/g, (_, name: string) => values[name] ?? "");
 }

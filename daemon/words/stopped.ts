@@ -12,16 +12,22 @@ export function stoppedSentence(
 ): string {
   if (!settled) return fill(language, "job.stop.told", { printer });
   const { impressions: n, heldAgain } = settled;
-  const [charged, refunded] = [settled.charged, settled.refunded].map((amount) => formatMoney(language, amount, currency));
+  const [charged, refunded] = [settled.charged, settled.refunded].map((amount) =>
+    formatMoney(language, amount, currency),
+  );
   const review = settled.review === undefined ? undefined : reviewSentence(language, settled.review);
   if (heldAgain) return fill(language, deleted ? "job.stop.deleted" : "job.stop.waits", {});
   // The number of pages is unknown, and the reason says so.
   if (n === 0 && review !== undefined) return review;
   const isFree = settled.charged === 0 && settled.refunded === 0;
-  const came = fill(language, isFree ? "job.stop.free" : settled.refunded === 0 ? "job.stop.late" : "job.stop.partly", {
-    n,
-    charged: charged ?? "",
-    refunded: refunded ?? "",
-  });
+  const came = fill(
+    language,
+    isFree ? "job.stop.free" : settled.refunded === 0 ? "job.stop.late" : "job.stop.partly",
+    {
+      n,
+      charged: charged ?? "",
+      refunded: refunded ?? "",
+    },
+  );
   return review === undefined ? came : `${came} ${review}`;
 }

@@ -28,4 +28,5 @@ export const paymentFaultCodes = [
 
 export type PaymentFaultCode = (typeof paymentFaultCodes)[number];
 
-export const isPaymentFault = (code: string | undefined): code is PaymentFaultCode => paymentFaultCodes.some((each) => each === code);
+export const isPaymentFault = (code: string | undefined): code is PaymentFaultCode =>
+  paymentFaultCodes.some((each) => each === code);

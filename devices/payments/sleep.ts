@@ -1,4 +1,5 @@
 // Pauses of the drivers for payments.
 import type { Timers } from "../contract.ts";
 
-export const sleep = (timers: Timers, ms: number): Promise<void> => new Promise((resolve) => timers.after(ms, resolve));
+export const sleep = (timers: Timers, ms: number): Promise<void> =>
+  new Promise((resolve) => timers.after(ms, resolve));

@@ -18,7 +18,11 @@ export interface FoundHidPort extends FoundPort {
 export interface Hid {
   devices(): Promise<readonly FoundHidPort[]>;
   /** `gone` is called once, when the device is lost; not after close(). Throws DeviceFault. */
-  open(path: string, heard: (report: Uint8Array) => void, gone: (fault: DeviceFault) => void): Promise<HidDevice>;
+  open(
+    path: string,
+    heard: (report: Uint8Array) => void,
+    gone: (fault: DeviceFault) => void,
+  ): Promise<HidDevice>;
 }
 
 /** The prebuilt hidraw binding links both. */
@@ -44,7 +48,8 @@ export async function loadHid(load: () => Promise<Library> = () => import("node-
 }
 
 /** HID 1.11 and usage tables: page 1 "generic desktop", usage 6 "keyboard", 7 "keypad". */
-const types = ({ usagePage, usage }: nodeHid.Device): boolean => usagePage === 1 && (usage === 6 || usage === 7);
+const types = ({ usagePage, usage }: nodeHid.Device): boolean =>
+  usagePage === 1 && (usage === 6 || usage === 7);
 
 /** An interface is listed once for each collection of reports it has. */
 function merged(listed: readonly nodeHid.Device[]): FoundHidPort[] {
@@ -54,7 +59,14 @@ function merged(listed: readonly nodeHid.Device[]): FoundHidPort[] {
     if (path === undefined) continue;
     const keyboard = types(device) || found.get(path)?.keyboard === true;
     const name = [manufacturer, product].filter(Boolean).join(" ").trim();
-    found.set(path, { path, vendorId, productId, keyboard, ...(serialNumber ? { serialNumber } : {}), ...(name === "" ? {} : { name }) });
+    found.set(path, {
+      path,
+      vendorId,
+      productId,
+      keyboard,
+      ...(serialNumber ? { serialNumber } : {}),
+      ...(name === "" ? {} : { name }),
+    });
   }
   return [...found.values()];
 }

@@ -67,15 +67,24 @@ export function openIoModule(address: string, closed: ClosedAddresses): IoModule
     counts: (inputs) =>
       asked(async (module) => {
         const data = whole((await module.readInputRegisters(model.counters, 2 * inputs)).data, 2 * inputs);
-        return Array.from({ length: inputs }, (_, input) => (data[2 * input] ?? 0) * 2 ** 16 + (data[2 * input + 1] ?? 0));
+        return Array.from(
+          { length: inputs },
+          (_, input) => (data[2 * input] ?? 0) * 2 ** 16 + (data[2 * input + 1] ?? 0),
+        );
       }),
-    levels: (inputs) => asked(async (module) => whole((await module.readDiscreteInputs(model.inputs, inputs)).data, inputs)),
-    set: (output, isOn) => asked(async (module) => void (await module.writeCoil(model.outputs + output, isOn))),
+    levels: (inputs) =>
+      asked(async (module) => whole((await module.readDiscreteInputs(model.inputs, inputs)).data, inputs)),
+    set: (output, isOn) =>
+      asked(async (module) => void (await module.writeCoil(model.outputs + output, isOn))),
     close: unlink,
   };
 }
 
 function placeOf(address: string) {
   const { hostname, port, pathname } = new URL(`tcp://${address}`);
-  return { host: hostname.replace(/^\[|\]$/g, ""), port: Number(port || 502), model: modelOf(pathname.slice(1)) };
+  return {
+    host: hostname.replace(/^\[|\]$/g, ""),
+    port: Number(port || 502),
+    model: modelOf(pathname.slice(1)),
+  };
 }

@@ -30,10 +30,14 @@ export function pressed(before: PressedKeys, report: Uint8Array): KeyReportChang
   const boot = bootReport(report);
   if (boot === undefined) return { down: before, presses: [] };
   const usages = [...boot.subarray(2)];
-  if (usages.some((usage) => usage >= errorRollOver && usage < firstKey)) return { down: before, presses: [] };
+  if (usages.some((usage) => usage >= errorRollOver && usage < firstKey))
+    return { down: before, presses: [] };
   const down = [...new Set(usages.filter((usage) => usage >= firstKey))];
   const shift = ((boot[0] ?? 0) & shifts) !== 0;
-  return { down, presses: down.filter((usage) => !before.includes(usage)).map((usage) => ({ usage, shift })) };
+  return {
+    down,
+    presses: down.filter((usage) => !before.includes(usage)).map((usage) => ({ usage, shift })),
+  };
 }
 
 /** Interfaces with several kinds of reports put the report's number in front. */

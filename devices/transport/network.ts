@@ -6,7 +6,11 @@ import type { ClosedAddresses } from "./closed-addresses.ts";
 
 export interface Network {
   /** `gone` is called once, when the connection is lost; not after close(). Throws DeviceFault. */
-  open(address: string, heard: (bytes: Uint8Array) => void, gone: (fault: DeviceFault) => void): Promise<Closable>;
+  open(
+    address: string,
+    heard: (bytes: Uint8Array) => void,
+    gone: (fault: DeviceFault) => void,
+  ): Promise<Closable>;
 }
 
 /** A reader whose power is cut says nothing: the kernel asks it after this long without a word. */
@@ -17,13 +21,20 @@ const connectMs = 4_000;
 export const openNetwork = (closed: ClosedAddresses): Network => ({
   open: async (address, heard, gone) => {
     const { host, port } = placeOf(address);
-    const socket = createConnection({ host, port, blockList: closed(port), keepAlive: true, keepAliveInitialDelay: askAfterMs });
+    const socket = createConnection({
+      host,
+      port,
+      blockList: closed(port),
+      keepAlive: true,
+      keepAliveInitialDelay: askAfterMs,
+    });
     const opened = Promise.withResolvers<void>();
     let state: "opening" | "open" | "over" = "opening";
     const lost = (cause?: unknown): void => {
       socket.destroy();
       const isClosed = (cause as NodeJS.ErrnoException | undefined)?.code === "ERR_IP_BLOCKED";
-      if (state === "opening") opened.reject(new DeviceFault(isClosed ? "not-allowed" : "absent", address, { cause }));
+      if (state === "opening")
+        opened.reject(new DeviceFault(isClosed ? "not-allowed" : "absent", address, { cause }));
       else if (state === "open") gone(new DeviceFault("gone", address, { cause }));
       state = "over";
     };

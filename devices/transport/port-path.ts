@@ -21,7 +21,9 @@ export const currentPath = (port: string): Promise<string> =>
  * Throws DeviceFault.
  */
 export async function mustOpen(path: string): Promise<void> {
-  await access(path, constants.R_OK | constants.W_OK).catch((cause: unknown) => Promise.reject(notThere(path, cause)));
+  await access(path, constants.R_OK | constants.W_OK).catch((cause: unknown) =>
+    Promise.reject(notThere(path, cause)),
+  );
 }
 
 /** Identity that tells one plugging in from the next; undefined: nothing is there. */
@@ -34,7 +36,8 @@ export const identityOf = (path: string): Promise<string | undefined> =>
 
 function notThere(path: string, cause: unknown): DeviceFault {
   const code = (cause as NodeJS.ErrnoException).code;
-  if (code === "ENOENT" || code === "ENOTDIR" || code === "ENXIO" || code === "ENODEV") return new DeviceFault("absent", path, { cause });
+  if (code === "ENOENT" || code === "ENOTDIR" || code === "ENXIO" || code === "ENODEV")
+    return new DeviceFault("absent", path, { cause });
   if (code === "EACCES" || code === "EPERM") return new DeviceFault("not-allowed", path, { cause });
   return deviceFault(cause);
 }

@@ -10,7 +10,12 @@ export interface Serial {
   /** USB serial adapters and readers. Throws DeviceFault library-missing where udev is not installed. */
   devices(): Promise<readonly FoundPort[]>;
   /** `gone` is called once, when the line is lost; not after close(). Throws DeviceFault. */
-  open(path: string, settings: SerialSettings, heard: (bytes: Uint8Array) => void, gone: (fault: DeviceFault) => void): Promise<SerialLine>;
+  open(
+    path: string,
+    settings: SerialSettings,
+    heard: (bytes: Uint8Array) => void,
+    gone: (fault: DeviceFault) => void,
+  ): Promise<SerialLine>;
 }
 
 /** A line whose adapter is pulled out while it is being read ends in a read that yields nothing, again and again, and serialport starts
@@ -20,24 +25,41 @@ const lookAfterMs = 2_000;
 type Library = Pick<typeof serialport, "SerialPort">;
 
 /** Loads serialport. Throws DeviceFault library-missing. */
-export async function loadSerial(timers: Timers, load: () => Promise<Library> = () => import("serialport")): Promise<Serial> {
+export async function loadSerial(
+  timers: Timers,
+  load: () => Promise<Library> = () => import("serialport"),
+): Promise<Serial> {
   const library = await load().catch((cause: unknown) => {
     throw new DeviceFault("library-missing", "serialport", { cause });
   });
-  return { devices: () => list(library), open: (path, settings, heard, gone) => open(library, timers, path, settings, heard, gone) };
+  return {
+    devices: () => list(library),
+    open: (path, settings, heard, gone) => open(library, timers, path, settings, heard, gone),
+  };
 }
 
 async function list({ SerialPort }: Library): Promise<readonly FoundPort[]> {
   const ports = await SerialPort.list().catch((cause: NodeJS.ErrnoException) => {
     // The library asks udevadm.
-    if (cause.code === "ENOENT") throw new DeviceFault("library-missing", "udevadm", { debianPackage: "udev", cause });
+    if (cause.code === "ENOENT")
+      throw new DeviceFault("library-missing", "udevadm", { debianPackage: "udev", cause });
     throw cause;
   });
   return ports.flatMap(({ path, vendorId, productId, serialNumber, pnpId }) => {
-    const ids = { vendorId: Number.parseInt(vendorId ?? "", 16), productId: Number.parseInt(productId ?? "", 16) };
+    const ids = {
+      vendorId: Number.parseInt(vendorId ?? "", 16),
+      productId: Number.parseInt(productId ?? "", 16),
+    };
     if (Number.isNaN(ids.vendorId) || Number.isNaN(ids.productId)) return [];
     const name = nameIn(pnpId, serialNumber);
-    return [{ path, ...ids, ...(serialNumber === undefined ? {} : { serialNumber }), ...(name === "" ? {} : { name }) }];
+    return [
+      {
+        path,
+        ...ids,
+        ...(serialNumber === undefined ? {} : { serialNumber }),
+        ...(name === "" ? {} : { name }),
+      },
+    ];
   });
 }
 

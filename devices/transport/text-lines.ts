@@ -17,7 +17,10 @@ export const mostCharacters = 128;
  *  Older text is noise or the beginning of a card pulled away, and must not be joined to the next one. */
 export const silenceMs = 500;
 
-const [lineFeed, carriageReturn, startOfText, endOfText] = [0x0a, 0x0d, 0x02, 0x03];
+const lineFeed = 0x0a;
+const carriageReturn = 0x0d;
+const startOfText = 0x02;
+const endOfText = 0x03;
 /** Byte that appears when a line is plugged in, or at a break. */
 const nothing = 0x00;
 
@@ -35,9 +38,12 @@ export function hear(line: Line, bytes: Uint8Array, now: number): DecodedLines {
     if (byte === lineFeed || byte === carriageReturn || byte === endOfText) {
       if (spoilt) lines.push(undefined);
       else if (text !== "") lines.push(text);
-      [text, spoilt] = ["", false];
-    } else if (byte === startOfText) [text, spoilt] = ["", false];
-    else if (byte === nothing) continue;
+      text = "";
+      spoilt = false;
+    } else if (byte === startOfText) {
+      text = "";
+      spoilt = false;
+    } else if (byte === nothing) continue;
     else if (byte < 0x20 || byte > 0x7e || text.length >= mostCharacters) spoilt = true;
     else if (!spoilt) text += String.fromCharCode(byte);
   }

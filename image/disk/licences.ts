@@ -7,7 +7,10 @@ import { packageFile } from "./packages.ts";
 
 /** `tree` holds the system, and the folder `kept` the packages of its loader. */
 export async function packageList(tree: string, kept: string): Promise<string> {
-  const etcd = execFileSync(join(tree, "usr/lib/quoin/bin/etcd"), ["--version"], { encoding: "utf8", env: {} });
+  const etcd = execFileSync(join(tree, "usr/lib/quoin/bin/etcd"), ["--version"], {
+    encoding: "utf8",
+    env: {},
+  });
   const programs = [
     `node\t${process.versions.node}\tMIT, and those of its parts in usr/lib/quoin/bin/node.LICENSE`,
     `etcd\t${/^etcd Version: (\S+)/.exec(etcd)?.[1] ?? ""}\tApache-2.0`,
@@ -15,7 +18,9 @@ export async function packageList(tree: string, kept: string): Promise<string> {
   const lines = [
     ...(await debianPackages(tree)),
     ...(await Promise.all(
-      Object.entries(loaderLicences).map(async ([name, licence]) => `${name}\t${await keptVersion(kept, name)}\t${licence}`),
+      Object.entries(loaderLicences).map(
+        async ([name, licence]) => `${name}\t${await keptVersion(kept, name)}\t${licence}`,
+      ),
     )),
     ...programs,
     ...(await npmPackages(join(tree, "usr/lib/quoin/node_modules"))),
@@ -24,16 +29,26 @@ export async function packageList(tree: string, kept: string): Promise<string> {
 }
 
 /** Licences of the programs in the boot partition: their packages' files tell those of the signatures alone. */
-const loaderLicences = { "grub-efi-amd64-signed": "GPL-3+", "shim-helpers-amd64-signed": "BSD-2-Clause", "shim-signed": "BSD-2-Clause" };
+const loaderLicences = {
+  "grub-efi-amd64-signed": "GPL-3+",
+  "shim-helpers-amd64-signed": "BSD-2-Clause",
+  "shim-signed": "BSD-2-Clause",
+};
 
 const keptVersion = async (kept: string, name: string): Promise<string> =>
-  execFileSync("dpkg-deb", ["--field", await packageFile(kept, name), "Version"], { encoding: "utf8" }).trim();
+  execFileSync("dpkg-deb", ["--field", await packageFile(kept, name), "Version"], {
+    encoding: "utf8",
+  }).trim();
 
 async function debianPackages(tree: string): Promise<readonly string[]> {
   const format = "$" + "{Package}\t$" + "{Version}\n";
-  const installed = execFileSync("dpkg-query", [`--admindir=${join(tree, "var/lib/dpkg")}`, "--show", `--showformat=${format}`], {
-    encoding: "utf8",
-  });
+  const installed = execFileSync(
+    "dpkg-query",
+    [`--admindir=${join(tree, "var/lib/dpkg")}`, "--show", `--showformat=${format}`],
+    {
+      encoding: "utf8",
+    },
+  );
   const told = async (line: string): Promise<string> => {
     const [name = ""] = line.split("\t");
     const text = await readFile(join(tree, "usr/share/doc", name, "copyright"), "utf8").catch(() => "");
@@ -54,7 +69,10 @@ const wordings = [
 /** Debian's machine-readable form, and where it is not used, the common licences that the text refers to or quotes. */
 function licencesIn(text: string): readonly string[] {
   const named = Array.from(text.matchAll(/^License: *(\S.*)$/gm), ([, name = ""]) => name.trim());
-  const common = Array.from(text.matchAll(/\/usr\/share\/common-licenses\/([A-Za-z]+(?:-[\d.]*\d)?)/g), ([, name = ""]) => name);
+  const common = Array.from(
+    text.matchAll(/\/usr\/share\/common-licenses\/([A-Za-z]+(?:-[\d.]*\d)?)/g),
+    ([, name = ""]) => name,
+  );
   const words = text.replace(/\s+/g, " ");
   const quoted = wordings.filter(([, wording]) => wording.test(words)).map(([name]) => name);
   return [...new Set(named.length > 0 ? named : [...common, ...quoted])].sort();
@@ -62,9 +80,14 @@ function licencesIn(text: string): readonly string[] {
 
 async function npmPackages(folder: string): Promise<readonly string[]> {
   const entries = await readdir(folder, { recursive: true }).catch(() => []);
-  const packages = entries.filter((path) => /(^|node_modules\/)(@[^/]+\/)?[^/@]+\/package\.json$/.test(path)).sort();
+  const packages = entries
+    .filter((path) => /(^|node_modules\/)(@[^/]+\/)?[^/@]+\/package\.json$/.test(path))
+    .sort();
   const told = async (path: string): Promise<string[]> => {
-    const { name, version, license } = JSON.parse(await readFile(join(folder, path), "utf8")) as Record<string, unknown>;
+    const { name, version, license } = JSON.parse(await readFile(join(folder, path), "utf8")) as Record<
+      string,
+      unknown
+    >;
     return typeof name === "string" && typeof version === "string"
       ? [`npm:${name}\t${version}\t${String(license ?? "see its files")}`]
       : [];

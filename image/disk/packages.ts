@@ -13,14 +13,31 @@ const sources = [
 
 /** Packages that a computer needs to start and to be a box; documents need more (debian-package.ts). */
 export const systemPackages = [
-  ...["linux-image-amd64", "initramfs-tools", "zstd", "systemd-sysv", "systemd-repart", "systemd-resolved", "systemd-timesyncd", "udev"],
-  ...["ca-certificates", "e2fsprogs", "iproute2", "kmod", "netbase", "tzdata"],
+  "linux-image-amd64",
+  "initramfs-tools",
+  "zstd",
+  "systemd-sysv",
+  "systemd-repart",
+  "systemd-resolved",
+  "systemd-timesyncd",
+  "udev",
+  "ca-certificates",
+  "e2fsprogs",
+  "iproute2",
+  "kmod",
+  "netbase",
+  "tzdata",
   // Brings nightly backups and scans to file servers: an operator cannot mount a disk on an appliance.
   "smbclient",
   // PC/SC readers. pcscd brings polkit and D-Bus along, which customize.sh keeps from running.
-  ...["libccid", "pcscd"],
+  "libccid",
+  "pcscd",
   // The encrypted data partition, and the computer's TPM that keeps its key.
-  ...["cryptsetup-bin", "systemd-cryptsetup", "libtss2-esys-3.0.2-0t64", "libtss2-mu-4.0.1-0t64", "libtss2-rc0t64"],
+  "cryptsetup-bin",
+  "systemd-cryptsetup",
+  "libtss2-esys-3.0.2-0t64",
+  "libtss2-mu-4.0.1-0t64",
+  "libtss2-rc0t64",
   "libtss2-tcti-device0t64",
 ] as const;
 /** Show a terminal on a touch screen. */
@@ -29,10 +46,15 @@ export const touchPackages = ["cage", "chromium", "libgl1-mesa-dri", "seatd"] as
 export const loaderPackages = ["shim-signed", "shim-helpers-amd64-signed", "grub-efi-amd64-signed"] as const;
 
 /** Fetches the packages with all that they need into `folder`, which is empty before. The machine's own apt stays as it is. */
-export async function fetchPackages(folder: string, names: readonly string[], loader: readonly string[]): Promise<void> {
+export async function fetchPackages(
+  folder: string,
+  names: readonly string[],
+  loader: readonly string[],
+): Promise<void> {
   const work = `${folder}.fetching`;
   await rm(work, { recursive: true, force: true });
-  for (const place of ["lists/partial", "archives/partial", "loader"]) await mkdir(join(work, place), { recursive: true });
+  for (const place of ["lists/partial", "archives/partial", "loader"])
+    await mkdir(join(work, place), { recursive: true });
   const stanza = ({ uri, suites }: (typeof sources)[number]): string =>
     `Types: deb\nURIs: ${uri}\nSuites: ${suites}\nComponents: main\nSigned-By: ${keyring}\n`;
   await writeFile(join(work, "debian.sources"), sources.map(stanza).join("\n"));
@@ -55,7 +77,10 @@ export async function fetchPackages(folder: string, names: readonly string[], lo
   };
   const apt = (...args: readonly string[]): void => {
     const options = Object.entries(own).flatMap(([name, value]) => ["-o", `${name}=${value}`]);
-    execFileSync("apt-get", ["-qq", ...options, ...args], { stdio: ["ignore", 2, 2], cwd: join(work, "loader") });
+    execFileSync("apt-get", ["-qq", ...options, ...args], {
+      stdio: ["ignore", 2, 2],
+      cwd: join(work, "loader"),
+    });
   };
   apt("update");
   apt("install", "--yes", "--download-only", "?essential", ...names);

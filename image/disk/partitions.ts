@@ -43,7 +43,8 @@ export async function writeDisk(file: string, { packages, system, madeAt }: Disk
     await write(path);
     await utimes(path, madeAt, madeAt);
     // The copy keeps the times of folders, too.
-    for (let folder = dirname(path); folder !== work; folder = dirname(folder)) await utimes(folder, madeAt, madeAt);
+    for (let folder = dirname(path); folder !== work; folder = dirname(folder))
+      await utimes(folder, madeAt, madeAt);
   };
   try {
     for (const [name, from, to] of loader) {
@@ -60,7 +61,10 @@ export async function writeDisk(file: string, { packages, system, madeAt }: Disk
       env,
       stdio: ["ignore", "ignore", 2],
     });
-    execFileSync("mcopy", ["-s", "-m", "-i", partition, join(work, "files", "EFI"), "::"], { env, stdio: ["ignore", 2, 2] });
+    execFileSync("mcopy", ["-s", "-m", "-i", partition, join(work, "files", "EFI"), "::"], {
+      env,
+      stdio: ["ignore", 2, 2],
+    });
 
     await rm(file, { force: true });
     await writeFile(file, "");
@@ -70,7 +74,14 @@ export async function writeDisk(file: string, { packages, system, madeAt }: Disk
       [partition, boot],
       [system, slot],
     ] as const)
-      execFileSync("dd", [`if=${from}`, `of=${file}`, "bs=1M", `seek=${start / mebibyte}`, "conv=notrunc,sparse", "status=none"]);
+      execFileSync("dd", [
+        `if=${from}`,
+        `of=${file}`,
+        "bs=1M",
+        `seek=${start / mebibyte}`,
+        "conv=notrunc,sparse",
+        "status=none",
+      ]);
   } finally {
     await rm(work, { recursive: true });
   }

@@ -16,9 +16,11 @@ export function commentsOf({ text }: SourceText): Passage[] {
     const own = /^\s*\/\/\s?(.*)$/.exec(line)?.[1];
     const start = isOpen ? undefined : /^\s*(?:\{\s*)?\/\*+\s?(.*)$/.exec(line)?.[1];
     const last = found.at(-1);
-    if (isOpen && last !== undefined) found[found.length - 1] = { ...last, text: `${last.text}\n${line.replace(/^\s*\*?\s?/, "")}` };
+    if (isOpen && last !== undefined)
+      found[found.length - 1] = { ...last, text: `${last.text}\n${line.replace(/^\s*\*?\s?/, "")}` };
     else if (start !== undefined) found.push({ line: index + 1, text: start });
-    else if (own !== undefined && before && last !== undefined) found[found.length - 1] = { ...last, text: `${last.text}\n${own}` };
+    else if (own !== undefined && before && last !== undefined)
+      found[found.length - 1] = { ...last, text: `${last.text}\n${own}` };
     else if (own !== undefined) found.push({ line: index + 1, text: own });
     else {
       const trailing = /\S\s+\/\/ (.*)$/.exec(line)?.[1];

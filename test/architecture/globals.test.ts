@@ -15,10 +15,14 @@ const uses = (name: string): string => `// Planted.\nexport const used = ${name}
 function denied(t: Parameters<typeof scratchTree>[0], files: Files): string[] {
   const scratch = scratchTree(t, { ".gitignore": "", ...files });
   copyFileSync(join(root, "biome.jsonc"), join(scratch, "biome.jsonc"));
-  const run = spawnSync(biome, ["lint", "--reporter=json", "--vcs-enabled=false", "--max-diagnostics=none", "."], {
-    cwd: scratch,
-    encoding: "utf8",
-  });
+  const run = spawnSync(
+    biome,
+    ["lint", "--reporter=json", "--vcs-enabled=false", "--max-diagnostics=none", "."],
+    {
+      cwd: scratch,
+      encoding: "utf8",
+    },
+  );
   const { diagnostics } = JSON.parse(run.stdout) as {
     diagnostics: { category: string; location: { path: string | { file: string } }; message: unknown }[];
   };
@@ -31,12 +35,27 @@ function denied(t: Parameters<typeof scratchTree>[0], files: Files): string[] {
     .sort();
 }
 
-const names = ["Date", "performance", "setTimeout", "setInterval", "setImmediate", "crypto", "process", "globalThis", "global"];
+const names = [
+  "Date",
+  "performance",
+  "setTimeout",
+  "setInterval",
+  "setImmediate",
+  "crypto",
+  "process",
+  "globalThis",
+  "global",
+];
 
 test("each denied global is named in product code", (t) => {
-  const files = Object.fromEntries(names.map((name) => [`daemon/printing/${name.toLowerCase()}.ts`, uses(name)]));
+  const files = Object.fromEntries(
+    names.map((name) => [`daemon/printing/${name.toLowerCase()}.ts`, uses(name)]),
+  );
   // globalThis and global would be one file name apart; each has its own.
-  assert.deepEqual(denied(t, files), names.map((name) => `daemon/printing/${name.toLowerCase()}.ts ${name}`).sort());
+  assert.deepEqual(
+    denied(t, files),
+    names.map((name) => `daemon/printing/${name.toLowerCase()}.ts ${name}`).sort(),
+  );
 });
 
 test("leaves have no clock of their own, helper processes no timers, tests no sleep", (t) => {

@@ -22,13 +22,15 @@ export const importRules: readonly IForbiddenRuleType[] = [
   // 1: what decides is pure
   {
     name: "domain-imports-domain",
-    comment: "daemon/domain is the arithmetic of printing and money: it imports nothing but itself. Pass what it needs as an argument.",
+    comment:
+      "daemon/domain is the arithmetic of printing and money: it imports nothing but itself. Pass what it needs as an argument.",
     from: { path: "^daemon/domain/" },
     to: { pathNot: "^daemon/domain/" },
   },
   {
     name: "state-imports-state-and-domain",
-    comment: "daemon/state decides from a view and a stamp alone: it imports daemon/state and daemon/domain, nothing else.",
+    comment:
+      "daemon/state decides from a view and a stamp alone: it imports daemon/state and daemon/domain, nothing else.",
     from: { path: "^daemon/state/" },
     to: { pathNot: "^daemon/(state|domain)/" },
   },
@@ -43,7 +45,8 @@ export const importRules: readonly IForbiddenRuleType[] = [
   // 2: leaves
   {
     name: "leaves-are-strangers",
-    comment: "cluster, devices and config know neither each other nor the daemon: daemon/box.ts hands them what they need.",
+    comment:
+      "cluster, devices and config know neither each other nor the daemon: daemon/box.ts hands them what they need.",
     from: { path: "^(cluster|devices|config)/" },
     to: { path: "^(daemon|cluster|devices|config|webui|image)/", pathNot: "^$1/" },
   },
@@ -56,9 +59,13 @@ export const importRules: readonly IForbiddenRuleType[] = [
   },
   {
     name: "drivers-are-strangers",
-    comment: "A driver folder never imports another one: what two share belongs to devices/transport or to devices itself.",
+    comment:
+      "A driver folder never imports another one: what two share belongs to devices/transport or to devices itself.",
     from: { path: "^devices/(readers|keypads|payments|meters|displays|simulated)/([^/]+)/" },
-    to: { path: "^devices/(readers|keypads|payments|meters|displays|simulated)/[^/]+/", pathNot: "^devices/$1/$2/" },
+    to: {
+      path: "^devices/(readers|keypads|payments|meters|displays|simulated)/[^/]+/",
+      pathNot: "^devices/$1/$2/",
+    },
   },
 
   // 3: one door to replicated state
@@ -68,7 +75,12 @@ export const importRules: readonly IForbiddenRuleType[] = [
       "Only daemon/accounting.ts, daemon/box.ts and daemon/boxes/ reach cluster/, and the demonstration's box of the past: everyone else proposes and asks through accounting.",
     from: {
       path: "^(daemon|webui|image)/",
-      pathNot: ["^daemon/accounting\\.ts$", "^daemon/box\\.ts$", "^daemon/boxes/", "^daemon/demo/(past-box|boxes)\\.ts$"],
+      pathNot: [
+        "^daemon/accounting\\.ts$",
+        "^daemon/box\\.ts$",
+        "^daemon/boxes/",
+        "^daemon/demo/(past-box|boxes)\\.ts$",
+      ],
     },
     to: { path: "^cluster/" },
   },
@@ -93,15 +105,20 @@ export const importRules: readonly IForbiddenRuleType[] = [
   },
   {
     name: "contract-gives-types-only",
-    comment: "The contract belongs to daemon/api; cli and webui take its types (import type), never its code.",
+    comment:
+      "The contract belongs to daemon/api; cli and webui take its types (import type), never its code.",
     from: { path: "^(daemon/(?!api/)|webui/)" },
     to: { path: "^daemon/api/contract/", ...valuesOnly },
   },
   {
     name: "webui-sees-contract-and-words",
-    comment: "webui sees the types of daemon/api/contract and the words of daemon/words, nothing else outside its own folder.",
+    comment:
+      "webui sees the types of daemon/api/contract and the words of daemon/words, nothing else outside its own folder.",
     from: { path: "^webui/" },
-    to: { path: "^(daemon|cluster|devices|config|image)/", pathNot: ["^daemon/api/contract/", "^daemon/words/"] },
+    to: {
+      path: "^(daemon|cluster|devices|config|image)/",
+      pathNot: ["^daemon/api/contract/", "^daemon/words/"],
+    },
   },
   {
     name: "pages-are-strangers",
@@ -113,14 +130,16 @@ export const importRules: readonly IForbiddenRuleType[] = [
   // 5: one start, no test on the box, a graph without knots
   {
     name: "main-starts-the-box",
-    comment: "Only daemon/main.ts starts a box: it owns signals and exit codes. Start `main.ts run` as a process instead.",
+    comment:
+      "Only daemon/main.ts starts a box: it owns signals and exit codes. Start `main.ts run` as a process instead.",
     // A process for the boxes of tests, with nothing of its own.
     from: { pathNot: "^(daemon/main|test/e2e/box-host)\\.ts$" },
     to: { path: "^daemon/box\\.ts$", ...valuesOnly },
   },
   {
     name: "demo-is-nobodys",
-    comment: "daemon/demo is the demonstration's own: no box has it, and it uses the command line as people do, by starting it.",
+    comment:
+      "daemon/demo is the demonstration's own: no box has it, and it uses the command line as people do, by starting it.",
     from: { path: "^(daemon|webui|image)/", pathNot: ["^daemon/demo(/|\\.ts$|-cluster\\.ts$)"] },
     to: { path: "^daemon/demo/" },
   },
@@ -138,7 +157,8 @@ export const importRules: readonly IForbiddenRuleType[] = [
   },
   {
     name: "no-cycles",
-    comment: "Files that import each other cannot be read one after the other: move what both need into a third.",
+    comment:
+      "Files that import each other cannot be read one after the other: move what both need into a third.",
     from: {},
     to: { circular: true },
   },
@@ -151,19 +171,22 @@ export const importRules: readonly IForbiddenRuleType[] = [
   },
   {
     name: "no-dev-dependency-on-the-box",
-    comment: "The box is installed without dev dependencies: move the package to dependencies in package.json, or do without.",
+    comment:
+      "The box is installed without dev dependencies: move the package to dependencies in package.json, or do without.",
     from: { path: product },
     to: { dependencyTypes: ["npm-dev"], ...valuesOnly, pathNot: "^node_modules/@types/" },
   },
   {
     name: "declared-and-resolvable",
-    comment: "This import finds nothing, or a package that package.json does not name: name it there (exact version), or mend the path.",
+    comment:
+      "This import finds nothing, or a package that package.json does not name: name it there (exact version), or mend the path.",
     from: {},
     to: { couldNotResolve: true },
   },
   {
     name: "declared-packages-only",
-    comment: "The package is here only because another one needs it: name it in package.json (exact version).",
+    comment:
+      "The package is here only because another one needs it: name it in package.json (exact version).",
     from: {},
     to: { dependencyTypes: ["npm-no-pkg", "npm-unknown"] },
   },
@@ -171,7 +194,8 @@ export const importRules: readonly IForbiddenRuleType[] = [
   // 6: clock and chance (the globals are biome's, Math.random and process.env the tidy test's)
   {
     name: "clock-comes-from-runtime",
-    comment: "Timers and clocks come from daemon/runtime/clock.ts, passed as arguments; the process itself belongs to daemon/main.ts.",
+    comment:
+      "Timers and clocks come from daemon/runtime/clock.ts, passed as arguments; the process itself belongs to daemon/main.ts.",
     from: { path: product, pathNot: ["^daemon/runtime/", "^daemon/main\\.ts$"] },
     to: { path: "^(node:)?(timers|timers/promises|perf_hooks|process)$" },
   },
@@ -179,7 +203,8 @@ export const importRules: readonly IForbiddenRuleType[] = [
   // Parts that `quoin run` must not load
   {
     name: "cli-is-loaded-on-demand",
-    comment: "`quoin run` never loads the command line: daemon/main.ts imports daemon/cli dynamically, and nothing else does.",
+    comment:
+      "`quoin run` never loads the command line: daemon/main.ts imports daemon/cli dynamically, and nothing else does.",
     from: { path: product, pathNot: "^daemon/cli/" },
     to: { path: "^daemon/cli/", dynamic: false, ...valuesOnly },
   },
@@ -202,5 +227,8 @@ export const importOptions: ICruiseOptions = {
   tsPreCompilationDeps: true, // types count: a type says who knows whom
   doNotFollow: { path: "node_modules/" },
   exclude: { path: ["^webui/dist/"] },
-  enhancedResolveOptions: { exportsFields: ["exports"], conditionNames: ["node", "import", "types", "default"] },
+  enhancedResolveOptions: {
+    exportsFields: ["exports"],
+    conditionNames: ["node", "import", "types", "default"],
+  },
 };

@@ -18,7 +18,10 @@ const packages: Files = {
   }),
   ...Object.fromEntries(
     ["zod", "yargs", "node-hid", "serialport", "fast-check", "stray"].flatMap((name) => [
-      [`node_modules/${name}/package.json`, JSON.stringify({ name, version: "1.0.0", type: "module", exports: "./index.js" })],
+      [
+        `node_modules/${name}/package.json`,
+        JSON.stringify({ name, version: "1.0.0", type: "module", exports: "./index.js" }),
+      ],
       [`node_modules/${name}/index.js`, "export const x = 1;\n"],
     ]),
   ),
@@ -40,7 +43,10 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files }>> = {
     keeps: { "daemon/state/view.ts": value("../domain/money.ts"), "daemon/domain/money.ts": leaf },
   },
   "pure-reaches-no-node-or-package": {
-    breaks: { "daemon/ipp/protocol/codec.ts": value("./tables.ts"), "daemon/ipp/protocol/tables.ts": value("node:fs") },
+    breaks: {
+      "daemon/ipp/protocol/codec.ts": value("./tables.ts"),
+      "daemon/ipp/protocol/tables.ts": value("node:fs"),
+    },
     keeps: {
       "daemon/ipp/protocol/codec.ts": value("./message.ts"),
       "daemon/ipp/protocol/message.ts": leaf,
@@ -53,7 +59,11 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files }>> = {
   },
   "leaves-are-entered-by-index": {
     breaks: { "daemon/box.ts": type("../devices/registry.ts"), "devices/registry.ts": leaf },
-    keeps: { "daemon/box.ts": value("../devices/index.ts"), "devices/index.ts": value("./registry.ts"), "devices/registry.ts": leaf },
+    keeps: {
+      "daemon/box.ts": value("../devices/index.ts"),
+      "devices/index.ts": value("./registry.ts"),
+      "devices/registry.ts": leaf,
+    },
   },
   "drivers-are-strangers": {
     breaks: { "devices/readers/a/driver.ts": value("../b/codec.ts"), "devices/readers/b/codec.ts": leaf },
@@ -64,8 +74,14 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files }>> = {
     keeps: { "daemon/accounting.ts": value("../cluster/index.ts"), "cluster/index.ts": leaf },
   },
   "box-hands-out-decide": {
-    breaks: { "daemon/printing/jobs/release.ts": value("../../state/decide/index.ts"), "daemon/state/decide/index.ts": leaf },
-    keeps: { "daemon/printing/jobs/release.ts": type("../../state/decide/index.ts"), "daemon/state/decide/index.ts": leaf },
+    breaks: {
+      "daemon/printing/jobs/release.ts": value("../../state/decide/index.ts"),
+      "daemon/state/decide/index.ts": leaf,
+    },
+    keeps: {
+      "daemon/printing/jobs/release.ts": type("../../state/decide/index.ts"),
+      "daemon/state/decide/index.ts": leaf,
+    },
   },
   "faces-are-strangers": {
     breaks: { "daemon/api/jobs.ts": type("../ipp/server/server.ts"), "daemon/ipp/server/server.ts": leaf },
@@ -76,7 +92,10 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files }>> = {
     keeps: { "daemon/cli/job.ts": type("../api/contract/jobs.ts"), "daemon/api/contract/jobs.ts": leaf },
   },
   "webui-sees-contract-and-words": {
-    breaks: { "webui/shared/money.ts": value("../../daemon/domain/money.ts"), "daemon/domain/money.ts": leaf },
+    breaks: {
+      "webui/shared/money.ts": value("../../daemon/domain/money.ts"),
+      "daemon/domain/money.ts": leaf,
+    },
     keeps: { "webui/shared/say.ts": value("../../daemon/words/fr.ts"), "daemon/words/fr.ts": leaf },
   },
   "pages-are-strangers": {
@@ -97,11 +116,22 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files }>> = {
   },
   "nothing-imports-test": {
     breaks: { "daemon/demo.ts": type("../test/fakes/printer.ts"), "test/fakes/printer.ts": leaf },
-    keeps: { "test/fakes/printer.ts": value("../../daemon/ipp/protocol/message.ts"), "daemon/ipp/protocol/message.ts": leaf },
+    keeps: {
+      "test/fakes/printer.ts": value("../../daemon/ipp/protocol/message.ts"),
+      "daemon/ipp/protocol/message.ts": leaf,
+    },
   },
   "no-cycles": {
-    breaks: { "daemon/books/a.ts": value("./b.ts"), "daemon/books/b.ts": value("./c.ts"), "daemon/books/c.ts": type("./a.ts") },
-    keeps: { "daemon/books/a.ts": value("./b.ts"), "daemon/books/b.ts": value("./c.ts"), "daemon/books/c.ts": leaf },
+    breaks: {
+      "daemon/books/a.ts": value("./b.ts"),
+      "daemon/books/b.ts": value("./c.ts"),
+      "daemon/books/c.ts": type("./a.ts"),
+    },
+    keeps: {
+      "daemon/books/a.ts": value("./b.ts"),
+      "daemon/books/b.ts": value("./c.ts"),
+      "daemon/books/c.ts": leaf,
+    },
   },
   "no-orphans": {
     breaks: { "daemon/books/alone.ts": leaf },
@@ -163,5 +193,8 @@ if (isSweep)
   test("the import graph of this tree is really read: its files, their types and their packages", async () => {
     const root = join(import.meta.dirname, "../..");
     const { modules } = await cruiseTree(root);
-    assert.ok(modules > 20, `only ${modules} files were read: does the reader still understand this TypeScript?`);
+    assert.ok(
+      modules > 20,
+      `only ${modules} files were read: does the reader still understand this TypeScript?`,
+    );
   });

@@ -22,10 +22,17 @@ const tsConfig = extractTSConfig(join(import.meta.dirname, "../../tsconfig.json"
 export async function cruiseTree(root: string): Promise<{ modules: number; broken: BrokenRule[] }> {
   const ruleSet = { forbidden: importRules.map((rule) => ({ severity: "error" as const, ...rule })) };
   const present = roots.filter((name) => existsSync(join(root, name)));
-  const reply = await cruise(present, { ...importOptions, ruleSet, validate: true, baseDir: root }, undefined, { tsConfig });
+  const reply = await cruise(
+    present,
+    { ...importOptions, ruleSet, validate: true, baseDir: root },
+    undefined,
+    { tsConfig },
+  );
   const result = reply.output as ICruiseResult;
   const remedies = new Map(importRules.map((rule) => [rule.name, rule.comment]));
-  const ours = result.modules.filter((module) => !module.coreModule && !module.source.includes("node_modules/") && !module.couldNotResolve);
+  const ours = result.modules.filter(
+    (module) => !module.coreModule && !module.source.includes("node_modules/") && !module.couldNotResolve,
+  );
   const broken = result.summary.violations.map(({ rule, from, to, via, cycle }) => ({
     rule: rule.name,
     from,

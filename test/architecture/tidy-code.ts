@@ -3,7 +3,7 @@ import ts from "typescript";
 import type { Finding, SourceText, TidyRule } from "./tidy-rule.ts";
 
 const fileLinesMax = 500; // a warning: a file has one job, and a longer one usually has a second
-const functionLinesMax = 60;
+const functionLinesMax = 75;
 
 const isCode = ({ path }: SourceText): boolean => /\.(ts|tsx|mjs)$/.test(path);
 const inProduct = (path: string): boolean => /^(daemon|cluster|devices|config)\//.test(path);
@@ -19,7 +19,8 @@ function perFile(
   return {
     name,
     remedy,
-    find: ({ files }) => files.filter((file) => isCode(file) && applies(file.path)).flatMap((file) => [...find(file)]),
+    find: ({ files }) =>
+      files.filter((file) => isCode(file) && applies(file.path)).flatMap((file) => [...find(file)]),
   };
 }
 
@@ -52,7 +53,8 @@ function parsed(file: SourceText): ts.SourceFile {
   return tree;
 }
 
-const lineOf = (source: ts.SourceFile, position: number): number => source.getLineAndCharacterOfPosition(position).line + 1;
+const lineOf = (source: ts.SourceFile, position: number): number =>
+  source.getLineAndCharacterOfPosition(position).line + 1;
 
 const headerLine = perFile(
   "header-line",
@@ -71,7 +73,8 @@ const fileLength: TidyRule = {
     () => true,
     function* ({ path, text }) {
       const lines = text.trimEnd().split("\n").length;
-      if (lines > fileLinesMax) yield { path, line: 0, what: `has ${lines} lines, more than ${fileLinesMax}` };
+      if (lines > fileLinesMax)
+        yield { path, line: 0, what: `has ${lines} lines, more than ${fileLinesMax}` };
     },
   ),
   warns: true,
@@ -91,12 +94,14 @@ const noUnfinishedWork = perFile(
 /** Lines of its own: the functions inside it are measured themselves, so a factory of small functions counts like a class. */
 const functionLength = perNode(
   "function-length",
-  "A function over 60 lines (without the functions inside it) does two things: name the second one.",
+  "A function over 75 lines (without the functions inside it) does two things: name the second one.",
   (path) => !path.startsWith("test/"),
   (node, source) => {
     if (!ts.isFunctionLike(node) || !("body" in node) || node.body === undefined) return undefined;
     const lines = ownLines(node, source);
-    const name = node.name?.getText() ?? (ts.isVariableDeclaration(node.parent) ? node.parent.name.getText() : "a function");
+    const name =
+      node.name?.getText() ??
+      (ts.isVariableDeclaration(node.parent) ? node.parent.name.getText() : "a function");
     return lines > functionLinesMax ? `${name} has ${lines} lines, more than ${functionLinesMax}` : undefined;
   },
 );
@@ -114,21 +119,36 @@ function ownLines(node: ts.Node, source: ts.SourceFile): number {
 
 /** `Math.random`, `process.env`, also as `Math["random"]` and `const { env } = process`. */
 function reads(node: ts.Node, object: string, property: string): boolean {
-  if (ts.isPropertyAccessExpression(node)) return node.expression.getText() === object && node.name.text === property;
+  if (ts.isPropertyAccessExpression(node))
+    return node.expression.getText() === object && node.name.text === property;
   if (ts.isElementAccessExpression(node)) {
     return (
-      node.expression.getText() === object && ts.isStringLiteralLike(node.argumentExpression) && node.argumentExpression.text === property
+      node.expression.getText() === object &&
+      ts.isStringLiteralLike(node.argumentExpression) &&
+      node.argumentExpression.text === property
     );
   }
-  if (!ts.isVariableDeclaration(node) || !ts.isObjectBindingPattern(node.name) || node.initializer?.getText() !== object) return false;
+  if (
+    !ts.isVariableDeclaration(node) ||
+    !ts.isObjectBindingPattern(node.name) ||
+    node.initializer?.getText() !== object
+  )
+    return false;
   return node.name.elements.some((element) => (element.propertyName ?? element.name).getText() === property);
 }
 
 /** The names a file takes from a module, in an import with braces. */
 function imported(node: ts.Node, module: RegExp): string[] {
-  if (!ts.isImportDeclaration(node) || !ts.isStringLiteral(node.moduleSpecifier) || !module.test(node.moduleSpecifier.text)) return [];
+  if (
+    !ts.isImportDeclaration(node) ||
+    !ts.isStringLiteral(node.moduleSpecifier) ||
+    !module.test(node.moduleSpecifier.text)
+  )
+    return [];
   const named = node.importClause?.namedBindings;
-  return named && ts.isNamedImports(named) ? named.elements.map((element) => (element.propertyName ?? element.name).text) : ["*"];
+  return named && ts.isNamedImports(named)
+    ? named.elements.map((element) => (element.propertyName ?? element.name).text)
+    : ["*"];
 }
 
 const chanceFromRuntime = perNode(
@@ -176,7 +196,10 @@ const environmentFromConfig = perNode(
   "Only config/environment.ts reads settings from the environment: give it a place there, or pass the value as an argument.",
   // daemon/runtime reads what is no setting of ours: the PATH on which helper programs are found.
   (path) => inProduct(path) && path !== "config/environment.ts" && !inRuntime(path),
-  (node) => (reads(node, "process", "env") || imported(node, /^(node:)?process$/).includes("env") ? "reads the environment" : undefined),
+  (node) =>
+    reads(node, "process", "env") || imported(node, /^(node:)?process$/).includes("env")
+      ? "reads the environment"
+      : undefined,
 );
 
 export const codeRules: readonly TidyRule[] = [

@@ -19,5 +19,8 @@ export interface TidyRule {
   readonly remedy: string;
   /** Reported, without failing the check. */
   readonly warns?: true;
-  find(tree: { readonly root: string; readonly files: readonly SourceText[] }): Iterable<Finding> | Promise<Iterable<Finding>>;
+  find(tree: {
+    readonly root: string;
+    readonly files: readonly SourceText[];
+  }): Iterable<Finding> | Promise<Iterable<Finding>>;
 }

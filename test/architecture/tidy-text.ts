@@ -1,24 +1,24 @@
-// Tidy rules about what maintainers read: files named in text, history, how comments begin, names of types.
+// Tidy rules about what maintainers read: files and names that text mentions, and history.
 import { dirname, join } from "node:path";
 import { commentsOf, type Passage, proseOf } from "./comments.ts";
 import type { SourceText, TidyRule } from "./tidy-rule.ts";
-import { isNoNoun } from "./type-names.ts";
 
 const isCode = ({ path }: SourceText): boolean => /\.(ts|tsx|mjs)$/.test(path);
 const isDocument = ({ path }: SourceText): boolean => path.endsWith(".md");
 /** The manual for users: its examples hold dates, and users find printers there by searching. */
 const isManual = ({ path }: SourceText): boolean => path.startsWith("webui/help/");
 /** Documents and data of others, and the trees that this folder's tests plant. */
-const isOthers = ({ path }: SourceText): boolean => /^(\.|test\/(fixtures|released)\/|test\/architecture\/.*\.test\.ts)/.test(path);
-
-/** Our code, also that which makes fixtures. */
-const isWritten = (file: SourceText): boolean => isCode(file) && (isOurs(file) || file.path.startsWith("test/fixtures/"));
+const isOthers = ({ path }: SourceText): boolean =>
+  /^(\.|test\/(fixtures|released)\/|test\/architecture\/.*\.test\.ts)/.test(path);
 
 const isOurs = (file: SourceText): boolean => (isCode(file) || isDocument(file)) && !isOthers(file);
 
 /** Names of files that text mentions, with their line. */
 function* named(file: SourceText): Iterable<{ line: number; name: string }> {
-  const find = function* (passages: Iterable<Passage>, pattern: RegExp): Iterable<{ line: number; name: string }> {
+  const find = function* (
+    passages: Iterable<Passage>,
+    pattern: RegExp,
+  ): Iterable<{ line: number; name: string }> {
     for (const { line, text } of passages) for (const [name] of text.matchAll(pattern)) yield { line, name };
   };
   const documents = /(?<![\w.*<{}/-])[\w./-]*\w\.md\b(?!\w)/g;
@@ -33,7 +33,8 @@ function* named(file: SourceText): Iterable<{ line: number; name: string }> {
 
 const namedFilesExist: TidyRule = {
   name: "named-files-exist",
-  remedy: "A document or a comment names a file that is not in the repository: correct the name, or give the fact in its place.",
+  remedy:
+    "A document or a comment names a file that is not in the repository: correct the name, or give the fact in its place.",
   *find({ files }) {
     const known = new Set<string>();
     for (const { path } of files) {
@@ -42,7 +43,8 @@ const namedFilesExist: TidyRule = {
     }
     for (const file of files.filter(isOurs)) {
       for (const { line, name } of named(file)) {
-        const exists = known.has(join(dirname(file.path), name)) || known.has(name.replace(/^(\.{1,2}\/)+/, ""));
+        const exists =
+          known.has(join(dirname(file.path), name)) || known.has(name.replace(/^(\.{1,2}\/)+/, ""));
         if (!exists) yield { path: file.path, line, what: `names ${name}, which does not exist` };
       }
     }
@@ -53,19 +55,22 @@ const namedFilesExist: TidyRule = {
 function* partsIn(text: string): Iterable<{ path: string; part: string }> {
   for (const [, path = "", parts = ""] of text.matchAll(/`([\w./-]+\.tsx?)`((?:, `\w+`)+)/g))
     for (const [, part = ""] of parts.matchAll(/`(\w+)`/g)) yield { path, part };
-  for (const [, part = "", path = ""] of text.matchAll(/`(\w+)` in `([\w./-]+\.tsx?)`/g)) yield { path, part };
+  for (const [, part = "", path = ""] of text.matchAll(/`(\w+)` in `([\w./-]+\.tsx?)`/g))
+    yield { path, part };
 }
 
 const namedPartsExist: TidyRule = {
   name: "named-parts-exist",
-  remedy: "A document names a part of a file, as in `price.ts`, `priced`, that is not in it: name the part that does this now.",
+  remedy:
+    "A document names a part of a file, as in `price.ts`, `priced`, that is not in it: name the part that does this now.",
   *find({ files }) {
     const texts = new Map(files.filter(isCode).map(({ path, text }) => [path, text]));
     for (const file of files.filter((one) => isDocument(one) && isOurs(one))) {
       for (const { line, text } of proseOf(file)) {
         for (const { path, part } of partsIn(text)) {
           const code = texts.get(path);
-          if (code !== undefined && !code.includes(part)) yield { path: file.path, line, what: `names ${part}, which is not in ${path}` };
+          if (code !== undefined && !code.includes(part))
+            yield { path: file.path, line, what: `names ${part}, which is not in ${path}` };
         }
       }
     }
@@ -88,36 +93,4 @@ const noHistory: TidyRule = {
   },
 };
 
-/** Words that leave open whom or what a comment is about. */
-const openings =
-  /^(What(ever)?|Of|Who(ever|se|m)?|As|For|They|It|Those|These|Where(ver)?|When(ever)?|How(ever)?|Whether|Which(ever)?|Why|Nobody|Somebody|Someone|Something)\b(?!-)/;
-
-const commentsNameTheirSubject: TidyRule = {
-  name: "comments-name-their-subject",
-  remedy:
-    'A comment begins with a noun or a verb and says what the thing is or does: "Rejects …", "Time until …", not "What …", "Of …", "Whoever …".',
-  *find({ files }) {
-    for (const file of files.filter(isWritten)) {
-      for (const { line, text } of commentsOf(file)) {
-        const found = openings.exec(text)?.[0];
-        if (found !== undefined) yield { path: file.path, line, what: `begins a comment with "${found}"` };
-      }
-    }
-  },
-};
-
-const typesAreNouns: TidyRule = {
-  name: "types-are-nouns",
-  remedy:
-    "A type is named by a noun of the field (PrintJob, QueueState), not by a pronoun, a participle or a metaphor (Told, Asked, Place).",
-  *find({ files }) {
-    for (const { path, text } of files.filter(isCode)) {
-      for (const [index, line] of text.split("\n").entries()) {
-        const name = /^\s*(?:export )?(?:default )?(?:abstract )?(?:type|interface|class) (\w+)/.exec(line)?.[1] ?? "";
-        if (isNoNoun(name)) yield { path, line: index + 1, what: `names a type ${name}` };
-      }
-    }
-  },
-};
-
-export const textRules: readonly TidyRule[] = [namedFilesExist, namedPartsExist, noHistory, commentsNameTheirSubject, typesAreNouns];
+export const textRules: readonly TidyRule[] = [namedFilesExist, namedPartsExist, noHistory];

@@ -14,9 +14,12 @@ const sevenFolders: TidyRule = {
   name: "seven-folders",
   remedy: `The seven top-level folders are fixed by the customer (${folders.join(", ")}), with ${manual}/ beside them: find the one it belongs to.`,
   *find({ files }) {
-    const tops = new Set(files.filter(({ path }) => path.includes("/")).map(({ path }) => path.split("/")[0] ?? ""));
+    const tops = new Set(
+      files.filter(({ path }) => path.includes("/")).map(({ path }) => path.split("/")[0] ?? ""),
+    );
     for (const top of tops)
-      if (!folders.includes(top) && top !== manual && !top.startsWith(".")) yield whole(top, `${top}/ is not one of the seven`);
+      if (!folders.includes(top) && top !== manual && !top.startsWith("."))
+        yield whole(top, `${top}/ is not one of the seven`);
     for (const folder of folders) if (!tops.has(folder)) yield whole(folder, `${folder}/ is missing`);
   },
 };
@@ -52,9 +55,17 @@ const exactVersions: TidyRule = {
   remedy: "Pin the exact version (npm install --save-exact): a box runs what its tests ran.",
   *find({ files }) {
     const text = files.find(({ path }) => path === "package.json")?.text ?? "{}";
-    const { dependencies, optionalDependencies, devDependencies } = JSON.parse(text) as Record<string, Record<string, string>>;
-    for (const [name, version] of Object.entries({ ...dependencies, ...optionalDependencies, ...devDependencies })) {
-      if (!/^(npm:.+@)?\d+\.\d+\.\d+(-[\w.]+)?$/.test(version)) yield whole("package.json", `${name} is asked for as "${version}"`);
+    const { dependencies, optionalDependencies, devDependencies } = JSON.parse(text) as Record<
+      string,
+      Record<string, string>
+    >;
+    for (const [name, version] of Object.entries({
+      ...dependencies,
+      ...optionalDependencies,
+      ...devDependencies,
+    })) {
+      if (!/^(npm:.+@)?\d+\.\d+\.\d+(-[\w.]+)?$/.test(version))
+        yield whole("package.json", `${name} is asked for as "${version}"`);
     }
   },
 };
@@ -65,7 +76,8 @@ const noPathOfOneMachine: TidyRule = {
     "The project runs anywhere: no package registry's host and no absolute working or temporary path (use node:os tmpdir, or a relative path).",
   *find({ files }) {
     // Written with character classes, so that this file does not find itself.
-    const banned = /registry[.](npmjs|yarnpkg)|[.]pkg[.]dev\/|npm[.]pkg[.]github|(?<![\w.~-])[/](tmp|work)[/]/;
+    const banned =
+      /registry[.](npmjs|yarnpkg)|[.]pkg[.]dev\/|npm[.]pkg[.]github|(?<![\w.~-])[/](tmp|work)[/]/;
     for (const { path, text } of files) {
       for (const [index, line] of text.split("\n").entries()) {
         const found = banned.exec(line)?.[0];
@@ -83,8 +95,10 @@ const equalCatalogues: TidyRule = {
     for (const { path } of files.filter((file) => /(^|\/)fr\.ts$/.test(file.path))) {
       const english = path.replace(/fr\.ts$/, "en.ts");
       const [fr, en] = await Promise.all([keysOf(root, path), keysOf(root, english)]);
-      for (const key of fr) if (!en.has(key)) findings.push(whole(english, `has no "${key}", which ${path} has`));
-      for (const key of en) if (!fr.has(key)) findings.push(whole(path, `has no "${key}", which ${english} has`));
+      for (const key of fr)
+        if (!en.has(key)) findings.push(whole(english, `has no "${key}", which ${path} has`));
+      for (const key of en)
+        if (!fr.has(key)) findings.push(whole(path, `has no "${key}", which ${english} has`));
       if (fr.size === 0) findings.push(whole(path, "exports no words"));
     }
     return findings;

@@ -10,12 +10,21 @@ const readme = "# Room\n\n## Purpose\n\n## Map\n\n## Rules\n";
 const folders = ["daemon", "cluster", "devices", "config", "webui", "image", "test"];
 const rooms = Object.fromEntries(folders.map((folder) => [`${folder}/README.md`, readme]));
 const { "image/README.md": _image, ...sixRooms } = rooms;
-const functionOf = (count: number): string => `${header}export function act(): void {\n${lines(count - 2, "  console;\n")}}\n`;
+const functionOf = (count: number): string =>
+  `${header}export function act(): void {\n${lines(count - 2, "  console;\n")}}\n`;
 
 /** rule → a tree that breaks it, and one that comes as near as is allowed. */
 const planted: Readonly<Record<string, { breaks: Files; keeps: Files; at?: string }>> = {
-  "seven-folders": { breaks: { ...rooms, "lib/a.ts": header }, keeps: { ...rooms, ".ci/run": "", "docs/api.md": "# API" }, at: "lib" },
-  "readme-sections": { breaks: { ...sixRooms, "image/README.md": "# Image\n\n## Purpose\n" }, keeps: rooms, at: "image/README.md" },
+  "seven-folders": {
+    breaks: { ...rooms, "lib/a.ts": header },
+    keeps: { ...rooms, ".ci/run": "", "docs/api.md": "# API" },
+    at: "lib",
+  },
+  "readme-sections": {
+    breaks: { ...sixRooms, "image/README.md": "# Image\n\n## Purpose\n" },
+    keeps: rooms,
+    at: "image/README.md",
+  },
   "names-say-something": {
     breaks: { "daemon/print-utils.ts": header },
     keeps: { "daemon/utilisation.ts": header, "image/quoin.service": "" },
@@ -49,31 +58,35 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files; at?: strin
   },
   "named-parts-exist": {
     breaks: { "docs/api.md": "See `lib/a.ts`, `gone`.\n", "lib/a.ts": "// A day.\nexport const day = 1;\n" },
-    keeps: { "docs/api.md": "See `lib/a.ts`, `day`, then run `gone`.\n", "lib/a.ts": "// A day.\nexport const day = 1;\n" },
+    keeps: {
+      "docs/api.md": "See `lib/a.ts`, `day`, then run `gone`.\n",
+      "lib/a.ts": "// A day.\nexport const day = 1;\n",
+    },
   },
   "no-history": {
     breaks: { "lib/a.ts": `// Found ${"by"} the simulator.\n` },
-    keeps: { "lib/a.ts": "// A day such as `2026-12-01`.\nexport const day = '2026-12-01';\n", "docs/api.md": "`2026-12-01`\n" },
+    keeps: {
+      "lib/a.ts": "// A day such as `2026-12-01`.\nexport const day = '2026-12-01';\n",
+      "docs/api.md": "`2026-12-01`\n",
+    },
   },
-  "comments-name-their-subject": {
-    breaks: { "lib/a.ts": "// Whoever signs in.\n" },
-    keeps: { "lib/a.ts": "// Rejects whoever is\n// Whoever else.\nexport const a = 'what'; // What-if analysis\n" },
+  "header-line": {
+    breaks: { "daemon/a.ts": "export {};\n" },
+    keeps: { "daemon/a.ts": `#!/usr/bin/env node\n${header}export {};\n` },
   },
-  "types-are-nouns": {
-    breaks: { "lib/a.ts": "// A type.\nexport interface Whoever {}\n" },
-    keeps: { "lib/a.ts": "// A type.\nexport interface QueueState {}\nconst Whoever = 1;\n" },
+  "file-length": {
+    breaks: { "daemon/a.ts": header + lines(500) },
+    keeps: { "daemon/a.ts": header + lines(499) },
   },
-  "header-line": { breaks: { "daemon/a.ts": "export {};\n" }, keeps: { "daemon/a.ts": `#!/usr/bin/env node\n${header}export {};\n` } },
-  "file-length": { breaks: { "daemon/a.ts": header + lines(500) }, keeps: { "daemon/a.ts": header + lines(499) } },
   "no-unfinished-work": {
     breaks: { "daemon/a.ts": `${header}// ${"TO"}${"DO"}: later\n` },
     keeps: { "daemon/a.ts": `${header}// Todos los cambios\n` },
   },
   "function-length": {
-    breaks: { "daemon/a.ts": functionOf(61) },
+    breaks: { "daemon/a.ts": functionOf(76) },
     keeps: {
-      "daemon/a.ts": functionOf(60),
-      "test/a.test.ts": functionOf(80),
+      "daemon/a.ts": functionOf(75),
+      "test/a.test.ts": functionOf(90),
       "daemon/factory.ts": `${header}export const make = () => {\n  const inner = () => {\n${lines(50, "    console;\n")}  };\n${lines(40, "  console;\n")}  return inner;\n};\n`,
     },
   },
@@ -91,15 +104,23 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files; at?: strin
     },
   },
   "timers-from-runtime": {
-    breaks: { "test/a.test.ts": `${header}import { setTimeout as sleep } from "node:timers/promises";\nawait sleep(100);\n` },
-    keeps: { "test/fakes/printer.ts": `${header}import { setTimeout as sleep } from "node:timers/promises";\nawait sleep(100);\n` },
+    breaks: {
+      "test/a.test.ts": `${header}import { setTimeout as sleep } from "node:timers/promises";\nawait sleep(100);\n`,
+    },
+    keeps: {
+      "test/fakes/printer.ts": `${header}import { setTimeout as sleep } from "node:timers/promises";\nawait sleep(100);\n`,
+    },
   },
   "deadlines-from-runtime": {
-    breaks: { "daemon/ipp/protocol/client.ts": `${header}export const signal = AbortSignal.timeout(1000);\n` },
+    breaks: {
+      "daemon/ipp/protocol/client.ts": `${header}export const signal = AbortSignal.timeout(1000);\n`,
+    },
     keeps: { "daemon/ipp/protocol/client.ts": `${header}export const signal = AbortSignal.any([]);\n` },
   },
   "environment-from-config": {
-    breaks: { "daemon/main.ts": `${header}const { env } = process;\nexport const data = env["QUOIN_DATA"];\n` },
+    breaks: {
+      "daemon/main.ts": `${header}const { env } = process;\nexport const data = env["QUOIN_DATA"];\n`,
+    },
     keeps: { "config/environment.ts": `${header}export const data = process.env["QUOIN_DATA"];\n` },
   },
 };

@@ -16,7 +16,8 @@ export async function tidyTree(root: string): Promise<{ files: number; broken: B
   const files = listed(root).flatMap((path) => readText(root, path));
   const broken: BrokenRule[] = [];
   for (const { name, remedy, warns, find } of tidyRules) {
-    for (const finding of await find({ root, files })) broken.push({ rule: name, remedy, ...(warns && { warns }), ...finding });
+    for (const finding of await find({ root, files }))
+      broken.push({ rule: name, remedy, ...(warns && { warns }), ...finding });
   }
   return { files: files.length, broken };
 }
@@ -28,7 +29,10 @@ function listed(root: string): string[] {
     const paths = all.map((entry) => join(entry.parentPath, entry.name).slice(root.length + 1));
     return paths.filter((path) => !/(^|\/)(node_modules|dist)\//.test(path)).sort();
   }
-  const output = execFileSync("git", ["ls-files", "-z", "--cached", "--others", "--exclude-standard"], { cwd: root, maxBuffer: 1 << 26 });
+  const output = execFileSync("git", ["ls-files", "-z", "--cached", "--others", "--exclude-standard"], {
+    cwd: root,
+    maxBuffer: 1 << 26,
+  });
   return [...new Set(output.toString().split("\0"))].filter((path) => path !== "").sort();
 }
 

@@ -26,7 +26,11 @@ const withMany: readonly Part[] = [growing, idle, answering];
 
 export async function benches(): Promise<Figure[]> {
   if (etcdBinary() === undefined) return [];
-  return [...(await localJob()), ...(await together(people.few, withFew)), ...(await together(people.many, withMany))];
+  return [
+    ...(await localJob()),
+    ...(await together(people.few, withFew)),
+    ...(await together(people.many, withMany)),
+  ];
 }
 
 async function together(known: number, parts: readonly Part[]): Promise<Figure[]> {

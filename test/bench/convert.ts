@@ -14,7 +14,8 @@ import { findProgram } from "../../daemon/runtime/sandbox.ts";
 import { fixture } from "../fixtures/make.ts";
 import type { Figure } from "./figure.ts";
 
-const [pages, runs] = [100, 5];
+const pages = 100;
+const runs = 5;
 
 const making: ConversionOrder = {
   target: "image/pwg-raster",
@@ -32,16 +33,32 @@ export async function benches(): Promise<Figure[]> {
   if (gs === undefined) return [];
   const { path } = await fixture("mixed-100.pdf");
   const directory = await mkdtemp(join(tmpdir(), "quoin-bench-"));
-  const conversion = createConversion({ directory, keepFreeBytes: 0, clock: systemClock, random: systemRandom });
+  const conversion = createConversion({
+    directory,
+    keepFreeBytes: 0,
+    clock: systemClock,
+    random: systemRandom,
+  });
   try {
-    let [ours, alone] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];
+    let ours = Number.POSITIVE_INFINITY;
+    let alone = Number.POSITIVE_INFINITY;
     for (let run = 0; run < runs; run++) {
       alone = Math.min(alone, await timed(() => madeAlone(gs, path, join(directory, "alone.pwg"))));
       ours = Math.min(ours, await timed(() => made(conversion, path)));
     }
-    const [value, bound] = [(pages * 1000) / ours, (pages * 1000) / alone];
+    const value = (pages * 1000) / ours;
+    const bound = (pages * 1000) / alone;
     const note = `bound: Ghostscript alone into a file, as nice as we are; the issue asks for 0.83 of it; best of ${runs}`;
-    return [{ name: "convert: PDF to PWG raster, 300 dpi", value, unit: "pages/s", bound, ratio: value / bound, note }];
+    return [
+      {
+        name: "convert: PDF to PWG raster, 300 dpi",
+        value,
+        unit: "pages/s",
+        bound,
+        ratio: value / bound,
+        note,
+      },
+    ];
   } finally {
     await conversion.close();
     await rm(directory, { recursive: true });
@@ -49,7 +66,11 @@ export async function benches(): Promise<Figure[]> {
 }
 
 async function made(conversion: Conversion, path: string): Promise<void> {
-  const raster = await conversion.make(making, { document: () => createReadStream(path) }, new AbortController().signal);
+  const raster = await conversion.make(
+    making,
+    { document: () => createReadStream(path) },
+    new AbortController().signal,
+  );
   await raster.close();
 }
 
@@ -61,7 +82,17 @@ async function timed(act: () => Promise<void>): Promise<number> {
 
 async function madeAlone(gs: string, path: string, into: string): Promise<void> {
   const colour = ["-dcupsColorSpace=19", "-dcupsBitsPerColor=8"];
-  const args = ["-q", "-dSAFER", "-dBATCH", "-dNOPAUSE", "-sDEVICE=pwgraster", "-r300", ...colour, `-sOutputFile=${into}`, path];
+  const args = [
+    "-q",
+    "-dSAFER",
+    "-dBATCH",
+    "-dNOPAUSE",
+    "-sDEVICE=pwgraster",
+    "-r300",
+    ...colour,
+    `-sOutputFile=${into}`,
+    path,
+  ];
   const child = spawn(gs, args, { stdio: "ignore" });
   if (child.pid !== undefined) setPriority(child.pid, 10);
   await once(child, "close");

@@ -8,7 +8,17 @@ import type { Reservation } from "../../daemon/domain/reservation.ts";
 import type { Rule } from "../../daemon/domain/rule.ts";
 import { decide } from "../../daemon/state/decide/index.ts";
 import { View } from "../../daemon/state/view.ts";
-import { amelie, asAmelie, byBox, facts, hall, jobOf, operator, printed, school } from "../daemon/state/school.ts";
+import {
+  amelie,
+  asAmelie,
+  byBox,
+  facts,
+  hall,
+  jobOf,
+  operator,
+  printed,
+  school,
+} from "../daemon/state/school.ts";
 import { box, type World } from "../daemon/state/world.ts";
 import type { Figure } from "./figure.ts";
 
@@ -44,7 +54,9 @@ function ruledRelease(): Figure {
   const world = ruledSchool();
   const document = facts(3, 1);
   for (let i = 0; i < 500; i++) cycle(world, `warm${i}`, document);
-  const times = Array.from({ length: ruledReleases }, (_, i) => cycle(world, `j${i}`, document)).sort((a, b) => a - b);
+  const times = Array.from({ length: ruledReleases }, (_, i) => cycle(world, `j${i}`, document)).sort(
+    (a, b) => a - b,
+  );
   const value = Math.round(1000 * (times[Math.floor(0.95 * times.length)] ?? 0)) / 1000;
   return {
     name: "release decided within quotas, rights and rules",
@@ -59,7 +71,13 @@ function ruledRelease(): Figure {
 function ruledSchool(): World {
   const world = school(money(1000 * unit), "pull", false);
   const capabilities = {
-    ...{ makeModel: "x", formats: ["application/pdf"], color: true, duplex: true, copies: 999, media: [], askedAt: 0 },
+    makeModel: "x",
+    formats: ["application/pdf"],
+    color: true,
+    duplex: true,
+    copies: 999,
+    media: [],
+    askedAt: 0,
     colorModes: ["auto", "color", "monochrome"],
   };
   world.must({ name: "report-printer", by: operator, printer: hall, capabilities });
@@ -73,8 +91,13 @@ function ruledSchool(): World {
     { kind: "activity", name: "P-1" },
   ];
   for (const owner of owners)
-    world.must({ name: "set-quota", by: operator, quota: { owner, limits, span: "month", zone: "Europe/Paris" } });
-  for (const group of names) world.must({ name: "set-right", by: operator, group, ticks: { print: true, "print-color": true } });
+    world.must({
+      name: "set-quota",
+      by: operator,
+      quota: { owner, limits, span: "month", zone: "Europe/Paris" },
+    });
+  for (const group of names)
+    world.must({ name: "set-right", by: operator, group, ticks: { print: true, "print-color": true } });
   const all = Array.from({ length: rules }, (_, i): Rule => {
     const when = { groups: [`group ${i}`], pagesOver: i % 2 === 0 ? 1 : 1_000, title: "title*of*" };
     return { id: `r${i}`, when, action: i % 3 === 0 ? { do: "two-sided" } : { do: "black" } };
@@ -102,7 +125,11 @@ function cycle(world: World, id: string, document: ReturnType<typeof facts>): nu
   if (isRefusal(reserved)) throw new Error(reserved.refused);
   apply(world, view);
   view = new View(read, stamp);
-  const settled = decide({ name: "settle", by: byBox, reservation: (reserved as Reservation).id, evidence: printed(4) }, view, stamp);
+  const settled = decide(
+    { name: "settle", by: byBox, reservation: (reserved as Reservation).id, evidence: printed(4) },
+    view,
+    stamp,
+  );
   if (isRefusal(settled)) throw new Error(settled.refused);
   apply(world, view);
   return took;

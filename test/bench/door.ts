@@ -29,12 +29,19 @@ async function printJobFigures(connections: number, left: string[]): Promise<Fig
   try {
     await furnish(box, `folder:${folder}`);
     const mine = boxPeer(box);
-    const peers = [mine, { ...mine, url: sink.url, pid: sink.child.pid ?? 0 }, ...(cupsd ? [cupsPeer(cupsd)] : [])];
+    const peers = [
+      mine,
+      { ...mine, url: sink.url, pid: sink.child.pid ?? 0 },
+      ...(cupsd ? [cupsPeer(cupsd)] : []),
+    ];
     for (const peer of peers) await fill(peer);
     const [rate = 0, plain = 0, cups] = await inTurns(peers, connections);
     const name = `Print-Job, durable, ${connections} connection${connections > 1 ? "s" : ""}`;
     const figures = [rateFigure(name, rate, plain, "a Node HTTP sink that fsyncs the same bytes")];
-    if (cups !== undefined) figures.push(rateFigure(`${name}, beside cupsd`, rate, cups, "cupsd holding the same jobs, without fsync"));
+    if (cups !== undefined)
+      figures.push(
+        rateFigure(`${name}, beside cupsd`, rate, cups, "cupsd holding the same jobs, without fsync"),
+      );
     return figures;
   } finally {
     sink.child.kill();
@@ -44,7 +51,11 @@ async function printJobFigures(connections: number, left: string[]): Promise<Fig
 }
 
 async function startSink(folder: string): Promise<{ child: ChildProcess; url: string }> {
-  const child = spawn(process.execPath, [join(import.meta.dirname, "sink-main.ts"), folder], { stdio: ["ignore", "pipe", "inherit"] });
-  const [url] = (await once(createInterface({ input: child.stdout as NodeJS.ReadableStream }), "line")) as [string];
+  const child = spawn(process.execPath, [join(import.meta.dirname, "sink-main.ts"), folder], {
+    stdio: ["ignore", "pipe", "inherit"],
+  });
+  const [url] = (await once(createInterface({ input: child.stdout as NodeJS.ReadableStream }), "line")) as [
+    string,
+  ];
   return { child, url };
 }

@@ -2,7 +2,11 @@
 import { systemClock } from "../../daemon/runtime/clock.ts";
 
 /** Calls per second over `ms`, by `lanes` that each do one after the other; `act` is told how many came before it. */
-export async function during(ms: number, lanes: number, act: (n: number) => Promise<unknown>): Promise<number> {
+export async function during(
+  ms: number,
+  lanes: number,
+  act: (n: number) => Promise<unknown>,
+): Promise<number> {
   let n = 0;
   const start = systemClock.monotonic();
   const lane = async (): Promise<void> => {

@@ -21,7 +21,8 @@ export const atMost = (name: string, value: number, unit: string, bound: number,
   ...defined({ note }),
 });
 
-export const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
+export const median = (values: readonly number[]): number =>
+  values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 
 /** The share `p` of all are no more than this. */
 export const quantile = (values: readonly number[], p: number): number =>
@@ -29,7 +30,10 @@ export const quantile = (values: readonly number[], p: number): number =>
 
 /** A table, or one JSON object. */
 export function report(figures: readonly Figure[], asJson: boolean): void {
-  if (asJson) console.log(JSON.stringify(Object.fromEntries(figures.map(({ name, note: _note, ...figure }) => [name, figure]))));
+  if (asJson)
+    console.log(
+      JSON.stringify(Object.fromEntries(figures.map(({ name, note: _note, ...figure }) => [name, figure]))),
+    );
   else for (const line of table(figures)) console.log(line);
 }
 

@@ -46,7 +46,13 @@ export async function benches(): Promise<Figure[]> {
     const [first = 0, last = 0] = [records[0], records.at(-1)];
     return [
       atMost("records after five years, 20,000 people", last, "records", first, "those after one year"),
-      atMost("idle with them, resident", memory.at(-1) ?? 0, "MiB", memory[0] ?? 0, "the same box after one year"),
+      atMost(
+        "idle with them, resident",
+        memory.at(-1) ?? 0,
+        "MiB",
+        memory[0] ?? 0,
+        "the same box after one year",
+      ),
     ];
   } finally {
     await removeDirectory(data);
@@ -58,7 +64,8 @@ async function passYear(data: string, year: number): Promise<number> {
   const store = await openEmbeddedStore({ directory: join(data, "store") });
   try {
     const begin = Date.UTC(2027 + year, 8, 1);
-    const [from, to] = [year === 0 ? 0 : people + (year - 1) * leavers, people + year * leavers];
+    const from = year === 0 ? 0 : people + (year - 1) * leavers;
+    const to = people + year * leavers;
     await write(store, numbers(from, to).flatMap(newcomer));
     // People who are here print, and so have the three counters of this year.
     await write(
@@ -78,32 +85,41 @@ async function passYear(data: string, year: number): Promise<number> {
   }
 }
 
-const numbers = (from: number, to: number): readonly number[] => Array.from({ length: to - from }, (_, i) => from + i);
+const numbers = (from: number, to: number): readonly number[] =>
+  Array.from({ length: to - from }, (_, i) => from + i);
 
 async function write(store: EmbeddedStore, writes: readonly Write[]): Promise<void> {
   for (let i = 0; i < writes.length; i += atOnce) {
     const some = writes.slice(i, i + atOnce);
     await store.commit({
       compares: [],
-      writes: some.map(([key, value]) => ({ key, value: value === undefined ? undefined : JSON.stringify(value) })),
+      writes: some.map(([key, value]) => ({
+        key,
+        value: value === undefined ? undefined : JSON.stringify(value),
+      })),
     });
   }
 }
 
-const idOf = (n: number): UserId => `01900000-0000-7000-8000-${String((n * 7_919) % 1_000_000).padStart(12, "0")}` as UserId;
+const idOf = (n: number): UserId =>
+  `01900000-0000-7000-8000-${String((n * 7_919) % 1_000_000).padStart(12, "0")}` as UserId;
 const loginOf = (n: number): string => `etu${String(n).padStart(6, "0")}`;
-const cardsOf = (n: number): readonly string[] => [1, 2].map((card) => `1.${String(n * 2 + card).padStart(43, "0")}`);
+const cardsOf = (n: number): readonly string[] =>
+  [1, 2].map((card) => `1.${String(n * 2 + card).padStart(43, "0")}`);
 
 const userOf = (n: number): User => ({
-  ...{
-    id: idOf(n),
-    realm: "local",
-    login: loginOf(n),
-    logins: [`alias${n}`],
-    name: `Amélie Benali ${n}`,
-    email: `a${n}@university.example`,
-  },
-  ...{ department: `Faculté ${n % 40}`, groups: ["students"], limited: true, release: "default", cards: cardsOf(n), closed: false },
+  id: idOf(n),
+  realm: "local",
+  login: loginOf(n),
+  logins: [`alias${n}`],
+  name: `Amélie Benali ${n}`,
+  email: `a${n}@university.example`,
+  department: `Faculté ${n % 40}`,
+  groups: ["students"],
+  limited: true,
+  release: "default",
+  cards: cardsOf(n),
+  closed: false,
 });
 
 function newcomer(n: number): Write[] {
@@ -115,7 +131,10 @@ function newcomer(n: number): Write[] {
     [keys.login("local", `alias${n}`), id],
     ...cardsOf(n).map((card): Write => [keys.card(card), { user: id, ends: "42", addedAt: 0 }]),
     [keys.account(userAccount(id)), openAccount(userAccount(id), true)],
-    [keys.quota("user", id), { owner: { kind: "user", name: id }, limits, span: "year", zone: "UTC", version: 1 }],
+    [
+      keys.quota("user", id),
+      { owner: { kind: "user", name: id }, limits, span: "year", zone: "UTC", version: 1 },
+    ],
   ];
 }
 
@@ -144,7 +163,12 @@ async function keepUp(data: string, store: EmbeddedStore, now: number): Promise<
     stamp: (order) => ({ at: now, box, order }),
   });
   const replica = followed({ store, projection: store.projection });
-  const accounting = new BoxAccounting({ now: () => now, store, replica, propose: (command) => executor.decided(command) });
+  const accounting = new BoxAccounting({
+    now: () => now,
+    store,
+    replica,
+    propose: (command) => executor.decided(command),
+  });
   const clock = { now: () => now, sleep: systemClock.sleep };
   await removeLeavers({ accounting, books, box, clock });
   const keeper = new Keeper({ books: books.file, outbox: accounting, incarnation, clock: systemClock, log });

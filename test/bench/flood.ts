@@ -21,7 +21,10 @@ const quietReleases = 5;
 
 export async function benches(): Promise<Figure[]> {
   let firstByteAt = 0;
-  const printer = await startFakePrinter({ pages: 1, firstByte: () => (firstByteAt = systemClock.monotonic()) });
+  const printer = await startFakePrinter({
+    pages: 1,
+    firstByte: () => (firstByteAt = systemClock.monotonic()),
+  });
   const box = await startBoxProcess();
   try {
     await furnish(box, printer.uri);
@@ -45,7 +48,15 @@ export async function benches(): Promise<Figure[]> {
       during.push(await release(quietReleases + during.length));
     await flooding;
     const note = `at most; the slowest of ${during.length}; ${Math.round(median(before))} ms before. After ${Math.round(flood.sent / 2 ** 20)} MiB: ${flood.refusal}`;
-    return [atMost("a release while 4 GiB arrive → first byte at the printer", Math.max(...during), "ms", 3_000, note)];
+    return [
+      atMost(
+        "a release while 4 GiB arrive → first byte at the printer",
+        Math.max(...during),
+        "ms",
+        3_000,
+        note,
+      ),
+    ];
   } finally {
     await box.stop();
     await printer.close();
@@ -66,6 +77,10 @@ async function released({ ready, client }: BoxProcess, n: number): Promise<numbe
     return jobs.find((each) => each.title === title && each.price !== undefined)?.id;
   });
   const start = systemClock.monotonic();
-  await client.call("POST /api/v1/jobs/{job}/release", { params: { job }, once: `release-${n}`, body: { printer: "hall" } });
+  await client.call("POST /api/v1/jobs/{job}/release", {
+    params: { job },
+    once: `release-${n}`,
+    body: { printer: "hall" },
+  });
   return start;
 }

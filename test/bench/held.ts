@@ -1,5 +1,11 @@
 // Measures Print-Job with thousands of waiting jobs: beside a cupsd that holds as many, and then beside a box that holds none.
-import { type BoxProcess, furnish, newDirectory, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
+import {
+  type BoxProcess,
+  furnish,
+  newDirectory,
+  removeDirectory,
+  startBoxProcess,
+} from "../e2e/box-process.ts";
 import { noCupsd, startCupsd } from "../fakes/cupsd.ts";
 import type { Figure } from "./figure.ts";
 import { boxPeer, cupsPeer, fill, inTurns, type Peer, rateFigure, roomyConfig } from "./print-job.ts";

@@ -37,19 +37,37 @@ export async function benches(): Promise<Figure[]> {
 }
 
 async function onePageDocuments(inspection: Inspection): Promise<Figure> {
-  const documents = await Promise.all(["onepage-a4.pdf", "onepage-color.pdf", "onepage-letter.pdf"].map(loaded));
+  const documents = await Promise.all(
+    ["onepage-a4.pdf", "onepage-color.pdf", "onepage-letter.pdf"].map(loaded),
+  );
   let best = 0;
   for (let run = 0; run < runs; run++) {
     const start = systemClock.monotonic();
-    await Promise.all(Array.from({ length: batch }, (_, i) => look(inspection, documents[i % documents.length] as LoadedFixture)));
+    await Promise.all(
+      Array.from({ length: batch }, (_, i) =>
+        look(inspection, documents[i % documents.length] as LoadedFixture),
+      ),
+    );
     best = Math.max(best, (batch * 1000) / (systemClock.monotonic() - start));
   }
   const note = `two inspectors, ${batch} documents at once, best of ${runs}; bound: the issue's figure`;
-  return { name: "inspect: one-page documents", value: best, unit: "/s", bound: onePageBound, ratio: best / onePageBound, note };
+  return {
+    name: "inspect: one-page documents",
+    value: best,
+    unit: "/s",
+    bound: onePageBound,
+    ratio: best / onePageBound,
+    note,
+  };
 }
 
 /** In seconds: one document, poppler with the same, and two documents at once. */
-async function besidePoppler(inspection: Inspection, made: Fixture, title: string, pdftoppm: string): Promise<Figure[]> {
+async function besidePoppler(
+  inspection: Inspection,
+  made: Fixture,
+  title: string,
+  pdftoppm: string,
+): Promise<Figure[]> {
   const document = await loaded(made.name);
   const one = (): Promise<void> => look(inspection, document);
   const took: [number[], number[], number[]] = [[], [], []];
@@ -62,7 +80,11 @@ async function besidePoppler(inspection: Inspection, made: Fixture, title: strin
   }
   const [ours, alone, two] = took.map((times) => median(times) / 1000) as [number, number, number];
   const figure = (name: string, value: number, bound: number, note: string): Figure => ({
-    ...{ name: `inspect: ${name}`, value, unit: "s", bound, ratio: value / bound },
+    name: `inspect: ${name}`,
+    value,
+    unit: "s",
+    bound,
+    ratio: value / bound,
     note: `bound: ${note}; median of ${runs}`,
   });
   return [

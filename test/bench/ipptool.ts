@@ -68,7 +68,11 @@ const qualities = { OPTIONAL_DRAFT_QUALITY: "1", OPTIONAL_NORMAL_QUALITY: "1", O
 async function figureOf(uri: string, { name, version, peers }: Suite, letter: string): Promise<Figure> {
   // One of its tests cannot be passed as shipped (`test/setup/ipptool.ts`).
   const file = name === "get-printer-attributes-suite" ? await mendedAttributesSuite() : `${name}.test`;
-  const { pass, failed, skip } = await runSuite(uri, file, { version, withinMs, define: { ...qualities, "document-uri": letter } });
+  const { pass, failed, skip } = await runSuite(uri, file, {
+    version,
+    withinMs,
+    define: { ...qualities, "document-uri": letter },
+  });
   const fails = failed.length === 0 ? "0 FAIL" : `${failed.length} FAIL (${failed.join("; ")})`;
   return {
     name: `ipptool ${name}`,

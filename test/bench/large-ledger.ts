@@ -15,7 +15,9 @@ export interface LargeLedger {
   readonly to: number;
 }
 
-const [departments, printers, activities] = [60, 300, 40];
+const departments = 60;
+const printers = 300;
+const activities = 40;
 const rowsAtOnce = 200_000;
 
 /** One release: its charge, its job, and the facts of the job. */
@@ -30,9 +32,13 @@ interface WrittenJob {
 /** Fields stand in the order of canonical rows: written by hand, since millions of objects would take minutes. */
 function written(n: number, at: number, people: number): WrittenJob {
   const person = (n * 7919) % people;
-  const [mono, color] = [1 + (n % 9), n % 4 === 0 ? 2 : 0];
+  const mono = 1 + (n % 9);
+  const color = n % 4 === 0 ? 2 : 0;
   const amount = 500 * mono + 2_000 * color;
-  const [user, department, activity, printer] = [`u${person}`, `d${person % departments}`, `a${n % activities}`, `p${n % printers}`];
+  const user = `u${person}`;
+  const department = `d${person % departments}`;
+  const activity = `a${n % activities}`;
+  const printer = `p${n % printers}`;
   const by = '"by":{"kind":"box","name":"b"}';
   const legs = `[{"account":"user.${user}","amount":${-amount},"currency":"money"},{"account":"revenue","amount":${amount},"currency":"money"}]`;
   const charge = `{"at":${at},"box":"b",${by},"id":"settle.r${n}/0","job":"j${n}","kind":"charge","legs":${legs},"reservation":"r${n}","user":"${user}"}`;
@@ -40,7 +46,21 @@ function written(n: number, at: number, people: number): WrittenJob {
   const sizes = `{"a4":[${mono},${color}]}`;
   const report = `{"department":"${department}","format":"application/pdf","groups":["students"],"sides":${sizes},"source":"ipp","twoSided":0}`;
   const job = `{"activity":"${activity}","at":${at},"box":"b",${by},"charged":${amount},"ended":"completed","id":"job.j${n}/0",${pages},"job":"j${n}","kind":"job","named":"x","number":${n},"printer":"${printer}","queue":"q","report":${report},"reservation":"r${n}","sheets":${mono + color},"spoolBox":"b","strength":"proven","title":"","user":"${user}"}`;
-  const facts = [at, user, printer, department, activity, "application/pdf", "ipp", mono, color, mono + color, 0, amount, "{}"];
+  const facts = [
+    at,
+    user,
+    printer,
+    department,
+    activity,
+    "application/pdf",
+    "ipp",
+    mono,
+    color,
+    mono + color,
+    0,
+    amount,
+    "{}",
+  ];
   return { charge, job, user, amount, facts: [...facts, '["students"]', sizes, null] };
 }
 
@@ -48,15 +68,20 @@ export function writeLedger({ file, rows, people, from, to }: LargeLedger): void
   const books = new BooksFile(file);
   const { database } = books;
   const indexes = database
-    .prepare("SELECT name, sql FROM sqlite_master WHERE type = 'index' AND sql IS NOT NULL AND tbl_name IN ('row', 'job_report')")
+    .prepare(
+      "SELECT name, sql FROM sqlite_master WHERE type = 'index' AND sql IS NOT NULL AND tbl_name IN ('row', 'job_report')",
+    )
     .all();
   database.exec(`PRAGMA synchronous = OFF; PRAGMA cache_size = -200000; PRAGMA temp_store = MEMORY;
     ${indexes.map(({ name }) => `DROP INDEX ${String(name)};`).join(" ")}
     CREATE TEMP TABLE debit (account TEXT, seq INTEGER, amount INTEGER);`);
-  const putRow = database.prepare("INSERT INTO row (seq, id, hash, at, kind, reservation, json) VALUES (?, ?, ?, ?, ?, ?, ?)");
+  const putRow = database.prepare(
+    "INSERT INTO row (seq, id, hash, at, kind, reservation, json) VALUES (?, ?, ?, ?, ?, ?, ?)",
+  );
   const putFacts = database.prepare(insertReport);
   const putDebit = database.prepare("INSERT INTO temp.debit VALUES (?, ?, ?)");
-  let [seq, last] = [books.rows, books.end];
+  let seq = books.rows;
+  let last = books.end;
   const put = (id: string, at: number, kind: string, reservation: string, json: string): void => {
     last = hash("sha256", Buffer.concat([last, Buffer.from(json)]), "buffer");
     putRow.run(++seq, id, last, at, kind, reservation, json);

@@ -7,14 +7,16 @@ import { fixture } from "../fixtures/make.ts";
 import { atMost, type Figure } from "./figure.ts";
 import { boxPeer, quiet, roomyConfig, send } from "./print-job.ts";
 
-const [scans, jobs] = [4, 2_000];
+const scans = 4;
+const jobs = 2_000;
 /** The issue's own figure. */
 const mostMs = 50;
 
 export async function benches(): Promise<Figure[]> {
   const folder = await newDirectory();
   const box = await startBoxProcess({ config: roomyConfig });
-  const loop = async (): Promise<{ longestMs: number; long: number }> => (await box.client.call("GET /api/v1/status", {})).loop;
+  const loop = async (): Promise<{ longestMs: number; long: number }> =>
+    (await box.client.call("GET /api/v1/status", {})).loop;
   try {
     await furnish(box, `folder:${folder}`);
     const peer = boxPeer(box);

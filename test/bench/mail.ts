@@ -19,7 +19,10 @@ export async function benches(): Promise<Figure[]> {
   try {
     await furnish(box, printer.uri);
     const params = { login: "amelie" };
-    await box.client.call("PATCH /api/v1/users/{login}", { params, body: { email: "amelie@school.example" } });
+    await box.client.call("PATCH /api/v1/users/{login}", {
+      params,
+      body: { email: "amelie@school.example" },
+    });
     await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
     await wantMails(box.ready.http);
     const times: number[] = [];
@@ -52,11 +55,25 @@ export async function benches(): Promise<Figure[]> {
 
 /** Amélie asks on her page for a mail after each print. */
 async function wantMails(http: string): Promise<void> {
-  const ask = (method: string, path: string, body: object, headers: Readonly<Record<string, string>> = {}): Promise<Response> =>
-    fetch(new URL(path, http), { method, body: JSON.stringify(body), headers: { "content-type": "application/json", ...headers } });
+  const ask = (
+    method: string,
+    path: string,
+    body: object,
+    headers: Readonly<Record<string, string>> = {},
+  ): Promise<Response> =>
+    fetch(new URL(path, http), {
+      method,
+      body: JSON.stringify(body),
+      headers: { "content-type": "application/json", ...headers },
+    });
   const session = await ask("POST", "/api/v1/session", { login: "amelie", password });
   const { csrf } = (await session.json()) as { csrf: string };
   const cookie = session.headers.getSetCookie()[0]?.split(";")[0] ?? "";
-  const told = await ask("PUT", "/api/v1/me/notices", { event: "printed", notice: "info", mail: true }, { cookie, "quoin-csrf": csrf });
+  const told = await ask(
+    "PUT",
+    "/api/v1/me/notices",
+    { event: "printed", notice: "info", mail: true },
+    { cookie, "quoin-csrf": csrf },
+  );
   if (!told.ok) throw new Error(await told.text());
 }

@@ -6,7 +6,14 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { findProgram, findSandbox } from "../../daemon/runtime/sandbox.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { type BoxProcess, furnish, newDirectory, printJob, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
+import {
+  type BoxProcess,
+  furnish,
+  newDirectory,
+  printJob,
+  removeDirectory,
+  startBoxProcess,
+} from "../e2e/box-process.ts";
 import { atMost, type Figure } from "./figure.ts";
 import { roomyConfig } from "./print-job.ts";
 
@@ -41,9 +48,25 @@ export async function benches(): Promise<Figure[]> {
     for (const [kind, [name, text]] of Object.entries(sources)) {
       await writeFile(join(folder, name), text);
       const profile = `-env:UserInstallation=file://${join(folder, "profile")}`;
-      await promisify(execFile)(soffice, ["--headless", profile, "--convert-to", kind, "--outdir", folder, join(folder, name)]);
+      await promisify(execFile)(soffice, [
+        "--headless",
+        profile,
+        "--convert-to",
+        kind,
+        "--outdir",
+        folder,
+        join(folder, name),
+      ]);
       const document = await readFile(join(folder, name.replace(/\w+$/, kind)));
-      figures.push(atMost(`a document in ${kind}, sent → priced`, await secondsToPrice(box, document), "s", askedSeconds, "at most"));
+      figures.push(
+        atMost(
+          `a document in ${kind}, sent → priced`,
+          await secondsToPrice(box, document),
+          "s",
+          askedSeconds,
+          "at most",
+        ),
+      );
     }
     return figures;
   } finally {
@@ -58,7 +81,8 @@ async function secondsToPrice({ ready, client }: BoxProcess, document: Uint8Arra
   for (;;) {
     const { jobs } = await client.call("GET /api/v1/jobs", { query: { held: true } });
     const job = jobs.find((one) => one.number === number);
-    if (job?.impressions !== undefined && job.price !== undefined) return (systemClock.monotonic() - start) / 1000;
+    if (job?.impressions !== undefined && job.price !== undefined)
+      return (systemClock.monotonic() - start) / 1000;
     if (job?.problem !== undefined) throw new Error(`no price: ${JSON.stringify(job)}`);
     await systemClock.sleep(50);
   }

@@ -3,7 +3,15 @@
 import { readFile } from "node:fs/promises";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { type BoxProcess, furnish, hallConfig, printJob, removeDirectory, startBoxProcess, until } from "../e2e/box-process.ts";
+import {
+  type BoxProcess,
+  furnish,
+  hallConfig,
+  printJob,
+  removeDirectory,
+  startBoxProcess,
+  until,
+} from "../e2e/box-process.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import type { Figure } from "./figure.ts";
 
@@ -32,7 +40,10 @@ export async function benches(): Promise<Figure[]> {
     figures.push(
       waited(
         "release → first byte at the printer",
-        await releaseToFirstByte(box, () => firstByteAt, { count: releases, cardOf: (i) => card(i % printing) }),
+        await releaseToFirstByte(box, () => firstByteAt, {
+          count: releases,
+          cardOf: (i) => card(i % printing),
+        }),
         150,
       ),
     );
@@ -51,7 +62,8 @@ async function idleFigures(): Promise<Figure[]> {
   const ready = systemClock.monotonic() - start;
   try {
     await systemClock.sleep(30_000);
-    const resident = Number(/VmRSS:\s*(\d+) kB/.exec(await readFile(`/proc/${box.pid}/status`, "utf8"))?.[1]) / 1024;
+    const resident =
+      Number(/VmRSS:\s*(\d+) kB/.exec(await readFile(`/proc/${box.pid}/status`, "utf8"))?.[1]) / 1024;
     return [
       {
         name: "ready after start",
@@ -78,7 +90,8 @@ async function idleFigures(): Promise<Figure[]> {
 
 const waited = (name: string, times: readonly number[], bound: number): Figure => {
   const sorted = times.toSorted((a, b) => a - b);
-  const at = (share: number): number => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? Number.NaN;
+  const at = (share: number): number =>
+    sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? Number.NaN;
   const p99 = at(0.99);
   return {
     name: `${name}, p99`,
@@ -98,17 +111,27 @@ async function populate(box: BoxProcess): Promise<void> {
   const numbers = Array.from({ length: people }, (_, i) => i).values();
   const add = async (): Promise<void> => {
     for (const i of numbers) {
-      await client.call("POST /api/v1/users", { body: { login: `person${i}`, name: `Person ${i}`, limited: true } });
+      await client.call("POST /api/v1/users", {
+        body: { login: `person${i}`, name: `Person ${i}`, limited: true },
+      });
       if (i < printing) {
-        await client.call("POST /api/v1/users/{login}/cards", { params: { login: `person${i}` }, body: { number: card(i) } });
-        const paid = { params: { login: `person${i}` }, body: { amount: 1_000_000, reason: "bench" }, once: `bench-person-${i}` };
+        await client.call("POST /api/v1/users/{login}/cards", {
+          params: { login: `person${i}` },
+          body: { number: card(i) },
+        });
+        const paid = {
+          params: { login: `person${i}` },
+          body: { amount: 1_000_000, reason: "bench" },
+          once: `bench-person-${i}`,
+        };
         await client.call("POST /api/v1/users/{login}/top-ups", paid);
       }
     }
   };
   await Promise.all(Array.from({ length: 16 }, add));
   const document = testDocument("Bench");
-  for (let i = 0; i < printing * jobsEach; i++) await printJob(box.ready.ipp, document, `person${i % printing}`, `Job ${i}`);
+  for (let i = 0; i < printing * jobsEach; i++)
+    await printJob(box.ready.ipp, document, `person${i % printing}`, `Job ${i}`);
   await until(
     "every job's price",
     async () => {
@@ -126,7 +149,10 @@ async function cardToList({ client }: BoxProcess): Promise<number[]> {
   const times: number[] = [];
   for (let i = 0; i < visits; i++) {
     const start = systemClock.monotonic();
-    const screen = await client.call("POST /api/v1/terminals/{terminal}/card", { ...at, body: { number: card(i % printing) } });
+    const screen = await client.call("POST /api/v1/terminals/{terminal}/card", {
+      ...at,
+      body: { number: card(i % printing) },
+    });
     times.push(systemClock.monotonic() - start);
     if (screen.state !== "list") throw new Error(`the terminal shows ${screen.state}`);
     await client.call("POST /api/v1/terminals/{terminal}/keys", { ...at, body: { keys: "*" } });

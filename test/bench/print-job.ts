@@ -37,12 +37,14 @@ const warmUpJobs = 12_000;
 export const boxPeer = ({ ready, pid }: BoxProcess): Peer => peerOf(ready.ipp, pid, []);
 
 /** CUPS holds the jobs, as a box does. */
-export const cupsPeer = ({ uri, pid }: Cupsd): Peer => peerOf(uri, pid, [keyword("job-hold-until", "indefinite")]);
+export const cupsPeer = ({ uri, pid }: Cupsd): Peer =>
+  peerOf(uri, pid, [keyword("job-hold-until", "indefinite")]);
 
 function peerOf(printer: string, pid: number, template: readonly Attribute[]): Peer {
   const jobOf = (document: Uint8Array, format = "application/pdf"): Buffer =>
     Buffer.concat([printJobHeader(printer, format, template), document]);
-  const [job, small] = [jobOf(onePagePdf()), jobOf(onePageRaster(), "image/pwg-raster")];
+  const job = jobOf(onePagePdf());
+  const small = jobOf(onePageRaster(), "image/pwg-raster");
   return { url: printer.replace(/^ipp:/, "http:"), pid, job, small, jobOf };
 }
 
@@ -90,10 +92,15 @@ export async function quiet(pid: number): Promise<void> {
 
 /** User and system time so far, its ended children's too; a running child's counts through its own entry. */
 async function cpuMs(pid: number): Promise<number> {
-  const fields = (await readFile(`/proc/${pid}/stat`, "utf8").catch(() => "")).split(") ")[1]?.split(" ") ?? [];
-  const children = (await readFile(`/proc/${pid}/task/${pid}/children`, "utf8").catch(() => "")).split(" ").filter((child) => child !== "");
+  const fields =
+    (await readFile(`/proc/${pid}/stat`, "utf8").catch(() => "")).split(") ")[1]?.split(" ") ?? [];
+  const children = (await readFile(`/proc/${pid}/task/${pid}/children`, "utf8").catch(() => ""))
+    .split(" ")
+    .filter((child) => child !== "");
   const own = [11, 12, 13, 14].reduce((sum, field) => sum + Number(fields[field] ?? 0) * 10, 0);
-  return own + (await Promise.all(children.map((child) => cpuMs(Number(child))))).reduce((sum, ms) => sum + ms, 0);
+  return (
+    own + (await Promise.all(children.map((child) => cpuMs(Number(child))))).reduce((sum, ms) => sum + ms, 0)
+  );
 }
 
 /**
@@ -112,7 +119,8 @@ export async function send(url: string, body: Buffer, connections: number, jobs:
       socket.write(request);
       const { value: said = "nothing" } = await answers.next();
       // IPP's status stands in octets 2 and 3.
-      if (!said.startsWith("HTTP/1.1 200 ") || said.charCodeAt(bodyAt(said) + 2) >= 4) throw new Error(`answered ${said.slice(0, 400)}`);
+      if (!said.startsWith("HTTP/1.1 200 ") || said.charCodeAt(bodyAt(said) + 2) >= 4)
+        throw new Error(`answered ${said.slice(0, 400)}`);
     }
     socket.destroy();
   };

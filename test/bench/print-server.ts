@@ -15,8 +15,14 @@ const drivers = ["raw", "drv:///sample.drv/generic.ppd", "drv:///cupsfilters.drv
 export async function benches(): Promise<Figure[]> {
   const missing = noCupsd();
   if (missing !== false) throw new Error(missing);
-  const [box, printer] = await Promise.all([startBoxProcess({ config: "version: 1\nlog:\n  level: warn\n" }), startFakePrinter()]);
-  await box.client.call("PUT /api/v1/prices/{price}", { params: { price: "default" }, body: { mono: 500, color: 2000 } });
+  const [box, printer] = await Promise.all([
+    startBoxProcess({ config: "version: 1\nlog:\n  level: warn\n" }),
+    startFakePrinter(),
+  ]);
+  await box.client.call("PUT /api/v1/prices/{price}", {
+    params: { price: "default" },
+    body: { mono: 500, color: 2000 },
+  });
   const server = await startPrintServer(
     Array.from({ length: queues }, (_, i) => ({
       name: `salle-${i + 1}`,
@@ -29,16 +35,29 @@ export async function benches(): Promise<Figure[]> {
     const before = await savedQueues(server);
     const timed = async (verb: "redirect" | "undo"): Promise<number> => {
       const start = systemClock.monotonic();
-      const outcomes = (await box.quoin("print-server", verb, ...places))["queues"] as readonly { to?: string; device?: string }[];
-      const done = outcomes.filter(({ to, device }) => (verb === "redirect" ? to : device) !== undefined).length;
+      const outcomes = (await box.quoin("print-server", verb, ...places))["queues"] as readonly {
+        to?: string;
+        device?: string;
+      }[];
+      const done = outcomes.filter(
+        ({ to, device }) => (verb === "redirect" ? to : device) !== undefined,
+      ).length;
       if (done !== queues) throw new Error(`${verb}: ${done} of ${queues}`);
       return (systemClock.monotonic() - start) / 1000;
     };
-    const [taken, returned] = [await timed("redirect"), await timed("undo")];
-    if ((await savedQueues(server)) !== before) throw new Error("printers.conf differs by more than its times");
+    const taken = await timed("redirect");
+    const returned = await timed("undo");
+    if ((await savedQueues(server)) !== before)
+      throw new Error("printers.conf differs by more than its times");
     return [
       atMost("200 queues of a print server redirected", taken, "s", mostSeconds, "at most"),
-      atMost("the same queues given back, printers.conf equal but for its times", returned, "s", mostSeconds, "as long as redirecting"),
+      atMost(
+        "the same queues given back, printers.conf equal but for its times",
+        returned,
+        "s",
+        mostSeconds,
+        "as long as redirecting",
+      ),
     ];
   } finally {
     await Promise.all([box.stop(), printer.close(), server.close()]);

@@ -11,13 +11,23 @@ export const mostPupils = 100_000;
 const atOnce = 160;
 
 /** Adds the users from the first number to the one before the second. */
-export async function enrol(store: Pick<StateStore, "commit" | "get">, from: number, to: number): Promise<void> {
+export async function enrol(
+  store: Pick<StateStore, "commit" | "get">,
+  from: number,
+  to: number,
+): Promise<void> {
   const before = Number((await store.get(keys.userCount))?.value ?? 0);
   for (let start = from; start < to; start += atOnce) {
     const some = Array.from({ length: Math.min(atOnce, to - start) }, (_, i) => pupil(start + i));
-    await store.commit({ compares: [], writes: some.flat().map(([key, value]) => ({ key, value: JSON.stringify(value) })) });
+    await store.commit({
+      compares: [],
+      writes: some.flat().map(([key, value]) => ({ key, value: JSON.stringify(value) })),
+    });
   }
-  await store.commit({ compares: [], writes: [{ key: keys.userCount, value: JSON.stringify(before + to - from) }] });
+  await store.commit({
+    compares: [],
+    writes: [{ key: keys.userCount, value: JSON.stringify(before + to - from) }],
+  });
 }
 
 const firstNames = ["Amélie", "Karim", "Zoé", "Jean-Luc", "Inès", "Bob", "Chloé", "Øyvind"];

@@ -19,8 +19,20 @@ const dayMs = 24 * 60 * 60_000;
 /** Lines that the console asks for. */
 const shown = 1_000;
 const names: readonly ReportName[] = [
-  ...(["departments", "users", "printers", "activities", "groups", "formats", "sources", "comparison"] as const),
-  ...(["largest-users", "rarely-used", "savings", "environment", "transactions", "operations"] as const),
+  "departments",
+  "users",
+  "printers",
+  "activities",
+  "groups",
+  "formats",
+  "sources",
+  "comparison",
+  "largest-users",
+  "rarely-used",
+  "savings",
+  "environment",
+  "transactions",
+  "operations",
 ];
 
 const taken = async (act: () => Promise<unknown>): Promise<number> => {
@@ -35,7 +47,10 @@ const bytesOf = ({ data }: BoxProcess, path: string): Promise<number> =>
     request({ socketPath: join(data, "quoin.sock"), path: `/api/v1/${path}`, agent: false }, (response) => {
       let bytes = 0;
       if (response.statusCode !== 200)
-        return void text(response).then((told) => reject(new Error(`${path}: ${response.statusCode} ${told}`)), reject);
+        return void text(response).then(
+          (told) => reject(new Error(`${path}: ${response.statusCode} ${told}`)),
+          reject,
+        );
       response.on("data", (chunk: Buffer) => (bytes += chunk.length));
       response.once("end", () => resolve(bytes)).once("error", reject);
     })
@@ -53,9 +68,13 @@ async function processorMs({ pid }: BoxProcess): Promise<number> {
 /** Waiting times of somebody who reads a person's history while `act` runs. */
 async function meanwhile({ data }: BoxProcess, act: () => Promise<unknown>): Promise<readonly number[]> {
   const program = join(import.meta.dirname, "visitor-main.ts");
-  const visitor = spawn(process.execPath, [program, join(data, "quoin.sock"), "/api/v1/users/amelie/timeline"], {
-    stdio: ["pipe", "pipe", "inherit"],
-  });
+  const visitor = spawn(
+    process.execPath,
+    [program, join(data, "quoin.sock"), "/api/v1/users/amelie/timeline"],
+    {
+      stdio: ["pipe", "pipe", "inherit"],
+    },
+  );
   const told = text(visitor.stdout);
   await act();
   visitor.stdin.end();
@@ -70,7 +89,8 @@ interface Memory {
 /** Memory of the whole box, in MiB: before `act`, and the largest while it runs. */
 async function memoryOf({ pid }: BoxProcess, act: () => Promise<unknown>): Promise<Memory> {
   const read = async (field: string): Promise<number> =>
-    Number(new RegExp(`${field}:\\s*(\\d+) kB`).exec(await readFile(`/proc/${pid}/status`, "utf8"))?.[1]) / 1024;
+    Number(new RegExp(`${field}:\\s*(\\d+) kB`).exec(await readFile(`/proc/${pid}/status`, "utf8"))?.[1]) /
+    1024;
   // 5: forget the largest so far.
   await writeFile(`/proc/${pid}/clear_refs`, "5");
   const before = await read("VmRSS");
@@ -84,7 +104,9 @@ async function boxWithLedger(from: number, to: number): Promise<BoxProcess> {
   await addPerson(first, { login: "amelie", name: "Amélie", card: "C0FFEE" });
   await quiet(first.pid);
   await first.stop();
-  const ms = await taken(async () => writeLedger({ file: join(first.data, "books.sqlite"), rows, people, from, to }));
+  const ms = await taken(async () =>
+    writeLedger({ file: join(first.data, "books.sqlite"), rows, people, from, to }),
+  );
   console.error(`${rows} rows written in ${Math.round(ms / 1000)} s`);
   const box = await startBoxProcess({ data: first.data, config: roomyConfig });
   await quiet(box.pid);
@@ -136,12 +158,36 @@ export async function benches(): Promise<Figure[]> {
         50,
         `at most; p99 ${quantile(waits, 0.99).toFixed(1)} ms of ${waits.length}; the first one after idle minutes: ${Math.round(wakingMs)} ms`,
       ),
-      atMost("the box answers nobody for", longestMs, "ms", 50, "at most, of all this; without what other programs took"),
-      ...[...files].map(([as, { before, most }]) =>
-        atMost(`memory for ${as} of ${people} lines`, most - before, "MiB", 200, `at most; the whole box: ${Math.round(most)} MiB`),
+      atMost(
+        "the box answers nobody for",
+        longestMs,
+        "ms",
+        50,
+        "at most, of all this; without what other programs took",
       ),
-      atMost("the first report, which counts all rows", firstMs / 1000, "s", 600, "at most; once for a ledger"),
-      atMost("the whole ledger as lines", dumpMs / 1000, "s", 600, `at most; ${Math.round(bytes / 2 ** 20)} MiB`),
+      ...[...files].map(([as, { before, most }]) =>
+        atMost(
+          `memory for ${as} of ${people} lines`,
+          most - before,
+          "MiB",
+          200,
+          `at most; the whole box: ${Math.round(most)} MiB`,
+        ),
+      ),
+      atMost(
+        "the first report, which counts all rows",
+        firstMs / 1000,
+        "s",
+        600,
+        "at most; once for a ledger",
+      ),
+      atMost(
+        "the whole ledger as lines",
+        dumpMs / 1000,
+        "s",
+        600,
+        `at most; ${Math.round(bytes / 2 ** 20)} MiB`,
+      ),
     ];
   } finally {
     await box.stop();

@@ -22,12 +22,17 @@ export async function benches(): Promise<Figure[]> {
   const box = await startBoxProcess({ config: hallConfig });
   try {
     await furnish(box, printer.uri);
-    const { address } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", { params: { terminal: "hall" as never } });
+    const { address } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", {
+      params: { terminal: "hall" as never },
+    });
     const folder = { path: `${server.share}/{login}`, user: server.user, password: "secret" };
     await box.client.call("PUT /api/v1/scanning", { body: { to: "folder", folder } });
     const body = { terminal: "hall" as never, escl: scanner.address };
     await box.client.call("PUT /api/v1/scanning/scanners/{scanner}", { params: { scanner: "copier" }, body });
-    await box.client.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal: "hall" as never }, body: { number: "C0FFEE" } });
+    await box.client.call("POST /api/v1/terminals/{terminal}/card", {
+      params: { terminal: "hall" as never },
+      body: { number: "C0FFEE" },
+    });
     scanner.sheets = pages;
     const start = systemClock.monotonic();
     await scanAt(box.ready.http, address.split("#")[1] ?? "");
@@ -36,7 +41,15 @@ export async function benches(): Promise<Figure[]> {
     );
     const seconds = (systemClock.monotonic() - start) / 1000;
     const size = ((page.length * pages) / 1e6).toFixed(0);
-    return [atMost(`a scan of ${pages} pages in its folder`, seconds, "s", mostS, `at most; ${size} MB, without the time of the scanner`)];
+    return [
+      atMost(
+        `a scan of ${pages} pages in its folder`,
+        seconds,
+        "s",
+        mostS,
+        `at most; ${size} MB, without the time of the scanner`,
+      ),
+    ];
   } finally {
     await box.stop();
     await printer.close();
@@ -54,10 +67,16 @@ async function scanAt(http: string, token: string): Promise<void> {
     });
   const bound = await send("/api/v1/kiosk", { token });
   const cookie = bound.headers.getSetCookie()[0]?.split(";")[0] ?? "";
-  const begun = await send("/api/v1/kiosk/scan", { scanner: "copier", color: "color", duplex: false, to: "folder" }, cookie);
+  const begun = await send(
+    "/api/v1/kiosk/scan",
+    { scanner: "copier", color: "color", duplex: false, to: "folder" },
+    cookie,
+  );
   if (!begun.ok) throw new Error(await begun.text());
   await until("the scan to be sent", async () => {
-    const { state } = (await (await send("/api/v1/kiosk/scan", { act: "send" }, cookie, "PUT")).json()) as { state?: string };
+    const { state } = (await (await send("/api/v1/kiosk/scan", { act: "send" }, cookie, "PUT")).json()) as {
+      state?: string;
+    };
     return state === "done" || undefined;
   });
 }

@@ -14,7 +14,9 @@ const listOf = (first: number, shift: number): Buffer =>
   Buffer.from(
     [
       "Identifiant;Nom;Classe",
-      ...Array.from({ length: people }, (_, i) => first + i).map((n) => `eleve${n};Élève ${n};${(n + shift) % 40} A`),
+      ...Array.from({ length: people }, (_, i) => first + i).map(
+        (n) => `eleve${n};Élève ${n};${(n + shift) % 40} A`,
+      ),
     ].join("\r\n"),
   );
 
@@ -25,8 +27,11 @@ export async function benches(): Promise<Figure[]> {
     const group = { group: "students" };
     await client.call("POST /api/v1/school-year", { document: listOf(0, 0), query: group });
     const query = {
-      ...{ ...group, leave: systemClock.now() + 7 * dayMs },
-      ...{ amount: 50_000, until: "2099-06-30", pages: 500 },
+      ...group,
+      leave: systemClock.now() + 7 * dayMs,
+      amount: 50_000,
+      until: "2099-06-30",
+      pages: 500,
     };
     const document = listOf(leavers, 1);
     const start = systemClock.monotonic();
@@ -35,14 +40,34 @@ export async function benches(): Promise<Figure[]> {
     const begun = await client.call("POST /api/v1/school-year", { document, query });
     const done = systemClock.monotonic();
     if (begun.left !== leavers || begun.granted !== people || begun.after.credit !== tried.after.credit)
-      throw new Error(`${begun.left} left, ${begun.granted} were given credit: ${begun.after.credit} of ${tried.after.credit}`);
+      throw new Error(
+        `${begun.left} left, ${begun.granted} were given credit: ${begun.after.credit} of ${tried.after.credit}`,
+      );
     const { kept } = await client.call("DELETE /api/v1/imports/{import}", { params: { import: begun.id } });
     if (kept > 0) throw new Error(`${kept} were not taken back`);
     const seconds = (from: number, to: number): number => (to - from) / 1000;
     return [
-      atMost("a new school year for 8 000 people, dry", seconds(start, dry), "s", mostSeconds, "people and credit before and after"),
-      atMost("the same, begun", seconds(dry, done), "s", mostSeconds, "1 600 leave, 1 600 come, all are given credit"),
-      atMost("the same, taken back", seconds(done, systemClock.monotonic()), "s", mostSeconds, "as long as beginning it"),
+      atMost(
+        "a new school year for 8 000 people, dry",
+        seconds(start, dry),
+        "s",
+        mostSeconds,
+        "people and credit before and after",
+      ),
+      atMost(
+        "the same, begun",
+        seconds(dry, done),
+        "s",
+        mostSeconds,
+        "1 600 leave, 1 600 come, all are given credit",
+      ),
+      atMost(
+        "the same, taken back",
+        seconds(done, systemClock.monotonic()),
+        "s",
+        mostSeconds,
+        "as long as beginning it",
+      ),
     ];
   } finally {
     await box.stop();

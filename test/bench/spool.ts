@@ -40,11 +40,19 @@ export async function benches(): Promise<Bench[]> {
   };
   try {
     const document = randomBytes(documentBytes);
-    const [sink, empty] = [syncingSink(base, document), submitting(await start("empty"), document)];
+    const sink = syncingSink(base, document);
+    const empty = submitting(await start("empty"), document);
     const results: Bench[] = [];
     for (const clients of [1, 8]) {
       const [durable, plain] = await inTurns([empty, sink], clients);
-      results.push(rates(`spool: durable jobs, ${clients} at once`, durable, plain, "a plain write and fsync of the same bytes"));
+      results.push(
+        rates(
+          `spool: durable jobs, ${clients} at once`,
+          durable,
+          plain,
+          "a plain write and fsync of the same bytes",
+        ),
+      );
     }
     await fill(join(base, "empty"), join(base, "full"));
     const opening = systemClock.monotonic();
@@ -58,7 +66,10 @@ export async function benches(): Promise<Bench[]> {
       ratio: opened / 2000,
       note: "bound: ready ≤ 2 s",
     });
-    const [slow, fast] = await inTurns([submitting(full, document), submitting(await start("fresh"), document)], 8);
+    const [slow, fast] = await inTurns(
+      [submitting(full, document), submitting(await start("fresh"), document)],
+      8,
+    );
     results.push(rates(`spool: durable jobs, ${heldJobs} held`, slow, fast, "the same with none held"));
     return results;
   } finally {
@@ -68,8 +79,22 @@ export async function benches(): Promise<Bench[]> {
 }
 
 async function startIntake(directory: string): Promise<{ intake: Intake; stop: () => Promise<void> }> {
-  const limits = { documentBytes: 1e9, personBytes: 1e12, totalBytes: 1e12, personJobs: 1e6, totalJobs: 1e6, keepFreeBytes: 0 };
-  const spool = await Spool.open({ directory, boxKey: randomBytes(32), clock: systemClock, random: systemRandom, limits, log });
+  const limits = {
+    documentBytes: 1e9,
+    personBytes: 1e12,
+    totalBytes: 1e12,
+    personJobs: 1e6,
+    totalJobs: 1e6,
+    keepFreeBytes: 0,
+  };
+  const spool = await Spool.open({
+    directory,
+    boxKey: randomBytes(32),
+    clock: systemClock,
+    random: systemRandom,
+    limits,
+    log,
+  });
   const intake = createIntake({
     spool,
     clock: systemClock,
@@ -128,7 +153,8 @@ async function inTurns(acts: readonly [Act, Act], clients: number): Promise<[num
       if (slice >= 0) took[which].push(systemClock.monotonic() - before);
     }
   }
-  const rate = (times: number[]): number => (perSlice * 1000) / (times.sort((a, b) => a - b)[slices / 2] ?? 1);
+  const rate = (times: number[]): number =>
+    (perSlice * 1000) / (times.sort((a, b) => a - b)[slices / 2] ?? 1);
   return [rate(took[0]), rate(took[1])];
 }
 
@@ -147,7 +173,11 @@ async function fill(from: string, to: string): Promise<void> {
   const bytes = await readFile(join(from, sample));
   await mkdir(to, { mode: 0o700 });
   const writer = async (): Promise<void> => {
-    while (left-- > 0) await writeFile(join(to, `${uuidv7(systemClock.now(), systemRandom) as JobId}.job`), bytes.subarray(0, 2048));
+    while (left-- > 0)
+      await writeFile(
+        join(to, `${uuidv7(systemClock.now(), systemRandom) as JobId}.job`),
+        bytes.subarray(0, 2048),
+      );
   };
   let left = heldJobs;
   await Promise.all(Array.from({ length: 8 }, writer));

@@ -41,8 +41,14 @@ async function commits(): Promise<Figure[]> {
         );
         plain += inFlight * (await during(roundMs, 1, () => append(fd, inFlight)));
       }
-      const note = inFlight === 1 ? "bound: append + fdatasync of the same record" : "bound: 64 appends sharing one fdatasync";
-      results.push({ ...rated(`store commits, ${inFlight} in flight`, ours / rounds, "commits/s", plain / rounds), note });
+      const note =
+        inFlight === 1
+          ? "bound: append + fdatasync of the same record"
+          : "bound: 64 appends sharing one fdatasync";
+      results.push({
+        ...rated(`store commits, ${inFlight} in flight`, ours / rounds, "commits/s", plain / rounds),
+        note,
+      });
     }
     return results;
   } finally {
@@ -69,7 +75,11 @@ async function decisions(): Promise<Figure> {
     decide: (key, read) => {
       const found = read(key);
       const next = Number(found?.value ?? 0) + 1;
-      return { outcome: next, reads: new Map([[key, found?.revision ?? 0]]), writes: new Map([[key, String(next)]]) };
+      return {
+        outcome: next,
+        reads: new Map([[key, found?.revision ?? 0]]),
+        writes: new Map([[key, String(next)]]),
+      };
     },
   });
   let n = 0;
@@ -80,7 +90,12 @@ async function decisions(): Promise<Figure> {
     await Promise.all(wave);
   }
   return {
-    ...rated("commands through the executor, no disk", (n * 1000) / (systemClock.monotonic() - start), "commands/s", decisionsBound),
+    ...rated(
+      "commands through the executor, no disk",
+      (n * 1000) / (systemClock.monotonic() - start),
+      "commands/s",
+      decisionsBound,
+    ),
     note: "one key read, compared and written each; bound: the issue's",
   };
 }
@@ -91,7 +106,8 @@ function memory(): { store: StateStore; projection: Projection } {
   let revision = 0;
   const commit = async ({ compares, writes }: Transaction): Promise<CommitResult> => {
     for (const compare of compares)
-      if ((entries.get(compare.key)?.revision ?? 0) !== compare.revision) return { committed: false, revision, found: [] };
+      if ((entries.get(compare.key)?.revision ?? 0) !== compare.revision)
+        return { committed: false, revision, found: [] };
     revision++;
     for (const { key, value } of writes) if (value !== undefined) entries.set(key, { value, revision });
     return { committed: true, revision };

@@ -3,7 +3,14 @@ import { readFile } from "node:fs/promises";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { money } from "../../daemon/domain/money.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { type BoxProcess, furnish, hallConfig, printJob, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
+import {
+  type BoxProcess,
+  furnish,
+  hallConfig,
+  printJob,
+  removeDirectory,
+  startBoxProcess,
+} from "../e2e/box-process.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { atMost, type Figure } from "./figure.ts";
 import { releaseToFirstByte } from "./people.ts";
@@ -16,7 +23,10 @@ const dayMs = 24 * 60 * 60_000;
 
 export async function benches(): Promise<Figure[]> {
   let firstByteAt = 0;
-  const printer = await startFakePrinter({ pages: 1, firstByte: () => (firstByteAt = systemClock.monotonic()) });
+  const printer = await startFakePrinter({
+    pages: 1,
+    firstByte: () => (firstByteAt = systemClock.monotonic()),
+  });
   const box = await startBoxProcess({ config: hallConfig });
   try {
     await furnish(box, printer.uri);
@@ -56,7 +66,8 @@ export async function benches(): Promise<Figure[]> {
 
 /** Bytes that the box hands to its disk while `act` runs. */
 async function written({ pid }: BoxProcess, act: () => Promise<unknown>): Promise<number> {
-  const read = async (): Promise<number> => Number(/^write_bytes: (\d+)$/m.exec(await readFile(`/proc/${pid}/io`, "utf8"))?.[1]);
+  const read = async (): Promise<number> =>
+    Number(/^write_bytes: (\d+)$/m.exec(await readFile(`/proc/${pid}/io`, "utf8"))?.[1]);
   const before = await read();
   await act();
   return (await read()) - before;

@@ -40,7 +40,11 @@ function decide(command: Add, read: ReadKey): Decision<number[] | "refused"> {
   return { outcome: sums, reads, writes };
 }
 
-export type Bend = (commit: () => Promise<CommitResult>, transaction: Transaction, nth: number) => Promise<CommitResult>;
+export type Bend = (
+  commit: () => Promise<CommitResult>,
+  transaction: Transaction,
+  nth: number,
+) => Promise<CommitResult>;
 
 /** The store, with its commits counted and its answers bent. */
 function bent(store: StateStore, bend: Bend): StateStore & { commits: Transaction[] } {
@@ -87,7 +91,13 @@ export function addingStore(): CounterExecutor {
       return store;
     },
     executorOn: (on, projection = store.projection, more = {}) =>
-      createExecutor<Add, number[] | "refused", number>({ store: on, projection, decide, stamp: (order) => order, ...more }),
+      createExecutor<Add, number[] | "refused", number>({
+        store: on,
+        projection,
+        decide,
+        stamp: (order) => order,
+        ...more,
+      }),
     bent: (bend = (commit) => commit()) => bent(store, bend),
     value: async (key) => Number((await store.get(key))?.value ?? 0),
   };

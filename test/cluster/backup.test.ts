@@ -36,7 +36,8 @@ describe("a backup", () => {
     assert.equal(lines.length, 1502);
     const store = await fresh();
     assert.deepEqual(await load(store, lines), { keys: 1500, revision: 3 });
-    const contents = async (of: EmbeddedStore) => (await of.range("")).items.map(({ key, value }) => `${key}=${value}`);
+    const contents = async (of: EmbeddedStore) =>
+      (await of.range("")).items.map(({ key, value }) => `${key}=${value}`);
     assert.deepEqual(await contents(store), await contents(source));
     assert.deepEqual((await collect(dump(store))).slice(1, -1), lines.slice(1, -1));
     await store.close();

@@ -1,14 +1,25 @@
 // Tests a damaged data file, which is reported and never served: flipped bytes, cuts, swaps, old copies. Random places, and the worst ones
 // on purpose.
 import assert from "node:assert/strict";
-import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import fc from "fast-check";
 import { StoreDamaged, openEmbeddedStore, type StateStore } from "../../cluster/index.ts";
 
-const value = (key: number, round: number): string => JSON.stringify({ key, round, text: "x".repeat((key * 37) % 700) });
+const value = (key: number, round: number): string =>
+  JSON.stringify({ key, round, text: "x".repeat((key * 37) % 700) });
 
 /** Several rounds of writes and deletes: the file holds old pages, a free list, overflow pages and history. */
 async function fill(store: StateStore, keys: number): Promise<void> {
@@ -22,7 +33,10 @@ async function fill(store: StateStore, keys: number): Promise<void> {
     }
   }
   await store.commit({ compares: [], writes: [{ key: "/q/large", value: "L".repeat(30_000) }] });
-  await store.commit({ compares: [], writes: Array.from({ length: 100 }, (_, i) => ({ key: `/q/user/${i * 2}`, value: undefined })) });
+  await store.commit({
+    compares: [],
+    writes: Array.from({ length: 100 }, (_, i) => ({ key: `/q/user/${i * 2}`, value: undefined })),
+  });
 }
 
 describe("a damaged data file", () => {
@@ -40,11 +54,15 @@ describe("a damaged data file", () => {
   after(() => rmSync(root, { recursive: true }));
 
   /** Opens a copy that `harm` has changed. Answers whether it was named damaged; otherwise every key must be right and writable. */
-  async function survives(name: string, harm: (file: string, directory: string) => void): Promise<"damaged" | "right"> {
+  async function survives(
+    name: string,
+    harm: (file: string, directory: string) => void,
+  ): Promise<"damaged" | "right"> {
     const directory = join(root, name);
     const made = await openEmbeddedStore({ directory }); // makes the directory
     await made.close();
-    for (const file of ["store.lmdb", "store.witness"]) copyFileSync(join(sound, file), join(directory, file));
+    for (const file of ["store.lmdb", "store.witness"])
+      copyFileSync(join(sound, file), join(directory, file));
     harm(join(directory, "store.lmdb"), directory);
     try {
       const store = await openEmbeddedStore({ directory, keepRevisions: 20 });
@@ -54,9 +72,17 @@ describe("a damaged data file", () => {
         for (let i = 0; i < 600; i += 100)
           await store.commit({
             compares: [],
-            writes: Array.from({ length: 100 }, (_, j) => ({ key: `/q/user/${i + j}`, value: value(i + j, 9) })),
+            writes: Array.from({ length: 100 }, (_, j) => ({
+              key: `/q/user/${i + j}`,
+              value: value(i + j, 9),
+            })),
           });
-        for (let i = 0; i < 600; i++) assert.equal((await store.get(`/q/user/${i}`))?.value, value(i, 9), "keys can be found and written");
+        for (let i = 0; i < 600; i++)
+          assert.equal(
+            (await store.get(`/q/user/${i}`))?.value,
+            value(i, 9),
+            "keys can be found and written",
+          );
         return "right";
       } finally {
         await store.close();
@@ -84,7 +110,10 @@ describe("a damaged data file", () => {
     const runs = 16;
     let named = 0;
     const places = fc.array(
-      fc.record({ place: fc.double({ min: 0, max: 1, noNaN: true, maxExcluded: true }), mask: fc.integer({ min: 1, max: 255 }) }),
+      fc.record({
+        place: fc.double({ min: 0, max: 1, noNaN: true, maxExcluded: true }),
+        mask: fc.integer({ min: 1, max: 255 }),
+      }),
       { minLength: 16, maxLength: 16 },
     );
     await fc.assert(
@@ -101,12 +130,19 @@ describe("a damaged data file", () => {
       }),
       { numRuns: runs },
     );
-    assert.ok(named > runs / 2, `only ${named} of ${runs} were named: the file is mostly live pages, so more must be`);
+    assert.ok(
+      named > runs / 2,
+      `only ${named} of ${runs} were named: the file is mostly live pages, so more must be`,
+    );
   });
 
-  test("each byte of the two head pages that LMDB reads is named or harmless", { timeout: 60_000 }, async () => {
+  test("each byte of the two head pages that LMDB reads is named or harmless", {
+    timeout: 60_000,
+  }, async () => {
     for (let place = 0; place < 168; place += 11) {
-      await survives(`head-${place}`, (file) => flip(file, [place, 4096 + place + 1], () => 1 << (place % 8)));
+      await survives(`head-${place}`, (file) =>
+        flip(file, [place, 4096 + place + 1], () => 1 << (place % 8)),
+      );
     }
   });
 
@@ -126,12 +162,17 @@ describe("a damaged data file", () => {
     const store = await openEmbeddedStore({ directory: older });
     await store.commit({ compares: [], writes: [{ key: "/q/user/1", value: "old" }] });
     await store.close();
-    assert.equal(await survives("restored-by-hand", (file) => copyFileSync(join(older, "store.lmdb"), file)), "damaged");
+    assert.equal(
+      await survives("restored-by-hand", (file) => copyFileSync(join(older, "store.lmdb"), file)),
+      "damaged",
+    );
   });
 
   test("cut off anywhere, it is named or whole", async () => {
     for (const part of [0, 0.01, 0.3, 0.7, 0.99]) {
-      const result = await survives(`cut-${part}`, (file) => truncateSync(file, Math.floor(statSync(file).size * part)));
+      const result = await survives(`cut-${part}`, (file) =>
+        truncateSync(file, Math.floor(statSync(file).size * part)),
+      );
       if (part < 0.9) assert.equal(result, "damaged", `cut to ${part}`);
     }
   });
@@ -166,7 +207,11 @@ describe("a damaged data file", () => {
       openEmbeddedStore({ directory }),
       (error: unknown) => error instanceof StoreDamaged && /quarantine-1/.test(error.message),
     );
-    assert.deepEqual(readdirSync(join(directory, "quarantine-1")).sort(), ["store.lmdb", "store.witness", "why.txt"]);
+    assert.deepEqual(readdirSync(join(directory, "quarantine-1")).sort(), [
+      "store.lmdb",
+      "store.witness",
+      "why.txt",
+    ]);
     assert.equal(existsSync(file), false);
     await assert.rejects(openEmbeddedStore({ directory }), StoreDamaged);
     const fresh = await openEmbeddedStore({ directory, restoring: true });

@@ -19,7 +19,9 @@ describe("doubt", () => {
   });
 
   test("not applied: asked again under the same compares, applied once", async () => {
-    const on = world.bent((commit, _, nth) => (nth === 1 ? Promise.reject(new AmbiguousOutcome("the line dropped")) : commit()));
+    const on = world.bent((commit, _, nth) =>
+      nth === 1 ? Promise.reject(new AmbiguousOutcome("the line dropped")) : commit(),
+    );
     assert.deepEqual(await world.executorOn(on).propose(add("a", 5)), [5]);
     assert.equal(await world.value("a"), 5);
     assert.deepEqual(on.commits[1]?.compares, on.commits[0]?.compares);
@@ -36,7 +38,9 @@ describe("doubt", () => {
   });
 
   test("that does not end is handed on, and the next command goes through", async () => {
-    const on = world.bent((commit, _, nth) => (nth <= 3 ? Promise.reject(new AmbiguousOutcome("the line dropped")) : commit()));
+    const on = world.bent((commit, _, nth) =>
+      nth <= 3 ? Promise.reject(new AmbiguousOutcome("the line dropped")) : commit(),
+    );
     const executor = world.executorOn(on);
     await assert.rejects(executor.propose(add("a", 5)), AmbiguousOutcome);
     assert.deepEqual(await executor.propose(add("a", 1)), [1]);
@@ -64,15 +68,21 @@ describe("doubt", () => {
       if (nth < 100) throw new StoreUnavailable("nobody leads");
       return commit();
     });
-    await assert.rejects(world.executorOn(on, undefined, { pause: async () => undefined }).propose(add("a", 5)), AmbiguousOutcome);
+    await assert.rejects(
+      world.executorOn(on, undefined, { pause: async () => undefined }).propose(add("a", 5)),
+      AmbiguousOutcome,
+    );
     assert.equal(await world.value("a"), 0);
   });
 
   test("a store that is away refuses the whole batch, nothing is applied, and the next one goes through", async () => {
-    const on = world.bent((commit, _, nth) => (nth === 1 ? Promise.reject(new StoreUnavailable("away")) : commit()));
+    const on = world.bent((commit, _, nth) =>
+      nth === 1 ? Promise.reject(new StoreUnavailable("away")) : commit(),
+    );
     const executor = world.executorOn(on);
     const answers = await Promise.allSettled([executor.propose(add("a")), executor.propose(add("b"))]);
-    for (const answer of answers) assert.ok(answer.status === "rejected" && answer.reason instanceof StoreUnavailable);
+    for (const answer of answers)
+      assert.ok(answer.status === "rejected" && answer.reason instanceof StoreUnavailable);
     assert.deepEqual(await executor.propose(add("a")), [1]);
   });
 });

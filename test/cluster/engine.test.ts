@@ -40,12 +40,18 @@ async function startWriter(
 }
 
 describe("killed with −9 while it writes", () => {
-  test("every acknowledged commit is there after reopening, whole, and the lock is free", { timeout: 60_000 }, async () => {
+  test("every acknowledged commit is there after reopening, whole, and the lock is free", {
+    timeout: 60_000,
+  }, async () => {
     const directory = join(root, "killed");
     for (const lines of [1, 40, 300, 7]) {
       const writer = await startWriter(directory);
       await writer.heard(lines);
-      await assert.rejects(openEmbeddedStore({ directory }), StoreInUse, "it holds the directory while it lives");
+      await assert.rejects(
+        openEmbeddedStore({ directory }),
+        StoreInUse,
+        "it holds the directory while it lives",
+      );
       await writer.kill();
       const store = await openEmbeddedStore({ directory });
       for (const line of writer.acknowledged) {
@@ -53,10 +59,13 @@ describe("killed with −9 while it writes", () => {
         assert.equal((await store.get(key))?.revision, Number(revision), `${key} was acknowledged`);
       }
       // Both halves of each transaction, or none: the last key of each client names one that is there.
-      for (const { value, revision } of (await store.range("last/")).items) assert.equal((await store.get(value))?.revision, revision);
+      for (const { value, revision } of (await store.range("last/")).items)
+        assert.equal((await store.get(value))?.revision, revision);
       await store.commit({
         compares: [],
-        writes: (await store.range("client")).items.slice(0, 500).map(({ key }) => ({ key, value: undefined })),
+        writes: (await store.range("client")).items
+          .slice(0, 500)
+          .map(({ key }) => ({ key, value: undefined })),
       });
       for (;;) {
         const { items } = await store.range("client", { limit: 500 });
@@ -70,7 +79,9 @@ describe("killed with −9 while it writes", () => {
 
 const strace = spawnSync("strace", ["-V"]).status === 0;
 
-describe("a disk that fails", { skip: strace ? false : "needs strace to make calls fail: apt-get install strace" }, () => {
+describe("a disk that fails", {
+  skip: strace ? false : "needs strace to make calls fail: apt-get install strace",
+}, () => {
   for (const call of ["fdatasync", "pwrite64", "writev"]) {
     test(`under ${call}: told, nothing more is accepted, and what was acknowledged is there after a restart`, {
       timeout: 60_000,
@@ -78,7 +89,16 @@ describe("a disk that fails", { skip: strace ? false : "needs strace to make cal
       for (const nth of [4, 11]) {
         const directory = join(root, `${call}-${nth}`);
         await openEmbeddedStore({ directory }).then((store) => store.close());
-        const inject = ["-f", "-qq", "-o", "/dev/null", "-e", `trace=${call}`, "-e", `inject=${call}:error=EIO:when=${nth}+`];
+        const inject = [
+          "-f",
+          "-qq",
+          "-o",
+          "/dev/null",
+          "-e",
+          `trace=${call}`,
+          "-e",
+          `inject=${call}:error=EIO:when=${nth}+`,
+        ];
         const { stdout } = spawnSync("strace", [...inject, process.execPath, writerScript, directory], {
           encoding: "utf8",
           timeout: 40_000,
@@ -136,8 +156,12 @@ describe("one opener", () => {
   });
 });
 
-describe("a full disk", { skip: process.getuid?.() === 0 ? false : "needs root to mount a small disk" }, () => {
-  test("refuses as Unavailable, applies nothing, acknowledges nothing, and goes on when there is room", { timeout: 60_000 }, async () => {
+describe("a full disk", {
+  skip: process.getuid?.() === 0 ? false : "needs root to mount a small disk",
+}, () => {
+  test("refuses as Unavailable, applies nothing, acknowledges nothing, and goes on when there is room", {
+    timeout: 60_000,
+  }, async () => {
     const mount = join(root, "small");
     mkdirSync(mount);
     execFileSync("mount", ["-t", "tmpfs", "-o", "size=3m", "tmpfs", mount]);
@@ -149,7 +173,13 @@ describe("a full disk", { skip: process.getuid?.() === 0 ? false : "needs root t
       let acknowledged = 0;
       const full = async (): Promise<void> => {
         for (;;) {
-          await write(store, ...Array.from({ length: 10 }, (_, i) => ({ key: `k${acknowledged}/${i}`, value: "x".repeat(2000) })));
+          await write(
+            store,
+            ...Array.from({ length: 10 }, (_, i) => ({
+              key: `k${acknowledged}/${i}`,
+              value: "x".repeat(2000),
+            })),
+          );
           acknowledged++;
         }
       };
@@ -158,7 +188,11 @@ describe("a full disk", { skip: process.getuid?.() === 0 ? false : "needs root t
       // Another program takes the remaining room.
       const rest = join(mount, "rest");
       assert.throws(() => writeFileSync(rest, Buffer.alloc(3_000_000)), { code: "ENOSPC" });
-      await assert.rejects(write(store, { key: "more", value: "x".repeat(60_000) }), StoreUnavailable, "and again");
+      await assert.rejects(
+        write(store, { key: "more", value: "x".repeat(60_000) }),
+        StoreUnavailable,
+        "and again",
+      );
       assert.equal((await store.status()).revision, acknowledged);
       assert.equal((await store.range("k")).items.length, acknowledged * 10);
       assert.equal(await store.get("more"), undefined);
@@ -180,7 +214,10 @@ describe("history", () => {
   test("is bounded: old revisions are forgotten as new ones come, and the file stops growing", async () => {
     const directory = join(root, "bounded");
     const store = await openEmbeddedStore({ directory, keepRevisions: 50 });
-    const round = () => Promise.all(Array.from({ length: 300 }, (_, i) => write(store, { key: `k${i % 20}`, value: "x".repeat(500) })));
+    const round = () =>
+      Promise.all(
+        Array.from({ length: 300 }, (_, i) => write(store, { key: `k${i % 20}`, value: "x".repeat(500) })),
+      );
     for (let i = 0; i < 10; i++) await round();
     const { revision, compacted, bytes } = await store.status();
     assert.equal(revision, 3000);
@@ -205,7 +242,10 @@ describe("the page walk", () => {
         key: `k${(i * 7919 + round * 31) % 1500}`,
         value: (i + round) % 3 === 0 ? undefined : "x".repeat((i * round * 13) % 9000),
       }));
-      await store.commit({ compares: [], writes: [...new Map(writes.map((one) => [one.key, one])).values()] });
+      await store.commit({
+        compares: [],
+        writes: [...new Map(writes.map((one) => [one.key, one])).values()],
+      });
       const seen: string[] = [];
       walkPages(join(directory, "store.lmdb"), (name) => {
         if (name[0] === 0x6b) seen.push(name.toString("utf8", 1));
@@ -225,11 +265,20 @@ describe("the projection", () => {
     const store = await openEmbeddedStore({ directory: join(root, "projection") });
     const before = store.commit({
       compares: [],
-      writes: Array.from({ length: 512 }, (_, i) => ({ key: `k/${String(i).padStart(4, "0")}`, value: `${i}` })),
+      writes: Array.from({ length: 512 }, (_, i) => ({
+        key: `k/${String(i).padStart(4, "0")}`,
+        value: `${i}`,
+      })),
     });
     assert.equal(store.projection.get("k/0000"), undefined, "nothing is seen before it is durable");
     await before;
-    await write(store, ...Array.from({ length: 300 }, (_, i) => ({ key: `k/${String(512 + i).padStart(4, "0")}`, value: `${512 + i}` })));
+    await write(
+      store,
+      ...Array.from({ length: 300 }, (_, i) => ({
+        key: `k/${String(512 + i).padStart(4, "0")}`,
+        value: `${512 + i}`,
+      })),
+    );
     assert.equal(store.projection.revision, 2);
     assert.deepEqual(
       [...store.projection.scan("k/")].map(({ value }) => Number(value)),

@@ -21,9 +21,13 @@ import { until } from "./until.ts";
 const skip = needs("etcd");
 const quiet = { info: () => undefined, warn: () => undefined, error: () => undefined };
 
-const pidOf = async (directory: string): Promise<number> => Number(await readFile(join(directory, "etcd.pid"), "utf8"));
+const pidOf = async (directory: string): Promise<number> =>
+  Number(await readFile(join(directory, "etcd.pid"), "utf8"));
 
-test("killed, it is started again on the same data; its directory is closed to others", { skip, timeout: 60_000 }, async (t) => {
+test("killed, it is started again on the same data; its directory is closed to others", {
+  skip,
+  timeout: 60_000,
+}, async (t) => {
   const etcd = await startEtcd();
   t.after(() => etcd.stop());
   const store = await etcd.open();
@@ -44,7 +48,13 @@ test("one that outlived its daemon is ended before another starts", { skip, time
   const orphan = await pidOf(etcd.member.directory);
   // A second daemon on the same directory, as after a kill of the first.
   await assertEnds(orphan, async () => {
-    const second = runEtcd({ binary: `/proc/${orphan}/exe`, member: etcd.member, kill: killed, clock, log: quiet });
+    const second = runEtcd({
+      binary: `/proc/${orphan}/exe`,
+      member: etcd.member,
+      kill: killed,
+      clock,
+      log: quiet,
+    });
     t.after(() => second.stop());
   });
 });
@@ -124,18 +134,39 @@ test("its last words are told by what they mean", () => {
   const lines = (...said: string[]) => said.flatMap((line) => read(line) ?? []);
   const why = (...said: string[]) => endOf(lines(...said), "exit 1").why;
   assert.equal(why('{"level":"warn","msg":"slow fdatasync","took":"1.2s"}'), "other");
-  assert.equal(why('{"level":"fatal","msg":"failed to save Raft hard state","error":"input/output error"}'), "disk");
-  assert.equal(why('{"level":"warn","msg":"server error","error":"the member has been permanently removed from the cluster"}'), "removed");
-  assert.equal(why('{"level":"warn","msg":"failed to dial: the member has been permanently removed from the cluster"}'), "other");
+  assert.equal(
+    why('{"level":"fatal","msg":"failed to save Raft hard state","error":"input/output error"}'),
+    "disk",
+  );
+  assert.equal(
+    why(
+      '{"level":"warn","msg":"server error","error":"the member has been permanently removed from the cluster"}',
+    ),
+    "removed",
+  );
+  assert.equal(
+    why('{"level":"warn","msg":"failed to dial: the member has been permanently removed from the cluster"}'),
+    "other",
+  );
   assert.deepEqual(endOf([], "exit SIGKILL"), { why: "other", said: "exit SIGKILL" });
-  assert.equal(endOf(lines("panic: one", "", "goroutine 1 [running]:", "\tmain.go:1"), "").said, "panic: one");
-  assert.deepEqual(lines('{"level":"info","msg":"ready"}', '{"level":"warn","msg":"simple token is not cryptographically signed"}'), []);
+  assert.equal(
+    endOf(lines("panic: one", "", "goroutine 1 [running]:", "\tmain.go:1"), "").said,
+    "panic: one",
+  );
+  assert.deepEqual(
+    lines(
+      '{"level":"info","msg":"ready"}',
+      '{"level":"warn","msg":"simple token is not cryptographically signed"}',
+    ),
+    [],
+  );
 });
 
 test("a program that is none, too old or too new is refused with a sentence", async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-etcd-"));
   t.after(() => rm(directory, { recursive: true }));
-  const [old, tooNew] = [join(directory, "old"), join(directory, "new")];
+  const old = join(directory, "old");
+  const tooNew = join(directory, "new");
   for (const [file, version] of [
     [old, "3.4.23"],
     [tooNew, "3.7.1"],
@@ -144,7 +175,15 @@ test("a program that is none, too old or too new is refused with a sentence", as
     await chmod(file, 0o755);
   }
   const peer = { listen: "http://127.0.0.1:1", advertised: "http://127.0.0.1:1" };
-  const member = { name: "a", directory, client: "http://127.0.0.1:2", peer, members: {}, joins: false, token: "t" };
+  const member = {
+    name: "a",
+    directory,
+    client: "http://127.0.0.1:2",
+    peer,
+    members: {},
+    joins: false,
+    token: "t",
+  };
   for (const [binary, says] of [
     [old, /is etcd 3\.4\.23; Quoin needs 3\.5\.14 or later, below 3\.7\.0/],
     [tooNew, /is etcd 3\.7\.1; Quoin needs 3\.5\.14 or later, below 3\.7\.0/],
@@ -157,14 +196,35 @@ test("a program that is none, too old or too new is refused with a sentence", as
 });
 
 test("versions are compared by their numbers: from the first that knows every flag to the last that was tried", () => {
-  const versions = ["0", "2.9.99", "3.4.23", "3.5.9", "3.5.13", "3.5.14", "3.5.16", "3.6.0", "3.6.17", "3.7.0", "4.0.0"];
+  const versions = [
+    "0",
+    "2.9.99",
+    "3.4.23",
+    "3.5.9",
+    "3.5.13",
+    "3.5.14",
+    "3.5.16",
+    "3.6.0",
+    "3.6.17",
+    "3.7.0",
+    "4.0.0",
+  ];
   assert.deepEqual(versions.filter(isSupported), ["3.5.14", "3.5.16", "3.6.0", "3.6.17"]);
 });
 
 test("each version is started with the flags that it knows", () => {
   const peer = { listen: "http://127.0.0.1:1", advertised: "http://127.0.0.1:1" };
-  const member = { name: "a", directory: "/d", client: "http://127.0.0.1:2", peer, members: {}, joins: false, token: "t" };
-  const [older, newer] = [flags(member, "3.5.16"), flags(member, "3.6.0")];
+  const member = {
+    name: "a",
+    directory: "/d",
+    client: "http://127.0.0.1:2",
+    peer,
+    members: {},
+    joins: false,
+    token: "t",
+  };
+  const older = flags(member, "3.5.16");
+  const newer = flags(member, "3.6.0");
   assert.deepEqual(
     older.filter((flag) => !newer.includes(flag)),
     [
@@ -175,7 +235,11 @@ test("each version is started with the flags that it knows", () => {
   );
   assert.deepEqual(
     newer.filter((flag) => !older.includes(flag)),
-    ["--snapshot-catchup-entries=500", "--feature-gates=InitialCorruptCheck=true", "--peer-skip-client-san-verification=true"],
+    [
+      "--snapshot-catchup-entries=500",
+      "--feature-gates=InitialCorruptCheck=true",
+      "--peer-skip-client-san-verification=true",
+    ],
   );
 });
 

@@ -55,7 +55,10 @@ test(
     const store = await etcd.open();
     await write(store, put("/q/a", "1"));
     const { engine, revision, keys, compacted, bytes } = await store.status();
-    assert.deepEqual({ engine, revision, keys, compacted }, { engine: "etcd", revision: 1, keys: 1, compacted: 0 });
+    assert.deepEqual(
+      { engine, revision, keys, compacted },
+      { engine: "etcd", revision: 1, keys: 1, compacted: 0 },
+    );
     assert.ok(bytes > 0);
     await store.close();
   }),
@@ -69,7 +72,8 @@ test(
     const seen: number[] = [];
     const follow = async (from: number, upTo: number): Promise<void> => {
       const stop = new AbortController();
-      for await (const { revision } of store.watch("", from, stop.signal)) if (seen.push(revision) === upTo) stop.abort();
+      for await (const { revision } of store.watch("", from, stop.signal))
+        if (seen.push(revision) === upTo) stop.abort();
     };
     const first = assert.rejects(follow(1, 60), StoreUnavailable);
     for (let i = 1; i <= 20; i++) await write(store, put("a", `${i}`));
@@ -110,8 +114,12 @@ test(
   { skip },
   withEtcd(async (etcd) => {
     const store = await etcd.open();
-    for (let part = 0; part < 5; part++) await write(store, ...Array.from({ length: 500 }, (_, i) => put(`k${part}-${i}`, "first")));
-    const [ranged] = await Promise.all([store.range("k"), write(store, put("k0-0", "second"), put("k4-499", undefined))]);
+    for (let part = 0; part < 5; part++)
+      await write(store, ...Array.from({ length: 500 }, (_, i) => put(`k${part}-${i}`, "first")));
+    const [ranged] = await Promise.all([
+      store.range("k"),
+      write(store, put("k0-0", "second"), put("k4-499", undefined)),
+    ]);
     assert.equal(ranged.items.length, ranged.revision === 5 ? 2500 : 2499);
     assert.equal((await store.range("k", { at: 5 })).items.length, 2500);
     await store.close();
@@ -123,22 +131,41 @@ test("nobody at the address: told as surely not written", async () => {
   await assert.rejects(openEtcdStore({ address, clock, timeoutMs: 2_000 }), StoreUnavailable);
 });
 
-test("what answers but is no etcd is told, and never takes longer than the limit", { timeout: 10_000 }, async () => {
-  const server = createServer((socket) => void socket.on("error", () => undefined).write("SSH-2.0-nonsense\r\n")).listen(0, "127.0.0.1");
+test("what answers but is no etcd is told, and never takes longer than the limit", {
+  timeout: 10_000,
+}, async () => {
+  const server = createServer(
+    (socket) => void socket.on("error", () => undefined).write("SSH-2.0-nonsense\r\n"),
+  ).listen(0, "127.0.0.1");
   await once(server, "listening");
   const { port } = server.address() as { port: number };
-  await assert.rejects(openEtcdStore({ address: `127.0.0.1:${port}`, clock, timeoutMs: 1_000 }), StoreUnavailable);
+  await assert.rejects(
+    openEtcdStore({ address: `127.0.0.1:${port}`, clock, timeoutMs: 1_000 }),
+    StoreUnavailable,
+  );
   server.close();
 });
 
-test("what was sent to a leader that is gone is given up as soon as that is known, in doubt", { timeout: 10_000 }, async () => {
+test("what was sent to a leader that is gone is given up as soon as that is known, in doubt", {
+  timeout: 10_000,
+}, async () => {
   const server = createServer((socket) => void socket.on("error", () => undefined)).listen(0, "127.0.0.1");
   await once(server, "listening");
   const { port } = server.address() as { port: number };
-  const [first, second] = [new AbortController(), new AbortController()];
+  const first = new AbortController();
+  const second = new AbortController();
   let reign = first.signal;
-  const client = new EtcdClient({ address: `127.0.0.1:${port}`, clock, timeoutMs: 60_000, reign: () => reign });
-  const put = { compare: [], success: [{ request_put: { key: Buffer.from("a"), value: Buffer.from("1") } }], failure: [] };
+  const client = new EtcdClient({
+    address: `127.0.0.1:${port}`,
+    clock,
+    timeoutMs: 60_000,
+    reign: () => reign,
+  });
+  const put = {
+    compare: [],
+    success: [{ request_put: { key: Buffer.from("a"), value: Buffer.from("1") } }],
+    failure: [],
+  };
   const sent = client.transact(put);
   reign = second.signal;
   const later = client.transact(put);

@@ -2,7 +2,13 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import fc from "fast-check";
-import { createExecutor, mostWaitingCommands, type Projection, storeLimits, StoreUnavailable } from "../../cluster/index.ts";
+import {
+  createExecutor,
+  mostWaitingCommands,
+  type Projection,
+  storeLimits,
+  StoreUnavailable,
+} from "../../cluster/index.ts";
 import { type Add, add, addingStore } from "./adding.ts";
 
 const world = addingStore();
@@ -58,9 +64,10 @@ describe("a batch", () => {
     });
     const executor = world.executorOn(on);
     let answered = 0;
-    const all = [executor.propose(add("a")), executor.propose({ keys: ["poor"], amount: -1, floor: true })].map((answer) =>
-      answer.then(() => answered++),
-    );
+    const all = [
+      executor.propose(add("a")),
+      executor.propose({ keys: ["poor"], amount: -1, floor: true }),
+    ].map((answer) => answer.then(() => answered++));
     await world.store.get("a");
     await new Promise(setImmediate);
     assert.equal(answered, 0);
@@ -91,7 +98,8 @@ describe("a batch", () => {
   test("tells its listener what was written before any answer leaves", async () => {
     const told: [number, string[]][] = [];
     const executor = world.executorOn(world.bent(), world.store.projection, {
-      committed: (revision: number, writes: ReadonlyMap<string, string>) => told.push([revision, [...writes.keys()]]),
+      committed: (revision: number, writes: ReadonlyMap<string, string>) =>
+        told.push([revision, [...writes.keys()]]),
     });
     await executor.propose(add("a")).then(() => assert.equal(told.length, 1));
     await executor.propose({ keys: ["poor"], amount: -1, floor: true });
@@ -101,7 +109,10 @@ describe("a batch", () => {
   test("is split between commands where it would outgrow a transaction; a command too large alone fails alone", async () => {
     const on = world.bent();
     const executor = world.executorOn(on);
-    const wide = (from: number, count: number): Add => ({ keys: Array.from({ length: count }, (_, i) => `k${from + i}`), amount: 1 });
+    const wide = (from: number, count: number): Add => ({
+      keys: Array.from({ length: count }, (_, i) => `k${from + i}`),
+      amount: 1,
+    });
     const answers = await Promise.allSettled([
       executor.propose(wide(0, 300)),
       executor.propose(wide(200, 300)),
@@ -127,7 +138,10 @@ describe("someone else writes", () => {
       return commit();
     });
     const executor = world.executorOn(on);
-    const answers = await Promise.all([executor.propose({ keys: ["a"], amount: -50, floor: true }), executor.propose(add("b"))]);
+    const answers = await Promise.all([
+      executor.propose({ keys: ["a"], amount: -50, floor: true }),
+      executor.propose(add("b")),
+    ]);
     assert.deepEqual(answers, [[50], [1]], "refused at first, but not told so");
     assert.equal(on.commits.length, 2);
   });
@@ -143,7 +157,11 @@ describe("someone else writes", () => {
   });
 
   test("through another executor: nothing is lost between them", async () => {
-    const executors = [world.executorOn(world.bent()), world.executorOn(world.bent()), world.executorOn(world.bent())];
+    const executors = [
+      world.executorOn(world.bent()),
+      world.executorOn(world.bent()),
+      world.executorOn(world.bent()),
+    ];
     let failed = 0;
     await Promise.all(
       Array.from({ length: 90 }, async (_, i) => {
@@ -182,9 +200,15 @@ test("a command that would write more than a value may hold fails alone", async 
     store: projection,
     projection: (projection as unknown as { projection: Projection }).projection,
     stamp: () => undefined,
-    decide: (length) => ({ outcome: "done", reads: new Map(), writes: new Map([[`of-${length}`, "x".repeat(length)]]) }),
+    decide: (length) => ({
+      outcome: "done",
+      reads: new Map(),
+      writes: new Map([[`of-${length}`, "x".repeat(length)]]),
+    }),
   });
-  const answers = await Promise.allSettled([1, storeLimits.valueLength + 1, 2].map((length) => executor.propose(length)));
+  const answers = await Promise.allSettled(
+    [1, storeLimits.valueLength + 1, 2].map((length) => executor.propose(length)),
+  );
   assert.deepEqual(
     answers.map(({ status }) => status),
     ["fulfilled", "rejected", "fulfilled"],
@@ -242,7 +266,8 @@ test("any commands, however they arrive, end as if done one after the other", as
           const next = one.keys.map((name) => (sums.get(name) ?? 0) + one.amount);
           const answer = answers[i];
           if (one.fail) assert.equal(answer?.status, "rejected");
-          else if (one.floor && next.some((sum) => sum < 0)) assert.deepEqual(answer, { status: "fulfilled", value: "refused" });
+          else if (one.floor && next.some((sum) => sum < 0))
+            assert.deepEqual(answer, { status: "fulfilled", value: "refused" });
           else {
             assert.deepEqual(answer, { status: "fulfilled", value: next });
             for (const [j, name] of one.keys.entries()) sums.set(name, next[j] ?? 0);

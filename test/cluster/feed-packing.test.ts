@@ -57,14 +57,25 @@ test("a feed that breaks off is not taken for one that ended", async () => {
 test("a box that does not ask for it hears plain lines", async () => {
   const directory = mkdtempSync(join(tmpdir(), "quoin-packing-"));
   const store = await openEmbeddedStore({ directory });
-  await store.commit({ compares: [], writes: [{ key: "/q/meta", value: JSON.stringify({ incarnation: "i-1" }) }] });
+  await store.commit({
+    compares: [],
+    writes: [{ key: "/q/meta", value: JSON.stringify({ incarnation: "i-1" }) }],
+  });
   await using nodes = await startNodes("voter", "observer");
-  const relay = new Relay({ store, shows: () => true, isVoter: () => false, executor: () => "voter", clock: systemClock });
+  const relay = new Relay({
+    store,
+    shows: () => true,
+    isVoter: () => false,
+    executor: () => "voter",
+    clock: systemClock,
+  });
   relay.serve(nodes.peers("voter"));
   const first = async (query: Record<string, string>): Promise<string> => {
     for (;;) {
       try {
-        const { body } = await nodes.peers("observer").call("voter", "feed", { query: { incarnation: "i-1", after: "1", ...query } });
+        const { body } = await nodes
+          .peers("observer")
+          .call("voter", "feed", { query: { incarnation: "i-1", after: "1", ...query } });
         for await (const part of body) return part.toString();
       } catch {
         await systemClock.sleep(20); // it has not read the store's head yet

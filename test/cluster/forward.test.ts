@@ -11,7 +11,11 @@ async function askedWhere(failure: Error): Promise<readonly (readonly [string, u
   const call = async (node: string, _path: string, { body }: PeerRequest = {}) => {
     heard.push([node, body]);
     if (node === "first") throw failure;
-    return { headers: {}, body: (async function* () {})(), json: async <T>() => ({ outcome: "done", revision: 1 }) as T };
+    return {
+      headers: {},
+      body: (async function* () {})(),
+      json: async <T>() => ({ outcome: "done", revision: 1 }) as T,
+    };
   };
   const propose = forwarding<string, string>({
     node: "here",

@@ -46,7 +46,9 @@ async function fill(store: StateStore, key: string, life: number): Promise<Writt
   return told;
 }
 
-test("of a full store nothing is told as not written that stands in it, and nothing as written that does not", { skip }, async (t) => {
+test("of a full store nothing is told as not written that stands in it, and nothing as written that does not", {
+  skip,
+}, async (t) => {
   const etcd = await startEtcd({ storeBytes });
   t.after(() => etcd.stop());
   const store = await etcd.open();
@@ -57,7 +59,9 @@ test("of a full store nothing is told as not written that stands in it, and noth
   for (let life = 0; life < (isSweep ? 5 : 2); life++) {
     const told = await Promise.all(keys.map((key) => fill(store, key, life)));
     for (const [i, key] of keys.entries()) {
-      const there = new Set((await store.range(`${key}/${life}.`)).items.map((item) => item.key.slice(key.length + 1)));
+      const there = new Set(
+        (await store.range(`${key}/${life}.`)).items.map((item) => item.key.slice(key.length + 1)),
+      );
       const { committed, refused: not, unknown } = told[i] as WrittenKeys;
       assert.deepEqual(
         not.filter((one) => there.has(one)),

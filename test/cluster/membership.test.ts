@@ -17,7 +17,8 @@ import { isSweep } from "../runner/sweeps.ts";
 
 const skip = needs("etcd");
 
-const declined = (why: RequestDeclined["why"]) => (error: unknown) => error instanceof RequestDeclined && error.why === why;
+const declined = (why: RequestDeclined["why"]) => (error: unknown) =>
+  error instanceof RequestDeclined && error.why === why;
 
 /** Each voter more takes five seconds, for which etcd wants to see the others connected. */
 const voters = Array.from({ length: isSweep ? 5 : 3 }, (_, i) => `box-${i}`);
@@ -49,7 +50,9 @@ describe(`one box becomes ${voters.length}`, { skip }, () => {
     return etcd;
   }
 
-  test("while a writer commits: nothing it was told is lost, nothing is there twice", { timeout: 120_000 }, async () => {
+  test("while a writer commits: nothing it was told is lost, nothing is there twice", {
+    timeout: 120_000,
+  }, async () => {
     const writer = new Writer(store, isSweep ? 1 : 10);
     for (const name of voters.slice(1)) await grow(name);
     await writer.stop();
@@ -64,7 +67,9 @@ describe(`one box becomes ${voters.length}`, { skip }, () => {
     }
   });
 
-  test("what was done is done: adding, promoting, removing once more changes nothing", { timeout: 60_000 }, async () => {
+  test("what was done is done: adding, promoting, removing once more changes nothing", {
+    timeout: 60_000,
+  }, async () => {
     const [, second] = etcds as [Etcd, Etcd];
     const members = await membership.add("box-1", second.member.peer.advertised);
     assert.equal(members["box-1"], second.member.peer.advertised);
@@ -74,28 +79,41 @@ describe(`one box becomes ${voters.length}`, { skip }, () => {
     assert.deepEqual(await names(), voters);
   });
 
-  test("each box says who leads; only the one that leads hands on the lead", { timeout: 60_000 }, async () => {
+  test("each box says who leads; only the one that leads hands on the lead", {
+    timeout: 60_000,
+  }, async () => {
     // On a busy machine the lead passes on by itself: any of them may have it.
     await until("one to lead", async () => (await membership.leader()) !== undefined);
     const first = await membership.leader();
-    const [leading, next, third] = etcds.toSorted((one, other) => Number(other.member.name === first) - Number(one.member.name === first));
-    const [leader, other] = [(leading as Etcd).membership(), (next as Etcd).membership()];
+    const [leading, next, third] = etcds.toSorted(
+      (one, other) => Number(other.member.name === first) - Number(one.member.name === first),
+    );
+    const leader = (leading as Etcd).membership();
+    const other = (next as Etcd).membership();
     const target = (third as Etcd).member.name;
     await assert.rejects(other.moveLeader(target), declined("not-leader"));
     await leader.moveLeader(target);
     await leader.moveLeader(target).catch((error) => assert.ok(declined("not-leader")(error)));
-    await until("both say so", async () => (await leader.leader()) === target && (await other.leader()) === target);
+    await until(
+      "both say so",
+      async () => (await leader.leader()) === target && (await other.leader()) === target,
+    );
     leader.close();
     other.close();
   });
 
-  test("all of them hold the same, a file of any is whole, and what was compacted is given back", { timeout: 60_000 }, async () => {
+  test("all of them hold the same, a file of any is whole, and what was compacted is given back", {
+    timeout: 60_000,
+  }, async () => {
     const { revision } = await store.status();
     const clients = etcds.map((etcd) => new EtcdClient({ address: new URL(etcd.member.client).host, clock }));
     const [first] = clients as [EtcdClient];
     await until("the others to have it", async () => {
       const raft = await Promise.all(clients.map((client) => client.status()));
-      return raft.every(({ raftIndex, raftAppliedIndex }) => raftIndex === raft[0]?.raftIndex && raftAppliedIndex === raftIndex);
+      return raft.every(
+        ({ raftIndex, raftAppliedIndex }) =>
+          raftIndex === raft[0]?.raftIndex && raftAppliedIndex === raftIndex,
+      );
     });
     const hashes = await Promise.all(clients.map((client) => client.hashOf(revision + 1)));
     assert.deepEqual(new Set(hashes.map(({ hash }) => hash)).size, 1);
@@ -141,20 +159,28 @@ describe(`one box becomes ${voters.length}`, { skip }, () => {
 });
 
 describe("a learner that never comes", { skip }, () => {
-  test("keeps nobody from writing, the next one from joining, and is removed by its address", { timeout: 60_000 }, async (t) => {
+  test("keeps nobody from writing, the next one from joining, and is removed by its address", {
+    timeout: 60_000,
+  }, async (t) => {
     const etcd = await startEtcd();
     t.after(() => etcd.stop());
     const store = await etcd.open();
     const membership = etcd.membership({ patience: { healthy: 500, caughtUp: 500 } });
     const members = await membership.add("ghost", "http://127.0.0.1:1");
     assert.deepEqual(Object.keys(members).sort(), ["box-0", "ghost"]);
-    assert.deepEqual(await membership.add("ghost", "http://127.0.0.1:1"), members, "asked again, it is the same");
+    assert.deepEqual(
+      await membership.add("ghost", "http://127.0.0.1:1"),
+      members,
+      "asked again, it is the same",
+    );
     await write(store, put("a", "1"));
     await assert.rejects(membership.promote("ghost"), /ghost has not joined yet/);
     await assert.rejects(membership.add("late", "http://127.0.0.1:2"), declined("crowded"));
     await membership.remove("ghost", "http://127.0.0.1:1");
     await membership.remove("ghost", "http://127.0.0.1:1");
-    assert.deepEqual(await membership.members(), [{ name: "box-0", peer: etcd.member.peer.advertised, learner: false }]);
+    assert.deepEqual(await membership.members(), [
+      { name: "box-0", peer: etcd.member.peer.advertised, learner: false },
+    ]);
     await assert.rejects(membership.remove("box-0"), declined("quorum"), "the last one stays");
     await assert.rejects(membership.add("twin", etcd.member.peer.advertised), /is the address of box-0/);
     await write(store, put("a", "2"));
@@ -175,9 +201,13 @@ describe("a voter that goes on alone", { skip }, () => {
     const store = await etcd.open();
     const learner = await freshMember("learner");
     const gone = joining(learner, await membership.add("learner", learner.peer.advertised));
-    await until("the learner to have come", async () => (await membership.members()).some(({ name }) => name === "learner"));
+    await until("the learner to have come", async () =>
+      (await membership.members()).some(({ name }) => name === "learner"),
+    );
     for (let n = 0; n < changes; n += together)
-      await Promise.all(Array.from({ length: together }, (_, i) => write(store, put(`k${i % 20}`, `${n + i}`))));
+      await Promise.all(
+        Array.from({ length: together }, (_, i) => write(store, put(`k${i % 20}`, `${n + i}`))),
+      );
     membership.close();
     await store.close();
     await Promise.all([gone.stop(), etcd.process.stop()]);
@@ -207,7 +237,9 @@ describe("a learner whose address changes", { skip }, () => {
     const learner = await freshMember("learner");
     const came = joining(learner, await membership.add("learner", learner.peer.advertised));
     t.after(() => came.stop());
-    await until("the learner to have come", async () => (await membership.members()).some(({ name }) => name === "learner"));
+    await until("the learner to have come", async () =>
+      (await membership.members()).some(({ name }) => name === "learner"),
+    );
     await membership.update("learner", "http://127.0.0.1:1");
     const now = (await membership.members()).filter(({ name }) => name !== "box-0");
     assert.deepEqual(now, [{ name: "", peer: "http://127.0.0.1:1", learner: true }]);

@@ -22,7 +22,9 @@ export class ModelStore implements StateStore {
       return { committed: false, revision: this.#revision(), found: otherwise.map((key) => now.get(key)) };
     }
     const revision = this.#revision() + 1;
-    const changes = writes.filter(({ key, value }) => value !== undefined || now.has(key)).map(({ key, value }) => ({ key, value }));
+    const changes = writes
+      .filter(({ key, value }) => value !== undefined || now.has(key))
+      .map(({ key, value }) => ({ key, value }));
     if (changes.length === 0) return { committed: true, revision: revision - 1 };
     const next = new Map(now);
     for (const { key, value } of changes) {
@@ -44,7 +46,10 @@ export class ModelStore implements StateStore {
     if (revision < this.#compacted) throw new RevisionCompacted(this.#compacted);
     const bytes = (text: string) => Buffer.from(text);
     const items = [...(this.#states[revision] ?? new Map<string, KeyValue>()).values()]
-      .filter(({ key }) => key.startsWith(prefix) && (after === undefined || Buffer.compare(bytes(key), bytes(after)) > 0))
+      .filter(
+        ({ key }) =>
+          key.startsWith(prefix) && (after === undefined || Buffer.compare(bytes(key), bytes(after)) > 0),
+      )
       .sort((a, b) => Buffer.compare(bytes(a.key), bytes(b.key)));
     return { revision, items: items.slice(0, limit) };
   }
@@ -59,7 +64,13 @@ export class ModelStore implements StateStore {
   }
 
   async status(): Promise<StoreStatus> {
-    return { engine: "embedded", revision: this.#revision(), compacted: this.#compacted, keys: this.#now().size, bytes: 0 };
+    return {
+      engine: "embedded",
+      revision: this.#revision(),
+      compacted: this.#compacted,
+      keys: this.#now().size,
+      bytes: 0,
+    };
   }
 
   async close(): Promise<void> {}

@@ -38,25 +38,47 @@ async function certifiedFor6(ca: KeyAndCertificate): Promise<KeyAndCertificate> 
         { type: "dns", value: votersName },
         { type: "ip", value: "::1" },
       ]),
-      new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth, x509.ExtendedKeyUsage.clientAuth]),
+      new x509.ExtendedKeyUsageExtension([
+        x509.ExtendedKeyUsage.serverAuth,
+        x509.ExtendedKeyUsage.clientAuth,
+      ]),
     ],
   });
-  const key = x509.PemConverter.encode(await webcrypto.subtle.exportKey("pkcs8", keys.privateKey), "PRIVATE KEY");
+  const key = x509.PemConverter.encode(
+    await webcrypto.subtle.exportKey("pkcs8", keys.privateKey),
+    "PRIVATE KEY",
+  );
   return { key, certificate: certificate.toString("pem") };
 }
 
-test("a voter is let in by its certificate, wherever its connections come from", { skip, timeout: 60_000 }, async (t) => {
+test("a voter is let in by its certificate, wherever its connections come from", {
+  skip,
+  timeout: 60_000,
+}, async (t) => {
   const ca = await makeCa("House", tools);
   const list = await crl(ca, [], tools);
-  const member = async (name: string, host: string, { key, certificate }: KeyAndCertificate): Promise<EtcdMember> => {
+  const member = async (
+    name: string,
+    host: string,
+    { key, certificate }: KeyAndCertificate,
+  ): Promise<EtcdMember> => {
     const directory = await mkdtemp(join(tmpdir(), "quoin-etcd-"));
-    const files = { ca: join(directory, "ca.pem"), own: join(directory, "own.pem"), crl: join(directory, "crl.pem") };
+    const files = {
+      ca: join(directory, "ca.pem"),
+      own: join(directory, "own.pem"),
+      crl: join(directory, "crl.pem"),
+    };
     await writeFile(files.ca, ca.certificate);
     await writeFile(files.own, `${key.trimEnd()}\n${certificate.trimEnd()}\n`);
     await writeFile(files.crl, list);
     const peer = `https://${host}:${await freePort()}`;
     return {
-      ...{ name, directory, joins: false, token: "test", members: { [name]: peer }, peer: { listen: peer, advertised: peer } },
+      name,
+      directory,
+      joins: false,
+      token: "test",
+      members: { [name]: peer },
+      peer: { listen: peer, advertised: peer },
       client: `https://127.0.0.1:${await freePort()}`,
       tls: { ca: files.ca, certificate: files.own, key: files.own, peersName: votersName, crl: files.crl },
     };
@@ -66,7 +88,12 @@ test("a voter is let in by its certificate, wherever its connections come from",
   const home = await member("home", "127.0.0.1", { key, certificate });
   const first = runMember(home);
   t.after(() => first.stop());
-  const tls = { ca: Buffer.from(ca.certificate), certificate: Buffer.from(certificate), key: Buffer.from(key), serverName: nameOf("home") };
+  const tls = {
+    ca: Buffer.from(ca.certificate),
+    certificate: Buffer.from(certificate),
+    key: Buffer.from(key),
+    serverName: nameOf("home"),
+  };
   const membership = openMembership({ address: new URL(home.client).host, tls, clock });
   t.after(() => membership.close());
 

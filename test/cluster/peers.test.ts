@@ -22,7 +22,10 @@ test("a node is heard as who its certificate says it is", async () => {
   nodes.peers("b").serve("echo", async ({ node, body }) => ({ body: { node, heard: await readJson(body) } }));
   const reply = await nodes.peers("a").call("b", "echo", { body: { say: "hé" } });
   assert.deepEqual(await reply.json(), { node: "a", heard: { say: "hé" } });
-  assert.deepEqual(await (await nodes.peers("a").call("b", "echo", { body: { n: 2 } })).json(), { node: "a", heard: { n: 2 } });
+  assert.deepEqual(await (await nodes.peers("a").call("b", "echo", { body: { n: 2 } })).json(), {
+    node: "a",
+    heard: { n: 2 },
+  });
 });
 
 test("streams go both ways, and wait for their reader", async () => {
@@ -44,7 +47,9 @@ test("streams go both ways, and wait for their reader", async () => {
   const big = (async function* () {
     for (let i = 0; i < 100; i++) yield Buffer.alloc(65_536);
   })();
-  assert.deepEqual(await (await nodes.peers("a").call("b", "count", { body: big })).json(), { length: 100 * 65_536 });
+  assert.deepEqual(await (await nodes.peers("a").call("b", "count", { body: big })).json(), {
+    length: 100 * 65_536,
+  });
   const { body } = await nodes.peers("a").call("b", "endless");
   let read = 0;
   for await (const part of body) if ((read += part.length) > 1_000_000) break;
@@ -60,7 +65,10 @@ for (const [who, make] of [
     "another certificate of the same authority and name",
     async (nodes: Awaited<ReturnType<typeof startNodes>>) => identityOf(nodes.ca, "a"),
   ],
-  ["a node the ledger does not know", async (nodes: Awaited<ReturnType<typeof startNodes>>) => identityOf(nodes.ca, "c")],
+  [
+    "a node the ledger does not know",
+    async (nodes: Awaited<ReturnType<typeof startNodes>>) => identityOf(nodes.ca, "c"),
+  ],
 ] as const) {
   test(`${who} reaches nothing but open doors`, async () => {
     await using nodes = await startNodes("a", "b");
@@ -68,7 +76,12 @@ for (const [who, make] of [
     nodes.peers("b").serve("money", async () => ({ body: { heard: ++heard } }));
     nodes.peers("b").serve("join", async ({ node }) => ({ body: { node } }), "open");
     const stranger = await make(nodes);
-    const answers = await over(nodes.peers("b").address, stranger, ["/money", "/join", "/../money", "/join/../money"]);
+    const answers = await over(nodes.peers("b").address, stranger, [
+      "/money",
+      "/join",
+      "/../money",
+      "/join/../money",
+    ]);
     assert.deepEqual(
       answers.map(({ status }) => status),
       [403, 200, 403, 403],
@@ -83,7 +96,10 @@ for (const [who, make] of [
 test("an expired certificate is nobody's", async () => {
   await using nodes = await startNodes("b");
   nodes.peers("b").serve("money", async () => ({}));
-  const old = await identityOf(nodes.ca, "a", false, { ...tools, dateOf: (at) => new Date(at - 20 * 365 * 86_400_000) });
+  const old = await identityOf(nodes.ca, "a", false, {
+    ...tools,
+    dateOf: (at) => new Date(at - 20 * 365 * 86_400_000),
+  });
   nodes.ledger.set("a", { addresses: [], fingerprints: [fingerprintOf(old.certificate)] });
   assert.equal((await over(nodes.peers("b").address, old, ["/money"]))[0]?.status, 403);
 });
@@ -143,7 +159,10 @@ test("a renewed certificate is used from the next connection on, and the door ne
   const renewed = await identityOf(nodes.ca, "b");
   const known = nodes.ledger.get("b");
   assert.ok(known);
-  nodes.ledger.set("b", { ...known, fingerprints: [fingerprintOf(renewed.certificate), ...known.fingerprints] });
+  nodes.ledger.set("b", {
+    ...known,
+    fingerprints: [fingerprintOf(renewed.certificate), ...known.fingerprints],
+  });
   nodes.peers("b").renew(renewed);
   assert.deepEqual(await (await nodes.peers("a").call("b", "who")).json(), { node: "a" });
   nodes.ledger.set("b", { ...known, fingerprints: [fingerprintOf(renewed.certificate)] });
@@ -170,7 +189,9 @@ test("nonsense, half requests and endless heads on the door harm nobody", async 
   for (let i = 0; i < 200; i++) {
     const socket = connectPlain(Number(port), hostname);
     socket.on("error", () => undefined);
-    socket.write(i % 3 === 0 ? "GET / HTTP/1.1\r\n" : i % 3 === 1 ? Buffer.alloc(2_000, i) : "\u0016\u0003\u0001");
+    socket.write(
+      i % 3 === 0 ? "GET / HTTP/1.1\r\n" : i % 3 === 1 ? Buffer.alloc(2_000, i) : "\u0016\u0003\u0001",
+    );
     if (i % 2 === 0) socket.destroy();
     else systemClock.after(200, () => socket.destroy());
   }
@@ -187,7 +208,14 @@ async function over(
   const answers: { status: number; text: string }[] = [];
   for (const path of paths) {
     const text = await new Promise<string>((resolve, reject) => {
-      const socket = connect({ host: hostname, port: Number(port), key, cert: certificate, ca, rejectUnauthorized: false });
+      const socket = connect({
+        host: hostname,
+        port: Number(port),
+        key,
+        cert: certificate,
+        ca,
+        rejectUnauthorized: false,
+      });
       let heard = "";
       socket.on("data", (part) => (heard += part));
       socket.on("end", () => resolve(heard));

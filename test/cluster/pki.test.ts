@@ -29,23 +29,37 @@ const node = "0193a5b2-1111-7222-8333-44445555ab12";
 
 const at = (ms: number): SigningTools => ({ ...tools, now: () => tools.now() + ms });
 
-async function signed(ca: KeyAndCertificate, addresses: readonly string[] = [], voter = false, at: SigningTools = tools): Promise<string> {
+async function signed(
+  ca: KeyAndCertificate,
+  addresses: readonly string[] = [],
+  voter = false,
+  at: SigningTools = tools,
+): Promise<string> {
   const { csr } = await makeRequest();
   return sign(ca, csr, { node, addresses, voter }, at);
 }
 
 /** Output of openssl, its exit code aside. */
-async function openssl(t: TestContext, files: Record<string, string>, args: readonly string[]): Promise<string> {
+async function openssl(
+  t: TestContext,
+  files: Record<string, string>,
+  args: readonly string[],
+): Promise<string> {
   const directory = await mkdtemp(join(tmpdir(), "quoin-pki-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
   for (const [name, text] of Object.entries(files)) await writeFile(join(directory, name), text);
-  const said = await run("openssl", [...args], { cwd: directory }).catch((error: { stdout: string; stderr: string }) => error);
+  const said = await run("openssl", [...args], { cwd: directory }).catch(
+    (error: { stdout: string; stderr: string }) => error,
+  );
   return said.stdout + said.stderr;
 }
 
-const namesOf = (certificate: string): string[] => (new X509Certificate(certificate).subjectAltName ?? "").split(", ");
+const namesOf = (certificate: string): string[] =>
+  (new X509Certificate(certificate).subjectAltName ?? "").split(", ");
 
-test("openssl takes it in its strictest way, as server and as client, by each name and address", { skip }, async (t) => {
+test("openssl takes it in its strictest way, as server and as client, by each name and address", {
+  skip,
+}, async (t) => {
   const ca = await makeCa("House", tools);
   const leaf = await signed(ca, ["192.168.7.9:7443", "[fd00::9]:7443", "corridor.school.example:7443"], true);
   const files = { "ca.pem": ca.certificate, "leaf.pem": leaf };
@@ -56,10 +70,18 @@ test("openssl takes it in its strictest way, as server and as client, by each na
       assert.match(await openssl(t, files, [...asked, "-verify_hostname", name, "leaf.pem"]), /OK/, name);
     for (const ip of ["192.168.7.9", "fd00::9", "127.0.0.1", "::1"])
       assert.match(await openssl(t, files, [...asked, "-verify_ip", ip, "leaf.pem"]), /OK/, ip);
-    assert.match(await openssl(t, files, [...asked, "-verify_hostname", "other.quoin.internal", "leaf.pem"]), /mismatch/);
+    assert.match(
+      await openssl(t, files, [...asked, "-verify_hostname", "other.quoin.internal", "leaf.pem"]),
+      /mismatch/,
+    );
   }
   assert.match(
-    await openssl(t, { ...files, "other.pem": (await makeCa("House", tools)).certificate }, ["verify", "-CAfile", "other.pem", "leaf.pem"]),
+    await openssl(t, { ...files, "other.pem": (await makeCa("House", tools)).certificate }, [
+      "verify",
+      "-CAfile",
+      "other.pem",
+      "leaf.pem",
+    ]),
     /failed/,
     "an authority of the same name is another",
   );
@@ -101,7 +123,13 @@ test("what it signs is good for a clock that is off, renewed at two thirds of it
   const good = async (certificate: string, ms: number): Promise<boolean> => {
     const when = ["-attime", String(Math.floor((tools.now() + ms) / 1000))];
     return /OK/.test(
-      await openssl(t, { "ca.pem": ca.certificate, "leaf.pem": certificate }, ["verify", ...when, "-CAfile", "ca.pem", "leaf.pem"]),
+      await openssl(t, { "ca.pem": ca.certificate, "leaf.pem": certificate }, [
+        "verify",
+        ...when,
+        "-CAfile",
+        "ca.pem",
+        "leaf.pem",
+      ]),
     );
   };
   for (const days of [-4 * 365, -1, 0, 1, 364]) assert.ok(await good(leaf, days * day), `${days} days`);
@@ -117,14 +145,33 @@ test("what it signs is good for a clock that is off, renewed at two thirds of it
   assert.ok(isDue(await signed(ca, [], false, at(365 * day)), tools.now() + (365 + 250) * day));
 });
 
-test("of a request only the key counts: any other kind, and one that is not its sender's, is refused", { skip }, async (t) => {
+test("of a request only the key counts: any other kind, and one that is not its sender's, is refused", {
+  skip,
+}, async (t) => {
   const ca = await makeCa("House", tools);
   const { csr, key } = await makeRequest();
-  const asks = ["req", "-new", "-key", "key.pem", "-subj", "/O=Evil/CN=another", "-addext", `subjectAltName=DNS:${votersName}`];
-  const evil = await openssl(t, { "key.pem": key }, [...asks, "-addext", "basicConstraints=critical,CA:TRUE"]);
+  const asks = [
+    "req",
+    "-new",
+    "-key",
+    "key.pem",
+    "-subj",
+    "/O=Evil/CN=another",
+    "-addext",
+    `subjectAltName=DNS:${votersName}`,
+  ];
+  const evil = await openssl(t, { "key.pem": key }, [
+    ...asks,
+    "-addext",
+    "basicConstraints=critical,CA:TRUE",
+  ]);
   const leaf = new X509Certificate(await sign(ca, evil, { node, addresses: [], voter: false }, tools));
-  assert.deepEqual([leaf.subject, leaf.ca, namesOf(leaf.toString()).includes(`DNS:${votersName}`)], [`O=Quoin\nCN=${node}`, false, false]);
-  const request = (pem: string): Promise<string> => openssl(t, { "key.pem": pem }, ["req", "-new", "-key", "key.pem", "-subj", "/CN=a"]);
+  assert.deepEqual(
+    [leaf.subject, leaf.ca, namesOf(leaf.toString()).includes(`DNS:${votersName}`)],
+    [`O=Quoin\nCN=${node}`, false, false],
+  );
+  const request = (pem: string): Promise<string> =>
+    openssl(t, { "key.pem": pem }, ["req", "-new", "-key", "key.pem", "-subj", "/CN=a"]);
   const pem = { type: "pkcs8", format: "pem" } as const;
   const others = [
     generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey.export(pem),
@@ -143,12 +190,18 @@ test("of a request only the key counts: any other kind, and one that is not its 
     csr.slice(0, 200),
     csr.repeat(99),
   ];
-  for (const one of bad) await assert.rejects(sign(ca, one, { node, addresses: [], voter: false }, tools), TypeError, one.slice(0, 60));
+  for (const one of bad)
+    await assert.rejects(
+      sign(ca, one, { node, addresses: [], voter: false }, tools),
+      TypeError,
+      one.slice(0, 60),
+    );
 });
 
 test("openssl turns away what the list of the removed names, and nobody else", { skip }, async (t) => {
   const ca = await makeCa("House", tools);
-  const [gone, there] = [await signed(ca), await signed(ca)];
+  const gone = await signed(ca);
+  const there = await signed(ca);
   const files = { "ca.pem": ca.certificate, "gone.pem": gone, "there.pem": there };
   for (const [serials, says] of [
     [[serialOf(gone)], /certificate revoked/],

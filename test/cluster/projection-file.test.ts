@@ -27,7 +27,11 @@ test("what was read leaves the memory, whatever is being written", async () => {
   };
   const file = new ProjectionFile(directory, { after }, (why) => assert.fail(why));
   const puts = (said: string): KeyWrite[] =>
-    Array.from({ length: 30_000 }, (_, i) => ({ key: `/q/user/${i}`, value: said.repeat(300), revision: i + 1 }));
+    Array.from({ length: 30_000 }, (_, i) => ({
+      key: `/q/user/${i}`,
+      value: said.repeat(300),
+      revision: i + 1,
+    }));
   const position = { incarnation: "1", revision: 30_000 };
   await file.write(puts("a"), position);
   assert.equal([...file.scan("")].length, 30_000);

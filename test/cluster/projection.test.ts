@@ -49,7 +49,8 @@ type Store = Pick<StateStore, "commit" | "range" | "watch" | "compact" | "status
 
 const put = (store: Store, writes: Record<string, string | undefined>) =>
   store.commit({ compares: [], writes: Object.entries(writes).map(([key, value]) => ({ key, value })) });
-const born = (store: Store, incarnation: string) => put(store, { "/q/meta": JSON.stringify({ incarnation }) });
+const born = (store: Store, incarnation: string) =>
+  put(store, { "/q/meta": JSON.stringify({ incarnation }) });
 
 /** Some keys changed, some removed, revision after revision. */
 async function busy(store: Store, revisions: number, seed = 1): Promise<void> {
@@ -60,11 +61,19 @@ async function busy(store: Store, revisions: number, seed = 1): Promise<void> {
   };
   for (let i = 0; i < revisions; i++) {
     const key = `/q/user/${below(200)}`;
-    await put(store, { [key]: below(4) === 0 ? undefined : `v${i}`, [`/k/row/${i}`]: "row", "/q/account/hot": String(i) });
+    await put(store, {
+      [key]: below(4) === 0 ? undefined : `v${i}`,
+      [`/k/row/${i}`]: "row",
+      "/q/account/hot": String(i),
+    });
   }
 }
 
-async function equals(replica: Replica, store: Store, shows: (key: string) => boolean = () => true): Promise<void> {
+async function equals(
+  replica: Replica,
+  store: Store,
+  shows: (key: string) => boolean = () => true,
+): Promise<void> {
   const { revision } = await store.status();
   await until(() => replica.revision >= revision, `the copy reaches ${revision}`);
   const { items } = await store.range("");
@@ -88,7 +97,10 @@ function believed(replica: Replica): Map<string, string> {
 }
 
 const sameAs = (keys: Map<string, string>, replica: Replica): void =>
-  assert.deepEqual(new Map([...keys].sort()), new Map([...replica.scan("")].map(({ key, value }) => [key, value] as const).sort()));
+  assert.deepEqual(
+    new Map([...keys].sort()),
+    new Map([...replica.scan("")].map(({ key, value }) => [key, value] as const).sort()),
+  );
 
 describe("on an embedded store", () => {
   let store: EmbeddedStore;
@@ -204,7 +216,9 @@ describe("on an embedded store", () => {
       ...feed,
       changes: async function* (position, signal) {
         for await (const next of feed.changes(position, signal))
-          yield "changes" in next && wrong ? { ...next, changes: next.changes.filter(({ key }) => key !== "/q/lost") } : next;
+          yield "changes" in next && wrong
+            ? { ...next, changes: next.changes.filter(({ key }) => key !== "/q/lost") }
+            : next;
       },
     };
     const replica = projected(folder(), lying);
@@ -225,7 +239,13 @@ describe("on an embedded store", () => {
   test("by a relay, an observer sees what it is shown, and nothing of the outbox", async () => {
     await using nodes = await startNodes("voter", "observer");
     const shows = (key: string): boolean => key.startsWith("/q/");
-    const relay = new Relay({ store, shows, isVoter: () => false, executor: () => "voter", clock: systemClock });
+    const relay = new Relay({
+      store,
+      shows,
+      isVoter: () => false,
+      executor: () => "voter",
+      clock: systemClock,
+    });
     relay.serve(nodes.peers("voter"));
     const directory = folder();
     const feed = peerFeed(nodes.peers("observer"), () => "voter");

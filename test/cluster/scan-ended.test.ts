@@ -12,7 +12,11 @@ function processStat(pid: string): { parent: number; group: number; line: string
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
     const [, parent, group] = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-    return { parent: Number(parent), group: Number(group), line: readFileSync(`/proc/${pid}/cmdline`, "utf8") };
+    return {
+      parent: Number(parent),
+      group: Number(group),
+      line: readFileSync(`/proc/${pid}/cmdline`, "utf8"),
+    };
   } catch {
     return undefined; // gone meanwhile
   }
@@ -22,7 +26,8 @@ async function checking(file: string): Promise<{ pid: number; group: number }> {
   for (;;) {
     for (const pid of readdirSync("/proc").filter((name) => /^\d+$/.test(name))) {
       const found = processStat(pid);
-      if (found?.parent === process.pid && found.line.includes(file)) return { pid: Number(pid), group: found.group };
+      if (found?.parent === process.pid && found.line.includes(file))
+        return { pid: Number(pid), group: found.group };
     }
     await systemClock.sleep(1);
   }
@@ -32,7 +37,10 @@ describe("a check that is ended before it has seen the file", () => {
   const root = mkdtempSync(join(tmpdir(), "quoin-scan-"));
   after(() => rmSync(root, { recursive: true }));
 
-  async function openWhileEnding(name: string, signal: NodeJS.Signals): Promise<{ directory: string; error: unknown; group: number }> {
+  async function openWhileEnding(
+    name: string,
+    signal: NodeJS.Signals,
+  ): Promise<{ directory: string; error: unknown; group: number }> {
     const directory = join(root, name);
     const store = await openEmbeddedStore({ directory });
     await store.commit({ compares: [], writes: [{ key: "a", value: "1" }] });
@@ -47,7 +55,9 @@ describe("a check that is ended before it has seen the file", () => {
   }
 
   for (const signal of ["SIGINT", "SIGTERM", "SIGKILL"] as const) {
-    test(`by ${signal}: the start fails, nothing is moved, and the next start finds everything`, { timeout: 30_000 }, async () => {
+    test(`by ${signal}: the start fails, nothing is moved, and the next start finds everything`, {
+      timeout: 30_000,
+    }, async () => {
       const { directory, error } = await openWhileEnding(signal, signal);
       assert.ok(error instanceof StoreUnavailable, String(error));
       assert.match(error.message, /Nothing was changed/);
@@ -64,7 +74,9 @@ describe("a check that is ended before it has seen the file", () => {
     assert.equal(existsSync(join(directory, "quarantine-1", "store.lmdb")), true);
   });
 
-  test("it stands in a process group of its own, which the terminal's Ctrl-C does not reach", { timeout: 30_000 }, async () => {
+  test("it stands in a process group of its own, which the terminal's Ctrl-C does not reach", {
+    timeout: 30_000,
+  }, async () => {
     const { group } = await openWhileEnding("group", "SIGKILL");
     assert.notEqual(group, processStat("self")?.group);
   });

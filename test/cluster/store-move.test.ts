@@ -5,7 +5,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { readDump } from "../../cluster/backup.ts";
-import { AmbiguousOutcome, StoreDamaged, dump, type EmbeddedStore, openEmbeddedStore, type StateStore } from "../../cluster/index.ts";
+import {
+  AmbiguousOutcome,
+  StoreDamaged,
+  dump,
+  type EmbeddedStore,
+  openEmbeddedStore,
+  type StateStore,
+} from "../../cluster/index.ts";
 import { copyStore, fill, metaKey, moveToEtcd } from "../../cluster/store-move.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { startEtcd } from "../fakes/etcd.ts";
@@ -25,8 +32,10 @@ async function linesOf(store: StateStore): Promise<string[]> {
 }
 
 const isHead = (line: string): boolean => line.includes('"quoin":') || line.includes(`"${metaKey}"`);
-const contents = async (store: StateStore): Promise<string[]> => (await linesOf(store)).filter((line) => !isHead(line));
-const headOf = async (store: StateStore): Promise<unknown> => JSON.parse((await store.get(metaKey))?.value ?? "null");
+const contents = async (store: StateStore): Promise<string[]> =>
+  (await linesOf(store)).filter((line) => !isHead(line));
+const headOf = async (store: StateStore): Promise<unknown> =>
+  JSON.parse((await store.get(metaKey))?.value ?? "null");
 
 /** With its head in the middle, values of several lengths and scripts, a key that was deleted, and a history. */
 async function filled(keys: number): Promise<EmbeddedStore> {
@@ -41,12 +50,19 @@ async function filled(keys: number): Promise<EmbeddedStore> {
         };
     })(),
   );
-  await write(store, put(metaKey, JSON.stringify({ schema: 1, incarnation: "old", currency: "EUR" })), put("/q/gone", "1"));
+  await write(
+    store,
+    put(metaKey, JSON.stringify({ schema: 1, incarnation: "old", currency: "EUR" })),
+    put("/q/gone", "1"),
+  );
   await write(store, put("/q/gone", undefined), put("/q/long", "x".repeat(65_536)));
   return store;
 }
 
-test("thousands of keys move into etcd and are the same there, under a new head", { skip: needs("etcd"), timeout: 120_000 }, async (t) => {
+test("thousands of keys move into etcd and are the same there, under a new head", {
+  skip: needs("etcd"),
+  timeout: 120_000,
+}, async (t) => {
   const count = isSweep ? 50_000 : 3_000;
   const from = await filled(count);
   const etcd = await startEtcd();
@@ -61,7 +77,11 @@ test("thousands of keys move into etcd and are the same there, under a new head"
   assert.equal(keys, count + 1);
   assert.deepEqual(await contents(to), await contents(from));
   assert.deepEqual(await headOf(to), { schema: 1, incarnation: "new", currency: "EUR" });
-  assert.deepEqual(await headOf(from), { schema: 1, incarnation: "old", currency: "EUR" }, "what it was moved from is untouched");
+  assert.deepEqual(
+    await headOf(from),
+    { schema: 1, incarnation: "old", currency: "EUR" },
+    "what it was moved from is untouched",
+  );
 });
 
 describe("a move that does not end well", () => {
@@ -104,7 +124,11 @@ describe("a move that does not end well", () => {
   });
 
   test("into a store that does not keep what it is given: told, and without a head", async () => {
-    for (const wrong of [put("/q/user/00000010", "other"), put("/q/user/00000010", undefined), put("/z", "more")]) {
+    for (const wrong of [
+      put("/q/user/00000010", "other"),
+      put("/q/user/00000010", undefined),
+      put("/z", "more"),
+    ]) {
       const to = await fresh();
       const forgetful = bent(to, 8, async () => void (await write(to, wrong)));
       await assert.rejects(moveToEtcd({ from, to: forgetful, incarnation: "new" }), StoreDamaged);

@@ -1,7 +1,14 @@
 // Tests the upkeep of a cluster's store: the history it forgets, and a full store that accepts writes again by itself.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { AmbiguousOutcome, dump, type OtherMember, type StateStore, StoreUpkeep, StoreUnavailable } from "../../cluster/index.ts";
+import {
+  AmbiguousOutcome,
+  dump,
+  type OtherMember,
+  type StateStore,
+  StoreUpkeep,
+  StoreUnavailable,
+} from "../../cluster/index.ts";
 import { EtcdClient } from "../../cluster/etcd-client.ts";
 import { HistoryHorizon, type HistoryNeeds } from "../../cluster/history-horizon.ts";
 import { lateStore } from "../../cluster/late-store.ts";
@@ -17,8 +24,12 @@ const skip = needs("etcd");
 const quiet = { info: () => undefined, warn: () => undefined, error: () => undefined };
 
 const minute = 60_000;
-const horizonAt = (horizon: HistoryHorizon, minutes: number, head: number, more: Partial<HistoryNeeds> = {}): number =>
-  horizon.next({ now: minutes * minute, head, copies: [], reads: [], tight: false, ...more });
+const horizonAt = (
+  horizon: HistoryHorizon,
+  minutes: number,
+  head: number,
+  more: Partial<HistoryNeeds> = {},
+): number => horizon.next({ now: minutes * minute, head, copies: [], reads: [], tight: false, ...more });
 
 test("history is kept behind the slowest copy, for an hour, and behind whoever reads, for as long as they do", () => {
   const horizon = new HistoryHorizon();
@@ -26,7 +37,11 @@ test("history is kept behind the slowest copy, for an hour, and behind whoever r
   assert.equal(horizonAt(horizon, 1, 200), 100);
   assert.equal(horizonAt(horizon, 2, 300, { copies: [250, 150] }), 150);
   assert.equal(horizonAt(horizon, 50, 400, { copies: [150] }), 150);
-  assert.equal(horizonAt(horizon, 61, 500, { copies: [150] }), 200, "what stood there an hour ago is forgotten");
+  assert.equal(
+    horizonAt(horizon, 61, 500, { copies: [150] }),
+    200,
+    "what stood there an hour ago is forgotten",
+  );
   assert.equal(horizonAt(horizon, 62, 600, { copies: [600], reads: [120] }), 120);
   assert.equal(horizonAt(horizon, 500, 700, { copies: [150], reads: [120] }), 120);
 });
@@ -55,9 +70,19 @@ test("half-empty files are written anew one after the other; the member that lea
   const own = played("own");
   const upkeep = (others: readonly OtherMember[]) =>
     new StoreUpkeep({
-      ...{ clock, log: quiet, head: () => 1, copies: () => [], reads: () => [], others: () => others },
+      clock,
+      log: quiet,
+      head: () => 1,
+      copies: () => [],
+      reads: () => [],
+      others: () => others,
       store: { compact: async () => undefined },
-      file: { ...own, size: () => loose, look: async () => ({ ...loose, full: false }), reopen: async () => undefined },
+      file: {
+        ...own,
+        size: () => loose,
+        look: async () => ({ ...loose, full: false }),
+        reopen: async () => undefined,
+      },
       handOver: async (name) => void acts.push(`${name} leads`),
     });
   await upkeep([played("lags"), played("tidy", tidy), played("b"), played("c")]).look();
@@ -85,14 +110,21 @@ async function kept(etcds: readonly Etcd[]): Promise<UpkeepStore> {
   const files = clients.map((client) => storeFile(client, storeBytes));
   await Promise.all(files.map((file) => file.look()));
   const other = (file: StoreFile, i: number): OtherMember => ({
-    ...{ name: `box-${i + 1}`, isInStep: true, defragment: () => file.defragment() },
+    name: `box-${i + 1}`,
+    isInStep: true,
+    defragment: () => file.defragment(),
     get size() {
       return file.size();
     },
   });
   let head = 0;
   const upkeep = new StoreUpkeep({
-    ...{ store, file: files[0] as StoreFile, clock, log: quiet, head: () => head, copies: () => [] },
+    store,
+    file: files[0] as StoreFile,
+    clock,
+    log: quiet,
+    head: () => head,
+    copies: () => [],
     reads: () => [marks.oldest()].filter((at) => at !== undefined),
     others: () => files.slice(1).map(other),
     handOver: () => Promise.reject(new Error("a full store has no writes that the lead is handed over for")),
@@ -104,7 +136,8 @@ async function kept(etcds: readonly Etcd[]): Promise<UpkeepStore> {
     await upkeep.look();
   };
   return {
-    ...{ store, files },
+    store,
+    files,
     upkeep: Object.assign(Object.create(upkeep) as StoreUpkeep, { look }),
     close: async () => {
       for (const client of clients) client.close();
@@ -125,7 +158,10 @@ async function fill(store: StateStore): Promise<void> {
   }
 }
 
-test("a store that was filled by its history accepts writes again by itself, at every member", { skip, timeout: 120_000 }, async (t) => {
+test("a store that was filled by its history accepts writes again by itself, at every member", {
+  skip,
+  timeout: 120_000,
+}, async (t) => {
   const etcds = await startEtcds(3, { storeBytes });
   t.after(() => Promise.all(etcds.map((etcd) => etcd.stop())));
   const { store, upkeep, files, close } = await kept(etcds);
@@ -152,8 +188,10 @@ test("a backup that is being written is not cut off by it", { skip, timeout: 60_
   const etcd = await startEtcd({ storeBytes });
   t.after(() => etcd.stop());
   const { store, upkeep, close } = await kept([etcd]);
-  for (let i = 0; i < 4; i++) await write(store, ...Array.from({ length: 300 }, (_, n) => put(`${i}/${n}`, "as it was")));
-  const busy = (changes: number) => Promise.all(Array.from({ length: changes }, (_, n) => write(store, put(`0/${n % 300}`, `${n}`))));
+  for (let i = 0; i < 4; i++)
+    await write(store, ...Array.from({ length: 300 }, (_, n) => put(`${i}/${n}`, "as it was")));
+  const busy = (changes: number) =>
+    Promise.all(Array.from({ length: changes }, (_, n) => write(store, put(`0/${n % 300}`, `${n}`))));
   await busy(1_100);
   const { revision } = await store.status();
   const lines = dump(store, revision);

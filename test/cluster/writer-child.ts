@@ -4,7 +4,11 @@ import { writeSync } from "node:fs";
 import { openEmbeddedStore } from "../../cluster/index.ts";
 
 const [directory = ""] = process.argv.slice(2);
-const store = await openEmbeddedStore({ directory, keepRevisions: 200, failed: () => writeSync(1, "disk failed\n") });
+const store = await openEmbeddedStore({
+  directory,
+  keepRevisions: 200,
+  failed: () => writeSync(1, "disk failed\n"),
+});
 writeSync(1, "ready\n");
 
 async function write(client: number): Promise<void> {

@@ -5,7 +5,13 @@ import { join } from "node:path";
 import { test } from "node:test";
 import type { z } from "zod";
 import { example } from "../../config/documentation.ts";
-import { documentation, loadConfig, readEnvironment, takenAtOnce, usualSettings } from "../../config/index.ts";
+import {
+  documentation,
+  loadConfig,
+  readEnvironment,
+  takenAtOnce,
+  usualSettings,
+} from "../../config/index.ts";
 import { configSchema } from "../../config/schema.ts";
 import { explained, fieldsOf, itemOf } from "../../config/walk.ts";
 
@@ -44,7 +50,10 @@ test("every setting says what it does and what it must be, and its example is a 
   assert.ok(leaves.length > 20);
   for (const [path, schema] of leaves) {
     const about = explained(schema);
-    assert.ok(about !== undefined && about.what.length > 5 && about.mustBe.length > 5, `${path} explains itself`);
+    assert.ok(
+      about !== undefined && about.what.length > 5 && about.mustBe.length > 5,
+      `${path} explains itself`,
+    );
     assert.ok(documentation().includes(about.what), `${path} is in the documentation`);
     // A certificate is too long for an example.
     if (path === "network.authority") continue;
@@ -55,7 +64,12 @@ test("every setting says what it does and what it must be, and its example is a 
         ? `terminals: [{ ${name === "name" ? "" : "name: a, "}${name}: ${about.example} }]`
         : path.startsWith("devices.cards.")
           ? `devices: { cards: [{ ${name === "name" ? 'number: "1"' : "name: a"}, ${name}: ${about.example} }] }`
-          : path.split(".").reduceRight((inner, step) => (inner === "" ? `{ ${step}: ${about.example} }` : `{ ${step}: ${inner} }`), "");
+          : path
+              .split(".")
+              .reduceRight(
+                (inner, step) => (inner === "" ? `{ ${step}: ${about.example} }` : `{ ${step}: ${inner} }`),
+                "",
+              );
     assert.ok(!Array.isArray(loadConfig(text, path)), `${text} → ${JSON.stringify(loadConfig(text, path))}`);
   }
 });

@@ -28,7 +28,11 @@ test("an empty file, empty sections and no file at all give the defaults", () =>
 
 test("spaces from a web page and line ends of an old Mac change nothing", () => {
   const text = "box:\n  name: library\nspool:\n  holdHours: 48\n";
-  for (const typed of [text.replaceAll(" ", "\u00a0"), text.replaceAll("\n", "\r"), text.replaceAll(": ", ":\u202f")])
+  for (const typed of [
+    text.replaceAll(" ", "\u00a0"),
+    text.replaceAll("\n", "\r"),
+    text.replaceAll(": ", ":\u202f"),
+  ])
     assert.deepEqual(good(typed), good(text));
 });
 
@@ -58,7 +62,14 @@ terminals:
     {
       name: "hall",
       printers: ["hall", "hall-color"],
-      devices: [{ driver: "serial-line", port: "/dev/serial/by-id/usb-reader", vendorId: 0x09d8, options: { baudRate: 9600 } }],
+      devices: [
+        {
+          driver: "serial-line",
+          port: "/dev/serial/by-id/usb-reader",
+          vendorId: 0x09d8,
+          options: { baudRate: 9600 },
+        },
+      ],
     },
   ]);
 });
@@ -77,7 +88,9 @@ test("every wrong value is one sentence with file, line, what was found, what it
 });
 
 test("a misspelt setting is refused with the one that was meant, a foreign one with those that exist", () => {
-  assert.deepEqual(sentences("lisen:\n  http: 127.0.0.1:1\n"), ['quoin.yaml:1: There is no setting "lisen". Did you mean listen?']);
+  assert.deepEqual(sentences("lisen:\n  http: 127.0.0.1:1\n"), [
+    'quoin.yaml:1: There is no setting "lisen". Did you mean listen?',
+  ]);
   assert.deepEqual(sentences("box:\n  name: a\n  colour: blue\n"), [
     'quoin.yaml:3: In box there is no setting "colour". Take it out, or write one of: name.',
   ]);
@@ -88,18 +101,32 @@ test("a misspelt setting is refused with the one that was meant, a foreign one w
 
 test("what is missing is told at the line of what it is missing from", () => {
   const [first] = sentences("terminals:\n  - name: a\n\n  - printers: [x]\n");
-  assert.match(first ?? "", /^quoin\.yaml:4: terminals\[2\]\.name is missing; .* Write, for example, name: hall$/);
+  assert.match(
+    first ?? "",
+    /^quoin\.yaml:4: terminals\[2\]\.name is missing; .* Write, for example, name: hall$/,
+  );
 });
 
 test("a USB id that YAML reads as a number is told to stand in quotes", () => {
-  const [first] = sentences("terminals:\n  - name: a\n    devices:\n      - driver: wedge\n        vendorId: 0420\n");
-  assert.match(first ?? "", /^quoin\.yaml:5: .* in quotes, like "09d8"\. Write, for example, vendorId: "09d8"$/);
+  const [first] = sentences(
+    "terminals:\n  - name: a\n    devices:\n      - driver: wedge\n        vendorId: 0420\n",
+  );
+  assert.match(
+    first ?? "",
+    /^quoin\.yaml:5: .* in quotes, like "09d8"\. Write, for example, vendorId: "09d8"$/,
+  );
 });
 
 test("simulated devices exist only where they are switched on", () => {
   const text = "terminals:\n  - name: hall\n    devices:\n      - driver: simulated-reader\n";
-  assert.match(sentences(text)[0] ?? "", /^quoin\.yaml:4: The driver simulated-reader simulates a device, and simulated devices are off\./);
-  assert.equal(good(`devices: { simulated: true }\n${text}`).terminals[0]?.devices[0]?.driver, "simulated-reader");
+  assert.match(
+    sentences(text)[0] ?? "",
+    /^quoin\.yaml:4: The driver simulated-reader simulates a device, and simulated devices are off\./,
+  );
+  assert.equal(
+    good(`devices: { simulated: true }\n${text}`).terminals[0]?.devices[0]?.driver,
+    "simulated-reader",
+  );
 });
 
 test("settings that contradict each other are told, with the value that mends it", () => {
@@ -128,10 +155,19 @@ test("a privacy password for SNMP without one for authentication is refused, whe
 });
 
 test("what is no YAML, no group of settings, twice there, endless or from the future is refused by its line", () => {
-  assert.match(sentences("box:\n  name: a: b\n")[0] ?? "", /^quoin\.yaml:2: This is not YAML as Quoin reads it: /);
-  assert.match(sentences("- a\n")[0] ?? "", /^quoin\.yaml:1: This file is a list; it must hold settings by name\./);
+  assert.match(
+    sentences("box:\n  name: a: b\n")[0] ?? "",
+    /^quoin\.yaml:2: This is not YAML as Quoin reads it: /,
+  );
+  assert.match(
+    sentences("- a\n")[0] ?? "",
+    /^quoin\.yaml:1: This file is a list; it must hold settings by name\./,
+  );
   assert.match(sentences("currency: EUR\ncurrency: CHF\n")[0] ?? "", /^quoin\.yaml:2: .*unique/);
-  assert.match(sentences("box:\n  name: a\n---\nbox:\n  name: b\n")[0] ?? "", /^quoin\.yaml:\d: This is not YAML as Quoin reads it: /);
+  assert.match(
+    sentences("box:\n  name: a\n---\nbox:\n  name: b\n")[0] ?? "",
+    /^quoin\.yaml:\d: This is not YAML as Quoin reads it: /,
+  );
   assert.match(
     sentences("currency: EUR\nversion: 9\n")[0] ?? "",
     /^quoin\.yaml:2: This file has version 9; this box reads versions up to 1\. Upgrade/,

@@ -23,7 +23,8 @@ const migrated = (text: string, from: number): unknown => {
 };
 
 test("a file moves through every later version, in order, whatever the order of the list", () => {
-  const old = "version: 1\nholdHours: 3\ncolour: blue\nterminals:\n  - name: a\n    reader: x\n  - name: b\n  - reader: z\n";
+  const old =
+    "version: 1\nholdHours: 3\ncolour: blue\nterminals:\n  - name: a\n    reader: x\n  - name: b\n  - reader: z\n";
   assert.deepEqual(migrated(old, 1), {
     version: 3,
     spool: { holdHours: 3 },

@@ -14,7 +14,16 @@ test("no file of a running box can be read or entered by others", async (t) => {
   await chmod(data, 0o755);
   const anyPort = ["--http", "127.0.0.1:0", "--ipp", "127.0.0.1:0"];
   // Under the umask of most distributions, whatever the one that runs this test has.
-  const command = ['umask 022; exec "$@"', "sh", process.execPath, boxProgram(), "run", "--data", data, ...anyPort];
+  const command = [
+    'umask 022; exec "$@"',
+    "sh",
+    process.execPath,
+    boxProgram(),
+    "run",
+    "--data",
+    data,
+    ...anyPort,
+  ];
   const box = spawn("sh", ["-c", ...command], { stdio: ["ignore", "pipe", "ignore"] });
   const ended = once(box, "exit");
   t.after(async () => {

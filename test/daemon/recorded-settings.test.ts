@@ -30,9 +30,18 @@ test("in a cluster a changed notification is written to what the boxes share, an
     },
   } as unknown as SettingsRecord["accounting"];
   const recorded = { accounting, box: "b-1" as BoxId, config: settings.config, keys: {}, newId: () => "id" };
-  recordChanges(settings, (changed) => recordNotices(recorded, changed), { clock: new ManualClock(), log: quiet });
-  await settings.change({ values: { "messages.refunded": "confirm", "messages.creditLow": "none", "box.name": "hall" }, ...by });
-  assert.deepEqual(shared, { events: { printed: "confirm", refunded: "confirm", "credit-low": "none" }, lowCredit: money(7) });
+  recordChanges(settings, (changed) => recordNotices(recorded, changed), {
+    clock: new ManualClock(),
+    log: quiet,
+  });
+  await settings.change({
+    values: { "messages.refunded": "confirm", "messages.creditLow": "none", "box.name": "hall" },
+    ...by,
+  });
+  assert.deepEqual(shared, {
+    events: { printed: "confirm", refunded: "confirm", "credit-low": "none" },
+    lowCredit: money(7),
+  });
   const before = shared;
   await settings.change({ values: { "box.name": "library" }, ...by });
   assert.equal(shared, before, "nothing to write");

@@ -37,7 +37,14 @@ const fresh: Readonly<Record<string, string>> = {
 };
 const asked = { id: "r-1", by: { kind: "operator", name: "odile" }, rowsLost: 3 } as const;
 const decision: Decision = {
-  places: ["store", "books.sqlite", "box.json", "secrets/pepper.key", "secrets/card-index-1.key", "secrets/tls/authority.pem"],
+  places: [
+    "store",
+    "books.sqlite",
+    "box.json",
+    "secrets/pepper.key",
+    "secrets/card-index-1.key",
+    "secrets/tls/authority.pem",
+  ],
   ofAnother: false,
   asked,
 };
@@ -53,7 +60,9 @@ async function files(data: string): Promise<Record<string, string>> {
     // A note that was being written and says nothing.
     .filter((name) => !name.startsWith("replaced-") && name !== "restore.unfinished.new")
     .sort();
-  return Object.fromEntries(await Promise.all(found.map(async (name) => [name, await readFile(join(data, name), "utf8")] as const)));
+  return Object.fromEntries(
+    await Promise.all(found.map(async (name) => [name, await readFile(join(data, name), "utf8")] as const)),
+  );
 }
 
 async function put(directory: string, all: Readonly<Record<string, string>>): Promise<void> {
@@ -81,7 +90,10 @@ test("what the backup brings is put in place, the box's other certificates, toke
   await settle(data);
   assert.deepEqual(sorted(await files(data)), sorted(after));
   const kept = await files(join(data, "replaced-1"));
-  assert.deepEqual([kept["store/store.lmdb"], kept["secrets/pepper.key"], kept["first-run.json"]], ["old", "old", "old"]);
+  assert.deepEqual(
+    [kept["store/store.lmdb"], kept["secrets/pepper.key"], kept["first-run.json"]],
+    ["old", "old", "old"],
+  );
   assert.deepEqual(await carryOn(data), { is: "none" });
 });
 
@@ -99,7 +111,8 @@ test("another box's documents go with its keys, and come back where the restore 
 test("three starts that came to no end are given up, and so is what somebody took away", async (t) => {
   const data = await prepared(t);
   await decide(data, decision);
-  for (let start = 1; start <= 3; start++) assert.equal((await carryOn(data)).is, "proving", `start ${start}`);
+  for (let start = 1; start <= 3; start++)
+    assert.equal((await carryOn(data)).is, "proving", `start ${start}`);
   assert.equal((await carryOn(data)).is, "undone");
   assert.deepEqual(sorted(await files(data)), sorted(old));
   await put(join(data, "restoring", "new"), { ...fresh, "box.json": "new" });
@@ -110,7 +123,11 @@ test("three starts that came to no end are given up, and so is what somebody too
 });
 
 for (const { story, act, first } of [
-  { story: "put in place", act: "await room.decide(data, decision); await room.carryOn(data)", first: async () => undefined },
+  {
+    story: "put in place",
+    act: "await room.decide(data, decision); await room.carryOn(data)",
+    first: async () => undefined,
+  },
   {
     story: "put back",
     act: "await room.giveUp(data, 'why')",
@@ -132,7 +149,16 @@ for (const { story, act, first } of [
       t.after(() => rm(data, { recursive: true, force: true }));
       await cp(start, data, { recursive: true });
       const script = `const room = await import(${JSON.stringify(room)}); const data = ${JSON.stringify(data)}; const decision = ${JSON.stringify(decision)}; ${act}`;
-      const kill = ["-f", "-qq", "-o", "/dev/null", "-e", `trace=${calls}`, "-e", `inject=${calls}:signal=KILL:when=${nth}`];
+      const kill = [
+        "-f",
+        "-qq",
+        "-o",
+        "/dev/null",
+        "-e",
+        `trace=${calls}`,
+        "-e",
+        `inject=${calls}:signal=KILL:when=${nth}`,
+      ];
       killed = await run("strace", [...kill, process.execPath, "--input-type=module", "-e", script], {
         env: { ...process.env, UV_THREADPOOL_SIZE: "1" },
       }).then(

@@ -29,10 +29,16 @@ test("what is changed counts at once or from the next start, says who changed it
   const asked = place();
   const box = await readSettings(asked);
   assert.equal(
-    await box.change({ values: { "spool.holdHours": "2 d", "spool.maxBytes": "50 Go", "box.name": "library" }, ...by }),
+    await box.change({
+      values: { "spool.holdHours": "2 d", "spool.maxBytes": "50 Go", "box.name": "library" },
+      ...by,
+    }),
     undefined,
   );
-  assert.deepEqual([box.config.spool.holdHours, box.config.box.name, box.config.spool.maxBytes], [48, "library", 20 * 1024 ** 3]);
+  assert.deepEqual(
+    [box.config.spool.holdHours, box.config.box.name, box.config.spool.maxBytes],
+    [48, "library", 20 * 1024 ** 3],
+  );
   assert.deepEqual(
     box.list().flatMap(({ name, waits }) => (waits ? [name] : [])),
     ["spool.maxBytes"],
@@ -40,33 +46,53 @@ test("what is changed counts at once or from the next start, says who changed it
   assert.deepEqual([box.waits, box.revision], [true, 1]);
   assert.equal(statSync(own(asked)).mode & 0o777, 0o600);
   const next = await readSettings(asked);
-  assert.deepEqual([next.config.spool.holdHours, next.config.spool.maxBytes, next.config.box.name], [48, 50_000_000_000, "library"]);
+  assert.deepEqual(
+    [next.config.spool.holdHours, next.config.spool.maxBytes, next.config.box.name],
+    [48, 50_000_000_000, "library"],
+  );
   assert.equal(next.waits, false);
   const held = next.list().find(({ name }) => name === "spool.holdHours");
-  assert.deepEqual([held?.source, held?.text, held?.standard, held?.changed], ["box", "2 d", "24 h", { by: "odile", at: by.at }]);
+  assert.deepEqual(
+    [held?.source, held?.text, held?.standard, held?.changed],
+    ["box", "2 d", "24 h", { by: "odile", at: by.at }],
+  );
   await next.change({ values: { "spool.holdHours": null }, ...by });
   const last = await readSettings(asked);
   assert.deepEqual([last.config.spool.holdHours, last.config.box.name, last.revision], [24, "library", 2]);
 });
 
 test("a settings file is read in the encodings that Windows saves, and with its values in quotes", async () => {
-  const text = 'version: 1\r\nbox:\r\n  name: library\r\nspool:\r\n  holdHours: "48"\r\nreceipts:\r\n  issuer: Lycée\r\n';
-  const quoted = 'spool: { maxJobs: "5000", holdHours: "2 days", markSentTwice: "no" }\nlisten: { announce: off }\n';
-  for (const bytes of [Buffer.from(`\ufeff${text}`, "utf16le"), Buffer.from(`\ufeff${text}`), Buffer.from(text, "latin1")]) {
+  const text =
+    'version: 1\r\nbox:\r\n  name: library\r\nspool:\r\n  holdHours: "48"\r\nreceipts:\r\n  issuer: Lycée\r\n';
+  const quoted =
+    'spool: { maxJobs: "5000", holdHours: "2 days", markSentTwice: "no" }\nlisten: { announce: off }\n';
+  for (const bytes of [
+    Buffer.from(`\ufeff${text}`, "utf16le"),
+    Buffer.from(`\ufeff${text}`),
+    Buffer.from(text, "latin1"),
+  ]) {
     const asked = place({}, "");
     writeFileSync(join(asked.data, "quoin.yaml"), bytes);
     const { config } = await readSettings(asked);
-    assert.deepEqual([config.box.name, config.spool.holdHours, config.receipts.issuer], ["library", 48, "Lycée"]);
+    assert.deepEqual(
+      [config.box.name, config.spool.holdHours, config.receipts.issuer],
+      ["library", 48, "Lycée"],
+    );
   }
   const { spool, listen } = (await readSettings(place({}, quoted))).config;
-  assert.deepEqual([spool.maxJobs, spool.holdHours, spool.markSentTwice, listen.announce], [5000, 48, false, false]);
+  assert.deepEqual(
+    [spool.maxJobs, spool.holdHours, spool.markSentTwice, listen.announce],
+    [5000, 48, false, false],
+  );
 });
 
 test("an operator's file wins and is never written; the command line wins over both", async () => {
   const file = "spool:\n  holdHours: 72\n";
   const asked = place({ flags: { http: { host: "127.0.0.1", port: 0 } } }, file);
   const box = await readSettings(asked);
-  const fixed = (await box.change({ values: { "spool.holdHours": "1 h", "listen.http": "0.0.0.0:80" }, ...by }))?.misfits;
+  const fixed = (
+    await box.change({ values: { "spool.holdHours": "1 h", "listen.http": "0.0.0.0:80" }, ...by })
+  )?.misfits;
   assert.deepEqual(
     fixed?.map(({ setting, why }) => [setting, why?.code, why?.with?.["where"]]),
     [
@@ -75,7 +101,10 @@ test("an operator's file wins and is never written; the command line wins over b
     ],
   );
   await box.change({ values: { "spool.maxJobs": "2000" }, ...by });
-  writeFileSync(own(asked), `${readFileSync(own(asked), "utf8")}\n`.replace("maxJobs: 2000", "maxJobs: 2000\n  holdHours: 5"));
+  writeFileSync(
+    own(asked),
+    `${readFileSync(own(asked), "utf8")}\n`.replace("maxJobs: 2000", "maxJobs: 2000\n  holdHours: 5"),
+  );
   const next = await readSettings(asked);
   assert.deepEqual([next.config.spool.holdHours, next.config.spool.maxJobs], [72, 2000]);
   assert.equal(readFileSync(asked.file ?? "", "utf8"), file);
@@ -94,25 +123,38 @@ test("of two who change one setting at once the second is told; other settings a
     box.change({ values: { "log.level": "debug" }, since: 0, by: "karim", at: by.at }),
   ]);
   assert.deepEqual([first, third], [undefined, undefined]);
-  assert.deepEqual([second?.refused, second?.with], ["settings-changed", { setting: "box.name", by: "odile" }]);
+  assert.deepEqual(
+    [second?.refused, second?.with],
+    ["settings-changed", { setting: "box.name", by: "odile" }],
+  );
   const now = new Map(box.list().map(({ name, text }) => [name, text]));
-  assert.deepEqual([now.get("box.name"), now.get("spool.maxJobs"), now.get("log.level")], ["one", "50000", "debug"]);
+  assert.deepEqual(
+    [now.get("box.name"), now.get("spool.maxJobs"), now.get("log.level")],
+    ["one", "50000", "debug"],
+  );
 });
 
 test("a change that does not fit, alone or beside others, changes nothing and names its fields", async () => {
-  const asked = place({ judge: ({ currency }) => (currency === "EUR" ? [] : [{ setting: "currency", sentence: "money stays" }]) });
+  const asked = place({
+    judge: ({ currency }) => (currency === "EUR" ? [] : [{ setting: "currency", sentence: "money stays" }]),
+  });
   const box = await readSettings(asked);
   const codes = async (values: Record<string, string>): Promise<unknown[]> =>
     ((await box.change({ values, ...by }))?.misfits ?? []).map(({ setting, why }) => [setting, why?.code]);
-  assert.deepEqual(await codes({ "spool.holdHours": "tomorrow", "inspect.dpi": "50.5", "listen.http": "localhost" }), [
-    ["listen.http", "value"],
-    ["spool.holdHours", "value"],
-    ["inspect.dpi", "value"],
-  ]);
+  assert.deepEqual(
+    await codes({ "spool.holdHours": "tomorrow", "inspect.dpi": "50.5", "listen.http": "localhost" }),
+    [
+      ["listen.http", "value"],
+      ["spool.holdHours", "value"],
+      ["inspect.dpi", "value"],
+    ],
+  );
   assert.deepEqual(await codes({ "spool.maxBytes": "3 GiB" }), [["spool.maxBytes", "at-least"]]);
   assert.deepEqual(await codes({ nonsense: "1" }), [["nonsense", "unknown"]]);
   assert.deepEqual(await codes({ currency: "CHF" }), [["currency", undefined]]);
-  assert.deepEqual(await codes({ terminals: "[{ name: hall, printer: [x] }]" }), [["terminals[1].printer", "unknown"]]);
+  assert.deepEqual(await codes({ terminals: "[{ name: hall, printer: [x] }]" }), [
+    ["terminals[1].printer", "unknown"],
+  ]);
   assert.deepEqual(await codes({ terminals: "&a [*a]" }), [["terminals", "value"]]);
   assert.throws(() => statSync(own(asked)), "nothing was written");
 });
@@ -146,7 +188,10 @@ test("settings that do not let the box start are set aside for those it ran with
   const running = await readSettings(asked);
   await running.change({ values: { "listen.http": "0.0.0.0:1" }, ...by });
   assert.equal(await undoSettings(asked.data, running.startedWith), true);
-  assert.equal((await readSettings(asked)).list().find(({ name }) => name === "listen.http")?.source, "default");
+  assert.equal(
+    (await readSettings(asked)).list().find(({ name }) => name === "listen.http")?.source,
+    "default",
+  );
   assert.match(readFileSync(join(asked.data, "settings.refused.yaml"), "utf8"), /0\.0\.0\.0:1/);
   assert.equal(await undoSettings(asked.data, undefined), true, "there was none");
   assert.equal((await readSettings(asked)).config.box.name, "quoin");
@@ -162,8 +207,14 @@ test("a failed restart takes back only what waited for it, never what is in forc
   assert.equal(await undoSettings(asked.data, running.startedWith), true);
   const next = await readSettings(asked);
   const { spool, box, listen } = next.config;
-  assert.deepEqual([spool.holdHours, spool.keepPrintedHours, box.name, listen.http.port], [168, 3, "library", 8080]);
-  assert.deepEqual(next.list().find(({ name }) => name === "spool.holdHours")?.changed, { by: "odile", at: by.at });
+  assert.deepEqual(
+    [spool.holdHours, spool.keepPrintedHours, box.name, listen.http.port],
+    [168, 3, "library", 8080],
+  );
+  assert.deepEqual(next.list().find(({ name }) => name === "spool.holdHours")?.changed, {
+    by: "odile",
+    at: by.at,
+  });
 });
 
 test("every setting and section has its words in both languages, and no other has", () => {

@@ -38,22 +38,36 @@ const topUp = (id: string, more: { amount?: number; reason?: string } = {}): Com
 });
 
 async function keep({ accounting, books }: BooksFixture): Promise<void> {
-  const keeper = new Keeper({ books: books.file, outbox: accounting, incarnation, clock: new ManualClock(), log });
+  const keeper = new Keeper({
+    books: books.file,
+    outbox: accounting,
+    incarnation,
+    clock: new ManualClock(),
+    log,
+  });
   await keeper.settled();
   await keeper.close();
 }
 
-const receipts = async ({ store }: BooksFixture): Promise<number> => (await store.range("/k/receipt/")).items.length;
-const balance = ({ accounting }: BooksFixture): number | undefined => accounting.ask({ name: "user-credit", user: ann })?.balance;
+const receipts = async ({ store }: BooksFixture): Promise<number> =>
+  (await store.range("/k/receipt/")).items.length;
+const balance = ({ accounting }: BooksFixture): number | undefined =>
+  accounting.ask({ name: "user-credit", user: ann })?.balance;
 
-const trimAt = (place: BooksFixture, at: number) => trimStore({ ...place, clock: { now: () => at, sleep: async () => {} } });
+const trimAt = (place: BooksFixture, at: number) =>
+  trimStore({ ...place, clock: { now: () => at, sleep: async () => {} } });
 
 describe("a receipt", () => {
   test("is not needed for a payment whose reason was deleted, nor for one from before ids of rows held no login", async () => {
     const place = await openPlace(join(root, "nameless"));
-    const { level: _level, ...meta } = JSON.parse((await place.store.get("/q/meta"))?.value ?? "{}") as { level: number };
+    const { level: _level, ...meta } = JSON.parse((await place.store.get("/q/meta"))?.value ?? "{}") as {
+      level: number;
+    };
     const atLevel = (level: number) =>
-      place.store.commit({ compares: [], writes: [{ key: "/q/meta", value: JSON.stringify({ ...meta, level }) }] });
+      place.store.commit({
+        compares: [],
+        writes: [{ key: "/q/meta", value: JSON.stringify({ ...meta, level }) }],
+      });
     await atLevel(1);
     await place.accounting.propose(topUp("http.test.before"));
     await keep(place);
@@ -65,13 +79,19 @@ describe("a receipt", () => {
     assert.match(ids[1] ?? "", /^http\.[\w-]{43}\.since\/0$/);
     const named = await place.accounting.propose(topUp("http.test.cash-for-ann"));
     await keep(place);
-    assert.match([...place.books.rowsAfter(0)].at(-1)?.id ?? "", /^http\.[\w-]{43}\/0$/, "a key that names the person");
+    assert.match(
+      [...place.books.rowsAfter(0)].at(-1)?.id ?? "",
+      /^http\.[\w-]{43}\/0$/,
+      "a key that names the person",
+    );
     place.books.file.deleteWords([place.books.rows], ["reason", "by"]);
     assert.equal((await trimAt(place, start + 25 * hour)).receipts, 3);
     assert.deepEqual(await place.accounting.propose(topUp("http.test.cash-for-ann")), named);
     assert.deepEqual(await place.accounting.propose(topUp("http.test.before")), { balance: 500 });
     assert.deepEqual(await place.accounting.propose(topUp("http.test.since")), { balance: 1_000 });
-    assert.deepEqual(await place.accounting.propose(topUp("http.test.since", { amount: 600 })), { refused: "command-conflict" });
+    assert.deepEqual(await place.accounting.propose(topUp("http.test.since", { amount: 600 })), {
+      refused: "command-conflict",
+    });
     assert.equal(balance(place), 1_500);
     await place.close();
   });
@@ -79,15 +99,25 @@ describe("a receipt", () => {
   test("goes after a day; the same id is then answered from the books, and paid once", async () => {
     const place = await openPlace(join(root, "day"));
     const first = await place.accounting.propose(topUp("http.test.a-key-of-ours"));
-    await place.accounting.propose({ ...topUp("http.test.another-key", { amount: -100, reason: "put right" }), name: "adjust" });
+    await place.accounting.propose({
+      ...topUp("http.test.another-key", { amount: -100, reason: "put right" }),
+      name: "adjust",
+    });
     await keep(place);
     assert.deepEqual(await trimAt(place, start + 23 * hour), { receipts: 0, locks: 0, sessions: 0 });
     assert.deepEqual(await trimAt(place, start + 25 * hour), { receipts: 2, locks: 0, sessions: 0 });
     assert.equal(await receipts(place), 0);
 
-    assert.deepEqual(await place.accounting.propose(topUp("http.test.a-key-of-ours")), first, "the answer it had");
     assert.deepEqual(
-      await place.accounting.propose({ ...topUp("http.test.another-key", { amount: -100, reason: "put right" }), name: "adjust" }),
+      await place.accounting.propose(topUp("http.test.a-key-of-ours")),
+      first,
+      "the answer it had",
+    );
+    assert.deepEqual(
+      await place.accounting.propose({
+        ...topUp("http.test.another-key", { amount: -100, reason: "put right" }),
+        name: "adjust",
+      }),
       { balance: 400 },
     );
     assert.equal(balance(place), 400);
@@ -95,10 +125,15 @@ describe("a receipt", () => {
     assert.equal(place.books.statement(userAccount(ann), { limit: 10 }).length, 2);
 
     for (const other of [{ amount: 600 }, { reason: "another" }])
-      assert.deepEqual(await place.accounting.propose(topUp("http.test.a-key-of-ours", other)), { refused: "command-conflict" });
-    assert.deepEqual(await place.accounting.propose({ ...topUp("http.test.a-key-of-ours"), name: "adjust" }), {
-      refused: "command-conflict",
-    });
+      assert.deepEqual(await place.accounting.propose(topUp("http.test.a-key-of-ours", other)), {
+        refused: "command-conflict",
+      });
+    assert.deepEqual(
+      await place.accounting.propose({ ...topUp("http.test.a-key-of-ours"), name: "adjust" }),
+      {
+        refused: "command-conflict",
+      },
+    );
     assert.equal(balance(place), 400);
     await place.close();
   });
@@ -117,7 +152,11 @@ describe("a receipt", () => {
     await place.accounting.propose(topUp("http.test.stepping"));
     await keep(place);
     assert.equal((await trimAt(place, start - 23 * hour)).receipts, 0);
-    assert.equal((await trimAt(place, start - 30 * hour)).receipts, 1, "made by a clock that was set back since");
+    assert.equal(
+      (await trimAt(place, start - 30 * hour)).receipts,
+      1,
+      "made by a clock that was set back since",
+    );
     assert.deepEqual(await place.accounting.propose(topUp("http.test.stepping")), { balance: 500 });
     assert.equal(balance(place), 500);
     await place.close();
@@ -128,8 +167,12 @@ describe("a receipt", () => {
     await place.accounting.propose(topUp("http.test.key/0", { amount: 100 }));
     await keep(place);
     assert.equal((await trimAt(place, start + 25 * hour)).receipts, 1);
-    assert.deepEqual(await place.accounting.propose(topUp("http.test.key", { amount: 200 })), { balance: 300 });
-    assert.deepEqual(await place.accounting.propose(topUp("http.test.key/0", { amount: 100 })), { balance: 100 });
+    assert.deepEqual(await place.accounting.propose(topUp("http.test.key", { amount: 200 })), {
+      balance: 300,
+    });
+    assert.deepEqual(await place.accounting.propose(topUp("http.test.key/0", { amount: 100 })), {
+      balance: 100,
+    });
     await place.close();
   });
 });
@@ -137,7 +180,11 @@ describe("a receipt", () => {
 test("tries are forgotten two days after the last: a clock set forward by one and back again forgives nobody", async () => {
   const place = await openPlace(join(root, "tries"));
   const subject = "place.hall";
-  await place.accounting.propose({ name: "count-wrong-try", by, subjects: [{ subject, limit: triesPerReader }] });
+  await place.accounting.propose({
+    name: "count-wrong-try",
+    by,
+    subjects: [{ subject, limit: triesPerReader }],
+  });
   assert.equal((await trimAt(place, start + 25 * hour)).locks, 0);
   assert.equal(place.accounting.ask({ name: "locked-until", subject }).length, 1);
   assert.equal((await trimAt(place, start + 49 * hour)).locks, 1);
@@ -147,12 +194,18 @@ test("tries are forgotten two days after the last: a clock set forward by one an
 
 /** A letter of Ann's that waits for a card, at 5.00 a side. */
 async function letter({ accounting, topUp }: BooksFixture): Promise<{ job: JobId; printer: PrinterName }> {
-  const [job, printer, name] = ["j-1" as JobId, "hall" as PrinterName, "main" as QueueName];
+  const job = "j-1" as JobId;
+  const printer = "hall" as PrinterName;
+  const name = "main" as QueueName;
   const document = { format: "application/pdf", bytes: 1, hash: "00" } as const;
   const facts = pack({ pages: [{ color: false, size: "a4" }], copiesInside: 1, engine: "test" });
   await topUp("http.test.userCredit", 2_000);
   for (const command of [
-    { name: "set-price", by, profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} } },
+    {
+      name: "set-price",
+      by,
+      profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} },
+    },
     { name: "set-printer", by, printer, uri: "folder:/paper" },
     { name: "set-queue", by, makeDefault: true, queue: { name, mode: "pull", printers: [printer] } },
     {
@@ -197,13 +250,21 @@ test("a release's receipt stays while its job lives, and goes a day later; the s
   await keep(place);
   const made = await accounting.propose({ name: "reserve", settler: "box" as BoxId, ...request });
   assert.ok(!isRefusal(made));
-  assert.ok(!place.store.projection.get(`/k/receipt/${request.id}`)?.value.includes("facts"), "only what the answer needs is kept");
+  assert.ok(
+    !place.store.projection.get(`/k/receipt/${request.id}`)?.value.includes("facts"),
+    "only what the answer needs is kept",
+  );
   const settle = (reservation: typeof made.id, impressions: number) =>
     accounting.propose({
       name: "settle",
       by,
       reservation,
-      evidence: { source: "paper-log", final: impressions > 0 ? "completed" : "aborted", impressions, sent: true },
+      evidence: {
+        source: "paper-log",
+        final: impressions > 0 ? "completed" : "aborted",
+        impressions,
+        sent: true,
+      },
     });
   await settle(made.id, 0);
   assert.equal(accounting.ask({ name: "job", id: request.job })?.state, "pending-held", "nothing came out");
@@ -211,7 +272,12 @@ test("a release's receipt stays while its job lives, and goes a day later; the s
   const spent = { refused: "job-not-possible", with: { reservation: made.id } };
   assert.deepEqual(await releases.releaseOnce(request), spent, "it is not released a second time");
 
-  const second = await accounting.propose({ name: "reserve", settler: "box" as BoxId, ...request, id: "http.test.once-more" as CommandId });
+  const second = await accounting.propose({
+    name: "reserve",
+    settler: "box" as BoxId,
+    ...request,
+    id: "http.test.once-more" as CommandId,
+  });
   assert.ok(!isRefusal(second));
   assert.equal((await trimAt(place, start + 25 * hour)).receipts, 0, "it prints");
   await settle(second.id, 1);
@@ -219,14 +285,20 @@ test("a release's receipt stays while its job lives, and goes a day later; the s
   assert.equal((await trimAt(place, start + 25 * hour)).receipts, 2);
   assert.equal(await receipts(place), 0);
   assert.deepEqual(await releases.releaseOnce(request), { refused: "job-not-found" });
-  assert.deepEqual(await accounting.propose({ name: "reserve", settler: "box" as BoxId, ...request }), { refused: "job-not-found" });
-  assert.deepEqual([balance(place), accounting.ask({ name: "reservations" }), await receipts(place)], [1_500, [], 0]);
+  assert.deepEqual(await accounting.propose({ name: "reserve", settler: "box" as BoxId, ...request }), {
+    refused: "job-not-found",
+  });
+  assert.deepEqual(
+    [balance(place), accounting.ask({ name: "reservations" }), await receipts(place)],
+    [1_500, [], 0],
+  );
   await place.close();
 });
 
 test("others get their turn at every thousand records", async () => {
   const place = await openPlace(join(root, "many"));
-  const receipt = (at: number) => JSON.stringify({ fingerprint: JSON.stringify(topUp("x")), outcome: { balance: 1 }, at });
+  const receipt = (at: number) =>
+    JSON.stringify({ fingerprint: JSON.stringify(topUp("x")), outcome: { balance: 1 }, at });
   for (let i = 0; i < 2_500; i += 250) {
     const keys = Array.from({ length: 250 }, (_, n) => `/k/receipt/http.test.${10_000 + i + n}`);
     const compares = keys.map((key) => ({ key, revision: 0 }));

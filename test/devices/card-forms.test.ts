@@ -4,8 +4,19 @@ import { test } from "node:test";
 import { readCard } from "../../devices/card-number.ts";
 import { type CardForm, formsOf } from "../../devices/card-forms.ts";
 
-const rules = { prefix: "", suffix: "", cutStart: 0, cutEnd: 0, least: 4, most: 64, magnetic: true, reverse: false, dropParity: false };
-const learnt = (text: string, known: string): CardForm | undefined => formsOf(text, (number) => number === known)[0];
+const rules = {
+  prefix: "",
+  suffix: "",
+  cutStart: 0,
+  cutEnd: 0,
+  least: 4,
+  most: 64,
+  magnetic: true,
+  reverse: false,
+  dropParity: false,
+};
+const learnt = (text: string, known: string): CardForm | undefined =>
+  formsOf(text, (number) => number === known)[0];
 
 /** One card, 04A1B2C3, as makes of readers write it, and as sites know it. */
 const cases: readonly [what: string, text: string, known: string][] = [
@@ -44,5 +55,7 @@ test("a number that is not this card's fits no form", () => {
 
 test("a facility code and number beyond their bits are no card", () => {
   assert.deepEqual(readCard("300,00001", { ...rules, written: "facility" }), { dropped: "unreadable" });
-  assert.deepEqual(readCard("001,70000", { ...rules, written: "facility", write: "hex" }), { dropped: "unreadable" });
+  assert.deepEqual(readCard("001,70000", { ...rules, written: "facility", write: "hex" }), {
+    dropped: "unreadable",
+  });
 });

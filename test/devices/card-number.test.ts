@@ -8,16 +8,29 @@ import { readerOptions } from "../../devices/card-options.ts";
 const options = readerOptions({});
 const rules = (given: Partial<CardRules> = {}): CardRules => options.parse(given);
 const read = (text: string, given?: Partial<CardRules>) => readCard(text, rules(given));
-const number = (text: string, given?: Partial<CardRules>) => (read(text, given) as { number?: string }).number;
+const number = (text: string, given?: Partial<CardRules>) =>
+  (read(text, given) as { number?: string }).number;
 
 test("one MIFARE card is one number at readers of five makes", () => {
   const chip = "04A1B2C3";
   assert.equal(number("04A1B2C3"), chip, "hexadecimal, as the chip says it");
   assert.equal(number("c3b2a104", { reverse: true }), chip, "hexadecimal, last byte first");
-  assert.equal(number("0077705923", { written: "decimal", write: "hex", bits: 32 }), chip, "ten decimal digits");
-  assert.equal(number("3283263748", { written: "decimal", write: "hex", bits: 32, reverse: true }), chip, "decimal, last byte first");
+  assert.equal(
+    number("0077705923", { written: "decimal", write: "hex", bits: 32 }),
+    chip,
+    "ten decimal digits",
+  );
+  assert.equal(
+    number("3283263748", { written: "decimal", write: "hex", bits: 32, reverse: true }),
+    chip,
+    "decimal, last byte first",
+  );
   assert.equal(number(";04:A1:B2:C3?", { prefix: ";", suffix: "?" }), chip, "with sentinels and separators");
-  assert.equal(number("209436586", { bits: 34, dropParity: true }), chip, "34 bits of Wiegand, parities and all");
+  assert.equal(
+    number("209436586", { bits: 34, dropParity: true }),
+    chip,
+    "34 bits of Wiegand, parities and all",
+  );
 });
 
 test("Wiegand parities go, whatever they are", () => {
@@ -26,8 +39,14 @@ test("Wiegand parities go, whatever they are", () => {
   for (const parity of [0, 1, 2, 3]) {
     const wire = (BigInt(parity >> 1) << 25n) | (BigInt(inside) << 1n) | BigInt(parity & 1);
     assert.equal(number(wire.toString(16), { bits: 26, dropParity: true }), "421234");
-    assert.equal(number(wire.toString(), { written: "decimal", write: "hex", bits: 26, dropParity: true }), "421234");
-    assert.equal(number(wire.toString(16), { bits: 26, dropParity: true, keepBits: 16, write: "decimal" }), String(0x1234));
+    assert.equal(
+      number(wire.toString(), { written: "decimal", write: "hex", bits: 26, dropParity: true }),
+      "421234",
+    );
+    assert.equal(
+      number(wire.toString(16), { bits: 26, dropParity: true, keepBits: 16, write: "decimal" }),
+      String(0x1234),
+    );
   }
 });
 
@@ -64,11 +83,22 @@ test("any number in any writing comes back the same (property)", () => {
       const bits = bytes.length * 8;
       const plain = { magnetic: false };
       assert.equal(number(turned.toString("hex"), { ...plain, reverse: true }), hex);
-      assert.equal(number(BigInt(`0x${hex}`).toString().padStart(4, "0"), { ...plain, written: "decimal", write: "hex", bits }), hex);
+      assert.equal(
+        number(BigInt(`0x${hex}`).toString().padStart(4, "0"), {
+          ...plain,
+          written: "decimal",
+          write: "hex",
+          bits,
+        }),
+        hex,
+      );
       const wrongEnd = BigInt(`0x${turned.toString("hex")}`)
         .toString()
         .padStart(4, "0");
-      assert.equal(number(wrongEnd, { ...plain, written: "decimal", write: "hex", bits, reverse: true }), hex);
+      assert.equal(
+        number(wrongEnd, { ...plain, written: "decimal", write: "hex", bits, reverse: true }),
+        hex,
+      );
     }),
   );
 });
@@ -114,7 +144,11 @@ test("badges are not taken for bank cards", () => {
       assert.equal(number(uid.toString(), badge), uid.toString());
     }),
   );
-  assert.equal(number("4111111111111111", { ...badge, magnetic: false }), "4111111111111111", "a reader that reads no stripes meets none");
+  assert.equal(
+    number("4111111111111111", { ...badge, magnetic: false }),
+    "4111111111111111",
+    "a reader that reads no stripes meets none",
+  );
 });
 
 test("rules that contradict themselves are refused with what to write", () => {

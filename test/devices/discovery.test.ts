@@ -30,9 +30,15 @@ test("by the ids a driver knows, by those of the settings, by serial number, by 
 });
 
 test("another device at the named port is not the one that is meant", () => {
-  assert.throws(() => choose([one, pad], { port: "left", vendorId: 0x09d8 }, fits, "/dev/hidraw2"), fault("absent", /^left$/));
+  assert.throws(
+    () => choose([one, pad], { port: "left", vendorId: 0x09d8 }, fits, "/dev/hidraw2"),
+    fault("absent", /^left$/),
+  );
   assert.throws(() => choose([], {}, fits), fault("absent", /^09d8:0410$/));
-  assert.throws(() => choose([one], { vendorId: 0x046d, serialNumber: "Z" }, fits), fault("absent", /^046d:\*, serial number Z$/));
+  assert.throws(
+    () => choose([one], { vendorId: 0x046d, serialNumber: "Z" }, fits),
+    fault("absent", /^046d:\*, serial number Z$/),
+  );
 });
 
 test("two that fit are not chosen between", () => {
@@ -42,7 +48,9 @@ test("two that fit are not chosen between", () => {
 test("a lasting name leads where the device is now, and tells one plugging in from the next", async (t) => {
   const directory = await realpath(await mkdtemp(join(tmpdir(), "quoin-port-")));
   t.after(() => rm(directory, { recursive: true, force: true }));
-  const [name, first, second] = [join(directory, "by-id"), join(directory, "ttyUSB0"), join(directory, "ttyUSB1")];
+  const name = join(directory, "by-id");
+  const first = join(directory, "ttyUSB0");
+  const second = join(directory, "ttyUSB1");
   await assert.rejects(currentPath(name), fault("absent", /by-id$/));
   await writeFile(first, "");
   await symlink(first, name);
@@ -65,7 +73,12 @@ test("what is plugged in and no setting names is offered, once, with what it see
   named.bus.plug("/dev/hidraw1", { serialNumber: "B" });
   named.bus.plug("/dev/hidraw2", { serialNumber: "B" });
   named.bus.plug("/dev/hidraw3", { vendorId: 0x046d, productId: 0xc31c, name: "Acme Numeric Keypad" });
-  named.bus.plug("/dev/hidraw4", { vendorId: 0x046d, productId: 0xc077, name: "Acme Mouse", keyboard: false });
+  named.bus.plug("/dev/hidraw4", {
+    vendorId: 0x046d,
+    productId: 0xc077,
+    name: "Acme Mouse",
+    keyboard: false,
+  });
   const offered = await named.devices.unused();
   assert.deepEqual(
     offered.map(({ driver, known, found }) => [driver.name, known, found.vendorId, found.serialNumber]),

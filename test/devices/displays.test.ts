@@ -22,7 +22,9 @@ test("both lines are written whole, each at its place", () => {
   assert.equal(Buffer.from(bytes.subarray(24)).toString("latin1"), "0,35 E          ");
 });
 
-test("a display on a serial line shows what its terminal says, and each change", { skip: needs("socat") }, async (t) => {
+test("a display on a serial line shows what its terminal says, and each change", {
+  skip: needs("socat"),
+}, async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-display-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
   const port = join(directory, "display");
@@ -30,7 +32,9 @@ test("a display on a serial line shows what its terminal says, and each change",
   t.after(() => line.unplug());
   let show = (_lines: readonly [string, string]): void => undefined;
   const devices = startDevices({
-    plan: planDevices([{ name: "hall", settings: { driver: "two-line-display", port, options: {} } }], { simulated: false }),
+    plan: planDevices([{ name: "hall", settings: { driver: "two-line-display", port, options: {} } }], {
+      simulated: false,
+    }),
     timers: systemClock,
     hearing: {
       card: async () => undefined,

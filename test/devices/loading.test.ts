@@ -36,7 +36,9 @@ test("a box without devices, or with simulated ones, loads no native library", a
 });
 
 test("a serial reader loads serialport alone, a keyboard reader node-hid alone", async () => {
-  const serial = await loaded([{ name: "a", settings: { driver: "serial-line", port: "/dev/serial/by-id/none", options: {} } }]);
+  const serial = await loaded([
+    { name: "a", settings: { driver: "serial-line", port: "/dev/serial/by-id/none", options: {} } },
+  ]);
   assert.deepEqual([serial.length, serial.some((path) => path.includes("serialport"))], [1, true]);
   const hid = await loaded([{ name: "a", settings: { driver: "keyboard-wedge", options: {} } }]);
   assert.ok(

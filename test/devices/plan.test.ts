@@ -5,7 +5,10 @@ import { type DeviceSettings, driversOf, planDevices } from "../../devices/index
 
 const sentences = (...settings: Partial<DeviceSettings>[]): string[] =>
   planDevices(
-    settings.map((one, at) => ({ name: `hall/${at + 1}`, settings: { driver: "serial-line", options: {}, ...one } })),
+    settings.map((one, at) => ({
+      name: `hall/${at + 1}`,
+      settings: { driver: "serial-line", options: {}, ...one },
+    })),
     { simulated: false },
   ).problems.map(({ name, sentence }) => `${name}: ${sentence}`);
 
@@ -29,29 +32,42 @@ test("an unknown driver names those there are; simulated ones are not among them
   assert.deepEqual(
     driversOf({ simulated: true }).map(({ name, kind }) => `${name} ${kind}`),
     [
-      ...[
-        "serial-line reader",
-        "keyboard-wedge reader",
-        "pcsc reader",
-        "network-line reader",
-        "number-pad keypad",
-        "two-line-display display",
-      ],
-      ...["cctalk cash", "mdb-card-terminal card-terminal", "mdb-vending vending", "card-dispenser dispenser"],
-      ...["simulated-reader reader", "simulated-keypad keypad", "simulated-coins cash", "simulated-dispenser dispenser"],
+      "serial-line reader",
+      "keyboard-wedge reader",
+      "pcsc reader",
+      "network-line reader",
+      "number-pad keypad",
+      "two-line-display display",
+      "cctalk cash",
+      "mdb-card-terminal card-terminal",
+      "mdb-vending vending",
+      "card-dispenser dispenser",
+      "simulated-reader reader",
+      "simulated-keypad keypad",
+      "simulated-coins cash",
+      "simulated-dispenser dispenser",
     ],
   );
 });
 
 test("wrong options are told by name", () => {
-  assert.match(sentences({ options: { baudRate: "fast" } })[0] ?? "", /options do not fit the driver serial-line: baudRate: .*number/);
+  assert.match(
+    sentences({ options: { baudRate: "fast" } })[0] ?? "",
+    /options do not fit the driver serial-line: baudRate: .*number/,
+  );
   assert.match(sentences({ options: { boudRate: 9600 } })[0] ?? "", /boudRate/);
-  assert.match(sentences({ options: { written: "decimal", reverse: true } })[0] ?? "", /bits: must say how many bits/);
+  assert.match(
+    sentences({ options: { written: "decimal", reverse: true } })[0] ?? "",
+    /bits: must say how many bits/,
+  );
 });
 
 test("a name that is given out anew at each plugging in is refused", () => {
   assert.match(sentences({ port: "/dev/ttyUSB0" })[0] ?? "", /given out anew.*\/dev\/serial\/by-id/);
-  assert.match(sentences({ driver: "keyboard-wedge", port: "/dev/hidraw2" })[0] ?? "", /given out anew.*\/dev\/quoin\/by-path/);
+  assert.match(
+    sentences({ driver: "keyboard-wedge", port: "/dev/hidraw2" })[0] ?? "",
+    /given out anew.*\/dev\/quoin\/by-path/,
+  );
   assert.deepEqual(sentences({ port: "/dev/ttyS0" }), [], "a line of the board stays where it is");
 });
 
@@ -63,8 +79,14 @@ test("a reader on the network has an address, and no other has", () => {
 });
 
 test("a number pad must be named, and two devices told apart", () => {
-  assert.match(sentences({ driver: "number-pad" })[0] ?? "", /knows no device by itself\. Write vendorId and productId/);
+  assert.match(
+    sentences({ driver: "number-pad" })[0] ?? "",
+    /knows no device by itself\. Write vendorId and productId/,
+  );
   assert.match(sentences({}, {})[0] ?? "", /^hall\/2: hall\/1 could be the same device/);
-  assert.match(sentences({ port: "/dev/ttyS0" }, { port: "/dev/ttyS0", driver: "keyboard-wedge" })[0] ?? "", /could be the same/);
+  assert.match(
+    sentences({ port: "/dev/ttyS0" }, { port: "/dev/ttyS0", driver: "keyboard-wedge" })[0] ?? "",
+    /could be the same/,
+  );
   assert.deepEqual(sentences({ serialNumber: "A" }, { serialNumber: "B" }), []);
 });

@@ -216,7 +216,9 @@ test("simulated devices are devices: found, ready, and heard through their drive
 });
 
 test("another plan opens and closes what it changes, and leaves the others open", async () => {
-  const { bus, devices, told, pass } = watch({ "hall/keyboard-wedge": onHid("keyboard-wedge", { serialNumber: "A" }) });
+  const { bus, devices, told, pass } = watch({
+    "hall/keyboard-wedge": onHid("keyboard-wedge", { serialNumber: "A" }),
+  });
   bus.plug("/dev/hidraw0", { serialNumber: "A" });
   bus.plug("/dev/hidraw1", { serialNumber: "B" });
   await pass(3000);
@@ -227,7 +229,10 @@ test("another plan opens and closes what it changes, and leaves the others open"
   const opens = bus.opens;
   await devices.change(planDevices(both, { simulated: true }));
   await pass(3000);
-  assert.deepEqual([bus.isOpen("/dev/hidraw0"), bus.isOpen("/dev/hidraw1"), bus.opens], [true, true, opens + 1]);
+  assert.deepEqual(
+    [bus.isOpen("/dev/hidraw0"), bus.isOpen("/dev/hidraw1"), bus.opens],
+    [true, true, opens + 1],
+  );
   await devices.change(planDevices(both.slice(1), { simulated: true }));
   await pass(100);
   assert.deepEqual([bus.isOpen("/dev/hidraw0"), bus.isOpen("/dev/hidraw1")], [false, true]);

@@ -9,11 +9,17 @@ import { driversOf } from "../../devices/index.ts";
 const four = (id: number): string => id.toString(16).padStart(4, "0");
 
 test("each known reader has its rules, and each rule a known reader", async () => {
-  const rules = (await readFile(join(import.meta.dirname, "../../image/udev/70-quoin-devices.rules"), "utf8")).split("\n");
+  const rules = (
+    await readFile(join(import.meta.dirname, "../../image/udev/70-quoin-devices.rules"), "utf8")
+  ).split("\n");
   const named = (subsystem: string, sets: string): string[] =>
     rules
       .filter((rule) => rule.includes(`SUBSYSTEM=="${subsystem}"`) && rule.includes(sets))
-      .flatMap((rule) => /ATTRS\{idVendor\}=="(\w{4})", ATTRS\{idProduct\}=="(\w{4})"/.exec(rule)?.slice(1, 3).join(":") ?? [])
+      .flatMap(
+        (rule) =>
+          /ATTRS\{idVendor\}=="(\w{4})", ATTRS\{idProduct\}=="(\w{4})"/.exec(rule)?.slice(1, 3).join(":") ??
+          [],
+      )
       .sort();
   const known = (over: string): string[] =>
     driversOf({ simulated: false })

@@ -19,9 +19,16 @@ export interface DeviceRecord {
 /** Every promise that can go on has gone on. */
 export const goOn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-export const onHid = (driver: string, more: Partial<DeviceSettings> = {}): DeviceSettings => ({ driver, options: {}, ...more });
+export const onHid = (driver: string, more: Partial<DeviceSettings> = {}): DeviceSettings => ({
+  driver,
+  options: {},
+  ...more,
+});
 
-export function watch(wanted: Readonly<Record<string, DeviceSettings>>, transports: Partial<Transports> = {}) {
+export function watch(
+  wanted: Readonly<Record<string, DeviceSettings>>,
+  transports: Partial<Transports> = {},
+) {
   const clock = new ManualClock();
   const bus = new HidBus();
   const told: DeviceRecord = { cards: [], keys: [], dropped: [], conditions: [] };
@@ -55,6 +62,7 @@ export function watch(wanted: Readonly<Record<string, DeviceSettings>>, transpor
       await goOn();
     }
   };
-  const states = (): string[] => told.conditions.map(({ state, fault }) => (fault ? `${state}:${fault.code}` : state));
+  const states = (): string[] =>
+    told.conditions.map(({ state, fault }) => (fault ? `${state}:${fault.code}` : state));
   return { clock, bus, devices, told, pass, states };
 }

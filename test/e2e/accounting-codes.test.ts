@@ -10,7 +10,9 @@ import { hallConfig, printJob, type TestBox } from "./box-process.ts";
 import { hall, ownHall, person, pricedJobs, printed } from "./hall.ts";
 
 const page = plainPdf(["BT /F 12 Tf 72 720 Td (Notes) Tj ET"]);
-const configFor = (...ports: readonly number[]) => ({ config: `${hallConfig}printers:\n  ports: [${ports.join(", ")}]\n` });
+const configFor = (...ports: readonly number[]) => ({
+  config: `${hallConfig}printers:\n  ports: [${ports.join(", ")}]\n`,
+});
 
 async function printAt(box: TestBox, printer: string): Promise<void> {
   const { uri } = await box.quoin("queue", "add", printer, "--printer", printer, "--trust", "127.0.0.1");
@@ -26,7 +28,10 @@ test("a Xerox gets its code by IPP with jobs and test pages; no answer, row or l
   assert.equal((await quoinHere(args, { input: "no code\n" })).code, 1);
   assert.equal((await quoinHere(args, { input: "Zq7code\nZq7school\n" })).code, 0);
   // Another change keeps it.
-  const changed = await box.client.call("PUT /api/v1/printers/{printer}", { params, body: { uri: printer.uri, title: "Hall" } });
+  const changed = await box.client.call("PUT /api/v1/printers/{printer}", {
+    params,
+    body: { uri: printer.uri, title: "Hall" },
+  });
   assert.deepEqual(changed.printer.accounting, { make: "xerox" });
   await testPage();
   await printAt(box, "hall");
@@ -48,7 +53,11 @@ test("a Ricoh gets the payer's code by PJL; who has none is told first, and the 
   await printAt(box, printer);
   const [job] = await pricedJobs(box, 1);
   const release = (once: string) =>
-    box.client.call("POST /api/v1/jobs/{job}/release", { params: { job: job?.id ?? "" }, body: { printer }, once });
+    box.client.call("POST /api/v1/jobs/{job}/release", {
+      params: { job: job?.id ?? "" },
+      body: { printer },
+      once,
+    });
   await assert.rejects(release("without-a-code"), /needs a copier code/);
   assert.equal(ricoh.documents.length, 0);
 
@@ -58,9 +67,11 @@ test("a Ricoh gets the payer's code by PJL; who has none is told first, and the 
     body: { address: "127.0.0.1", interface: "codes", profile: "ricoh", printer },
   });
   const list: string[] = [];
-  for await (const line of box.client.rawLines("GET /api/v1/copiers/{copier}/codes", { params })) list.push(line);
+  for await (const line of box.client.rawLines("GET /api/v1/copiers/{copier}/codes", { params }))
+    list.push(line);
   const [code] = /^\d{8}/m.exec(list.join("\n")) ?? assert.fail("Amélie is on no list");
-  const heads = "User,Name,Total Prints,Black & WhiteTotal(Copier/Document Server),Black & WhiteTotal(Printer),Copier Black & White";
+  const heads =
+    "User,Name,Total Prints,Black & WhiteTotal(Copier/Document Server),Black & WhiteTotal(Printer),Copier Black & White";
   const readCounters = (prints: number) =>
     box.client.call("POST /api/v1/copiers/{copier}/codes", {
       params,

@@ -18,7 +18,9 @@ const run = promisify(execFile);
 /** Waits until so many held jobs have their price; else tells where CUPS has them. */
 const arrived = (box: TestBox, count: number, env: NodeJS.ProcessEnv): ReturnType<typeof pricedJobs> =>
   pricedJobs(box, count).catch(async (error: Error) => {
-    throw new Error(`${error.message}; CUPS says: ${(await run("lpstat", ["-p", "-o"], { env })).stdout}`, { cause: error });
+    throw new Error(`${error.message}; CUPS says: ${(await run("lpstat", ["-p", "-o"], { env })).stdout}`, {
+      cause: error,
+    });
   });
 
 test("the line for Linux, pasted as it stands, adds a printer whose jobs are proven hers; removed, it leads nowhere", {

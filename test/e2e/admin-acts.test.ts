@@ -11,7 +11,9 @@ import { heldJobs, person, pricedJobs, sharedHall } from "./hall.ts";
 import { moveTo, prepared, sharedConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
-const shared = prepared(sharedHall(), ({ box }) => addPerson(box, { login: "karim", name: "Karim Benali", card: "04A1B2" }));
+const shared = prepared(sharedHall(), ({ box }) =>
+  addPerson(box, { login: "karim", name: "Karim Benali", card: "04A1B2" }),
+);
 const consoleOn = sharedConsole(shared);
 
 /** Each form of a page has one; only that of a changed form can be pressed. */
@@ -26,7 +28,8 @@ test("jobs are given to another with a reason, moved and released together; what
     params: { queue: "classe" as never },
     body: { mode: "pull", printers: ["hall" as never] },
   });
-  for (const title of ["Rapport", "Exposé", "Affiche"]) await printJob(box.ready.ipp, testDocument(title), "amelie", title);
+  for (const title of ["Rapport", "Exposé", "Affiche"])
+    await printJob(box.ready.ipp, testDocument(title), "amelie", title);
   await pricedJobs(box, 3);
   const { page, picture, accessible } = await consoleOn("/admin/jobs");
   await page.getByRole("link", { name: "Exposé" }).click();
@@ -57,7 +60,10 @@ test("jobs are given to another with a reason, moved and released together; what
   assert.ok((await heldJobs(box)).every(({ queue }) => queue === "classe"));
 
   // Printer of another queue: not proposed, though it comes before the others.
-  await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: "attic" }, body: { uri: "folder:/attic" } });
+  await box.client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "attic" },
+    body: { uri: "folder:/attic" },
+  });
   t.after(() => box.client.call("DELETE /api/v1/printers/{printer}", { params: { printer: "attic" } }));
   await page.getByLabel("Tout choisir").check();
   await page.getByRole("button", { name: "Autres actions" }).click();
@@ -114,7 +120,10 @@ test("several people get credit and a department together, and both are undone; 
   await accessible();
   await page.getByRole("button", { name: "Garder le sien" }).click();
   assert.deepEqual(
-    [await page.getByLabel("Nom", { exact: true }).inputValue(), await page.getByRole("combobox", { name: "Département" }).inputValue()],
+    [
+      await page.getByLabel("Nom", { exact: true }).inputValue(),
+      await page.getByRole("combobox", { name: "Département" }).inputValue(),
+    ],
     ["Karim Benali", "Terminale B"],
   );
   await page.getByRole("combobox", { name: "Département" }).fill("");

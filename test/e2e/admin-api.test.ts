@@ -9,7 +9,10 @@ import { hall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("the API is read in French, found by a word, opened, and an example copied", { skip, timeout }, async (t) => {
+test("the API is read in French, found by a word, opened, and an example copied", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
   const { page, picture, accessible } = await consoleAt(t, box);
   await open(page, "Boîtiers");
@@ -31,7 +34,10 @@ test("the API is read in French, found by a word, opened, and an example copied"
   await accessible();
   await opened.getByRole("button", { name: "Copier" }).click();
   await opened.getByRole("button", { name: "Copié" }).waitFor();
-  assert.match(await opened.getByLabel("Dans un shell").inputValue(), /Authorization: Bearer \$QUOIN_TOKEN(.|\n)*top-ups'$/);
+  assert.match(
+    await opened.getByLabel("Dans un shell").inputValue(),
+    /Authorization: Bearer \$QUOIN_TOKEN(.|\n)*top-ups'$/,
+  );
   await page.reload();
   await opened.getByText("command-conflict").waitFor();
   assert.equal(await page.getByLabel("Chercher un appel").inputValue(), "recrediter");

@@ -14,7 +14,10 @@ import { moveTo } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("a backup saved from the console is whole, and restored by the command the page shows", { skip, timeout }, async (t) => {
+test("a backup saved from the console is whole, and restored by the command the page shows", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await ownHall(t);
   const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/backup");
   await page.getByLabel("Phrase secrète de cette sauvegarde").fill("une phrase assez longue");
@@ -30,7 +33,9 @@ test("a backup saved from the console is whole, and restored by the command the 
   const file = join(data, "taken");
   await download.saveAs(file);
   assert.match(await readFile(file, "latin1"), /^\{"quoin":"sealed".*\nend of quoin backup\n$/s);
-  assert.ok((await page.getByLabel("Commande", { exact: true }).inputValue()).endsWith(` --data ${box.data}`));
+  assert.ok(
+    (await page.getByLabel("Commande", { exact: true }).inputValue()).endsWith(` --data ${box.data}`),
+  );
   await moveTo(page, "/admin/about");
   await page.getByText(box.data).waitFor();
   await page.getByRole("button", { name: "Afficher la liste" }).click();
@@ -39,7 +44,10 @@ test("a backup saved from the console is whole, and restored by the command the 
   await accessible();
   const before = await person(box);
   await box.stop();
-  assert.equal((await quoin(["restore", file, "--data", data], { input: "une phrase assez longue\n" })).code, 0);
+  assert.equal(
+    (await quoin(["restore", file, "--data", data], { input: "une phrase assez longue\n" })).code,
+    0,
+  );
   assert.deepEqual(await person(await again(t, data)), before);
 });
 
@@ -75,7 +83,12 @@ test("nightly backups are set up on the page: the key is shown once, a folder th
 if (isSweep)
   test("on a phone, at night, in English", { skip, timeout }, async (t) => {
     const { box } = await hall(t);
-    const { page, picture, accessible } = await consoleAt(t, box, { size: "phone", language: "en", scheme: "dark" }, "/admin/about");
+    const { page, picture, accessible } = await consoleAt(
+      t,
+      box,
+      { size: "phone", language: "en", scheme: "dark" },
+      "/admin/about",
+    );
     await page.getByText("Free space").waitFor();
     await picture("admin-phone-about", true);
     await accessible();

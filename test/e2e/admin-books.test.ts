@@ -11,11 +11,15 @@ import { sharedConsole } from "./shared-console.ts";
 const skip = needs("chromium-headless-shell");
 
 /** Never on the same day. */
-const [there, here] = ["Pacific/Kiritimati", "Pacific/Pago_Pago"] as const;
+const there = "Pacific/Kiritimati";
+const here = "Pacific/Pago_Pago";
 const shared = sharedHall({ box: { config: `${hallConfig}timeZone: ${there}\n` } });
 const consoleOn = sharedConsole(shared, { zone: here });
 
-test("a verification says how far it is, goes on without its page, and leaves its verdict with the time", { skip, timeout }, async () => {
+test("a verification says how far it is, goes on without its page, and leaves its verdict with the time", {
+  skip,
+  timeout,
+}, async () => {
   const { page, picture, accessible } = await consoleOn("/admin/ledger");
   const verdict = page.getByText("Comptes en ordre");
   await page.getByRole("button", { name: "Vérifier maintenant" }).click();
@@ -37,7 +41,10 @@ test("a verification says how far it is, goes on without its page, and leaves it
   await picture("admin-verified");
 });
 
-test("the ledger's days are the place's: what was paid in today there is found on a device a day behind", { skip, timeout }, async () => {
+test("the ledger's days are the place's: what was paid in today there is found on a device a day behind", {
+  skip,
+  timeout,
+}, async () => {
   const { page } = await consoleOn("/admin/ledger");
   const today = new Date().toLocaleDateString("sv-SE", { timeZone: there });
   await page.getByLabel("Du", { exact: true }).fill(today);
@@ -53,8 +60,10 @@ test("the log's filter stands in the address, its minutes are the place's, and a
   skip,
   timeout,
 }, async () => {
-  const minute = (at: number): string => new Date(at).toLocaleString("sv-SE", { timeZone: there }).replace(" ", "T").slice(0, 16);
-  const [from, until] = [minute(Date.now() - 60 * 60_000), minute(Date.now() + 60 * 60_000)];
+  const minute = (at: number): string =>
+    new Date(at).toLocaleString("sv-SE", { timeZone: there }).replace(" ", "T").slice(0, 16);
+  const from = minute(Date.now() - 60 * 60_000);
+  const until = minute(Date.now() + 60 * 60_000);
   const { page, picture, accessible } = await consoleOn("/admin/log");
   await page.getByLabel("Depuis").fill(from);
   await page.getByLabel("Jusqu'à").fill(until);
@@ -70,7 +79,10 @@ test("the log's filter stands in the address, its minutes are the place's, and a
   await picture("admin-log-filtered");
   await accessible();
   const file = async (name: string): Promise<string> => {
-    const [given] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).click()]);
+    const [given] = await Promise.all([
+      page.waitForEvent("download"),
+      page.getByRole("button", { name }).click(),
+    ]);
     return savedText(given);
   };
   const csv = await file("Tout en CSV");

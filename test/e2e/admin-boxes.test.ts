@@ -16,8 +16,10 @@ const skip = needs("chromium-headless-shell") || needs("etcd");
 const patient = { timeout: 90_000 };
 
 const beside = (page: Page) => page.getByRole("dialog");
-const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole("button", { name }).click();
-const row = (page: Page, name: string) => page.getByRole("row").filter({ has: page.getByRole("link", { name, exact: true }) });
+const press = (page: Page, name: string | RegExp): Promise<void> =>
+  page.getByRole("button", { name }).click();
+const row = (page: Page, name: string) =>
+  page.getByRole("row").filter({ has: page.getByRole("link", { name, exact: true }) });
 
 async function see(window: Window, name: string): Promise<void> {
   await window.picture(name, true);
@@ -25,7 +27,8 @@ async function see(window: Window, name: string): Promise<void> {
 }
 
 /** A screen of a kind that `see` checks elsewhere in this file: axe looks at it in sweeps. */
-const seeAlike = (window: Window, name: string): Promise<void> => (isSweep ? see(window, name) : window.picture(name, true));
+const seeAlike = (window: Window, name: string): Promise<void> =>
+  isSweep ? see(window, name) : window.picture(name, true);
 
 /** Token, as a person carries it from one console to the other. */
 async function tokenFrom(window: Window): Promise<string> {
@@ -56,7 +59,9 @@ async function expectFromList(window: Window): Promise<void> {
   const { page } = window;
   await press(page, "Ajouter des boîtiers par liste");
   const buffer = Buffer.from("Nom;Lieu\r\nÉcole du Port;12 quai Nord\r\nmediatheque;Centre\r\n");
-  await beside(page).locator('input[type="file"]').setInputFiles({ name: "boitiers.csv", mimeType: "text/csv", buffer });
+  await beside(page)
+    .locator('input[type="file"]')
+    .setInputFiles({ name: "boitiers.csv", mimeType: "text/csv", buffer });
   await page.getByText(/2 boîtiers sont attendus/).waitFor();
   await page.getByText("ecole-du-port", { exact: true }).waitFor();
   await see(window, "boxes-invited");
@@ -83,7 +88,9 @@ async function emptyRemoved(boxes: Boxes, window: Window): Promise<void> {
 /** One of two voters is lost; before that, the console's way of going on alone is refused. */
 async function goOnAlone(boxes: Boxes, window: Window): Promise<void> {
   const { page } = window;
-  const early = await (await signedIn(boxes.all[0] ?? assert.fail()))("POST", "/api/v1/cluster/takeover", { name: "box1" });
+  const early = await (await signedIn(boxes.all[0] ?? assert.fail()))("POST", "/api/v1/cluster/takeover", {
+    name: "box1",
+  });
   assert.match(early.text, /cluster-answers/);
   await boxes.cut(1);
   await page.getByRole("button", { name: "Continuer sans eux" }).click(patient);
@@ -94,10 +101,13 @@ async function goOnAlone(boxes: Boxes, window: Window): Promise<void> {
   await goOn.click();
   await boxes.sees(
     0,
-    ({ linked, boxes: all }) => linked && all.filter(({ role, removed }) => role === "voter" && !removed).length === 1,
+    ({ linked, boxes: all }) =>
+      linked && all.filter(({ role, removed }) => role === "voter" && !removed).length === 1,
     "it decides alone",
   );
-  await page.getByText("Les autres boîtiers principaux sont perdus").waitFor({ state: "detached", ...patient });
+  await page
+    .getByText("Les autres boîtiers principaux sont perdus")
+    .waitFor({ state: "detached", ...patient });
 }
 
 test("begun, let in, joined, let decide, removed, emptied, recovered: each told first, in one browser", {

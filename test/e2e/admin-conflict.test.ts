@@ -22,18 +22,29 @@ async function keepTheirs(page: Page): Promise<void> {
   assert.ok(await save.isVisible(), "the form stands open");
 }
 
-test("keeping theirs leaves the form open with theirs, and the next change is saved", { skip, timeout }, async (t) => {
+test("keeping theirs leaves the form open with theirs, and the next change is saved", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box, printer } = await hall(t);
-  await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: "attic" as never }, body: { uri: printer.uri } });
+  await box.client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "attic" as never },
+    body: { uri: printer.uri },
+  });
   const { page, picture } = await consoleAt(t, box, {}, "/admin/prices?open=default");
   const dialog = page.getByRole("dialog");
   const field = (label: string) => dialog.getByLabel(label, { exact: true });
   const holds = (label: string, value: string): Promise<true> =>
-    until(`${label} to hold ${value}`, async () => ((await field(label).inputValue()) === value ? true : undefined));
+    until(`${label} to hold ${value}`, async () =>
+      (await field(label).inputValue()) === value ? true : undefined,
+    );
   const goto = (path: string) => page.goto(new URL(path, box.ready.http).href);
 
   await field("La page en noir, A4").fill("0,07");
-  await box.client.call("PUT /api/v1/prices/{price}", { params: { price: "default" as never }, body: { mono: 900 as never } });
+  await box.client.call("PUT /api/v1/prices/{price}", {
+    params: { price: "default" as never },
+    body: { mono: 900 as never },
+  });
   await keepTheirs(page);
   await holds("La page en noir, A4", "0,09");
   await picture("admin-conflict-kept");
@@ -59,7 +70,11 @@ test("keeping theirs leaves the form open with theirs, and the next change is sa
   });
   await keepTheirs(page);
   await dialog.getByText("attic").waitFor();
-  assert.equal(await dialog.getByText("hall", { exact: true }).count(), 1, "its title, and no printer of that name");
+  assert.equal(
+    await dialog.getByText("hall", { exact: true }).count(),
+    1,
+    "its title, and no printer of that name",
+  );
 
   await goto("/admin/printers?open=hall");
   await dialog.getByRole("button", { name: "Avancé" }).click();

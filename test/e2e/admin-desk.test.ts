@@ -29,7 +29,8 @@ async function desk() {
   return {
     ...window,
     click,
-    menu: (name: string) => click(page.getByRole("navigation").getByRole("link", { name, exact: true }).first()),
+    menu: (name: string) =>
+      click(page.getByRole("navigation").getByRole("link", { name, exact: true }).first()),
     /** Into a field that has the focus already. */
     write: async (label: string, text: string) => {
       await page.getByLabel(label, { exact: true }).and(page.locator(":focus")).waitFor();
@@ -62,7 +63,9 @@ test("a printer is added with a queue of its own, by its address alone", { skip,
   await page.getByRole("dialog", { name: "Hall, rez-de-chaussée" }).waitFor();
   assert.ok(clicks() <= 6, `${clicks()} clicks`);
   const queue = await until("its queue", async () =>
-    (await box.client.call("GET /api/v1/queues", {})).queues.find(({ name }) => name === "Hall-rez-de-chaussee"),
+    (await box.client.call("GET /api/v1/queues", {})).queues.find(
+      ({ name }) => name === "Hall-rez-de-chaussee",
+    ),
   );
   assert.deepEqual([queue.title, queue.printers], ["Hall, rez-de-chaussée", ["Hall-rez-de-chaussee"]]);
   await picture("desk-printer");

@@ -12,7 +12,9 @@ import { sharedConsole, prepared } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
 // The stranger prints before anybody signs in, because an open page on the same device would claim the job.
-const shared = prepared(sharedHall(), ({ box }) => printJob(box.ready.ipp, testDocument("Secret"), "stranger", "Secret"));
+const shared = prepared(sharedHall(), ({ box }) =>
+  printJob(box.ready.ipp, testDocument("Secret"), "stranger", "Secret"),
+);
 const consoleOn = sharedConsole(shared);
 
 async function type(page: Page, text: string): Promise<void> {
@@ -26,7 +28,10 @@ async function type(page: Page, text: string): Promise<void> {
 const told = (page: Page, text: string | RegExp): Promise<void> =>
   page.getByRole("status").filter({ hasText: text }).waitFor({ state: "attached" });
 
-test("credit is given by words: read whole before it is done, and taken back by an entry of its own", { skip, timeout }, async () => {
+test("credit is given by words: read whole before it is done, and taken back by an entry of its own", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
   await addPerson(box, { login: "karim", name: "Karim Benali", card: "04A1B2" });
   const { page, picture, accessible } = await consoleOn();
@@ -49,7 +54,10 @@ test("credit is given by words: read whole before it is done, and taken back by 
   await page.getByRole("option", { name: /Ajouter 5,50.*à Karim Benali/ }).waitFor();
   await picture("find-act");
   await page.keyboard.press("Enter");
-  await told(page, /Ajouter 5,50.€ à Karim Benali \(karim\)\. Crédit.: 5,00.€ avant, 10,50.€ après\. Motif.: espèces\. Entrée confirme/);
+  await told(
+    page,
+    /Ajouter 5,50.€ à Karim Benali \(karim\)\. Crédit.: 5,00.€ avant, 10,50.€ après\. Motif.: espèces\. Entrée confirme/,
+  );
   await picture("find-sure");
   await accessible();
   assert.equal((await person(box, "karim")).balance, 50_000, "the first Enter does nothing");
@@ -74,7 +82,8 @@ test("credit is given by words: read whole before it is done, and taken back by 
   assert.equal((await person(box, "karim")).balance, 60_000);
   // The books follow the accounts.
   const entries = await until("both entries", async () => {
-    const found = (await box.client.call("GET /api/v1/ledger/entries", { query: { search: "karim" } })).entries;
+    const found = (await box.client.call("GET /api/v1/ledger/entries", { query: { search: "karim" } }))
+      .entries;
     return found[0]?.kind === "adjustment" ? found : undefined;
   });
   assert.deepEqual(
@@ -86,10 +95,14 @@ test("credit is given by words: read whole before it is done, and taken back by 
   );
 });
 
-test("jobs are released and deleted by their number, and everything else is found where it stands", { skip, timeout }, async () => {
+test("jobs are released and deleted by their number, and everything else is found where it stands", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
   await addPerson(box, { login: "samir", name: "Samir Haddad", card: "04C1D2" });
-  for (const title of ["Rapport", "Exposé"]) await printJob(box.ready.ipp, testDocument(title), "amelie", title);
+  for (const title of ["Rapport", "Exposé"])
+    await printJob(box.ready.ipp, testDocument(title), "amelie", title);
   await pricedJobs(box, 2);
   const [report, talk] = (await heldJobs(box)).toSorted((a, b) => a.number - b.number);
   const { page, picture, accessible } = await consoleOn();

@@ -8,7 +8,10 @@ import { hall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("a missing program is named with its package; what is not encrypted leads to its settings", { skip, timeout }, async (t) => {
+test("a missing program is named with its package; what is not encrypted leads to its settings", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
   const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/queues");
   // This machine has what the tests need: one that lacks it is another answer. That the box gives it is its own test's to show.
@@ -27,7 +30,9 @@ test("a missing program is named with its package; what is not encrypted leads t
   await open(page, "Accueil");
   await page.getByText("Poppler manque").waitFor();
   const commands = page.getByLabel("Sur la machine, en administrateur");
-  const typed = await commands.evaluateAll((fields) => fields.map((field) => (field as unknown as { value: string }).value));
+  const typed = await commands.evaluateAll((fields) =>
+    fields.map((field) => (field as unknown as { value: string }).value),
+  );
   assert.ok(typed.includes("apt install poppler-utils"), typed.join());
   await picture("admin-home-findings", true);
   await accessible();

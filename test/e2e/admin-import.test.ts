@@ -16,7 +16,10 @@ const skip = needs("chromium-headless-shell");
 const shared = sharedHall();
 const consoleOn = sharedConsole(shared);
 
-test("a pasted list is shown before it counts, and one press undoes it; a dropped file is read, too", { skip, timeout }, async () => {
+test("a pasted list is shown before it counts, and one press undoes it; a dropped file is read, too", {
+  skip,
+  timeout,
+}, async () => {
   const { page, picture, accessible } = await consoleOn("/admin/accounts");
   await page.getByRole("button", { name: "Importer une liste" }).click();
   const list = [
@@ -41,13 +44,19 @@ test("a pasted list is shown before it counts, and one press undoes it; a droppe
   await page.getByRole("link", { name: "Inès Roux" }).waitFor({ state: "detached" });
 
   await page.getByRole("button", { name: "Importer une liste" }).click();
-  const dataTransfer = await page.evaluateHandle(draggedFile, { name: "classe.csv", text: "Identifiant;Nom\nlea;Léa Morel\n" });
+  const dataTransfer = await page.evaluateHandle(draggedFile, {
+    name: "classe.csv",
+    text: "Identifiant;Nom\nlea;Léa Morel\n",
+  });
   await page.getByText("Ou déposez-le ici").dispatchEvent("drop", { dataTransfer });
   await page.getByRole("button", { name: "Importer 1 personne" }).click();
   await page.getByRole("link", { name: "Léa Morel" }).waitFor();
 });
 
-test("one panel adds a person with card, code and credit, and goes on where a card was refused", { skip, timeout }, async () => {
+test("one panel adds a person with card, code and credit, and goes on where a card was refused", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
   await box.quoin("user", "add", "samir");
   await box.quoin("card", "add", "samir", "04C1D2");
@@ -93,14 +102,17 @@ test("prices come from a list of another product, and one press undoes them", { 
   const { box } = await shared();
   const { page, picture, accessible } = await consoleOn("/admin/prices");
   await page.getByRole("button", { name: "Importer des prix" }).click();
-  await page.getByLabel("Ou collez une liste").fill("Copieur\tA4 N&B\tA4 couleur\tA3 N&B\nHall\t0,05\t0,25\t0,10\nCDI\tgratuit\t\t");
+  await page
+    .getByLabel("Ou collez une liste")
+    .fill("Copieur\tA4 N&B\tA4 couleur\tA3 N&B\nHall\t0,05\t0,25\t0,10\nCDI\tgratuit\t\t");
   await page.getByRole("button", { name: "Lire la liste" }).click();
   await page.getByText("n'est pas un montant clair").waitFor();
   await picture("admin-import-prices");
   if (isSweep) await accessible();
   await page.getByRole("button", { name: "Importer 1 tarif" }).click();
   await page.getByText("1 tarif importé.").waitFor();
-  const prices = async () => (await box.client.call("GET /api/v1/prices", {})).prices.filter(({ name }) => name === "hall");
+  const prices = async () =>
+    (await box.client.call("GET /api/v1/prices", {})).prices.filter(({ name }) => name === "hall");
   assert.deepEqual(
     (await prices()).map(({ mono, color, sizes }) => [mono, color, sizes.a3]),
     [[500, 2500, 2000]],
@@ -110,7 +122,10 @@ test("prices come from a list of another product, and one press undoes them", { 
   assert.deepEqual(await prices(), []);
 });
 
-test("PaperCut's shared accounts become activities with a budget, at the page and by the command line", { skip, timeout }, async () => {
+test("PaperCut's shared accounts become activities with a budget, at the page and by the command line", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
   await box.quoin("user", "add", "malik");
   const { page, picture, accessible } = await consoleOn("/admin/activities");
@@ -134,7 +149,9 @@ test("PaperCut's shared accounts become activities with a budget, at the page an
   await page.getByRole("link", { name: "Physique / Labo 2" }).waitFor();
   await picture("admin-import-accounts-done");
   await page.setViewportSize({ width: 1280, height: 800 });
-  const { lines } = await box.client.call("GET /api/v1/quotas/{kind}/{name}", { params: { kind: "activity", name: "Physique" } });
+  const { lines } = await box.client.call("GET /api/v1/quotas/{kind}/{name}", {
+    params: { kind: "activity", name: "Physique" },
+  });
   assert.deepEqual(
     lines.map(({ unit, left, span }) => [unit, left, span]),
     [["amount", 1_200_000, "year"]],
@@ -145,7 +162,10 @@ test("PaperCut's shared accounts become activities with a budget, at the page an
   const file = join(box.data, "accounts.txt");
   await writeFile(file, "Chess\t\tY\t\t12.50\tY\tmalik\t\t\t\t\n");
   const looked = await box.quoin("import", file, "--accounts", "department", "--dry-run");
-  assert.deepEqual([looked["added"], looked["members"], looked["credit"]], [1, 1, { listed: 125_000, before: 0, after: 125_000 }]);
+  assert.deepEqual(
+    [looked["added"], looked["members"], looked["credit"]],
+    [1, 1, { listed: 125_000, before: 0, after: 125_000 }],
+  );
   await box.quoin("import", file, "--accounts", "department", "--period", "term");
   assert.equal((await box.quoin("user", "show", "malik"))["department"], "Chess");
 });

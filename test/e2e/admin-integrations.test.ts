@@ -9,7 +9,14 @@ import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob } from "./box-process.ts";
 import type { TestBox } from "./box-process.ts";
-import { openBrowser, openWindow, savedText, browserTestMs as timeout, type Window, signInDirectly } from "./browser.ts";
+import {
+  openBrowser,
+  openWindow,
+  savedText,
+  browserTestMs as timeout,
+  type Window,
+  signInDirectly,
+} from "./browser.ts";
 import { open, password } from "./console.ts";
 import { pricedJobs, printed, sharedHall } from "./hall.ts";
 import { amelieAt } from "./portal-person.ts";
@@ -39,7 +46,9 @@ const picturesIn =
 
 /** Address of a receiver of webhooks on loopback, until the test ends or `close` is called. */
 async function receiver(t: TestContext): Promise<{ readonly url: string; close(): void }> {
-  const server = createServer((request, response) => void request.resume().on("end", () => response.writeHead(204).end()));
+  const server = createServer(
+    (request, response) => void request.resume().on("end", () => response.writeHead(204).end()),
+  );
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const close = (): void => {
     server.closeAllConnections();
@@ -51,7 +60,8 @@ async function receiver(t: TestContext): Promise<{ readonly url: string; close()
 
 const pay = (box: TestBox, n: number) =>
   box.client.call("POST /api/v1/users/{login}/top-ups", {
-    ...{ params: { login: "amelie" }, once: `paid-at-desk-${n}` },
+    params: { login: "amelie" },
+    once: `paid-at-desk-${n}`,
     body: { amount: money(10_000), reason: "cash" },
   });
 
@@ -73,7 +83,8 @@ test("an administrator gives a program a key and events, and an order number is 
 }, async (t) => {
   const { box } = await shared();
   const window = await consoleOn("/admin/api/keys");
-  const [page, pictures] = [window.page, picturesIn(window)];
+  const page = window.page;
+  const pictures = picturesIn(window);
   await page.getByLabel("Programme").fill("intranet");
   await page.getByRole("button", { name: "Créer la clé" }).click();
   const shown = page.getByLabel("Elle ne s'affichera plus.");
@@ -123,14 +134,21 @@ test("an administrator gives a program a key and events, and an order number is 
   await printed(box);
   await moveTo(page, "/admin/jobs/ended");
   await page.getByRole("row", { name: /PO-4711/ }).waitFor();
-  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: /CSV/ }).click()]);
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: /CSV/ }).click(),
+  ]);
   assert.match(await savedText(file), /N° de commande[\s\S]*PO-4711/);
 });
 
-test("a school year waits for a second administrator, and can be taken back afterwards", { skip, timeout }, async (t) => {
+test("a school year waits for a second administrator, and can be taken back afterwards", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await shared();
   const window = await consoleOn("/admin/approvals");
-  const [page, pictures] = [window.page, picturesIn(window)];
+  const page = window.page;
+  const pictures = picturesIn(window);
   await page.getByLabel("Personnes au-delà de").fill("2");
   await page.getByRole("button", { name: "Enregistrer les limites" }).click();
   await page.getByText("Rien à approuver.").waitFor();

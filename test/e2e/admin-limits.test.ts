@@ -17,7 +17,9 @@ test("a quota on a person's page, a right in the matrix and a rule in plain word
 }, async (t) => {
   const { box } = await hall(t);
   const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/accounts/amelie");
-  const quota = page.getByRole("region", { name: "Quota" }).or(page.locator("section", { hasText: "Fixer le quota" }));
+  const quota = page
+    .getByRole("region", { name: "Quota" })
+    .or(page.locator("section", { hasText: "Fixer le quota" }));
   await quota.getByLabel("Pages", { exact: true }).last().fill("5");
   await page.getByRole("button", { name: "Fixer le quota" }).click();
   await page.getByText("Reste 5 sur 5").waitFor();
@@ -45,12 +47,17 @@ test("a quota on a person's page, a right in the matrix and a rule in plain word
   );
 });
 
-test("a student reads what is left, says what the document is for, and prints it", { skip, timeout }, async (t) => {
+test("a student reads what is left, says what the document is for, and prints it", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
   const params = { kind: "user", name: "amelie" } as const;
   await box.client.call("PUT /api/v1/quotas/{kind}/{name}", { params, body: { pages: 10 } });
   await box.client.call("PUT /api/v1/rules", {
-    body: { rules: [{ id: "long", when: { pagesOver: 2 }, action: { do: "ask", message: "Trois pages ?" } }] },
+    body: {
+      rules: [{ id: "long", when: { pagesOver: 2 }, action: { do: "ask", message: "Trois pages ?" } }],
+    },
   });
   await printJob(box.ready.ipp, testDocument("Exposé"), "amelie", "Exposé");
   await pricedJobs(box, 1);

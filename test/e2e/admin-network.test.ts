@@ -24,16 +24,23 @@ test("a fixed address survives a new time server, and DHCP in a VLAN has to be c
   const shown = () => box.client.call("GET /api/v1/network", {});
   const fixed = { address: "192.0.2.20", prefix: 25, gateway: "192.0.2.1" };
   const nameServers = ["192.0.2.53"];
-  await box.client.call("PUT /api/v1/network", { body: { fixed: { ...fixed, vlan: 20 }, nameServers, timeServers: [] } });
-  await box.client.call("POST /api/v1/network/confirmation", { body: { token: (await shown()).unconfirmed ?? "" } });
+  await box.client.call("PUT /api/v1/network", {
+    body: { fixed: { ...fixed, vlan: 20 }, nameServers, timeServers: [] },
+  });
+  await box.client.call("POST /api/v1/network/confirmation", {
+    body: { token: (await shown()).unconfirmed ?? "" },
+  });
 
   const syslog = createSocket("udp4").bind(0, "127.0.0.1");
   t.after(() => syslog.close());
   await once(syslog, "listening");
   const lines: string[] = [];
   syslog.on("message", (line) => lines.push(String(line)));
-  const logged = (pattern: RegExp) => until(`a line with ${pattern}`, async () => lines.find((line) => pattern.test(line)));
-  await box.client.call("PATCH /api/v1/settings", { body: { values: { "log.syslog": `127.0.0.1:${syslog.address().port}` } } });
+  const logged = (pattern: RegExp) =>
+    until(`a line with ${pattern}`, async () => lines.find((line) => pattern.test(line)));
+  await box.client.call("PATCH /api/v1/settings", {
+    body: { values: { "log.syslog": `127.0.0.1:${syslog.address().port}` } },
+  });
   await assert.rejects(box.client.call("POST /api/v1/update", { document: Buffer.from("none") }));
   await logged(/^<28>1 .*an update was refused/);
 

@@ -15,7 +15,10 @@ const skip = needs("chromium-headless-shell");
 const shared = sharedHall();
 const consoleOn = sharedConsole(shared);
 
-test("somebody signed out elsewhere is asked who they are; somebody whose right was taken is told so", { skip, timeout }, async () => {
+test("somebody signed out elsewhere is asked who they are; somebody whose right was taken is told so", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
   const { page } = await consoleOn();
   await page.getByRole("heading", { name: "Bonjour Odile Marchand" }).waitFor();
@@ -30,10 +33,14 @@ test("somebody signed out elsewhere is asked who they are; somebody whose right 
   await page.getByRole("heading", { name: "Connexion" }).waitFor();
 });
 
-test("the list of people is searched by the box, sorted, kept in the address and written to a file", { skip, timeout }, async () => {
+test("the list of people is searched by the box, sorted, kept in the address and written to a file", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
   await addPerson(box, { login: "zoe", name: "=Zoé;1", card: "04FFEE11" });
-  for (let n = 0; n < 120; n++) await box.client.call("POST /api/v1/users", { body: { login: `eleve${n}`, name: `Élève ${n}` } });
+  for (let n = 0; n < 120; n++)
+    await box.client.call("POST /api/v1/users", { body: { login: `eleve${n}`, name: `Élève ${n}` } });
   const { page, picture, accessible } = await consoleOn("/admin/accounts");
   await page.getByRole("button", { name: "Afficher la suite" }).waitFor();
   await picture("admin-accounts");
@@ -42,18 +49,31 @@ test("the list of people is searched by the box, sorted, kept in the address and
   await page.getByRole("link", { name: "=Zoé;1" }).waitFor();
   await page.getByRole("link", { name: "Amélie" }).waitFor({ state: "detached" });
   assert.match(page.url(), /[?&]q=zo$/);
-  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Télécharger en CSV" }).click()]);
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "Télécharger en CSV" }).click(),
+  ]);
   const text = await savedText(file);
   assert.match(text, /^\uFEFFNom;Identifiant;/);
-  assert.match(text, /"'=Zoé;1";zoe;;;5;0;/, "what a spreadsheet would run is inert, and an amount is a number");
+  assert.match(
+    text,
+    /"'=Zoé;1";zoe;;;5;0;/,
+    "what a spreadsheet would run is inert, and an amount is a number",
+  );
   await page.getByLabel("Filtrer la liste").fill("nobody of that name");
   await page.getByText("Aucun résultat.").waitFor();
 });
 
-test("somebody who does not run the service is told so, and shown the way to their own page", { skip, timeout }, async (t) => {
+test("somebody who does not run the service is told so, and shown the way to their own page", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await shared();
   await administrator(box);
-  await box.client.call("PUT /api/v1/users/{login}/password", { params: { login: "amelie" }, body: { password } });
+  await box.client.call("PUT /api/v1/users/{login}/password", {
+    params: { login: "amelie" },
+    body: { password },
+  });
   const { page, picture, accessible } = await openWindow(t, await openBrowser(t), {});
   await page.goto(new URL("/admin/accounts", box.ready.http).href);
   await enter(page, "amelie");

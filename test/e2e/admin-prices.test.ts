@@ -8,7 +8,10 @@ import { hall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("two changes for one day hold both; another day takes the place of the first, and the form says so", { skip, timeout }, async (t) => {
+test("two changes for one day hold both; another day takes the place of the first, and the form says so", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
   const { page, picture } = await consoleAt(t, box, {}, "/admin/prices");
   const year = new Date().getFullYear() + 1;
@@ -32,7 +35,9 @@ test("two changes for one day hold both; another day takes the place of the firs
   await save();
   assert.deepEqual(await coming(), [`${year}-01-01`, 600, 2_500]);
   await later("La page en noir, A4", "0,07", `${year}-09-01`);
-  await page.getByText(`Ce changement remplacera celui prévu le 1er janvier ${year}`).scrollIntoViewIfNeeded();
+  await page
+    .getByText(`Ce changement remplacera celui prévu le 1er janvier ${year}`)
+    .scrollIntoViewIfNeeded();
   await picture("admin-price-instead");
   await save();
   assert.deepEqual(await coming(), [`${year}-09-01`, 700, 2_500]);

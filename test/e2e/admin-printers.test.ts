@@ -26,7 +26,16 @@ const names = [
 ] as const;
 const supplies = [
   attribute("marker-names", tags.name, ...names),
-  attribute("marker-colors", tags.name, "#000000", "#00FFFF", "#FF00FF", "#FFFF00", "#00FFFF#FF00FF#FFFF00", "none"),
+  attribute(
+    "marker-colors",
+    tags.name,
+    "#000000",
+    "#00FFFF",
+    "#FF00FF",
+    "#FFFF00",
+    "#00FFFF#FF00FF#FFFF00",
+    "none",
+  ),
   keyword("marker-types", "toner", "toner", "toner", "toner", "ink", "waste-toner"),
   integer("marker-levels", 64, -2, -3, 0, 37, 95),
   integer("marker-low-levels", 10, 10, 10, 10, 10, -1),
@@ -41,11 +50,17 @@ const supplies = [
 const shared = sharedHall({ printer: { supplies } });
 const consoleOn = sharedConsole(shared);
 
-test("toner, ink and paper are shown with their level, what ends is said in a word and on the first page", { skip, timeout }, async () => {
+test("toner, ink and paper are shown with their level, what ends is said in a word and on the first page", {
+  skip,
+  timeout,
+}, async () => {
   const { page, picture, accessible } = await consoleOn();
   const finding = page.getByText("hall : à remplacer bientôt");
   await finding.waitFor();
-  assert.match((await finding.textContent()) ?? "", /<img src=x onerror=alert\(1\)> \(reste 0\s%\), Bac de récupération \(plein à 95\s%\)/);
+  assert.match(
+    (await finding.textContent()) ?? "",
+    /<img src=x onerror=alert\(1\)> \(reste 0\s%\), Bac de récupération \(plein à 95\s%\)/,
+  );
   await picture("admin-home-supplies");
   await page.getByRole("link", { name: "Voir l'imprimante" }).first().click();
   const shown = page.getByRole("region", { name: "Consommables" });
@@ -59,8 +74,14 @@ test("toner, ink and paper are shown with their level, what ends is said in a wo
     "bientôt plein95 %",
   ])
     assert.ok(said.includes(words), `${words}: ${said}`);
-  const paper = ((await page.getByRole("region", { name: "Papier" }).textContent()) ?? "").replaceAll(/\s/g, " ");
-  assert.equal(paper, "PapierCassette 170 %, environ 350 feuillesBac 2niveau inconnu, pas videBypassvideRollniveau non mesuré");
+  const paper = ((await page.getByRole("region", { name: "Papier" }).textContent()) ?? "").replaceAll(
+    /\s/g,
+    " ",
+  );
+  assert.equal(
+    paper,
+    "PapierCassette 170 %, environ 350 feuillesBac 2niveau inconnu, pas videBypassvideRollniveau non mesuré",
+  );
   await picture("admin-printer-supplies");
   await accessible();
   await page.getByRole("button", { name: "Fermer" }).click();
@@ -68,7 +89,10 @@ test("toner, ink and paper are shown with their level, what ends is said in a wo
   await picture("admin-printers-supplies");
 });
 
-test("a printer's record says that the box makes the copies, once calibration has missed one", { skip, timeout }, async (t) => {
+test("a printer's record says that the box makes the copies, once calibration has missed one", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t, { printer: { ignoresCopies: true } });
   await box.client.call("POST /api/v1/printers/{printer}/calibration", { params: { printer: "hall" } });
   const { page, picture } = await consoleAt(t, box, {}, "/admin/printers?open=hall");
@@ -116,7 +140,9 @@ test("a test page comes out or the reason is told, nobody pays, the log knows wh
     if (pathname.endsWith("/discovery/printers")) searches.push(search);
   });
   await page.route("**/api/v1/discovery/printers", (route) =>
-    route.fulfill({ json: { printers: [{ name: "Quoin Fake Printer", uri: moved.uri, suggested: "quoin-fake-printer" }] } }),
+    route.fulfill({
+      json: { printers: [{ name: "Quoin Fake Printer", uri: moved.uri, suggested: "quoin-fake-printer" }] },
+    }),
   );
   await page.getByRole("link", { name: "Voir l'imprimante" }).click();
   await page.getByText("choisissez sa nouvelle adresse").waitFor();
@@ -138,7 +164,10 @@ test("a test page comes out or the reason is told, nobody pays, the log knows wh
   );
 });
 
-test("of a printer that never says a word somebody says what it can, and its pages are made by that", { skip, timeout }, async (t) => {
+test("of a printer that never says a word somebody says what it can, and its pages are made by that", {
+  skip,
+  timeout,
+}, async (t) => {
   const mute = await startPjlPrinter({ mute: true, pages: 1 });
   t.after(() => mute.close());
   const { box } = await hall(t, { box: { config: `${hallConfig}printers:\n  ports: [${mute.port}]\n` } });
@@ -164,7 +193,8 @@ test("a printer that is switched on while the search stays open is proposed with
   // This box listens on loopback alone, and so it searches nowhere else.
   const { box } = await shared();
   const { page } = await consoleOn("/admin/printers");
-  const added = async () => (await box.client.call("GET /api/v1/printers", {})).printers.map(({ name }) => name);
+  const added = async () =>
+    (await box.client.call("GET /api/v1/printers", {})).printers.map(({ name }) => name);
   const before = await added();
   await page.clock.install();
   await page.getByRole("button", { name: "Ajouter une imprimante" }).first().click();
@@ -182,9 +212,13 @@ test("a printer that is switched on while the search stays open is proposed with
 test("one click switches a queue, another takes it back", { skip, timeout }, async () => {
   const { box } = await shared();
   const { page, picture, accessible } = await consoleOn("/admin/queues");
-  const mode = async () => (await box.client.call("GET /api/v1/queues", {})).queues.map((queue) => queue.mode);
+  const mode = async () =>
+    (await box.client.call("GET /api/v1/queues", {})).queues.map((queue) => queue.mode);
   assert.deepEqual(await mode(), ["pull"]);
-  await page.getByRole("radiogroup", { name: "Quand imprimer les documents de school" }).getByText("directe").click();
+  await page
+    .getByRole("radiogroup", { name: "Quand imprimer les documents de school" })
+    .getByText("directe")
+    .click();
   await page.getByText("school : directe.").waitFor();
   assert.deepEqual(await mode(), ["direct"]);
   await picture("admin-queue-switched");
@@ -192,18 +226,27 @@ test("one click switches a queue, another takes it back", { skip, timeout }, asy
   await page.getByRole("button", { name: "Annuler" }).click();
   await page.getByText("Quand la personne présente sa carte").waitFor();
   assert.deepEqual(await mode(), ["pull"]);
-  await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: "attic" }, body: { uri: "folder:/attic" } });
+  await box.client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "attic" },
+    body: { uri: "folder:/attic" },
+  });
   const body = { mode: "pull" as const, printers: ["hall", "attic"] };
   await box.client.call("PUT /api/v1/queues/{queue}", { params: { queue: "school" }, body });
   await page.getByRole("row", { name: /attic/ }).waitFor();
-  await page.getByRole("radiogroup", { name: "Quand imprimer les documents de school" }).getByText("directe").click();
+  await page
+    .getByRole("radiogroup", { name: "Quand imprimer les documents de school" })
+    .getByText("directe")
+    .click();
   await page.getByText("Le boîtier choisit une imprimante prête").waitFor();
   await until("the pool", async () => (await mode())[0] === "direct" || undefined);
   await picture("admin-queue-pool");
   await box.client.call("PUT /api/v1/queues/{queue}", { params: { queue: "school" }, body });
 });
 
-test("an administrator gives a printer its accounting code, and the test page carries it", { skip, timeout }, async (t) => {
+test("an administrator gives a printer its accounting code, and the test page carries it", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box, printer } = await hall(t, { printer: { accountingCodes: ["4711"] } });
   const { page, picture } = await consoleAt(t, box, {}, "/admin/printers?open=hall");
   await page.getByRole("button", { name: "Avancé" }).click();
@@ -213,19 +256,28 @@ test("an administrator gives a printer its accounting code, and the test page ca
   await picture("admin-printer-accounting");
   await page.getByRole("button", { name: "Enregistrer et tester" }).click();
   const params = { printer: "hall" };
-  await until("the code", async () => (await box.client.call("GET /api/v1/printers/{printer}", { params })).accounting);
+  await until(
+    "the code",
+    async () => (await box.client.call("GET /api/v1/printers/{printer}", { params })).accounting,
+  );
   await box.client.call("POST /api/v1/printers/{printer}/test-page", { params });
   assert.equal(printer.paper.length, 1);
 });
 
-test("other networks find the queues by lines for a name server, shown ready to copy", { skip, timeout }, async (t) => {
+test("other networks find the queues by lines for a name server, shown ready to copy", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await ownHall(t, { box: { args: ["--ipp", "0.0.0.0:0"] } });
   const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/queues");
   await page.getByRole("button", { name: "Autres réseaux" }).click();
   const lines = await page.getByLabel("Lignes pour le fichier de zone").inputValue();
   assert.match(lines, /^_universal\._sub\._ipp\._tcp IN PTR school\._ipp\._tcp$/m);
   await picture("admin-queues-zone");
-  const checked = { found: false, lines: [{ ok: false, sentence: "« lycee » (ipp) : il manque des lignes." }] };
+  const checked = {
+    found: false,
+    lines: [{ ok: false, sentence: "« lycee » (ipp) : il manque des lignes." }],
+  };
   // The machine's own name server is not a test's to ask.
   await page.route("**/zone/check", (route) => route.fulfill({ json: checked }));
   await page.getByLabel("Domaine où cherchent les appareils").fill("ecole.example");

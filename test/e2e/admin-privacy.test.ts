@@ -29,19 +29,29 @@ test("an administrator shortens how long titles are kept, downloads a person's d
     ["Fiche de registre et modèle d'analyse d'impact", "Mesures de sécurité"],
   ] as const;
   for (const [link, heading] of papers) {
-    const [paper] = await Promise.all([page.waitForEvent("popup"), page.getByRole("link", { name: link, exact: true }).click()]);
+    const [paper] = await Promise.all([
+      page.waitForEvent("popup"),
+      page.getByRole("link", { name: link, exact: true }).click(),
+    ]);
     await paper.getByRole("heading", { name: heading }).waitFor();
     await paper.close();
   }
 
   await moveTo(page, "/admin/accounts/amelie");
-  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "Télécharger ses données" }).click()]);
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("link", { name: "Télécharger ses données" }).click(),
+  ]);
   assert.equal(file.suggestedFilename(), "amelie.html");
   assert.match(await savedText(file), /Données personnelles de Amélie|Personal data of Amélie/);
   await page.getByRole("button", { name: "Effacer cette personne" }).click();
   await page.getByText("Remboursez d'abord les 5,00 € restants.").waitFor();
   const paidOut = { amount: -(await person(box)).balance as never, reason: "remboursé" };
-  await box.client.call("POST /api/v1/users/{login}/adjustments", { params: { login: "amelie" }, once: "paid-out-1", body: paidOut });
+  await box.client.call("POST /api/v1/users/{login}/adjustments", {
+    params: { login: "amelie" },
+    once: "paid-out-1",
+    body: paidOut,
+  });
   await page.getByLabel("Tapez amelie pour effacer").fill("amelie");
   await picture("admin-erase");
   await page.getByRole("button", { name: "Effacer amelie" }).click();
@@ -54,7 +64,9 @@ test("credit from Gespage adds up before and after, and is given once", { skip, 
   const { box } = await shared();
   const { page, picture, accessible } = await consoleOn("/admin/accounts", "phone");
   await page.getByRole("button", { name: "Importer une liste" }).click();
-  await page.getByLabel("Ou collez une liste").fill("Nom;Nom affiché;Crédit\nkarim;Karim Benali;12,50\nines;Inès Roux;7,50");
+  await page
+    .getByLabel("Ou collez une liste")
+    .fill("Nom;Nom affiché;Crédit\nkarim;Karim Benali;12,50\nines;Inès Roux;7,50");
   await page.getByRole("button", { name: "Lire la liste" }).click();
   await page.getByText("Après l'import").waitFor();
   assert.equal(await page.getByText("20,00 €").count(), 2, "listed, and after");
@@ -73,7 +85,13 @@ test("a person downloads their own data from the portal", { skip, timeout }, asy
   await page.getByText("Les titres des documents sont supprimés après 30 jours.").waitFor();
   await picture("portal-data");
   await accessible();
-  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "Télécharger mes données" }).click()]);
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("link", { name: "Télécharger mes données" }).click(),
+  ]);
   const text = await savedText(file);
-  assert.ok(text.includes('"login":"amelie"') && !text.includes("$scrypt"), "data as JSON, without hashes of secrets");
+  assert.ok(
+    text.includes('"login":"amelie"') && !text.includes("$scrypt"),
+    "data as JSON, without hashes of secrets",
+  );
 });

@@ -14,7 +14,10 @@ import { moveTo, prepared, sharedConsole } from "./shared-console.ts";
 const skip = needs("chromium-headless-shell", "pdftoppm");
 /** Amélie, of Physique, has printed one document. */
 const shared = prepared(sharedHall(), async ({ box }) => {
-  await box.client.call("PATCH /api/v1/users/{login}", { params: { login: "amelie" }, body: { department: "Physique" } });
+  await box.client.call("PATCH /api/v1/users/{login}", {
+    params: { login: "amelie" },
+    body: { department: "Physique" },
+  });
   await printJob(box.ready.ipp, testDocument("Exposé"), "amelie", "Exposé");
   await pricedJobs(box, 1);
   await release(box);
@@ -22,13 +25,19 @@ const shared = prepared(sharedHall(), async ({ box }) => {
 });
 const consoleOn = sharedConsole(shared);
 
-test("a department's pages stand in the report after a print, and in no other period", { skip, timeout }, async () => {
+test("a department's pages stand in the report after a print, and in no other period", {
+  skip,
+  timeout,
+}, async () => {
   const { page, picture, accessible } = await consoleOn("/admin/reports/departments");
   const line = page.getByRole("row", { name: /^Physique/ });
   await line.getByText("33,33 %").waitFor();
   await picture("admin-report");
   await accessible();
-  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "CSV" }).click()]);
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("link", { name: "CSV" }).click(),
+  ]);
   assert.match(await savedText(file), /\r\nPhysique;2;1;3;0;0,3333;/);
   const paper = await textOnPaper(page, "report-on-paper");
   assert.match(paper, /^Volume par département\s+.* · Du .* au .*/);
@@ -61,7 +70,10 @@ test("a report goes to an address every month, and at once when asked", { skip, 
   await page.getByText(/Chaque mois · Excel/).waitFor({ state: "detached" });
 });
 
-test("a report leads to the jobs behind a line, and the newer reports show what was printed", { skip, timeout }, async () => {
+test("a report leads to the jobs behind a line, and the newer reports show what was printed", {
+  skip,
+  timeout,
+}, async () => {
   const { page, picture, accessible } = await consoleOn("/admin/reports/comparison");
   await page.getByRole("link", { name: "Physique" }).waitFor();
   await picture("report-comparison");

@@ -17,7 +17,10 @@ async function directory(t: TestContext): Promise<string> {
   return made;
 }
 
-test("backed up, topped up by mistake, restored: the old credit, and everybody signs in again", { skip, timeout }, async (t) => {
+test("backed up, topped up by mistake, restored: the old credit, and everybody signs in again", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
   const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/backup");
   await page.getByLabel("Phrase secrète de cette sauvegarde").fill("une phrase assez longue");
@@ -50,12 +53,16 @@ test("backed up, topped up by mistake, restored: the old credit, and everybody s
   assert.equal((await person(box)).balance, 1_050_000);
   await page.getByLabel("Votre mot de passe").fill(password);
   await act.click();
-  await until("the old credit", async () => (await person(box).catch(() => undefined))?.balance === 50_000 || undefined);
+  await until(
+    "the old credit",
+    async () => (await person(box).catch(() => undefined))?.balance === 50_000 || undefined,
+  );
   await page.getByLabel("Mot de passe", { exact: true }).waitFor();
   await picture("admin-restore-signed-out");
   await page.getByLabel("Mot de passe", { exact: true }).fill(password);
   // The page goes on asking who is signed in, and an answer from before the sign-in arrives just after it.
-  const [answered, signedIn] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const answered = Promise.withResolvers<void>();
+  const signedIn = Promise.withResolvers<void>();
   await page.route("**/api/v1/session", async (route) => {
     const response = await route.fetch();
     if (route.request().method() === "GET") {
@@ -74,16 +81,26 @@ test("backed up, topped up by mistake, restored: the old credit, and everybody s
   assert.ok(await page.getByText("La sauvegarde est restaurée.").isVisible(), "she is still signed in");
 });
 
-test("a wrong file, one cut off, one of a box nobody ran: a sentence each, also on a phone at night", { skip, timeout }, async (t) => {
+test("a wrong file, one cut off, one of a box nobody ran: a sentence each, also on a phone at night", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
   const folder = await directory(t);
   const early = join(folder, "early.backup");
   await box.quoin("backup", early);
   await writeFile(join(folder, "essay.pdf"), "%PDF-1.7");
-  const { page, picture, accessible } = await consoleAt(t, box, { size: "phone", language: "en", scheme: "dark" }, "/admin/backup");
+  const { page, picture, accessible } = await consoleAt(
+    t,
+    box,
+    { size: "phone", language: "en", scheme: "dark" },
+    "/admin/backup",
+  );
   const bring = async (name: string): Promise<void> => {
     await page.locator('input[type="file"]').setInputFiles(join(folder, name));
-    await page.getByLabel("Passphrase or key").fill(await readFile(join(folder, `${name}.key`), "utf8").catch(() => ""));
+    await page
+      .getByLabel("Passphrase or key")
+      .fill(await readFile(join(folder, `${name}.key`), "utf8").catch(() => ""));
     await page.getByRole("button", { name: "Upload and check" }).click();
   };
   await bring("essay.pdf");

@@ -13,7 +13,10 @@ const skip = needs("chromium-headless-shell");
 const shared = sharedHall();
 const consoleOn = sharedConsole(shared);
 
-test("settings are found, typed, refused, kept over a reload, saved, and in effect after a restart", { skip, timeout }, async () => {
+test("settings are found, typed, refused, kept over a reload, saved, and in effect after a restart", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
   const { page, picture, accessible } = await consoleOn("/admin/settings");
   await page.getByRole("button", { name: "Avancé" }).click();
@@ -25,12 +28,16 @@ test("settings are found, typed, refused, kept over a reload, saved, and in effe
   await page.getByText("pas encore enregistré", { exact: true }).waitFor();
   await page.reload();
   await page.getByRole("button", { name: "Enregistrer", exact: true }).click();
-  await page.getByText(/^Valeur attendue\s: une durée de 1\sh à 365\sj, avec son unité\. Par exemple\s: 24\sh/).waitFor();
+  await page
+    .getByText(/^Valeur attendue\s: une durée de 1\sh à 365\sj, avec son unité\. Par exemple\s: 24\sh/)
+    .waitFor();
   await picture("admin-settings-refused");
   await accessible();
   await page.getByLabel("Durée de garde", { exact: true }).fill("2 jours");
   // Another administrator is faster.
-  await box.client.call("PATCH /api/v1/settings", { body: { values: { "spool.holdHours": "36 h", "spool.maxBytes": "30 GB" } } });
+  await box.client.call("PATCH /api/v1/settings", {
+    body: { values: { "spool.holdHours": "36 h", "spool.maxBytes": "30 GB" } },
+  });
   await page.getByRole("button", { name: "Enregistrer", exact: true }).click();
   await page.getByText(/vient de modifier «\sDurée de garde\s»/).waitFor();
   await page.getByText(/Valeur actuelle\s: 36\sh/).waitFor();
@@ -61,18 +68,27 @@ if (isSweep)
     await accessible();
   });
 
-test("each mail server has a test of its own: one that is off says so, and the next one sends", { skip, timeout }, async () => {
+test("each mail server has a test of its own: one that is off says so, and the next one sends", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
   await using server = await startSmtpServer();
   const off = await startSmtpServer();
   await off[Symbol.asyncDispose]();
   const values = {
-    ...{ "mail.server": "127.0.0.1", "mail.port": String(off.port), "mail.encryption": "none", "mail.sender": "print@school.example" },
-    ...{ "mail.second.server": "127.0.0.1", "mail.second.port": String(server.port), "mail.second.encryption": "none" },
+    "mail.server": "127.0.0.1",
+    "mail.port": String(off.port),
+    "mail.encryption": "none",
+    "mail.sender": "print@school.example",
+    "mail.second.server": "127.0.0.1",
+    "mail.second.port": String(server.port),
+    "mail.second.encryption": "none",
   };
   await box.client.call("PATCH /api/v1/settings", { body: { values } });
   const { page, picture, accessible } = await consoleOn("/admin/settings?q=messagerie");
-  const groupOf = (heading: string) => page.locator("section").filter({ has: page.getByRole("heading", { name: heading, exact: true }) });
+  const groupOf = (heading: string) =>
+    page.locator("section").filter({ has: page.getByRole("heading", { name: heading, exact: true }) });
   const tryServer = async (heading: string): Promise<void> => {
     await groupOf(heading).getByLabel("Envoyer un essai à").fill("amelie@school.example");
     await groupOf(heading).getByRole("button", { name: "Envoyer un e-mail d'essai" }).click();

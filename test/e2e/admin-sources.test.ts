@@ -13,8 +13,18 @@ const realm = "lycee";
 const school = (count: number): Record<string, Realm> => ({
   [realm]: {
     people: [
-      { uid: "amelie.brunel", name: "Amélie Brunel", mail: "amelie@lycee.example", unit: "Terminale C", cards: ["25F512BB"] },
-      ...Array.from({ length: count }, (_, n) => ({ uid: `eleve${n}`, name: `Élève ${n}`, unit: "Seconde B" })),
+      {
+        uid: "amelie.brunel",
+        name: "Amélie Brunel",
+        mail: "amelie@lycee.example",
+        unit: "Terminale C",
+        cards: ["25F512BB"],
+      },
+      ...Array.from({ length: count }, (_, n) => ({
+        uid: `eleve${n}`,
+        name: `Élève ${n}`,
+        unit: "Seconde B",
+      })),
     ],
     groups: [{ cn: "eleves", members: ["amelie.brunel"] }],
   },
@@ -79,16 +89,29 @@ test("a directory is connected, read and watched from its page", {
   await picture("admin-sources-phone");
 });
 
-test("the command line connects a directory and keeps a list as a source", { skip: needs("slapd", "openssl") }, async (t) => {
+test("the command line connects a directory and keeps a list as a source", {
+  skip: needs("slapd", "openssl"),
+}, async (t) => {
   const { box } = await hall(t);
   await using server = await startSlapd(school(3));
   const password = join(box.data, "reader.txt");
   const authority = join(box.data, "authority.pem");
   await writeFile(password, `${readerPassword}\n`);
   await writeFile(authority, server.certificate);
-  const reached = ["--url", server.secure, "--base", baseOf(realm), "--bind", readerOf(realm), "--password-file", password];
+  const reached = [
+    "--url",
+    server.secure,
+    "--base",
+    baseOf(realm),
+    "--bind",
+    readerOf(realm),
+    "--password-file",
+    password,
+  ];
   await box.quoin("directory", "add", "lycee", ...reached, "--preset", "openldap", "--authority", authority);
-  const would = (await box.quoin("directory", "run", "lycee", "--dry-run")) as { readonly added: { readonly n: number } };
+  const would = (await box.quoin("directory", "run", "lycee", "--dry-run")) as {
+    readonly added: { readonly n: number };
+  };
   assert.equal(would.added.n, 4);
   await box.quoin("sources", "run", "lycee");
   const { name, department, groups } = await box.quoin("user", "show", "amelie.brunel");
@@ -97,6 +120,8 @@ test("the command line connects a directory and keeps a list as a source", { ski
   await writeFile(list, "Login,Name,Card\nkarim,Karim Benali,04A1B2\n");
   await box.quoin("sources", "file", "guests", list);
   assert.equal((await box.quoin("user", "show", "karim"))["cards"], 1);
-  const { sources } = (await box.quoin("sources", "list")) as { readonly sources: readonly { readonly name: string }[] };
+  const { sources } = (await box.quoin("sources", "list")) as {
+    readonly sources: readonly { readonly name: string }[];
+  };
   assert.deepEqual(sources.map(({ name: each }) => each).sort(), ["guests", "lycee"]);
 });

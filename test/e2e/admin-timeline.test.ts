@@ -30,7 +30,10 @@ function counting() {
 const linesOf = async (page: Page): Promise<string[]> =>
   (await page.locator("ol > li").allTextContents()).map((text) => text.replaceAll(/\s+/g, " "));
 
-test("why somebody could not print is two clicks away: refused with what was missing, and what mends it", { skip, timeout }, async (t) => {
+test("why somebody could not print is two clicks away: refused with what was missing, and what mends it", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
   await printJob(box.ready.ipp, testDocument("Exposé"), "amelie", "Exposé");
   await pricedJobs(box, 1);
@@ -55,7 +58,9 @@ test("why somebody could not print is two clicks away: refused with what was mis
   assert.ok(desk.clicks <= 2, `${desk.clicks} clicks`);
   const lines = await linesOf(page);
   assert.ok(
-    lines.some((line) => /refusée.*Affiche.*hall.*Crédit insuffisant : il manque 0,30 €.*Ajouter du crédit/.test(line)),
+    lines.some((line) =>
+      /refusée.*Affiche.*hall.*Crédit insuffisant : il manque 0,30 €.*Ajouter du crédit/.test(line),
+    ),
     lines.join("\n"),
   );
   assert.ok(
@@ -122,8 +127,14 @@ test("a stuck job is deleted with a reason and brought back with three clicks; l
   await page.getByText("1 impression est supprimée.").waitFor();
   await until("the job to be gone", async () => ((await heldJobs(box)).length === 0 ? true : undefined));
   const [row] = await printed(box);
-  assert.deepEqual([row?.by, row?.reason, row?.title], [{ kind: "operator", name: "odile" }, "bloquée depuis lundi", ""]);
-  const told = await box.client.call("GET /api/v1/users/{login}/timeline", { params: { login: "amelie" }, query: { state: "deleted" } });
+  assert.deepEqual(
+    [row?.by, row?.reason, row?.title],
+    [{ kind: "operator", name: "odile" }, "bloquée depuis lundi", ""],
+  );
+  const told = await box.client.call("GET /api/v1/users/{login}/timeline", {
+    params: { login: "amelie" },
+    query: { state: "deleted" },
+  });
   assert.deepEqual(
     told.entries.map(({ by, sentence }) => [by, sentence]),
     [["odile", "bloquée depuis lundi"]],

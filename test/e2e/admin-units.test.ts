@@ -20,7 +20,10 @@ test("a group that stands on a person has its page: a title, members who come an
 }, async () => {
   const { box } = await shared();
   await addPerson(box, { login: "karim", name: "Karim Benali", card: "04A1B2" });
-  await box.client.call("PATCH /api/v1/users/{login}", { params: { login: "karim" }, body: { groups: ["staff"] } });
+  await box.client.call("PATCH /api/v1/users/{login}", {
+    params: { login: "karim" },
+    body: { groups: ["staff"] },
+  });
   await printJob(box.ready.ipp, testDocument("Affiche du club"), "karim", "Affiche du club");
   await pricedJobs(box, 1);
   await release(box, "04A1B2");
@@ -62,12 +65,21 @@ test("a group that stands on a person has its page: a title, members who come an
   await page.getByRole("link", { name: "hall" }).waitFor();
   await picture("unit-site-printers");
   if (isSweep) await accessible();
-  assert.equal((await box.client.call("GET /api/v1/printers/{printer}", { params: { printer: "hall" as never } })).site, "A-7");
+  assert.equal(
+    (await box.client.call("GET /api/v1/printers/{printer}", { params: { printer: "hall" as never } })).site,
+    "A-7",
+  );
 });
 
-test("all fields of a person are on one page, a card is lent, and a guest gets a slip that works", { skip, timeout }, async () => {
+test("all fields of a person are on one page, a card is lent, and a guest gets a slip that works", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
-  await box.client.call("PUT /api/v1/activities/{name}", { params: { name: "P-2026" }, body: { title: "Projet 2026" } });
+  await box.client.call("PUT /api/v1/activities/{name}", {
+    params: { name: "P-2026" },
+    body: { title: "Projet 2026" },
+  });
   const { page, picture, accessible } = await consoleOn("/admin/accounts/amelie");
   await page.getByLabel("Répertoire personnel").fill("\\\\10.0.0.3\\UserShares\\amelie");
   await page.getByLabel("Commentaire").fill("Déléguée");
@@ -79,7 +91,10 @@ test("all fields of a person are on one page, a card is lent, and a guest gets a
   await page.getByRole("button", { name: "Enregistrer", exact: true, disabled: false }).click();
   await page.getByText("Enregistré.").waitFor();
   const { homeFolder, comment, logins, activities } = await person(box);
-  assert.deepEqual([homeFolder, comment, logins, activities], ["\\\\10.0.0.3\\UserShares\\amelie", "Déléguée", ["a.martin"], ["P-2026"]]);
+  assert.deepEqual(
+    [homeFolder, comment, logins, activities],
+    ["\\\\10.0.0.3\\UserShares\\amelie", "Déléguée", ["a.martin"], ["P-2026"]],
+  );
   await page.getByLabel("Numéro de carte").fill("C0FFEE99");
   await page.getByLabel("Valable jusqu'au (facultatif)").fill("2099-01-31T18:00");
   await page.getByRole("button", { name: "Ajouter", exact: true }).click();

@@ -16,7 +16,10 @@ const skip = needs("chromium-headless-shell");
 const shared = sharedHall();
 const consoleOn = sharedConsole(shared);
 
-test("from an empty box to a printer, a queue, a terminal with its screen, all by the pages", { skip, timeout }, async (t) => {
+test("from an empty box to a printer, a queue, a terminal with its screen, all by the pages", {
+  skip,
+  timeout,
+}, async (t) => {
   const [box, printer] = await Promise.all([startHostedBox(), startFakePrinter()]);
   t.after(async () => {
     await box.stop();
@@ -159,7 +162,10 @@ test("a person is added, gets 5,00 € with a reason, a card and a code; the sta
   await page.getByRole("link", { name: "Karim Benali" }).waitFor();
 });
 
-test("an answer that is lost on the way is asked for again, and the money is paid in once", { skip, timeout }, async () => {
+test("an answer that is lost on the way is asked for again, and the money is paid in once", {
+  skip,
+  timeout,
+}, async () => {
   const { box } = await shared();
   const { page, picture } = await consoleOn("/admin/accounts/amelie");
   await page.getByLabel("Montant").first().fill("2,50");
@@ -177,10 +183,14 @@ test("an answer that is lost on the way is asked for again, and the money is pai
   assert.deepEqual([lost, (await person(box)).balance], [2, 75_000]);
 });
 
-test("jobs that wait are seen, assigned with a reason, released and deleted", { skip, timeout }, async (t) => {
+test("jobs that wait are seen, assigned with a reason, released and deleted", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
   await addPerson(box, { login: "karim", name: "Karim Benali", card: "04A1B2" });
-  for (const title of ["Rapport de stage", "Exposé", "Affiche"]) await printJob(box.ready.ipp, testDocument(title), "amelie", title);
+  for (const title of ["Rapport de stage", "Exposé", "Affiche"])
+    await printJob(box.ready.ipp, testDocument(title), "amelie", title);
   await printJob(box.ready.ipp, testDocument("Secret"), "stranger", "Secret");
   await pricedJobs(box, 3);
   const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/jobs");

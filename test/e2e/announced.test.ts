@@ -4,7 +4,14 @@ import { cp } from "node:fs/promises";
 import { test } from "node:test";
 import { startNeighbour } from "../fakes/neighbour.ts";
 import { needs } from "../setup/tools.ts";
-import { type BoxProcess, type BoxProcessOptions, furnish, removeDirectory, startBoxProcess, until } from "./box-process.ts";
+import {
+  type BoxProcess,
+  type BoxProcessOptions,
+  furnish,
+  removeDirectory,
+  startBoxProcess,
+  until,
+} from "./box-process.ts";
 
 const skip = needs("root", "avahi-browse", "avahi-daemon", "dbus-daemon", "ip", "unshare");
 
@@ -37,7 +44,12 @@ test("a neighbour resolves quoin-XXXX.local and sees the console in its list, un
     const told = await ask("avahi-browse", "-rptk", "_universal._sub._ipps._tcp");
     return told.split("\n").find((line) => line.startsWith("=") && line.includes("rp=ipp/print/school"));
   });
-  assert.deepEqual(printers.split(";").slice(3, 5).concat(printers.split(";").slice(7, 9)), ["school", "_ipps._tcp", address, ipps.port]);
+  assert.deepEqual(printers.split(";").slice(3, 5).concat(printers.split(";").slice(7, 9)), [
+    "school",
+    "_ipps._tcp",
+    address,
+    ipps.port,
+  ]);
   await box.client.call("DELETE /api/v1/queues/{queue}", { params: { queue: "school" as never } });
   await until("it is gone from the list", async () =>
     (await ask("avahi-browse", "-rptk", "_universal._sub._ipps._tcp")).includes("school") ? undefined : true,
@@ -70,7 +82,9 @@ test("two boxes of one mark: the second finds the name taken and has one of its 
   const first = await start({ under, data: model.data });
   const { local = "" } = await first.client.call("GET /api/v1/certificate", {});
   const leadsTo = (name: string, to: string): Promise<true> =>
-    until(`${name} at ${to}`, async () => ((await ask("avahi-resolve", "-4n", name)).includes(to) ? true : undefined));
+    until(`${name} at ${to}`, async () =>
+      (await ask("avahi-resolve", "-4n", name)).includes(to) ? true : undefined,
+    );
   await leadsTo(local, address);
   const second = await start({ under: beside, data: copy });
   const other = local.replace(".local", "-2.local");
@@ -81,5 +95,9 @@ test("two boxes of one mark: the second finds the name taken and has one of its 
   // Avahi shares the second box's machine, and does not hear what that one tells the network.
   await until("its announcement", async () => (second.log().includes(other) ? true : undefined));
   await leadsTo(local, address);
-  assert.equal((await first.client.call("GET /api/v1/certificate", {})).local, local, "who was first keeps its name");
+  assert.equal(
+    (await first.client.call("GET /api/v1/certificate", {})).local,
+    local,
+    "who was first keeps its name",
+  );
 });

@@ -4,12 +4,19 @@ import { type Box, type BoxOptions, startBox } from "../../daemon/box.ts";
 
 /** Starts a box with these settings, or stops the one with this data. */
 export type HostAct = { readonly start: BoxOptions } | { readonly stop: string };
-export type HostAnswer = { readonly id: number } & ({ readonly ready?: Box["ready"] } | { readonly refused: string });
+export type HostAnswer = { readonly id: number } & (
+  | { readonly ready?: Box["ready"] }
+  | { readonly refused: string }
+);
 
 process.umask(0o077);
 const boxes = new Map<string, Box>();
 
-process.on("message", (request: HostAct & { readonly id: number }) => void answer(request).then((answered) => process.send?.(answered)));
+process.on(
+  "message",
+  (request: HostAct & { readonly id: number }) =>
+    void answer(request).then((answered) => process.send?.(answered)),
+);
 process.on("disconnect", () => process.exit());
 
 async function answer(request: HostAct & { readonly id: number }): Promise<HostAnswer> {
@@ -29,7 +36,9 @@ async function answer(request: HostAct & { readonly id: number }): Promise<HostA
 async function started(options: BoxOptions, before?: Box["before"]): Promise<Box> {
   const box = await startBox(options, before);
   boxes.set(options.data, box);
-  void box.failed.then((error) => process.stderr.write(`the box in ${options.data} failed: ${error.message}\n`));
+  void box.failed.then((error) =>
+    process.stderr.write(`the box in ${options.data} failed: ${error.message}\n`),
+  );
   void box.restartAsked.then(async () => {
     await box.stop();
     if (boxes.has(options.data)) await started(options, box.before);

@@ -8,7 +8,16 @@ import { createInterface } from "node:readline";
 import { Client } from "../../daemon/cli/client.ts";
 import type { JobRow, Row } from "../../daemon/domain/ledger.ts";
 import { money } from "../../daemon/domain/money.ts";
-import { group, groupOf, languageOf, mime, nameValue, numberOf, textOf, uri } from "../../daemon/ipp/protocol/build.ts";
+import {
+  group,
+  groupOf,
+  languageOf,
+  mime,
+  nameValue,
+  numberOf,
+  textOf,
+  uri,
+} from "../../daemon/ipp/protocol/build.ts";
 import { ippCall } from "../../daemon/ipp/protocol/client.ts";
 import { operations } from "../../daemon/ipp/protocol/codes.ts";
 import { type Attribute, tags } from "../../daemon/ipp/protocol/message.ts";
@@ -41,7 +50,13 @@ export const coinsAt = (port: string): string => `${hallConfig}      - driver: c
 /** A running box, and what tests ask of it through its public interfaces. */
 export interface TestBox {
   readonly data: string;
-  readonly ready: { readonly box: string; readonly http: string; readonly https?: string; readonly ipp: string; readonly ipps?: string };
+  readonly ready: {
+    readonly box: string;
+    readonly http: string;
+    readonly https?: string;
+    readonly ipp: string;
+    readonly ipps?: string;
+  };
   readonly client: Client;
   /** Runs `quoin …` against it, in the process of the test, and answers with what `--json` printed. Rejects where it was refused. */
   quoin(...args: string[]): Promise<Record<string, unknown>>;
@@ -75,7 +90,8 @@ export interface BoxProcessOptions {
 
 export const newDirectory = (): Promise<string> => mkdtemp(join(tmpdir(), "quoin-e2e-"));
 /** Tried again where a program that is just ending writes there once more. */
-export const removeDirectory = (path: string): Promise<void> => rm(path, { recursive: true, force: true, maxRetries: 5 });
+export const removeDirectory = (path: string): Promise<void> =>
+  rm(path, { recursive: true, force: true, maxRetries: 5 });
 
 const living = new Set<ChildProcess>();
 process.once("exit", () => {
@@ -92,10 +108,18 @@ export async function startBoxProcess(options: BoxProcessOptions = {}): Promise<
   const data = options.data ?? (await newDirectory());
   const config = join(data, "quoin.yaml");
   await writeFile(config, options.config ?? hallConfig);
-  const { under = [], args = [], program = boxProgram(), listen = { http: "127.0.0.1:0", ipp: "127.0.0.1:0" } } = options;
+  const {
+    under = [],
+    args = [],
+    program = boxProgram(),
+    listen = { http: "127.0.0.1:0", ipp: "127.0.0.1:0" },
+  } = options;
   const doors = ["--data", data, "--config", config, "--http", listen.http, "--ipp", listen.ipp];
   const line = [...under, process.execPath, program, "run", ...doors, ...args];
-  const child = spawn(line[0] as string, line.slice(1), { stdio: ["ignore", "pipe", "pipe"], env: { ...process.env, ...options.env } });
+  const child = spawn(line[0] as string, line.slice(1), {
+    stdio: ["ignore", "pipe", "pipe"],
+    env: { ...process.env, ...options.env },
+  });
   endsWithTests(child);
   const heard: string[] = [];
   child.stderr.setEncoding("utf8").on("data", (text: string) => heard.push(text));
@@ -133,18 +157,40 @@ export function boxAt(data: string, ready: TestBox["ready"]): TestBox {
 }
 
 /** Starts a daemon that is not expected to live; answers what it said and its exit code. */
-export async function startInVain(data: string, settings = hallConfig): Promise<{ code: number | null; said: string }> {
+export async function startInVain(
+  data: string,
+  settings = hallConfig,
+): Promise<{ code: number | null; said: string }> {
   const config = join(data, "quoin.yaml");
   await writeFile(config, settings);
-  const args = [boxProgram(), "run", "--data", data, "--config", config, "--http", "127.0.0.1:0", "--ipp", "127.0.0.1:0"];
-  const child = spawn(process.execPath, args, { stdio: ["ignore", "ignore", "pipe"], timeout: 30_000, killSignal: "SIGKILL" });
+  const args = [
+    boxProgram(),
+    "run",
+    "--data",
+    data,
+    "--config",
+    config,
+    "--http",
+    "127.0.0.1:0",
+    "--ipp",
+    "127.0.0.1:0",
+  ];
+  const child = spawn(process.execPath, args, {
+    stdio: ["ignore", "ignore", "pipe"],
+    timeout: 30_000,
+    killSignal: "SIGKILL",
+  });
   const said: string[] = [];
   child.stderr.setEncoding("utf8").on("data", (text: string) => said.push(text));
   const [code] = await once(child, "close");
   return { code: code as number | null, said: said.join("") };
 }
 
-async function firstLine(child: ChildProcess, exited: Promise<unknown>, heard: readonly string[]): Promise<BoxProcess["ready"]> {
+async function firstLine(
+  child: ChildProcess,
+  exited: Promise<unknown>,
+  heard: readonly string[],
+): Promise<BoxProcess["ready"]> {
   const lines = createInterface({ input: child.stdout as NodeJS.ReadableStream });
   const first = once(lines, "line").then(([line]) => JSON.parse(line as string) as BoxProcess["ready"]);
   const late = systemClock.sleep(startMs).then(() => "late" as const);
@@ -153,7 +199,11 @@ async function firstLine(child: ChildProcess, exited: Promise<unknown>, heard: r
   return ready;
 }
 
-async function end(child: ChildProcess, exited: Promise<number | null>, signal: NodeJS.Signals): Promise<number | null> {
+async function end(
+  child: ChildProcess,
+  exited: Promise<number | null>,
+  signal: NodeJS.Signals,
+): Promise<number | null> {
   child.kill(signal);
   return exited;
 }
@@ -161,8 +211,14 @@ async function end(child: ChildProcess, exited: Promise<number | null>, signal: 
 /** A printer named hall at `printer`, a pull queue, prices of 0.05 and 0.20, and Amélie with five euros, card C0FFEE. */
 export async function furnish(box: TestBox, printer: string): Promise<void> {
   const { client } = box;
-  await client.call("PUT /api/v1/prices/{price}", { params: { price: "default" }, body: { mono: 500, color: 2000 } });
-  await client.call("PUT /api/v1/printers/{printer}", { params: { printer: "hall" }, body: { uri: printer } });
+  await client.call("PUT /api/v1/prices/{price}", {
+    params: { price: "default" },
+    body: { mono: 500, color: 2000 },
+  });
+  await client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "hall" },
+    body: { uri: printer },
+  });
   await client.call("PUT /api/v1/queues/{queue}", {
     params: { queue: "school" },
     body: { mode: "pull", printers: ["hall"], makeDefault: true },
@@ -171,7 +227,10 @@ export async function furnish(box: TestBox, printer: string): Promise<void> {
 }
 
 /** Adds a user with a card and five euros. */
-export async function addPerson({ client }: TestBox, { login, name, card }: { login: string; name: string; card: string }): Promise<void> {
+export async function addPerson(
+  { client }: TestBox,
+  { login, name, card }: { login: string; name: string; card: string },
+): Promise<void> {
   const params = { login };
   await client.call("POST /api/v1/users", { body: { login, name, limited: true } });
   await client.call("POST /api/v1/users/{login}/cards", { params, body: { number: card } });
@@ -226,7 +285,8 @@ export async function printJob(
     })(),
   });
   const number = numberOf(groupOf(answer, tags.job), "job-id");
-  if (number === undefined) throw new PrintRefused(answer.code, textOf(groupOf(answer, tags.operation), "status-message") ?? "");
+  if (number === undefined)
+    throw new PrintRefused(answer.code, textOf(groupOf(answer, tags.operation), "status-message") ?? "");
   return number;
 }
 
@@ -234,7 +294,11 @@ export async function printJob(
 export const pauseAfter = (waitedMs: number): number => Math.min(250, Math.max(50, waitedMs / 20));
 
 /** Looks until something is there; a test's only way to wait. */
-export async function until<T>(what: string, look: () => Promise<T | undefined>, withinMs = startMs): Promise<T> {
+export async function until<T>(
+  what: string,
+  look: () => Promise<T | undefined>,
+  withinMs = startMs,
+): Promise<T> {
   const start = systemClock.monotonic();
   for (let waited = 0; waited < withinMs; waited = systemClock.monotonic() - start) {
     const found = await look();
@@ -250,4 +314,5 @@ export const priced = (box: TestBox): Promise<number> =>
     return jobs.find((job) => job.price !== undefined)?.number;
   });
 
-export const endedJobs = async (box: TestBox): Promise<JobRow[]> => (await box.rows()).filter((row): row is JobRow => row.kind === "job");
+export const endedJobs = async (box: TestBox): Promise<JobRow[]> =>
+  (await box.rows()).filter((row): row is JobRow => row.kind === "job");

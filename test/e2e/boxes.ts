@@ -97,12 +97,15 @@ export async function startBoxes(
   const housings = typeof wanted === "number" ? Array.from({ length: wanted }, (): Housing => "own") : wanted;
   const all: BoxPlan[] = [];
   for (let i = 1; i <= housings.length; i++) {
-    const [listen, peers, client] = [await freePort(), await freePort(), await freePort()];
+    const listen = await freePort();
+    const peers = await freePort();
+    const client = await freePort();
     const config = `${hallConfig}box: { name: box${i} }
 cluster: { listen: "127.0.0.1:${listen}", address: 127.0.0.1, etcdPeers: "127.0.0.1:${peers}", etcdClient: ${client} }
 ${settings[i - 1] ?? ""}
 `;
-    const box = housings[i - 1] === "hosted" ? await startHosted(config) : await startBoxProcess({ config, env });
+    const box =
+      housings[i - 1] === "hosted" ? await startHosted(config) : await startBoxProcess({ config, env });
     all.push({ name: `box${i}`, data: box.data, config, env, box });
   }
   const at = (i: number): BoxProcess => (all[i] as BoxPlan).box;
@@ -151,8 +154,16 @@ export async function cluster(boxes: Boxes, voters: number): Promise<void> {
       .at(0)
       .quoin("cluster", "promote", `box${i + 1}`)
       .catch((error: unknown) => Promise.reject(withLogs(error, boxes.all)));
-    await boxes.sees(0, ({ boxes: all }) => all.filter(({ role }) => role === "voter").length === i + 1, `${i + 1} boxes vote`);
+    await boxes.sees(
+      0,
+      ({ boxes: all }) => all.filter(({ role }) => role === "voter").length === i + 1,
+      `${i + 1} boxes vote`,
+    );
   }
   for (let i = 0; i < boxes.all.length; i++)
-    await boxes.sees(i, ({ linked, boxes: all }) => linked && all.every(({ state }) => state === "reached"), "all are there");
+    await boxes.sees(
+      i,
+      ({ linked, boxes: all }) => linked && all.every(({ state }) => state === "reached"),
+      "all are there",
+    );
 }

@@ -62,7 +62,9 @@ export type Ending = Pick<TestContext, "after">;
 /** The browser of the run, or one of its own: with `home`, that of a user who has installed authorities there. */
 export async function openBrowser(t: Ending, home?: string): Promise<Browser> {
   const env = home === undefined ? {} : { env: { ...process.env, HOME: home } as Record<string, string> };
-  const browser = (home === undefined ? await sharedBrowser() : undefined) ?? (await chromium.launch({ ...launchOptions(), ...env }));
+  const browser =
+    (home === undefined ? await sharedBrowser() : undefined) ??
+    (await chromium.launch({ ...launchOptions(), ...env }));
   t.after(() => browser.close());
   return browser;
 }
@@ -71,7 +73,14 @@ export async function openBrowser(t: Ending, home?: string): Promise<Browser> {
 export async function openWindow(
   t: Ending,
   browser: Browser,
-  { size = "desk", language = "fr", scheme = "light", zone, ignoreCertificate = false, worker = false }: Look = {},
+  {
+    size = "desk",
+    language = "fr",
+    scheme = "light",
+    zone,
+    ignoreCertificate = false,
+    worker = false,
+  }: Look = {},
 ): Promise<Window> {
   const viewport = typeof size === "string" ? sizes[size] : size;
   const context = await browser.newContext({
@@ -105,7 +114,12 @@ export async function openWindow(
   return {
     page,
     picture: async (name, whole = false) => {
-      if (takesPictures) await page.screenshot({ path: join(pictures, `${name}.png`), animations: "disabled", fullPage: whole });
+      if (takesPictures)
+        await page.screenshot({
+          path: join(pictures, `${name}.png`),
+          animations: "disabled",
+          fullPage: whole,
+        });
     },
     accessible: async (...rules) => {
       await page.waitForFunction(isAtRest);
@@ -116,21 +130,32 @@ export async function openWindow(
           ...Object.fromEntries(rules.map((rule) => [rule, { enabled: true }])),
         },
       };
-      if (!(await page.evaluate<boolean>("'axe' in globalThis"))) await page.evaluate((axe ??= readFileSync(axeFile, "utf8")));
+      if (!(await page.evaluate<boolean>("'axe' in globalThis")))
+        await page.evaluate((axe ??= readFileSync(axeFile, "utf8")));
       const { violations } = await page.evaluate<AxeResults>(`axe.run(${JSON.stringify(options)})`);
-      const told = violations.map(({ id, help, nodes }) => `${id}: ${help}: ${nodes.map(({ html }) => html.slice(0, 160)).join(" | ")}`);
+      const told = violations.map(
+        ({ id, help, nodes }) => `${id}: ${help}: ${nodes.map(({ html }) => html.slice(0, 160)).join(" | ")}`,
+      );
       assert.deepEqual(told, [], page.url());
     },
   };
 }
 
 /** Signs a window in without the form, whose page costs as much as the one that a test looks at. */
-export async function signInDirectly({ page }: Window, { ready }: Pick<TestBox, "ready">, login: string): Promise<void> {
+export async function signInDirectly(
+  { page }: Window,
+  { ready }: Pick<TestBox, "ready">,
+  login: string,
+): Promise<void> {
   // The box remembers from which browser somebody signed in.
   const headers = { "user-agent": await page.evaluate<string>("navigator.userAgent") };
-  const answer = await page.request.post(new URL("/api/v1/session", ready.http).href, { data: { login, password }, headers });
+  const answer = await page.request.post(new URL("/api/v1/session", ready.http).href, {
+    data: { login, password },
+    headers,
+  });
   assert.ok(answer.ok(), await answer.text());
 }
 
 /** Contents of a file that a page gave to save. The browser of the run may be another process's, whose files have no path here. */
-export const savedText = async (file: Download): Promise<string> => (await buffer(await file.createReadStream())).toString();
+export const savedText = async (file: Download): Promise<string> =>
+  (await buffer(await file.createReadStream())).toString();

@@ -28,7 +28,8 @@ test("coins buy a card and its account; a box killed while the card comes sells 
   t.after(() => dispenser.close());
   const options = { config: configOf(dispenser.address) };
   const { box } = await ownHall(t, { box: options });
-  const read = (at: typeof box, number: string) => at.client.call("POST /api/v1/terminals/{terminal}/card", { params, body: { number } });
+  const read = (at: typeof box, number: string) =>
+    at.client.call("POST /api/v1/terminals/{terminal}/card", { params, body: { number } });
   const insert = (amount: Money) =>
     until("the slot to open", async () =>
       box.client.call("POST /api/v1/terminals/{terminal}/coins", { params, body: { amount } }).then(

@@ -22,7 +22,10 @@ async function cashier(t: TestContext, box: TestBox): Promise<Window> {
   await box.client.call("POST /api/v1/users", { body: { login: "carl", name: "Carl Petit" } });
   await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
   await box.client.call("PATCH /api/v1/users/{login}", { params, body: { roles: ["cashier"] } });
-  await box.client.call("PUT /api/v1/tills/{till}", { params: { till: "cdi" as never }, body: { title: "CDI", mostHeld: 1_000_000 } });
+  await box.client.call("PUT /api/v1/tills/{till}", {
+    params: { till: "cdi" as never },
+    body: { title: "CDI", mostHeld: 1_000_000 },
+  });
   const window = await openWindow(t, await openBrowser(t));
   await signInDirectly(window, box, "carl");
   await window.page.goto(new URL("/admin", box.ready.http).href);
@@ -39,11 +42,17 @@ async function serve(page: Page, card: string, amount: string): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-test("a cashier serves a queue of people by card, amount and Enter, undoes one, and counts the till", { skip, timeout }, async (t) => {
+test("a cashier serves a queue of people by card, amount and Enter, undoes one, and counts the till", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await shared();
   for (let i = 1; i <= waiting; i++) {
     await box.client.call("POST /api/v1/users", { body: { login: `eleve${i}`, name: `Élève ${i}` } });
-    await box.client.call("POST /api/v1/users/{login}/cards", { params: { login: `eleve${i}` }, body: { number: `04AB00${10 + i}` } });
+    await box.client.call("POST /api/v1/users/{login}/cards", {
+      params: { login: `eleve${i}` },
+      body: { number: `04AB00${10 + i}` },
+    });
   }
   const window = await cashier(t, box);
   const { page, picture, accessible } = window;
@@ -70,8 +79,12 @@ test("a cashier serves a queue of people by card, amount and Enter, undoes one, 
     .getByText(`cdi-${waiting + 1}`)
     .first()
     .waitFor();
-  await page.getByRole("button", { name: words("till.receipt.print", { receipt: `cdi-${waiting - 1}` }) }).click();
-  await page.getByRole("heading", { name: words("till.receipt.number", { number: `cdi-${waiting - 1}` }) }).waitFor();
+  await page
+    .getByRole("button", { name: words("till.receipt.print", { receipt: `cdi-${waiting - 1}` }) })
+    .click();
+  await page
+    .getByRole("heading", { name: words("till.receipt.number", { number: `cdi-${waiting - 1}` }) })
+    .waitFor();
   await picture("cash-desk-receipt");
   const paper = await textOnPaper(page, "receipt-on-paper");
   assert.match(paper, new RegExp(`cdi-${waiting - 1}.*Élève ${waiting - 1}.*5,00`, "s"));
@@ -94,7 +107,10 @@ test("a cashier serves a queue of people by card, amount and Enter, undoes one, 
   await count.getByRole("button", { name: words("till.count.sure") }).click();
   await page.getByRole("heading", { name: words("till.open") }).waitFor();
   const { tills } = await box.client.call("GET /api/v1/tills", {});
-  assert.deepEqual([tills[0]?.held.cash, tills[0]?.ever], [500_000, { receipts: waiting + 1, taken: waiting * 50_000, back: 50_000 }]);
+  assert.deepEqual(
+    [tills[0]?.held.cash, tills[0]?.ever],
+    [500_000, { receipts: waiting + 1, taken: waiting * 50_000, back: 50_000 }],
+  );
   await page.getByRole("link", { name: words("admin.page.closings") }).click();
   await page
     .getByText(new RegExp(words("till.act.counted")))
@@ -103,7 +119,10 @@ test("a cashier serves a queue of people by card, amount and Enter, undoes one, 
   await picture("cash-desk-closings");
 });
 
-test("an administrator makes vouchers, and a pupil adds one to their credit on a phone", { skip, timeout }, async (t) => {
+test("an administrator makes vouchers, and a pupil adds one to their credit on a phone", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await shared();
   const { page, picture } = await consoleAt(t, box, {}, "/admin/vouchers?add=1");
   await page.getByLabel(words("voucher.purpose")).fill("Fête du lycée");
@@ -119,7 +138,11 @@ test("an administrator makes vouchers, and a pupil adds one to their credit on a
   await picture("vouchers");
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: words("voucher.bring") }).click();
-  const cards = ["P0409-1945-4833-5750-4452;5,00;03/04/2099", "P0409-1945-4833-5750-4453;10;31/12/2099", "Total;15,00;"];
+  const cards = [
+    "P0409-1945-4833-5750-4452;5,00;03/04/2099",
+    "P0409-1945-4833-5750-4453;10;31/12/2099",
+    "Total;15,00;",
+  ];
   await page.getByLabel(words("import.paste")).fill(["Numéro;Valeur;Fin", ...cards].join("\n"));
   await page.getByRole("button", { name: words("import.read") }).click();
   await page.getByRole("row", { name: /^Total 2 15,00/ }).waitFor();
@@ -127,9 +150,14 @@ test("an administrator makes vouchers, and a pupil adds one to their credit on a
   await picture("vouchers-import");
   await page.getByRole("button", { name: "Importer 2 cartes" }).click();
   await page.getByRole("status").filter({ hasText: "2 cartes" }).waitFor();
-  const { codes } = await box.client.call("POST /api/v1/vouchers", { body: { title: "Test", amount: 20_000 as never, count: 1 } });
+  const { codes } = await box.client.call("POST /api/v1/vouchers", {
+    body: { title: "Test", amount: 20_000 as never, count: 1 },
+  });
   const phone = await openWindow(t, await openBrowser(t), { size: "phone" });
-  await box.client.call("PUT /api/v1/users/{login}/password", { params: { login: "amelie" }, body: { password } });
+  await box.client.call("PUT /api/v1/users/{login}/password", {
+    params: { login: "amelie" },
+    body: { password },
+  });
   await signInDirectly(phone, box, "amelie");
   await phone.page.goto(new URL("/my/account", box.ready.http).href);
   await phone.page.getByText(words("voucher.use")).click();

@@ -50,7 +50,8 @@ async function holdCard(card: CardOnReader): Promise<void> {
   card.hold();
 }
 
-const cash = async (box: TestBox) => (await box.client.call("GET /api/v1/tills", {})).tills.find(({ name }) => name === "coins-hall")?.held;
+const cash = async (box: TestBox) =>
+  (await box.client.call("GET /api/v1/tills", {})).tills.find(({ name }) => name === "coins-hall")?.held;
 
 test("a card pays what a print without an account costs, whole or not at all", { skip }, async (t) => {
   const card = new CardOnReader(1_000);
@@ -74,7 +75,9 @@ test("a card pays what a print without an account costs, whole or not at all", {
   card.connect(false);
   await until("the finding", async () => {
     const { findings } = await box.client.call("GET /api/v1/findings", {});
-    return findings.find(({ code, subject }) => code === "device-mdb-no-reader" && subject === "hall/mdb-card-terminal");
+    return findings.find(
+      ({ code, subject }) => code === "device-mdb-no-reader" && subject === "hall/mdb-card-terminal",
+    );
   });
 });
 
@@ -102,7 +105,11 @@ test("after a jam the rest of a card payment without an account is a code, and a
   const voucher = /Write down ([A-Z0-9-]{14})/.exec(await says(box, /Write down/))?.[1] ?? "";
   const before = (await person(box)).balance;
   const body = { code: voucher };
-  await box.client.call("POST /api/v1/users/{login}/vouchers", { params: { login: "amelie" }, once: "the-rest-of-a-print", body });
+  await box.client.call("POST /api/v1/users/{login}/vouchers", {
+    params: { login: "amelie" },
+    once: "the-rest-of-a-print",
+    body,
+  });
   assert.equal((await person(box)).balance - before, money(2_500), "one page of five cents came out");
 
   printer.resume();
@@ -119,19 +126,26 @@ test("after a jam the rest of a card payment without an account is a code, and a
   assert.equal(card.balance, 970);
 });
 
-test("a vending machine takes from the credit of who is signed in, and gives it back if nothing came out", { skip }, async (t) => {
+test("a vending machine takes from the credit of who is signed in, and gives it back if nothing came out", {
+  skip,
+}, async (t) => {
   const machine = new VendingMachine();
   const { box } = await hallWith(t, "mdb-vending", machine);
   machine.choose(80, 5);
   await until("a refusal", async () => (machine.denied > 0 ? true : undefined));
-  await box.client.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal: "hall" as never }, body: { number: "C0FFEE" } });
+  await box.client.call("POST /api/v1/terminals/{terminal}/card", {
+    params: { terminal: "hall" as never },
+    body: { number: "C0FFEE" },
+  });
   await until("the credit on the machine", async () => (machine.credit === 500 ? true : undefined));
   machine.choose(80, 5);
   await until("the rest on the machine", async () => machine.credit === 420 || undefined);
   assert.deepEqual([machine.sold, (await person(box)).balance], [1, money(42_000)]);
   machine.outcome = "failure";
   machine.choose(80, 5);
-  await until("the failure", async () => (machine.heard.filter((line) => line.startsWith("C,VEND")).length === 2 ? true : undefined));
+  await until("the failure", async () =>
+    machine.heard.filter((line) => line.startsWith("C,VEND")).length === 2 ? true : undefined,
+  );
   await until("the money back", async () => machine.credit === 420 || undefined);
   machine.choose(9_900, 5);
   await until("a refusal", async () => (machine.denied > 1 ? true : undefined));

@@ -16,7 +16,10 @@ const run = promisify(execFile);
 const host = "print.school.example";
 
 async function box(t: TestContext, names: string) {
-  const it = await startBoxProcess({ args: ["--https", "127.0.0.1:0"], config: `names: [${names}]\nlisten:\n  announce: false\n` });
+  const it = await startBoxProcess({
+    args: ["--https", "127.0.0.1:0"],
+    config: `names: [${names}]\nlisten:\n  announce: false\n`,
+  });
   t.after(async () => {
     await it.kill();
     await removeDirectory(it.data);
@@ -51,7 +54,16 @@ test("a certificate is brought: what is wrong is said, the right one is in force
   const from = await school(t);
   await from.leaf(host, { names: [host] });
   await from.leaf("other", { names: [host] });
-  await from.openssl("pkcs8", "-topk8", "-in", `${host}.key`, "-out", "locked.key", "-passout", "pass:sesame");
+  await from.openssl(
+    "pkcs8",
+    "-topk8",
+    "-in",
+    `${host}.key`,
+    "-out",
+    "locked.key",
+    "-passout",
+    "pass:sesame",
+  );
   const { page, picture, accessible } = await consoleAt(t, it, {}, "/admin/certificate");
   await page.getByText("Signé par ce boîtier").waitFor();
   await picture("certificate-own");
@@ -88,7 +100,12 @@ test("a certificate is ordered: why it fails is said, then it arrives; a phone, 
 }, async (t) => {
   const { it, curl } = await box(t, host);
   const pebble = await startPebble(t, { httpPort: Number(new URL(it.ready.http).port) });
-  const { page, picture, accessible } = await consoleAt(t, it, { language: "en", scheme: "dark", size: "phone" }, "/admin/certificate");
+  const { page, picture, accessible } = await consoleAt(
+    t,
+    it,
+    { language: "en", scheme: "dark", size: "phone" },
+    "/admin/certificate",
+  );
   await page.locator("label", { hasText: "ACME server" }).click();
   await picture("certificate-order");
   await accessible();

@@ -25,26 +25,34 @@ test("a phone that read the code at the hall printer: two pages in black come ou
   t.after(() => upstairs.close());
   const { client, ready } = box;
   // Cheaper by its name in the list, and the first that the box proposes.
-  await client.call("PUT /api/v1/prices/{price}", { params: { price: "cheap" as never }, body: { mono: 100, color: 100 } });
+  await client.call("PUT /api/v1/prices/{price}", {
+    params: { price: "cheap" as never },
+    body: { mono: 100, color: 100 },
+  });
   await client.call("PUT /api/v1/printers/{printer}", {
     params: { printer: "attic" },
     body: { uri: upstairs.uri, price: "cheap" as never },
   });
   const printers = ["hall", "attic"] as never;
-  await client.call("PUT /api/v1/queues/{queue}", { params: { queue: "school" }, body: { mode: "pull", printers, makeDefault: true } });
+  await client.call("PUT /api/v1/queues/{queue}", {
+    params: { queue: "school" },
+    body: { mode: "pull", printers, makeDefault: true },
+  });
   await printJob(ready.ipp, testDocument("Essay"), "amelie", "Rapport");
   await pricedJobs(box, 1);
   const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
   await tab(page, "portal.to-print").waitFor();
   await page.goto(await addressInCode(box));
-  const button = (n: number) => page.getByRole("button", { name: new RegExp(`^Imprimer ${n} pages? à hall · `) });
+  const button = (n: number) =>
+    page.getByRole("button", { name: new RegExp(`^Imprimer ${n} pages? à hall · `) });
   await button(3).waitFor();
   await page.waitForFunction(hasFirstPages, 1);
   assert.deepEqual(await page.evaluate(smallTargets, 40), []);
   await picture("clicks-phone");
   await page.evaluate(countPresses);
   await page.getByRole("button", { name: say("fr", "portal.change") }).click();
-  for (const number of [1, 2]) await page.getByRole("button", { name: say("fr", "portal.pages.one", { page: number }) }).click();
+  for (const number of [1, 2])
+    await page.getByRole("button", { name: say("fr", "portal.pages.one", { page: number }) }).click();
   await page.getByText(say("fr", "portal.in-black"), { exact: true }).click();
   await page.getByRole("button", { name: /^Imprimer 2 pages à hall · 0,10/ }).waitFor();
   await accessible();
@@ -66,10 +74,16 @@ test("a phone that read the code at the hall printer: two pages in black come ou
   }
 });
 
-test("at the screen beside the printer: two touches after the card, though another printer is cheaper", { skip, timeout }, async (t) => {
+test("at the screen beside the printer: two touches after the card, though another printer is cheaper", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box, printer } = await hall(t);
   const { client, ready } = box;
-  await client.call("PUT /api/v1/prices/{price}", { params: { price: "cheap" as never }, body: { mono: 100, color: 100 } });
+  await client.call("PUT /api/v1/prices/{price}", {
+    params: { price: "cheap" as never },
+    body: { mono: 100, color: 100 },
+  });
   const upstairs = await startFakePrinter();
   t.after(() => upstairs.close());
   await client.call("PUT /api/v1/printers/{printer}", {
@@ -77,8 +91,12 @@ test("at the screen beside the printer: two touches after the card, though anoth
     body: { uri: upstairs.uri, price: "cheap" as never },
   });
   const printers = ["hall", "attic"] as never;
-  await client.call("PUT /api/v1/queues/{queue}", { params: { queue: "school" }, body: { mode: "pull", printers, makeDefault: true } });
-  for (const title of ["Rapport", "Lettre"]) await printJob(ready.ipp, testDocument("Essay"), "amelie", title);
+  await client.call("PUT /api/v1/queues/{queue}", {
+    params: { queue: "school" },
+    body: { mode: "pull", printers, makeDefault: true },
+  });
+  for (const title of ["Rapport", "Lettre"])
+    await printJob(ready.ipp, testDocument("Essay"), "amelie", title);
   await pricedJobs(box, 2);
   const { page, card, picture } = await screenAt(t, box, { size: { width: 800, height: 480 } });
   await page.getByRole("heading", { name: say("fr", "kiosk.card") }).waitFor();
@@ -105,7 +123,9 @@ test("a voucher, credit for somebody else, a refund and one's own data: three to
   const { client, ready } = box;
   await client.call("POST /api/v1/users", { body: { login: "hugo", name: "Hugo" } });
   await client.call("PUT /api/v1/transfers", { body: { open: true } });
-  const { codes } = await client.call("POST /api/v1/vouchers", { body: { title: "Prix", amount: 20_000 as never, count: 1 } });
+  const { codes } = await client.call("POST /api/v1/vouchers", {
+    body: { title: "Prix", amount: 20_000 as never, count: 1 },
+  });
   await printJob(ready.ipp, testDocument("Essay"), "amelie", "Rapport");
   await pricedJobs(box, 1);
   await release(box);
@@ -113,7 +133,8 @@ test("a voucher, credit for somebody else, a refund and one's own data: three to
   const { page } = await amelieAt(t, box, { size: "phone" });
   await tab(page, "portal.to-print").waitFor();
   await page.evaluate(countPresses);
-  const press = (key: Key, values = {}) => page.getByRole("button", { name: fill("fr", key, values) }).click();
+  const press = (key: Key, values = {}) =>
+    page.getByRole("button", { name: fill("fr", key, values) }).click();
   const touches = async (act: () => Promise<unknown>): Promise<number> => {
     const before = await page.evaluate(pressesSoFar);
     await act();

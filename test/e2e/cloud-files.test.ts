@@ -19,11 +19,16 @@ test("a file of her Nextcloud is priced like any other, and no password of it is
   t.after(() => cloud[Symbol.asyncDispose]());
   await mkdir(join(cloud.files, "Cours"));
   await writeFile(join(cloud.files, "Cours", "Mémoire.pdf"), testDocument("Essay"));
-  const { box } = await hall(t, { box: { config: `${hallConfig}\nclouds:\n  nextcloud: ${cloud.address}\n` } });
+  const { box } = await hall(t, {
+    box: { config: `${hallConfig}\nclouds:\n  nextcloud: ${cloud.address}\n` },
+  });
   const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
   await page.getByRole("heading", { name: "Imprimer depuis Nextcloud" }).click();
   await page.getByRole("button", { name: "Se connecter" }).click();
-  const [theirs] = await Promise.all([page.waitForEvent("popup"), page.getByRole("link", { name: "Ouvrir Nextcloud" }).click()]);
+  const [theirs] = await Promise.all([
+    page.waitForEvent("popup"),
+    page.getByRole("link", { name: "Ouvrir Nextcloud" }).click(),
+  ]);
   await theirs.getByText("Account connected").waitFor();
   await theirs.close();
   await page.getByRole("button", { name: "Cours" }).click();
@@ -32,7 +37,10 @@ test("a file of her Nextcloud is priced like any other, and no password of it is
   await accessible();
   await page.getByRole("button", { name: "Mémoire.pdf" }).click();
   const [job] = await pricedJobs(box, 1);
-  assert.deepEqual([job?.title, job?.login, job?.strength, job?.impressions], ["Mémoire", "amelie", "proven", 3]);
+  assert.deepEqual(
+    [job?.title, job?.login, job?.strength, job?.impressions],
+    ["Mémoire", "amelie", "proven", 3],
+  );
   await page.getByRole("button", { name: "Retirer l'accès" }).click();
   await page.getByRole("button", { name: "Se connecter" }).waitFor();
   assert.equal(cloud.passwords.size, 0);

@@ -18,7 +18,8 @@ test("burnt and restored on a new box: the credit of the backup, sound books, an
   timeout: 240_000,
 }, async (t) => {
   await using boxes = await startBoxes(["own", "hosted", "hosted"]);
-  const [burnt, survivor] = [boxes.at(0), boxes.at(1)];
+  const burnt = boxes.at(0);
+  const survivor = boxes.at(1);
   await addPerson(burnt, { login: "amelie", name: "Amélie", card: "C0FFEE" });
   await cluster({ ...boxes, all: boxes.all.slice(0, 2) } as Boxes, 1);
   const safe = await newDirectory();
@@ -28,7 +29,10 @@ test("burnt and restored on a new box: the credit of the backup, sound books, an
   await burnt.quoin("topup", "amelie", "2.00", "--reason", "lost with the box");
   await until(async () => (await credit(survivor)) === 70_000, "the other knows");
   await boxes.cut(0);
-  await until(async () => survivor.quoin("topup", "amelie", "1.00", "--reason", "cut off").then(() => true), "money comes in there");
+  await until(
+    async () => survivor.quoin("topup", "amelie", "1.00", "--reason", "cut off").then(() => true),
+    "money comes in there",
+  );
 
   const place = boxes.all[2];
   assert.ok(place);

@@ -21,7 +21,9 @@ const credit = async (boxes: Boxes, i: number, login = "amelie"): Promise<number
   (await boxes.at(i).client.call("GET /api/v1/users/{login}", { params: { login } })).balance;
 
 const refusedFunctions = async (boxes: Boxes, i: number): Promise<readonly string[]> => {
-  const { rights } = await boxes.at(i).client.call("GET /api/v1/users/{login}/rights", { params: { login: "amelie" }, query: {} });
+  const { rights } = await boxes
+    .at(i)
+    .client.call("GET /api/v1/users/{login}/rights", { params: { login: "amelie" }, query: {} });
   return rights.flatMap((right) => (right.allowed ? [] : [right.function]));
 };
 
@@ -33,7 +35,13 @@ const topUp = (boxes: Boxes, i: number, once: string, amount = 10_000): Promise<
   });
 
 const books = async (boxes: Boxes, i: number): Promise<string> => {
-  const { stdout, code, stderr } = await quoinHere(["ledger", "dump", "--data", boxes.all[i]?.data ?? "", "--json"]);
+  const { stdout, code, stderr } = await quoinHere([
+    "ledger",
+    "dump",
+    "--data",
+    boxes.all[i]?.data ?? "",
+    "--json",
+  ]);
   assert.equal(code, 0, stderr);
   return stdout;
 };
@@ -59,14 +67,24 @@ test("three boxes become one, know the same, keep the same books, and go on when
   await topUp(boxes, 2, "at-the-third");
   await until(async () => (await credit(boxes, 0)) === 70_000, "the first knows of both");
   await sameBooks(boxes);
-  const hasRoom = ({ storage }: ClusterBoxView): boolean => storage !== undefined && storage.file > 0 && storage.file < storage.limit / 10;
-  for (const i of [0, 1, 2]) await boxes.sees(i, (seen) => seen.boxes.every(hasRoom), "each store's file against its limit");
-  for (const i of [0, 1, 2]) assert.equal((await boxes.at(i).client.call("GET /api/v1/ledger/verification", {})).ok, true);
+  const hasRoom = ({ storage }: ClusterBoxView): boolean =>
+    storage !== undefined && storage.file > 0 && storage.file < storage.limit / 10;
+  for (const i of [0, 1, 2])
+    await boxes.sees(i, (seen) => seen.boxes.every(hasRoom), "each store's file against its limit");
+  for (const i of [0, 1, 2])
+    assert.equal((await boxes.at(i).client.call("GET /api/v1/ledger/verification", {})).ok, true);
 
   // A tick that is set at one box holds at the others.
   assert.ok(!(await refusedFunctions(boxes, 0)).includes("print-color"));
-  await boxes.at(1).client.call("PUT /api/v1/rights/{group}", { params: { group: "*" }, body: { ticks: { "print-color": false } } });
-  for (const i of [0, 2]) await until(async () => (await refusedFunctions(boxes, i)).includes("print-color"), "the tick holds there");
+  await boxes.at(1).client.call("PUT /api/v1/rights/{group}", {
+    params: { group: "*" },
+    body: { ticks: { "print-color": false } },
+  });
+  for (const i of [0, 2])
+    await until(
+      async () => (await refusedFunctions(boxes, i)).includes("print-color"),
+      "the tick holds there",
+    );
 
   // The box beside the leader is pulled out of the wall.
   const view = await boxes.view(0);
@@ -80,7 +98,11 @@ test("three boxes become one, know the same, keep the same books, and go on when
   // Asked again under its key, at another box, it is the same act.
   await topUp(boxes, b, "while-one-is-dead");
   await until(async () => (await credit(boxes, b)) === 80_000, "it counts once");
-  await boxes.sees(a, ({ boxes: all }) => all.filter(({ state }) => state === "silent").length === 1, "one is silent");
+  await boxes.sees(
+    a,
+    ({ boxes: all }) => all.filter(({ state }) => state === "silent").length === 1,
+    "one is silent",
+  );
 
   await boxes.again(dead);
   await until(async () => (await credit(boxes, dead)) === 80_000, "who comes back knows");
@@ -97,7 +119,10 @@ async function takesNoWordForMoney(boxes: Boxes): Promise<void> {
   const address = (await boxes.view(0)).boxes.find(({ here }) => here)?.addresses[0] ?? "";
   const before = await books(boxes, 0);
   assert.deepEqual((await sayAs(second, address, forgedTopUp(id))).outcome, { refused: "browser-needed" });
-  await until(async () => /"command":"top-up","refused":"browser-needed"/.test(first.box.log()), "it stands in the log");
+  await until(
+    async () => /"command":"top-up","refused":"browser-needed"/.test(first.box.log()),
+    "it stands in the log",
+  );
   const typed = await quoin(["topup", "amelie", "5.00", "--reason", "cash", "--data", second.data]);
   assert.equal(typed.code, 1);
   assert.match(typed.stderr, /use a main box/);
@@ -116,8 +141,14 @@ async function keepsTheBooks(boxes: Boxes): Promise<void> {
   await boxes.sees(1, ({ linked }) => !linked, "it is cut off");
   assert.equal(await books(boxes, 1), whole);
   const { client } = boxes.at(1);
-  assert.deepEqual(await client.call("GET /api/v1/ledger/verification", {}), { ok: true, rows: whole.trim().split("\n").length });
-  const { rows } = await client.call("GET /api/v1/ledger/statements/{login}", { params: { login: "amelie" }, query: {} });
+  assert.deepEqual(await client.call("GET /api/v1/ledger/verification", {}), {
+    ok: true,
+    rows: whole.trim().split("\n").length,
+  });
+  const { rows } = await client.call("GET /api/v1/ledger/statements/{login}", {
+    params: { login: "amelie" },
+    query: {},
+  });
   assert.deepEqual(
     rows.map(({ amount }) => amount),
     [10_000, 50_000],
@@ -150,12 +181,22 @@ test("an observer makes no money; cut off, it says so on every face and has all 
   await saysItIsCutOff(faces);
 });
 
-test("a box with money on it joins nobody, and nothing of it is lost", { skip, timeout: patienceMs }, async () => {
+test("a box with money on it joins nobody, and nothing of it is lost", {
+  skip,
+  timeout: patienceMs,
+}, async () => {
   await using boxes = await startBoxes(["hosted", "hosted"]);
   await boxes.at(0).quoin("cluster", "init");
   await addPerson(boxes.at(1), { login: "amelie", name: "Amélie", card: "C0FFEE" });
   const { token } = (await boxes.at(0).quoin("cluster", "token")) as { token: string };
-  const { stdout } = await quoinHere(["cluster", "join", token, "--data", boxes.all[1]?.data ?? "", "--json"]);
+  const { stdout } = await quoinHere([
+    "cluster",
+    "join",
+    token,
+    "--data",
+    boxes.all[1]?.data ?? "",
+    "--json",
+  ]);
   assert.equal(JSON.parse(stdout).code, "box-not-new");
   assert.equal(await credit(boxes, 1), 50_000);
 });

@@ -9,7 +9,16 @@ import { newMachine, type PluggedMachine, plugInMachine } from "../fakes/cash-ma
 import { Chance } from "../fuzz/chance.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { addPerson, type BoxProcess, coinsAt, furnish, newDirectory, removeDirectory, startBoxProcess, until } from "./box-process.ts";
+import {
+  addPerson,
+  type BoxProcess,
+  coinsAt,
+  furnish,
+  newDirectory,
+  removeDirectory,
+  startBoxProcess,
+  until,
+} from "./box-process.ts";
 
 const coins = [5, 10, 20, 50, 100, 200] as const;
 type Payer = Parameters<typeof addPerson>[1];
@@ -100,13 +109,16 @@ class Corridor {
     const isRight = async (): Promise<true | undefined> => {
       told.length = 0;
       for (const { login } of people) {
-        const [credited, given] = [await this.credited(login), this.given.get(login) ?? 0];
+        const credited = await this.credited(login);
+        const given = this.given.get(login) ?? 0;
         if (credited !== given) told.push(`${login} has ${credited} of ${given} cents`);
       }
       return told.length === 0 ? true : undefined;
     };
     await until("every coin", isRight, 20_000).catch(async () => {
-      assert.fail(`after ${this.count} coins ${told.join(", ")}; listed: ${JSON.stringify(await this.unclaimed())}`);
+      assert.fail(
+        `after ${this.count} coins ${told.join(", ")}; listed: ${JSON.stringify(await this.unclaimed())}`,
+      );
     });
   }
 
@@ -166,16 +178,22 @@ test("coins that an acceptor forgets with its power are listed by their number",
       if (dies) await hall.start();
     });
   }
-  const rows = async () => (await hall.box.rows()).filter((row) => row.kind === "top-up" && row.till?.act === "paid").length;
+  const rows = async () =>
+    (await hall.box.rows()).filter((row) => row.kind === "top-up" && row.till?.act === "paid").length;
   const listed = async () => (await hall.unclaimed()).reduce((sum, { coins: n = 0 }) => sum + n, 0);
   await until(
     "each coin to be credited or listed",
     async () => ((await rows()) + (await listed()) === hall.count ? true : undefined),
     20_000,
   ).catch(async (error: Error) => {
-    throw new Error(`${error.message}: ${await rows()} credited and ${await listed()} listed of ${hall.count}`);
+    throw new Error(
+      `${error.message}: ${await rows()} credited and ${await listed()} listed of ${hall.count}`,
+    );
   });
   for (const { login } of people)
-    assert.ok((await hall.credited(login)) <= (hall.given.get(login) ?? 0), "nobody gets more than they gave");
+    assert.ok(
+      (await hall.credited(login)) <= (hall.given.get(login) ?? 0),
+      "nobody gets more than they gave",
+    );
   t.diagnostic(`${hall.count} coins, ${await listed()} of them listed`);
 });

@@ -14,7 +14,10 @@ const skip = needs("chromium-headless-shell");
 const words = (key: Key, values = {}): string => fill("fr", key, values);
 const terminal = "hall" as never;
 
-test("coins are shown at the screen, given back there, and counted at the console", { skip, timeout }, async (t) => {
+test("coins are shown at the screen, given back there, and counted at the console", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t, { box: { config: `${hallConfig}      - driver: simulated-coins\n` } });
   const { page, shows, press, card, picture } = await screenAt(t, box, { size: { width: 800, height: 480 } });
   await shows(/Présentez votre carte/, "coins-idle");
@@ -22,7 +25,10 @@ test("coins are shown at the screen, given back there, and counted at the consol
   const drop = (amount: number): Promise<unknown> =>
     until("the slot", () =>
       box.client
-        .call("POST /api/v1/terminals/{terminal}/coins", { params: { terminal }, body: { amount: money(amount) } })
+        .call("POST /api/v1/terminals/{terminal}/coins", {
+          params: { terminal },
+          body: { amount: money(amount) },
+        })
         .catch(() => undefined),
     );
   await drop(20_000);

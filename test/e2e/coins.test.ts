@@ -7,7 +7,15 @@ import { money } from "../../daemon/domain/money.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { newMachine, plugInMachine } from "../fakes/cash-machine.ts";
 import { needs } from "../setup/tools.ts";
-import { type TestBox, coinsAt, furnish, newDirectory, removeDirectory, startBoxProcess, until } from "./box-process.ts";
+import {
+  type TestBox,
+  coinsAt,
+  furnish,
+  newDirectory,
+  removeDirectory,
+  startBoxProcess,
+  until,
+} from "./box-process.ts";
 import { keys, person, says } from "./hall.ts";
 
 const skip = needs("socat");
@@ -31,15 +39,21 @@ async function hallWithCoins(t: TestContext) {
 }
 
 const card = (box: TestBox): Promise<unknown> =>
-  box.client.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal: "hall" as never }, body: { number: "C0FFEE" } });
+  box.client.call("POST /api/v1/terminals/{terminal}/card", {
+    params: { terminal: "hall" as never },
+    body: { number: "C0FFEE" },
+  });
 
 /** Drops it in as soon as the slot opens. */
 const drop = (machine: ReturnType<typeof newMachine>, cents: number): Promise<true> =>
   until(`the slot to take ${cents}`, async () => (machine.insert(cents) ? true : undefined), 15_000);
 
-const tillNow = async (box: TestBox) => (await box.client.call("GET /api/v1/tills", {})).tills.find(({ name }) => name === "coins-hall");
+const tillNow = async (box: TestBox) =>
+  (await box.client.call("GET /api/v1/tills", {})).tills.find(({ name }) => name === "coins-hall");
 
-test("a coin becomes credit while its owner is signed in, is given back on demand, and is counted", { skip }, async (t) => {
+test("a coin becomes credit while its owner is signed in, is given back on demand, and is counted", {
+  skip,
+}, async (t) => {
   const { box, machine } = await hallWithCoins(t);
   await until("the acceptor", async () => {
     const { devices } = await box.client.call("GET /api/v1/status", {});
@@ -57,13 +71,21 @@ test("a coin becomes credit while its owner is signed in, is given back on deman
   // The hopper has coins of 50 cents.
   machine.pressLever();
   await until("24 coins", async () => (machine.hopper.given === 24 ? true : undefined));
-  await until("the credit of before", async () => ((await person(box)).balance === money(50_000) ? true : undefined));
+  await until("the credit of before", async () =>
+    (await person(box)).balance === money(50_000) ? true : undefined,
+  );
 
   await drop(machine, 20);
-  await until("the last coin", async () => ((await person(box)).balance === money(52_000) ? true : undefined));
+  await until("the last coin", async () =>
+    (await person(box)).balance === money(52_000) ? true : undefined,
+  );
   machine.pressLever();
   await systemClock.sleep(1_000);
-  assert.equal((await person(box)).balance, money(52_000), "20 cents cannot be given in coins of 50: they stay credit");
+  assert.equal(
+    (await person(box)).balance,
+    money(52_000),
+    "20 cents cannot be given in coins of 50: they stay credit",
+  );
 
   await keys(box, "*");
   // The acceptor takes coins until the box has told it: those are in the till, too.
@@ -74,9 +96,17 @@ test("a coin becomes credit while its owner is signed in, is given back on deman
     return undefined;
   });
 
-  await until(`${held} in the till`, async () => (await tillNow(box))?.held.cash === held || undefined, 15_000);
+  await until(
+    `${held} in the till`,
+    async () => (await tillNow(box))?.held.cash === held || undefined,
+    15_000,
+  );
   const body = { cash: money(held - 500), left: money(0) };
-  await box.client.call("POST /api/v1/tills/{till}/count", { params: { till }, once: "count-the-coins", body });
+  await box.client.call("POST /api/v1/tills/{till}/count", {
+    params: { till },
+    once: "count-the-coins",
+    body,
+  });
   const { lines } = await box.client.call("GET /api/v1/tills/{till}/lines", { params: { till } });
   const difference = lines.find(({ act }) => act === "difference");
   assert.equal(difference?.forms?.cash, -500);

@@ -7,7 +7,16 @@ import { after, before, test } from "node:test";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { ask, type ApiAnswer } from "../daemon/api/asking.ts";
 import { quoin, quoinHere, type CommandResult } from "../daemon/cli/quoin.ts";
-import { type BoxProcess, furnish, newDirectory, priced, printJob, removeDirectory, startBoxProcess, until } from "./box-process.ts";
+import {
+  type BoxProcess,
+  furnish,
+  newDirectory,
+  priced,
+  printJob,
+  removeDirectory,
+  startBoxProcess,
+  until,
+} from "./box-process.ts";
 
 let box: BoxProcess;
 let paper: string;
@@ -33,7 +42,10 @@ test("a job is listed, released by command, charged for what came out, and verif
   assert.deepEqual([shown.login, shown.held, shown.title], ["amelie", true, "Homework"]);
   const released = await spawned("job", "release", number, "--printer", "hall", "--json");
   assert.equal(released.code, 0, released.stderr);
-  assert.deepEqual([released.json.state, released.json.charged, released.json.impressions], ["completed", shown.price, shown.impressions]);
+  assert.deepEqual(
+    [released.json.state, released.json.charged, released.json.impressions],
+    ["completed", shown.price, shown.impressions],
+  );
   assert.equal((await readdir(paper)).filter((name) => name.endsWith(".pdf")).length, 1);
   assert.equal((await at("user", "show", "amelie", "--json")).json.balance, 50_000 - shown.price);
   const again = await at("job", "release", number, "--printer", "hall");
@@ -42,7 +54,8 @@ test("a job is listed, released by command, charged for what came out, and verif
 });
 
 test("the same key is the same top-up also after the box was killed and started again", async () => {
-  const topUp = (): Promise<CommandResult> => at("topup", "amelie", "1.00", "--reason", "cash", "--key", "till-17-0042", "--json");
+  const topUp = (): Promise<CommandResult> =>
+    at("topup", "amelie", "1.00", "--reason", "cash", "--key", "till-17-0042", "--json");
   const first = await topUp();
   assert.equal(first.code, 0, first.stderr);
   await box.kill();
@@ -64,7 +77,10 @@ test("the same key is the same release also after the job ended and the box was 
   const first = await release({ printer: "hall" });
   assert.equal(first.status, 200, first.text);
   const shown = (): Promise<CommandResult> => at("job", "show", String(number), "--json");
-  const ended = await until("the end of the job", async () => (await shown()).json?.endedAt && (await shown()).json);
+  const ended = await until(
+    "the end of the job",
+    async () => (await shown()).json?.endedAt && (await shown()).json,
+  );
   const printed = (await readdir(paper)).length;
   await box.kill();
   box = await startBoxProcess({ data: box.data });
@@ -73,9 +89,17 @@ test("the same key is the same release also after the job ended and the box was 
   assert.deepEqual([other.status, other.json.code], [422, "command-conflict"]);
   assert.equal((await readdir(paper)).length, printed, "nothing was printed again");
   const told = (await shown()).json;
-  assert.deepEqual([told.state, told.charged, told.title], ["completed", ended.charged, "Homework"], "from the books");
+  assert.deepEqual(
+    [told.state, told.charged, told.title],
+    ["completed", ended.charged, "Homework"],
+    "from the books",
+  );
   const list = (await at("job", "list", "--ended", "--json")).json;
-  assert.deepEqual([list.total, list.jobs[0].number], [2, number], "newest first, the one before the restart too");
+  assert.deepEqual(
+    [list.total, list.jobs[0].number],
+    [2, number],
+    "newest first, the one before the restart too",
+  );
 });
 
 test("a backup holds the people, their credit and their cards; a restore needs a stopped box and brings them back", async () => {
@@ -90,10 +114,18 @@ test("a backup holds the people, their credit and their cards; a restore needs a
   assert.equal(await box.stop(), 0);
   const restored = await spawned("restore", file, "--json");
   assert.equal(restored.code, 0, restored.stderr);
-  assert.equal((await at("ledger", "verify", "--json")).json.ok, true, "read from the files of the stopped box");
+  assert.equal(
+    (await at("ledger", "verify", "--json")).json.ok,
+    true,
+    "read from the files of the stopped box",
+  );
   box = await startBoxProcess({ data: box.data });
   assert.deepEqual((await at("user", "show", "amelie", "--json")).json, before);
-  assert.equal((await at("sim", "card", "C0FFEE", "--terminal", "hall", "--json")).json.state, "list", "the card still opens");
+  assert.equal(
+    (await at("sim", "card", "C0FFEE", "--terminal", "hall", "--json")).json.state,
+    "list",
+    "the card still opens",
+  );
   await at("sim", "key", "*", "--terminal", "hall");
 });
 
@@ -104,7 +136,16 @@ test("over HTTP the token opens and nothing else does; the metrics are this box'
   assert.equal((await ask({ url, token }, "GET", "/api/v1/users")).json.users[0].login, "amelie");
   assert.match((await ask({ url, token }, "GET", "/metrics")).text, /^quoin_users 1$/m);
   assert.equal((await ask({ url }, "GET", "/readyz")).text, "ready\n");
-  const { code, stderr, json } = await quoin(["user", "show", "amelie", "--box", url, "--token", token, "--json"]);
+  const { code, stderr, json } = await quoin([
+    "user",
+    "show",
+    "amelie",
+    "--box",
+    url,
+    "--token",
+    token,
+    "--json",
+  ]);
   assert.deepEqual([code, stderr, json.login], [0, "", "amelie"]);
   assert.ok(!box.log().includes(token), "the log never holds the token");
 });
@@ -112,7 +153,9 @@ test("over HTTP the token opens and nothing else does; the metrics are this box'
 test("a terminal is used from a pipe to the last page", async () => {
   await printJob(box.ready.ipp, testDocument("At the terminal"));
   await priced(box);
-  const ran = await quoin(["terminal", "hall", "--json", "--data", box.data], { input: "card C0FFEE\n0\n#\n*\n" });
+  const ran = await quoin(["terminal", "hall", "--json", "--data", box.data], {
+    input: "card C0FFEE\n0\n#\n*\n",
+  });
   assert.equal(ran.code, 0, ran.stderr);
   const states = ran.stdout
     .trimEnd()
@@ -124,11 +167,16 @@ test("a terminal is used from a pipe to the last page", async () => {
 test("doctor of a real box finds nothing that needs hands, and says so when a printer goes", async () => {
   const well = await spawned("doctor", "--json");
   assert.equal(well.code, 0, well.stdout);
-  assert.equal((await at("printer", "add", "attic", "--uri", "ipp://127.0.0.1:65535/ipp/print", "--json")).json.reached, false);
+  assert.equal(
+    (await at("printer", "add", "attic", "--uri", "ipp://127.0.0.1:65535/ipp/print", "--json")).json.reached,
+    false,
+  );
   const ill = await at("doctor", "--json");
   assert.equal(ill.code, 1);
   assert.ok(
-    ill.json.findings.some((one: { subject?: string; level: string }) => one.subject === "attic" && one.level === "needs"),
+    ill.json.findings.some(
+      (one: { subject?: string; level: string }) => one.subject === "attic" && one.level === "needs",
+    ),
     ill.stdout,
   );
   assert.equal((await at("printer", "remove", "attic")).code, 0);

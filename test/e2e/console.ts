@@ -18,7 +18,12 @@ export async function administrator(box: TestBox): Promise<void> {
   await box.client.call("PATCH /api/v1/users/{login}", { params, body: { roles: ["administrator"] } });
 }
 
-export async function consoleAt(t: TestContext, box: TestBox, look: Look = {}, path = "/admin"): Promise<Window> {
+export async function consoleAt(
+  t: TestContext,
+  box: TestBox,
+  look: Look = {},
+  path = "/admin",
+): Promise<Window> {
   await administrator(box);
   const window = await openWindow(t, await openBrowser(t), look);
   await signInDirectly(window, box, params.login);

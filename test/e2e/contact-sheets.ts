@@ -75,7 +75,10 @@ export class ContactSheets {
   }
 
   async add(name: string, png: Buffer): Promise<void> {
-    this.#columns = stripsOf({ name, png }, sheet.width / this.#most - gapPx).reduce(withStrip, this.#columns);
+    this.#columns = stripsOf({ name, png }, sheet.width / this.#most - gapPx).reduce(
+      withStrip,
+      this.#columns,
+    );
     while (this.#columns.length > this.#most) await this.#write();
   }
 

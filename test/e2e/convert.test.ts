@@ -17,14 +17,24 @@ import { again, hall, heldJobs, ownHall, person, pricedJobs, printed, release } 
 test("a PDF is printed in grey by a printer of PWG raster that cannot be told so, and in colour by one of Apple raster", {
   skip: needs("gs"),
 }, async (t) => {
-  const { box, printer } = await hall(t, { printer: { formats: ["image/pwg-raster"], omits: ["print-color-mode-supported"] } });
+  const { box, printer } = await hall(t, {
+    printer: { formats: ["image/pwg-raster"], omits: ["print-color-mode-supported"] },
+  });
   const phones = await startFakePrinter({ formats: ["image/urf"] });
   t.after(() => phones.close());
   const { client } = box;
-  await client.call("PUT /api/v1/printers/{printer}", { params: { printer: "phones" }, body: { uri: phones.uri } });
-  await client.call("PUT /api/v1/queues/{queue}", { params: { queue: "school" }, body: { mode: "pull", printers: ["hall", "phones"] } });
+  await client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "phones" },
+    body: { uri: phones.uri },
+  });
+  await client.call("PUT /api/v1/queues/{queue}", {
+    params: { queue: "school" },
+    body: { mode: "pull", printers: ["hall", "phones"] },
+  });
 
-  await printJob(box.ready.ipp, testDocument("Grey"), "amelie", "Grey", [keyword("print-color-mode", "monochrome")]);
+  await printJob(box.ready.ipp, testDocument("Grey"), "amelie", "Grey", [
+    keyword("print-color-mode", "monochrome"),
+  ]);
   await pricedJobs(box, 1);
   await release(box);
   const [grey] = await printed(box);
@@ -41,14 +51,23 @@ test("a PDF is printed in grey by a printer of PWG raster that cannot be told so
     once: "colour-to-phones",
   });
   const colour = (await printed(box, 2)).find(({ title }) => title === "Colour");
-  assert.deepEqual([colour?.impressions, colour?.charged, phones.documents.map(sniff)], [3, 3000, ["image/urf"]]);
+  assert.deepEqual(
+    [colour?.impressions, colour?.charged, phones.documents.map(sniff)],
+    [3, 3000, ["image/urf"]],
+  );
   assert.equal((await person(box)).balance, 50_000 - 1500 - 3000);
 });
 
-test("an inkjet that prints a raster once puts out every copy that is charged", { skip: needs("gs") }, async (t) => {
+test("an inkjet that prints a raster once puts out every copy that is charged", {
+  skip: needs("gs"),
+}, async (t) => {
   const urf = ["CP1", "RS75", "W8", "SRGB24", "DM3"] as const;
-  const { box, printer } = await hall(t, { printer: { formats: ["image/urf", "image/jpeg"], urf, finishings: [3, 4] } });
-  const calibrated = await box.client.call("POST /api/v1/printers/{printer}/calibration", { params: { printer: "hall" } });
+  const { box, printer } = await hall(t, {
+    printer: { formats: ["image/urf", "image/jpeg"], urf, finishings: [3, 4] },
+  });
+  const calibrated = await box.client.call("POST /api/v1/printers/{printer}/calibration", {
+    params: { printer: "hall" },
+  });
   assert.deepEqual([calibrated.evidence?.perCopy, calibrated.singleCopies], [false, true]);
   let count = 0;
   /** Prints three copies, and returns the sides of each job at the printer. */
@@ -71,10 +90,20 @@ test("an inkjet that prints a raster once puts out every copy that is charged", 
     });
     const row = (await printed(box, count)).find((each) => each.title === title);
     const sides = printer.jobs.slice(before).map(({ out }) => out);
-    assert.deepEqual([row?.charged, row?.verified, row?.review], [500 * sides.reduce((sum, each) => sum + each), true, undefined], title);
+    assert.deepEqual(
+      [row?.charged, row?.verified, row?.review],
+      [500 * sides.reduce((sum, each) => sum + each), true, undefined],
+      title,
+    );
     return sides;
   };
-  const page = (gray: number): RasterPageToWrite => ({ width: 207, height: 292, dpi: 25, kind: "sgray", pixel: () => [gray] });
+  const page = (gray: number): RasterPageToWrite => ({
+    width: 207,
+    height: 292,
+    dpi: 25,
+    kind: "sgray",
+    pixel: () => [gray],
+  });
   const drawn = (...grays: number[]): Buffer => urfFile(grays.map(page));
   assert.deepEqual(await print(testDocument("a"), "application/pdf"), [9]);
   assert.deepEqual(
@@ -82,9 +111,17 @@ test("an inkjet that prints a raster once puts out every copy that is charged", 
     [3, 3, 3],
     "each on its own sheets",
   );
-  assert.deepEqual(await print(drawn(10, 20), "image/urf", enumeration("finishings", 4)), [2, 2, 2], "each with its own staple");
+  assert.deepEqual(
+    await print(drawn(10, 20), "image/urf", enumeration("finishings", 4)),
+    [2, 2, 2],
+    "each with its own staple",
+  );
   assert.deepEqual(await print(drawn(30, 40), "image/urf"), [6], "from a phone");
-  assert.deepEqual(await print(drawn(50, 60, 50, 60, 50, 60), "image/urf"), [6], "a Mac has drawn the copies already");
+  assert.deepEqual(
+    await print(drawn(50, 60, 50, 60, 50, 60), "image/urf"),
+    [6],
+    "a Mac has drawn the copies already",
+  );
 });
 
 /** The Ghostscript that works for a process, whatever confines it. */
@@ -97,7 +134,8 @@ async function ghostscriptOf(box: number): Promise<number | undefined> {
     parents.set(Number(pid), Number(parent));
     if (program === "gs") engines.push(Number(pid));
   }
-  const isOfBox = (pid: number | undefined): boolean => pid !== undefined && (pid === box || isOfBox(parents.get(pid)));
+  const isOfBox = (pid: number | undefined): boolean =>
+    pid !== undefined && (pid === box || isOfBox(parents.get(pid)));
   return engines.find(isOfBox);
 }
 
@@ -111,7 +149,9 @@ test("a box killed while a document is made for its printer leaves nothing behin
   const engine = await until("Ghostscript", () => ghostscriptOf(box.pid));
   process.kill(engine, "SIGSTOP"); // or it might be done before the box is gone
   await box.kill();
-  await until("its end", async () => (/\) [^Z]/.test(await readFile(`/proc/${engine}/stat`, "latin1").catch(() => "")) ? undefined : true));
+  await until("its end", async () =>
+    /\) [^Z]/.test(await readFile(`/proc/${engine}/stat`, "latin1").catch(() => "")) ? undefined : true,
+  );
   await writeFile(join(box.data, "made-0123456789abcdef"), ""); // as a kill leaves it within the call that takes its name away
 
   const next = await again(t, box.data);
@@ -119,8 +159,13 @@ test("a box killed while a document is made for its printer leaves nothing behin
     (await readdir(box.data)).filter((name) => name.startsWith("made-")),
     [],
   );
-  await until("what was set aside to be free", async () => ((await person(next)).reserved === 0 ? true : undefined));
-  assert.deepEqual([(await person(next)).balance, (await heldJobs(next)).length, printer.documents.length], [50_000, 1, 0]);
+  await until("what was set aside to be free", async () =>
+    (await person(next)).reserved === 0 ? true : undefined,
+  );
+  assert.deepEqual(
+    [(await person(next)).balance, (await heldJobs(next)).length, printer.documents.length],
+    [50_000, 1, 0],
+  );
   await release(next);
   const [row] = await printed(next);
   assert.deepEqual([row?.impressions, row?.charged, printer.paper.length], [1, 500, 1]);

@@ -40,7 +40,8 @@ test("a copier is added, tried with three copies and locked; then a card opens i
 
   const screen = await screenAt(t, box, { size: { width: 1280, height: 800 } });
   await screen.press(words("kiosk.simulation"));
-  const copy = () => screen.page.getByRole("button", { name: words("kiosk.simulation.copier.copy"), exact: true }).click();
+  const copy = () =>
+    screen.page.getByRole("button", { name: words("kiosk.simulation.copier.copy"), exact: true }).click();
   await page.getByRole("button", { name: words("admin.copier.trial.start") }).click();
   await page.getByText(words("copier.trial.now.counted")).waitFor();
   const firstCopy = (press = copy) =>
@@ -54,7 +55,9 @@ test("a copier is added, tried with three copies and locked; then a card opens i
   await page.getByText(words("copier.trial.right.counted", { n: 3 })).waitFor();
   await page.getByText(words("copier.control.counted")).first().waitFor();
   await page.getByRole("button", { name: words("copier.trial.start.color") }).click();
-  await firstCopy(() => screen.page.getByRole("button", { name: words("kiosk.simulation.copier.copy-color") }).click());
+  await firstCopy(() =>
+    screen.page.getByRole("button", { name: words("kiosk.simulation.copier.copy-color") }).click(),
+  );
   await page.getByText(words("copier.trial.right.color")).waitFor();
   await page.getByRole("button", { name: words("admin.copier.lock") }).click();
   await firstCopy();
@@ -91,7 +94,10 @@ test("a copier is added, tried with three copies and locked; then a card opens i
 
   // A copier with codes: a file is charged, an older one is an alarm, and the same file is taken once the reset is told.
   const params = { copier: "canon" as never };
-  await box.client.call("PUT /api/v1/copiers/{copier}", { params, body: { address: "127.0.0.1", interface: "codes", profile: "canon" } });
+  await box.client.call("PUT /api/v1/copiers/{copier}", {
+    params,
+    body: { address: "127.0.0.1", interface: "codes", profile: "canon" },
+  });
   await page.goto(new URL("/admin/copiers?open=canon", box.ready.http).href);
   await page.request.get(new URL("/api/v1/copiers/canon/codes", box.ready.http).href);
   const own = await amelieAt(t, box, { size: "phone" });
@@ -102,7 +108,8 @@ test("a copier is added, tried with three copies and locked; then a card opens i
   await own.picture("copier-code");
   const read = (copies: number) =>
     page.locator("input[type=file]").setInputFiles({
-      ...{ name: "counters.csv", mimeType: "text/csv" },
+      name: "counters.csv",
+      mimeType: "text/csv",
       buffer: Buffer.from(`Department ID,Black & White Copies\n${id},${copies}\n`),
     });
   await read(5);
@@ -124,7 +131,17 @@ test("the console shows what a machine counts and what is unknown, and why its t
   const machine = await startCopier("sharp");
   t.after(() => machine.close());
   const { box } = await hall(t, { box: { config: `${hallConfig}snmp:\n  port: ${machine.port}\n` } });
-  await box.quoin("copier", "set", "cdi", "--address", "127.0.0.1", "--interface", "counters", "--profile", "sharp");
+  await box.quoin(
+    "copier",
+    "set",
+    "cdi",
+    "--address",
+    "127.0.0.1",
+    "--interface",
+    "counters",
+    "--profile",
+    "sharp",
+  );
   const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/copiers?open=cdi");
   await page.getByText(words("admin.copier.counters.unknown.sizes")).waitFor();
   await page.getByText(words("admin.copier.counters.expected")).waitFor({ state: "hidden" });

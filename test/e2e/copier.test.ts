@@ -18,7 +18,9 @@ test("three trial copies are compared, seven copies are charged at the copy pric
   t.after(() => copier.close());
   const { box } = await hall(t, { box: { config: `${hallConfig}snmp:\n  port: ${copier.port}\n` } });
   await box.quoin("price", "set", "default", "--copier", "mono=0.04,color=0.15");
-  const { profile } = await box.client.call("POST /api/v1/copiers/proposal", { body: { address: "127.0.0.1" } });
+  const { profile } = await box.client.call("POST /api/v1/copiers/proposal", {
+    body: { address: "127.0.0.1" },
+  });
   assert.equal(profile, "kyocera");
   await box.quoin(
     "copier",
@@ -37,7 +39,10 @@ test("three trial copies are compared, seven copies are charged at the copy pric
   await copier.press({ copy: 3 }, 2_000);
   assert.equal((await trial).control, "counted");
 
-  await box.client.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal: "hall" as never }, body: { number: "C0FFEE" } });
+  await box.client.call("POST /api/v1/terminals/{terminal}/card", {
+    params: { terminal: "hall" as never },
+    body: { number: "C0FFEE" },
+  });
   await says(box, /copier open/);
   await copier.press({ copy: 7 });
   await says(box, /7 copies, €0\.28/);
@@ -67,19 +72,31 @@ test("three trial copies are compared, seven copies are charged at the copy pric
 test("a box is killed during a visit at a locked copier: pages before and after the kill are charged once, and it is closed again", async (t) => {
   const module = await startModule();
   const { box } = await ownHall(t);
-  const isOpen = (wanted: boolean) => until(`the relay to be ${wanted}`, async () => (module.isOpen() === wanted ? true : undefined));
-  const body = { address: "127.0.0.1", terminal: "hall" as never, interface: "coin-box", module: module.address } as const;
+  const isOpen = (wanted: boolean) =>
+    until(`the relay to be ${wanted}`, async () => (module.isOpen() === wanted ? true : undefined));
+  const body = {
+    address: "127.0.0.1",
+    terminal: "hall" as never,
+    interface: "coin-box",
+    module: module.address,
+  } as const;
   try {
     await box.client.call("PUT /api/v1/copiers/{copier}", { params, body });
     const trial = box.client.call("POST /api/v1/copiers/{copier}/trial", { params, body: {} });
     await isOpen(true);
     module.pulse(3);
     await trial;
-    const lock = box.client.call("POST /api/v1/copiers/{copier}/trial", { params, body: { part: "stopped", made: 10 } });
+    const lock = box.client.call("POST /api/v1/copiers/{copier}/trial", {
+      params,
+      body: { part: "stopped", made: 10 },
+    });
     await isOpen(true);
     module.pulse(1);
     assert.equal((await lock).control, "locked");
-    await box.client.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal: "hall" as never }, body: { number: "C0FFEE" } });
+    await box.client.call("POST /api/v1/terminals/{terminal}/card", {
+      params: { terminal: "hall" as never },
+      body: { number: "C0FFEE" },
+    });
     await isOpen(true);
     module.pulse(4);
     await says(box, /4 copies/);

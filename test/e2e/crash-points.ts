@@ -24,9 +24,25 @@ export const nameOf = ({ thread, call, n }: CrashPoint): string => `${thread} th
 
 /** Calls that make a step durable or visible elsewhere. Those that Node does not make here today are counted as well: it may tomorrow. */
 const calls = [
-  ...["fsync", "fdatasync", "msync", "sync_file_range"],
-  ...["rename", "renameat", "renameat2", "unlink", "unlinkat", "truncate", "ftruncate"],
-  ...["sendto", "sendmsg", "sendmmsg", "write", "writev", "pwrite64", "pwritev", "pwritev2"],
+  "fsync",
+  "fdatasync",
+  "msync",
+  "sync_file_range",
+  "rename",
+  "renameat",
+  "renameat2",
+  "unlink",
+  "unlinkat",
+  "truncate",
+  "ftruncate",
+  "sendto",
+  "sendmsg",
+  "sendmmsg",
+  "write",
+  "writev",
+  "pwrite64",
+  "pwritev",
+  "pwritev2",
 ];
 
 /** A data directory with one held, priced job; each run works on a copy of it. */
@@ -58,10 +74,15 @@ export async function signedIn(prepared: PreparedData): Promise<BoxProcess> {
 
 /** Choose all, print. The box may die before it answers. */
 export const press = (box: BoxProcess): Promise<void> =>
-  box.client.call("POST /api/v1/terminals/{terminal}/keys", { params: { terminal: "hall" as never }, body: { keys: "##" } }).then(
-    () => undefined,
-    () => undefined,
-  );
+  box.client
+    .call("POST /api/v1/terminals/{terminal}/keys", {
+      params: { terminal: "hall" as never },
+      body: { keys: "##" },
+    })
+    .then(
+      () => undefined,
+      () => undefined,
+    );
 
 /** Every call of a release that runs to its end, in order, and one past the last of each kind. */
 export async function enumerate(prepared: PreparedData): Promise<CrashPoint[]> {
@@ -101,7 +122,8 @@ function pointsIn(trace: string, box: BoxProcess, prepared: PreparedData): Crash
       frame: /^\d+<[^>]*-wal>/.test(rest) && call === "pwrite64",
     });
   }
-  const inner = ({ frame }: TracedPoint, i: number): boolean => frame && traced[i - 1]?.frame === true && traced[i + 1]?.frame === true;
+  const inner = ({ frame }: TracedPoint, i: number): boolean =>
+    frame && traced[i - 1]?.frame === true && traced[i + 1]?.frame === true;
   const beyond = [...counts].map(([key, count]): CrashPoint => {
     const [thread, call] = key.split(" ") as [ThreadName, string];
     return { thread, call, n: count + 1 };
@@ -118,10 +140,22 @@ function placeOf(rest: string, { data }: BoxProcess, { job, printerPort }: Prepa
 }
 
 /** Runs a release that dies at `point`; answers where it died, or undefined: it came to its end first. The box is dead in both cases. */
-export async function killAt(box: BoxProcess, prepared: PreparedData, { thread, call, n }: CrashPoint): Promise<string | undefined> {
+export async function killAt(
+  box: BoxProcess,
+  prepared: PreparedData,
+  { thread, call, n }: CrashPoint,
+): Promise<string | undefined> {
   const tid = thread === "main" ? box.pid : await poolThread(box.pid);
   const trace = join(box.data, "trace");
-  const strace = await attach(tid, ["-yy", "-o", trace, "-e", `trace=${call}`, "-e", `inject=${call}:signal=KILL:when=${n}`]);
+  const strace = await attach(tid, [
+    "-yy",
+    "-o",
+    trace,
+    "-e",
+    `trace=${call}`,
+    "-e",
+    `inject=${call}:signal=KILL:when=${n}`,
+  ]);
   let gone = false;
   void box.exited.then(() => (gone = true));
   void press(box); // not waited for: a box that dies need not answer
@@ -154,7 +188,8 @@ const quietMs = 700;
 
 async function poolThread(pid: number): Promise<number> {
   for (const tid of await readdir(`/proc/${pid}/task`)) {
-    if ((await readFile(`/proc/${pid}/task/${tid}/comm`, "utf8")).trim() === "libuv-worker") return Number(tid);
+    if ((await readFile(`/proc/${pid}/task/${tid}/comm`, "utf8")).trim() === "libuv-worker")
+      return Number(tid);
   }
   throw new Error("the daemon has no pool thread");
 }

@@ -10,8 +10,23 @@ import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { type BoxProcess, furnish, printJob, removeDirectory, startBoxProcess, until } from "./box-process.ts";
-import { type CrashPoint, enumerate, killAt, nameOf, type PreparedData, press, signedIn } from "./crash-points.ts";
+import {
+  type BoxProcess,
+  furnish,
+  printJob,
+  removeDirectory,
+  startBoxProcess,
+  until,
+} from "./box-process.ts";
+import {
+  type CrashPoint,
+  enumerate,
+  killAt,
+  nameOf,
+  type PreparedData,
+  press,
+  signedIn,
+} from "./crash-points.ts";
 import { type PrinterProcess, type PrinterReport, startPrinterProcess } from "./printer-process.ts";
 import { contradictions } from "./stopped-box.ts";
 
@@ -39,7 +54,10 @@ async function prepare(t: TestContext, printJobOnly: boolean): Promise<CrashSite
   t.after(() => removeDirectory(box.data));
   await furnish(box, printer.uri);
   // A calibrated printer's 0 is believed: its jobs wait again. The other kind's end, with nothing charged, for a person to look at.
-  if (!printJobOnly) await box.client.call("POST /api/v1/printers/{printer}/calibration", { params: { printer: "hall" as never } });
+  if (!printJobOnly)
+    await box.client.call("POST /api/v1/printers/{printer}/calibration", {
+      params: { printer: "hall" as never },
+    });
   const number = await printJob(box.ready.ipp, document);
   const job = await until("a priced job", async () => {
     const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { held: "true" } });
@@ -48,7 +66,11 @@ async function prepare(t: TestContext, printJobOnly: boolean): Promise<CrashSite
   assert.equal(await box.stop(), 0);
   return {
     printer,
-    prepared: { data: box.data, job: { id: job.id, number }, printerPort: Number(new URL(printer.uri.replace(/^ipp:/, "http:")).port) },
+    prepared: {
+      data: box.data,
+      job: { id: job.id, number },
+      printerPort: Number(new URL(printer.uri.replace(/^ipp:/, "http:")).port),
+    },
   };
 }
 
@@ -70,7 +92,12 @@ async function settled(box: BoxProcess): Promise<FinalState> {
         box.client.call("GET /api/v1/users/{login}", { params: { login: "amelie" } }),
       ]);
       if (books.behind > 0 || jobs.printing > 0 || person.reserved > 0) return undefined;
-      return { rows: await box.rows(), held: jobs.held > 0, balance: person.balance, ms: systemClock.monotonic() - from };
+      return {
+        rows: await box.rows(),
+        held: jobs.held > 0,
+        balance: person.balance,
+        ms: systemClock.monotonic() - from,
+      };
     },
     promisedMs,
   );
@@ -86,7 +113,9 @@ function fair({ rows, held, balance }: FinalState, before: PrinterReport, now: P
   const [end, ...more] = rows.filter((row) => row.kind === "job");
   assert.deepEqual([more.length, end !== undefined], [0, !held], "a job waits or has ended, once");
   if (end) assert.deepEqual([end.impressions, end.charged], [sides, priceOf[sides]]);
-  const sends = now.asked.slice(before.asked.length).filter((code) => code === operations.sendDocument || code === operations.printJob);
+  const sends = now.asked
+    .slice(before.asked.length)
+    .filter((code) => code === operations.sendDocument || code === operations.printJob);
   assert.ok(sends.length <= 1, "no document is sent twice without a person");
   return sides;
 }
@@ -110,18 +139,27 @@ async function survive({ printer, prepared }: CrashSite, point: CrashPoint): Pro
     const ended = await settled(life);
     const sides = fair(ended, before, await printer.seen());
     if (ended.held) await printAfterAll(life, printer, before, ended);
-    assert.deepEqual(await life.client.call("GET /api/v1/ledger/verification", {}).then(({ ok }) => ok), true);
+    assert.deepEqual(
+      await life.client.call("GET /api/v1/ledger/verification", {}).then(({ ok }) => ok),
+      true,
+    );
     const { paper, jobs } = await printer.seen();
     assert.ok(
       jobs.every(({ state }) => /completed|canceled|aborted/.test(state)),
       "nothing is left in the printer",
     );
-    assert.equal(paper.length - before.paper.length, ended.held ? 3 : sides, "nothing came out after it was settled");
+    assert.equal(
+      paper.length - before.paper.length,
+      ended.held ? 3 : sides,
+      "nothing came out after it was settled",
+    );
     await life.kill();
     assert.deepEqual(await contradictions(life.data), []);
     return { point, killed, sides, again: ended.held, ms: ended.ms };
   } catch (error) {
-    throw new Error(`${nameOf(point)}: ${error instanceof Error ? error.message : error}\n${life.log()}`, { cause: error });
+    throw new Error(`${nameOf(point)}: ${error instanceof Error ? error.message : error}\n${life.log()}`, {
+      cause: error,
+    });
   } finally {
     await life.kill();
     await removeDirectory(box.data);
@@ -129,9 +167,17 @@ async function survive({ printer, prepared }: CrashSite, point: CrashPoint): Pro
 }
 
 /** A job that is held again is whole: released once more, it prints and is charged like any other. */
-async function printAfterAll(box: BoxProcess, printer: PrinterProcess, before: PrinterReport, held: FinalState): Promise<void> {
+async function printAfterAll(
+  box: BoxProcess,
+  printer: PrinterProcess,
+  before: PrinterReport,
+  held: FinalState,
+): Promise<void> {
   const now = await printer.seen();
-  await box.client.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal: "hall" as never }, body: { number: "C0FFEE" } });
+  await box.client.call("POST /api/v1/terminals/{terminal}/card", {
+    params: { terminal: "hall" as never },
+    body: { number: "C0FFEE" },
+  });
   await press(box);
   const ended = await until("the second release", async () => {
     const ended = await settled(box);
@@ -142,7 +188,11 @@ async function printAfterAll(box: BoxProcess, printer: PrinterProcess, before: P
   assert.equal((await printer.seen()).paper.length - before.paper.length, 3);
 }
 
-async function everyPoint(t: TestContext, lanes: readonly CrashSite[], points: readonly CrashPoint[]): Promise<Result[]> {
+async function everyPoint(
+  t: TestContext,
+  lanes: readonly CrashSite[],
+  points: readonly CrashPoint[],
+): Promise<Result[]> {
   const queue = points.values();
   const results: Result[] = [];
   const work = async (lane: CrashSite): Promise<void> => {
@@ -163,7 +213,11 @@ const timeout = 400_000;
 /** Time limit of all kinds together, on a machine that is slow or busy. */
 const wholeTimeout = 1_200_000;
 
-async function crashEverywhere(t: TestContext, printJobOnly: boolean, wanted: (point: CrashPoint) => boolean): Promise<Set<string>> {
+async function crashEverywhere(
+  t: TestContext,
+  printJobOnly: boolean,
+  wanted: (point: CrashPoint) => boolean,
+): Promise<Set<string>> {
   const lanes = await Promise.all(Array.from({ length: lanesAtOnce }, () => prepare(t, printJobOnly)));
   const all = (await enumerate(lanes[0]!.prepared)).filter(wanted);
   const points = all.filter((point) => isSweep || isDecisive(point));
@@ -177,16 +231,29 @@ async function crashEverywhere(t: TestContext, printJobOnly: boolean, wanted: (p
     });
   // Pages of the store that share a write, and the end of a body, vary from run to run.
   const expected = points.filter(({ place }) => place !== undefined);
-  const killed = new Set(results.filter((result) => result.killed !== undefined).map(({ point }) => nameOf(point))).size;
+  const killed = new Set(
+    results.filter((result) => result.killed !== undefined).map(({ point }) => nameOf(point)),
+  ).size;
   t.diagnostic(`${points.length} points enumerated, killed at ${killed}`);
-  if (isSweep) assert.ok(killed >= expected.length * leastReached, `${killed} of ${expected.length} points were reached`);
+  if (isSweep)
+    assert.ok(
+      killed >= expected.length * leastReached,
+      `${killed} of ${expected.length} points were reached`,
+    );
   const reached = new Set(results.map(({ point, killed }) => kindOf(point, killed)));
-  const unreached = new Set(expected.map((point) => kindOf(point, point.place)).filter((kind) => !reached.has(kind)));
-  assert.deepEqual([...unreached], [], "each kind of call is cut short at least once in each place where it is made");
+  const unreached = new Set(
+    expected.map((point) => kindOf(point, point.place)).filter((kind) => !reached.has(kind)),
+  );
+  assert.deepEqual(
+    [...unreached],
+    [],
+    "each kind of call is cut short at least once in each place where it is made",
+  );
   return new Set(all.map((point) => kindOf(point, point.place)));
 }
 
-const kindOf = ({ thread, call }: CrashPoint, place: string | undefined): string => `${thread} thread: ${call} ${place}`;
+const kindOf = ({ thread, call }: CrashPoint, place: string | undefined): string =>
+  `${thread} thread: ${call} ${place}`;
 
 const oneOfEach = (points: readonly CrashPoint[]): CrashPoint[] => [
   ...new Map(points.map((point) => [kindOf(point, point.place), point])).values(),
@@ -195,8 +262,10 @@ const oneOfEach = (points: readonly CrashPoint[]): CrashPoint[] => [
 /** Points a run did not come to, and those of a place where no run died: another run may. */
 function missed(points: readonly CrashPoint[], results: readonly Result[]): CrashPoint[] {
   const died = results.filter(({ killed }) => killed !== undefined);
-  const [at, kinds] = [new Set(died.map(({ point }) => nameOf(point))), new Set(died.map(({ point, killed }) => kindOf(point, killed)))];
-  const isMissed = (point: CrashPoint): boolean => !kinds.has(kindOf(point, point.place)) || (isSweep && !at.has(nameOf(point)));
+  const at = new Set(died.map(({ point }) => nameOf(point)));
+  const kinds = new Set(died.map(({ point, killed }) => kindOf(point, killed)));
+  const isMissed = (point: CrashPoint): boolean =>
+    !kinds.has(kindOf(point, point.place)) || (isSweep && !at.has(nameOf(point)));
   return points.filter((point) => point.place !== undefined && isMissed(point));
 }
 
@@ -215,7 +284,10 @@ const everyRelease = [
 const decisive = everyRelease.slice(0, 4);
 const isDecisive = (point: CrashPoint): boolean => decisive.includes(kindOf(point, point.place));
 
-test("kill −9 at every call of a release that writes, syncs, removes or sends", { skip, timeout: wholeTimeout }, async (t) => {
+test("kill −9 at every call of a release that writes, syncs, removes or sends", {
+  skip,
+  timeout: wholeTimeout,
+}, async (t) => {
   const kinds = await crashEverywhere(t, false, () => true);
   assert.deepEqual(
     everyRelease.filter((kind) => !kinds.has(kind)),

@@ -16,7 +16,11 @@ test("an administrator sees a debt beside a grant, finds it listed after the per
   const { balance } = await person(box, "amelie");
   await box.client.call("PATCH /api/v1/users/{login}", { params, body: { overdraft: 20_000 } });
   const correction = { amount: -balance - 15_000, reason: "Carte perdue" };
-  await box.client.call("POST /api/v1/users/{login}/adjustments", { params, body: correction, once: "the-correction" });
+  await box.client.call("POST /api/v1/users/{login}/adjustments", {
+    params,
+    body: correction,
+    once: "the-correction",
+  });
   const grant = { amount: 50_000, until: "2099-08-31", reason: "Rentrée" };
   await box.client.call("POST /api/v1/users/{login}/grants", { params, body: grant, once: "the-new-term" });
 

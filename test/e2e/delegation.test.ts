@@ -21,7 +21,10 @@ function nextFriday(now: Date): { readonly friday: string; readonly toSaturdayS:
   const daysTo = (5 - now.getDay() + 7) % 7;
   const dayMs = 24 * 60 * 60_000;
   const friday = noon.getTime() + daysTo * dayMs;
-  return { friday: new Date(friday).toISOString().slice(0, 10), toSaturdayS: Math.ceil((friday + dayMs - now.getTime()) / 1000) };
+  return {
+    friday: new Date(friday).toISOString().slice(0, 10),
+    toSaturdayS: Math.ceil((friday + dayMs - now.getTime()) / 1000),
+  };
 }
 
 /** Odile with a card and no credit. */
@@ -61,12 +64,22 @@ test("the assistant's card shows the owner's documents, and the owner pays", asy
 async function asThemselves(box: TestBox, login: string) {
   await box.client.call("PUT /api/v1/users/{login}/password", { params: { login }, body: { password } });
   const headers = { "content-type": "application/json" };
-  const session = await fetch(`${box.ready.http}/api/v1/session`, { method: "POST", headers, body: JSON.stringify({ login, password }) });
+  const session = await fetch(`${box.ready.http}/api/v1/session`, {
+    method: "POST",
+    headers,
+    body: JSON.stringify({ login, password }),
+  });
   const { csrf } = (await session.json()) as { csrf: string };
   const cookie = session.headers.getSetCookie().map((each) => each.replace(/;.*/, ""));
   return async (method: string, path: string, body: object): Promise<number> => {
-    const shown = { ...headers, "idempotency-key": crypto.randomUUID(), cookie: cookie.join("; "), "quoin-csrf": csrf };
-    return (await fetch(`${box.ready.http}${path}`, { method, headers: shown, body: JSON.stringify(body) })).status;
+    const shown = {
+      ...headers,
+      "idempotency-key": crypto.randomUUID(),
+      cookie: cookie.join("; "),
+      "quoin-csrf": csrf,
+    };
+    return (await fetch(`${box.ready.http}${path}`, { method, headers: shown, body: JSON.stringify(body) }))
+      .status;
   };
 }
 
@@ -77,9 +90,11 @@ test("the boss delegates until Friday: the assistant prints three of five, one i
   const config = `${hallConfig}spool:\n  holdHours: 500\n`;
   const { box } = await ownHall(t, { box: { env: clock.env, config } });
   await withCard(box);
-  for (const title of ["One", "Two", "Three", "Four", "Salary"]) await printJob(box.ready.ipp, testDocument(title), "amelie", title);
+  for (const title of ["One", "Two", "Three", "Four", "Salary"])
+    await printJob(box.ready.ipp, testDocument(title), "amelie", title);
   await pricedJobs(box, 5);
-  const byTitle = async (title: string) => (await heldJobs(box)).find((job) => job.title === title) ?? assert.fail(title);
+  const byTitle = async (title: string) =>
+    (await heldJobs(box)).find((job) => job.title === title) ?? assert.fail(title);
   const salary = await byTitle("Salary");
   const { friday, toSaturdayS } = nextFriday(new Date());
   const amelie = await asThemselves(box, "amelie");
@@ -95,11 +110,17 @@ test("the boss delegates until Friday: the assistant prints three of five, one i
   // The newest is the first in the list.
   await keys(box, "123##");
   const rows = await printed(box, 3);
-  assert.deepEqual(new Set(rows.map(({ login, by }) => `${login} by ${by.name}`)), new Set(["amelie by odile"]));
+  assert.deepEqual(
+    new Set(rows.map(({ login, by }) => `${login} by ${by.name}`)),
+    new Set(["amelie by odile"]),
+  );
   assert.deepEqual([(await person(box)).balance, (await person(box, "odile")).balance], [41_000, 0]);
   const release = async (title: string): Promise<number> => {
     const { id, price } = await byTitle(title);
-    return (await asThemselves(box, "odile"))("POST", `/api/v1/me/jobs/${id}/release`, { printer: "hall", shown: price });
+    return (await asThemselves(box, "odile"))("POST", `/api/v1/me/jobs/${id}/release`, {
+      printer: "hall",
+      shown: price,
+    });
   };
   assert.equal(await release("Salary"), 404, "nor on her own page");
   await keys(box, "***");
@@ -138,13 +159,16 @@ test("the screen beside the printer and the portal show them under the owner's n
 }, async (t) => {
   const { box } = await hall(t);
   await assistant(box);
-  for (const title of ["Contrat", "Lettre"]) await printJob(box.ready.ipp, testDocument(title), "amelie", title);
+  for (const title of ["Contrat", "Lettre"])
+    await printJob(box.ready.ipp, testDocument(title), "amelie", title);
   await pricedJobs(box, 2);
   const kiosk = await screenAt(t, box, { size: { width: 1280, height: 800 } });
   await kiosk.card("0D11E0");
   await kiosk.shows("2 documents à imprimer", "delegation");
   await kiosk.page.getByText(/Amélie.* · Contrat/).waitFor();
-  const { page, picture, accessible } = await openWindow(t, await openBrowser(t), { size: { width: 390, height: 844 } });
+  const { page, picture, accessible } = await openWindow(t, await openBrowser(t), {
+    size: { width: 390, height: 844 },
+  });
   await page.goto(box.ready.http);
   await enter(page, "odile");
   await page.getByRole("heading", { name: /^Documents de Amélie/ }).waitFor();

@@ -9,13 +9,18 @@ import { leftBehind } from "./demo-run.ts";
 
 const demo = join(import.meta.dirname, "../../daemon/demo-cluster.ts");
 
-test("a demonstration that cannot go on ends with a sentence and code 1, and leaves nothing running", { timeout: 120_000 }, async (t) => {
+test("a demonstration that cannot go on ends with a sentence and code 1, and leaves nothing running", {
+  timeout: 120_000,
+}, async (t) => {
   const directory = await newDirectory();
   t.after(() => removeDirectory(directory));
   const { NODE_TEST_CONTEXT: _outer, ...env } = process.env;
-  const child = spawn(process.execPath, [demo], { env: { ...env, TMPDIR: directory, QUOIN_ETCD: "/bin/true" } });
+  const child = spawn(process.execPath, [demo], {
+    env: { ...env, TMPDIR: directory, QUOIN_ETCD: "/bin/true" },
+  });
   let said = "";
-  for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", (text: string) => (said += text));
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding("utf8").on("data", (text: string) => (said += text));
   const [code] = (await once(child, "close")) as [number | null];
   assert.equal(code, 1);
   assert.match(

@@ -21,7 +21,8 @@ export async function leftBehind(directory: string): Promise<string[]> {
   const left: string[] = [];
   for (const pid of (await readdir("/proc")).filter((name) => /^\d+$/.test(name))) {
     const environment = await readFile(`/proc/${pid}/environ`, "utf8").catch(() => ""); // ended meanwhile, or another user's
-    if (environment.split("\0").includes(`TMPDIR=${directory}`)) left.push(await readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => pid));
+    if (environment.split("\0").includes(`TMPDIR=${directory}`))
+      left.push(await readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => pid));
   }
   return left;
 }
@@ -34,7 +35,11 @@ export async function runDemo(
 ): Promise<{ code: number | null; stdout: string; stderr: string }> {
   const { NODE_TEST_CONTEXT: _outer, ...env } = process.env;
   const [program = "npm", ...args] = [...under, "npm", "run", "-s", "demo", "--", "--once", "--json"];
-  const child = spawn(program, args, { cwd: checkout, env: { ...env, TMPDIR: directory }, stdio: ["ignore", "pipe", "pipe"] });
+  const child = spawn(program, args, {
+    cwd: checkout,
+    env: { ...env, TMPDIR: directory },
+    stdio: ["ignore", "pipe", "pipe"],
+  });
   const said = { stdout: "", stderr: "" };
   child.stdout.setEncoding("utf8").on("data", (text: string) => (said.stdout += text));
   child.stderr.setEncoding("utf8").on("data", (text: string) => (said.stderr += text));

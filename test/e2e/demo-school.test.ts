@@ -74,16 +74,22 @@ let shared: Promise<School> | undefined;
 /** One school for all tests: it plays a whole year before it opens. */
 const school = (): Promise<School> => (shared ??= startSchool());
 
-const linkOf = ({ said }: School, name: string): string => new RegExp(`^ +${name} +(\\S+)`, "m").exec(said)?.[1] ?? assert.fail(said);
+const linkOf = ({ said }: School, name: string): string =>
+  new RegExp(`^ +${name} +(\\S+)`, "m").exec(said)?.[1] ?? assert.fail(said);
 
-test("a ready school: a year whose books add up, three printers, one jammed, and four documents that wait", { timeout }, async () => {
+test("a ready school: a year whose books add up, three printers, one jammed, and four documents that wait", {
+  timeout,
+}, async () => {
   const it = await school();
   assert.match(it.said, /3 pages came out, 1 in colour/);
-  for (const name of ["console", "portal", "kiosk"]) assert.equal((await fetch(linkOf(it, name))).status, 200);
+  for (const name of ["console", "portal", "kiosk"])
+    assert.equal((await fetch(linkOf(it, name))).status, 200);
   assert.match(it.said, /Only this machine reaches it/);
   assert.match(linkOf(it, "portal"), /^http:\/\/127\.0\.0\.1:/);
 
-  const { books } = JSON.parse(await it.quoin("status")) as { books: { verified?: { ok: boolean; rows: number } } };
+  const { books } = JSON.parse(await it.quoin("status")) as {
+    books: { verified?: { ok: boolean; rows: number } };
+  };
   assert.ok(books.verified?.ok && books.verified.rows > 1000, "read again since it started, all of them");
   assert.equal((JSON.parse(await it.quoin("ledger", "verify")) as { ok: boolean }).ok, true);
   const rows = (await it.quoin("ledger", "dump"))
@@ -92,28 +98,39 @@ test("a ready school: a year whose books add up, three printers, one jammed, and
     .map((line) => JSON.parse(line) as Row);
   const jobs = rows.filter((row) => row.kind === "job");
   assert.ok(jobs.length > 300, String(jobs.length));
-  const [first, last] = [jobs[0]?.at ?? 0, jobs.at(-1)?.at ?? 0];
+  const first = jobs[0]?.at ?? 0;
+  const last = jobs.at(-1)?.at ?? 0;
   assert.ok((last - first) / 86_400_000 > 330, "a year");
   assert.ok(jobs.some(({ ended }) => ended === "canceled") && jobs.some(({ ended }) => ended === "aborted"));
-  assert.ok(rows.some(({ kind }) => kind === "adjustment") && rows.filter(({ kind }) => kind === "top-up").length >= 7);
+  assert.ok(
+    rows.some(({ kind }) => kind === "adjustment") &&
+      rows.filter(({ kind }) => kind === "top-up").length >= 7,
+  );
 
   const day = (at: number): string => new Date(at).toISOString().slice(0, 10);
   for (const report of jobReports.filter((name) => name !== "rarely-used")) {
-    const year = JSON.parse(await it.quoin("report", report, "--from", day(first), "--to", day(last))) as ReportView;
+    const year = JSON.parse(
+      await it.quoin("report", report, "--from", day(first), "--to", day(last)),
+    ) as ReportView;
     const [[bars = 0] = []] = [year.bars];
     assert.ok(year.rows.length > 0 && (year.total.values[bars] ?? 0) > 0, `a year to look at: ${report}`);
   }
 
   const lines = rows.flatMap((row) => ("till" in row && row.till ? [row.till] : []));
   const closings = (span: string): number => lines.filter(({ closing }) => closing?.span === span).length;
-  assert.ok(closings("day") >= 10 && closings("month") >= 4 && closings("year") >= 1, "the till of a school year, closed each time");
+  assert.ok(
+    closings("day") >= 10 && closings("month") >= 4 && closings("year") >= 1,
+    "the till of a school year, closed each time",
+  );
   assert.deepEqual(
     lines.map(({ line }) => line),
     lines.map((_, i) => i + 1),
     "no line is missing",
   );
 
-  const { jobs: held } = JSON.parse(await it.quoin("job", "list", "--held")) as { jobs: { login?: string; price?: number }[] };
+  const { jobs: held } = JSON.parse(await it.quoin("job", "list", "--held")) as {
+    jobs: { login?: string; price?: number }[];
+  };
   assert.deepEqual(
     held.map(({ price }) => price !== undefined),
     [true, true, true, true],
@@ -122,7 +139,11 @@ test("a ready school: a year whose books add up, three printers, one jammed, and
     readonly printers: { name: string; state: string; reasons: string[] }[];
     readonly devices: { name: string; state: string }[];
   };
-  assert.equal(devices.find(({ name }) => name === "hall/simulated-coins")?.state, "ready", "its terminal takes coins");
+  assert.equal(
+    devices.find(({ name }) => name === "hall/simulated-coins")?.state,
+    "ready",
+    "its terminal takes coins",
+  );
   assert.deepEqual(printers.map(({ name, state, reasons }) => [name, state, ...reasons]).sort(), [
     ["cdi", "idle"],
     ["hall", "idle"],
@@ -131,11 +152,14 @@ test("a ready school: a year whose books add up, three printers, one jammed, and
 
   const sourcesOf = (login: string): Promise<readonly string[]> =>
     until(`a source of ${login}`, async () => {
-      const { sources } = JSON.parse(await it.quoin("user", "show", login)) as { sources?: { name: string }[] };
+      const { sources } = JSON.parse(await it.quoin("user", "show", login)) as {
+        sources?: { name: string }[];
+      };
       return sources?.map(({ name }) => name);
     });
   assert.deepEqual(await sourcesOf("hugo"), ["eleves"], "a pupil, from the school's list");
-  if (!needs("slapd")) assert.deepEqual(await sourcesOf("o.faure"), ["personnel"], "a teacher, from the school's directory");
+  if (!needs("slapd"))
+    assert.deepEqual(await sourcesOf("o.faure"), ["personnel"], "a teacher, from the school's directory");
 });
 
 /**
@@ -194,7 +218,8 @@ test("the strip: a card by name, a jam in the middle, mended again, the pages in
   // The school's copier opens for another card, and its copy is charged.
   await strip.getByRole("button", { name: "Retour" }).click();
   await strip.getByRole("button", { name: "Hugo", exact: true }).click();
-  const balance = async (): Promise<number> => (JSON.parse(await it.quoin("user", "show", "hugo")) as { balance: number }).balance;
+  const balance = async (): Promise<number> =>
+    (JSON.parse(await it.quoin("user", "show", "hugo")) as { balance: number }).balance;
   const before = await balance();
   const copy = strip.getByRole("button", { name: say("fr", "kiosk.simulation.copier.copy"), exact: true });
   await page.locator("header").getByText("Hugo").waitFor();
@@ -209,7 +234,10 @@ test("the strip: a card by name, a jam in the middle, mended again, the pages in
   await until("the charge", async () => ((await balance()) < before ? true : undefined));
 });
 
-test("a guest pays on the simulated page, and gets a code", { skip: needs("chromium-headless-shell"), timeout }, async (t) => {
+test("a guest pays on the simulated page, and gets a code", {
+  skip: needs("chromium-headless-shell"),
+  timeout,
+}, async (t) => {
   const it = await school();
   const { page } = await openWindow(t, await openBrowser(t), { size: "phone" });
   await page.goto(linkOf(it, "guest"));
@@ -217,7 +245,9 @@ test("a guest pays on the simulated page, and gets a code", { skip: needs("chrom
     page.waitForEvent("filechooser"),
     page.getByRole("button", { name: say("fr", "visit.choose") }).click(),
   ]);
-  await chooser.setFiles([{ name: "Lettre.pdf", mimeType: "application/pdf", buffer: Buffer.from(testDocument("Lettre")) }]);
+  await chooser.setFiles([
+    { name: "Lettre.pdf", mimeType: "application/pdf", buffer: Buffer.from(testDocument("Lettre")) },
+  ]);
   await page.getByRole("button", { name: /^Payer/ }).click();
   await page.getByText("No money moves").waitFor();
   await page.getByRole("button", { name: "Pay" }).click();

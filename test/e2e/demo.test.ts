@@ -18,7 +18,8 @@ const prices = { mono: 500, color: 2000 };
 
 /** By links where the file system has them: packages are never written to. */
 function copy(from: string, to: string): void {
-  const copied = spawnSync("cp", ["-al", from, to]).status === 0 || spawnSync("cp", ["-a", from, to]).status === 0;
+  const copied =
+    spawnSync("cp", ["-al", from, to]).status === 0 || spawnSync("cp", ["-a", from, to]).status === 0;
   assert.ok(copied, `${from} was not copied`);
 }
 
@@ -27,27 +28,45 @@ interface Lock {
 }
 
 async function copyOfTheCheckout(to: string): Promise<void> {
-  for (const name of await readdir(root)) if (name !== "node_modules" && name !== ".git") copy(join(root, name), join(to, name));
-  const { packages, ...rest } = JSON.parse(await readFile(join(root, "node_modules/.package-lock.json"), "utf8")) as Lock;
+  for (const name of await readdir(root))
+    if (name !== "node_modules" && name !== ".git") copy(join(root, name), join(to, name));
+  const { packages, ...rest } = JSON.parse(
+    await readFile(join(root, "node_modules/.package-lock.json"), "utf8"),
+  ) as Lock;
   const product = Object.entries(packages).filter(([, { dev }]) => dev !== true);
   for (const [path] of product) {
     if (existsSync(join(to, path)) || !existsSync(join(root, path))) continue; // inside another, or for another processor
     await mkdir(dirname(join(to, path)), { recursive: true });
     copy(join(root, path), join(to, path));
   }
-  await writeFile(join(to, "node_modules/.package-lock.json"), JSON.stringify({ ...rest, packages: Object.fromEntries(product) }));
+  await writeFile(
+    join(to, "node_modules/.package-lock.json"),
+    JSON.stringify({ ...rest, packages: Object.fromEntries(product) }),
+  );
 }
 
 async function isOneJob(stdout: string): Promise<void> {
   assert.match(stdout, /^[^\n]+\n$/, "one line, and nothing else");
   const told = JSON.parse(stdout) as DemoReport;
-  assert.deepEqual(Object.keys(told).sort(), ["balanceAfter", "balanceBefore", "charged", "color", "file", "impressions", "job"]);
+  assert.deepEqual(Object.keys(told).sort(), [
+    "balanceAfter",
+    "balanceBefore",
+    "charged",
+    "color",
+    "file",
+    "impressions",
+    "job",
+  ]);
   const { job, impressions, color, charged, balanceBefore, balanceAfter, file } = told;
   assert.ok(typeof job === "string" && job !== "");
   assert.ok(color > 0 && impressions > color, "pages of both kinds");
   assert.equal(charged, (impressions - color) * prices.mono + color * prices.color);
   assert.deepEqual([balanceBefore, balanceAfter], [50_000, 50_000 - charged]);
-  assert.equal((await PDFDocument.load(await readFile(file))).getPageCount(), impressions, "what was charged lies in the tray");
+  assert.equal(
+    (await PDFDocument.load(await readFile(file))).getPageCount(),
+    impressions,
+    "what was charged lies in the tray",
+  );
 }
 
 test("npm run -s demo -- --once --json prints one job without a network, tells it in one line, and leaves nothing running", {
@@ -55,7 +74,8 @@ test("npm run -s demo -- --once --json prints one job without a network, tells i
 }, async (t) => {
   const directory = await newDirectory();
   t.after(() => removeDirectory(directory));
-  const [checkout, temporary] = [join(directory, "quoin"), join(directory, "tmp")];
+  const checkout = join(directory, "quoin");
+  const temporary = join(directory, "tmp");
   await mkdir(checkout);
   await mkdir(temporary);
   await copyOfTheCheckout(checkout);
@@ -63,7 +83,11 @@ test("npm run -s demo -- --once --json prints one job without a network, tells i
   const record = await readFile(installed, "utf8");
 
   // Without the right to make a network, this machine's own.
-  const { code, stdout, stderr } = await runDemo(checkout, temporary, needsOwnNetwork() === false ? onLoopback : []);
+  const { code, stdout, stderr } = await runDemo(
+    checkout,
+    temporary,
+    needsOwnNetwork() === false ? onLoopback : [],
+  );
   assert.equal(code, 0, stderr);
   assert.doesNotMatch(stderr, /installing/);
   assert.equal(await readFile(installed, "utf8"), record, "nothing was installed");

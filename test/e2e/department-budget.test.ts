@@ -23,7 +23,9 @@ interface Line {
 }
 
 const budget = async (site: Site, i: number): Promise<Line> => {
-  const { lines } = (await site.surely(i, "GET", "quotas/department/physics")) as { readonly lines: readonly Line[] };
+  const { lines } = (await site.surely(i, "GET", "quotas/department/physics")) as {
+    readonly lines: readonly Line[];
+  };
   return lines[0] as Line;
 };
 
@@ -45,7 +47,8 @@ async function furnish(site: Site): Promise<void> {
   await site.surely(0, "PUT", "printers/hall", { uri: site.printer.uri });
   await site.surely(0, "PUT", "queues/school", { mode: "pull", printers: ["hall"], makeDefault: true });
   await site.surely(0, "PUT", "quotas/department/physics", { pages, span: "year" });
-  for (const login of people) await site.surely(0, "POST", "users", { login, name: login, limited: false, department: "physics" });
+  for (const login of people)
+    await site.surely(0, "POST", "users", { login, name: login, limited: false, department: "physics" });
 }
 
 interface WaitingJob {
@@ -85,7 +88,10 @@ async function printAll(site: Site, round: string): Promise<void> {
   const asked = [...site.stations.keys()].map(async (i) => {
     const jobs = await waitingAt(site, i);
     const release = ({ id }: WaitingJob) =>
-      site.ask(i, "POST", `jobs/${id}/release`, { once: `${round} ${id}`.replaceAll(/\W/g, "-"), body: { printer: "hall" } });
+      site.ask(i, "POST", `jobs/${id}/release`, {
+        once: `${round} ${id}`.replaceAll(/\W/g, "-"),
+        body: { printer: "hall" },
+      });
     await Promise.all(jobs.map(release));
   });
   await Promise.all(asked);
@@ -106,10 +112,14 @@ test(`a department's pages are counted at every box, and ${people.length} people
   const printedAt = systemClock.monotonic();
   for (const i of [1, 2]) {
     await until(async () => (await budget(site, i)).used === 1, `box ${i} counts the page`);
-    t.diagnostic(`box ${i + 1} counted the page ${Math.round(systemClock.monotonic() - printedAt)} ms after it came out at box 1`);
+    t.diagnostic(
+      `box ${i + 1} counted the page ${Math.round(systemClock.monotonic() - printedAt)} ms after it came out at box 1`,
+    );
   }
 
-  t.diagnostic(`a card that was blocked at box 1 is gone at box 3 after ${await blockCard(site, "person1")} ms`);
+  t.diagnostic(
+    `a card that was blocked at box 1 is gone at box 3 after ${await blockCard(site, "person1")} ms`,
+  );
 
   for (const other of [0, 1]) {
     await site.links.cut(2, other);

@@ -16,28 +16,55 @@ import { hall, heldJobs, ownHall, pricedJobs, printed } from "./hall.ts";
 
 const run = promisify(execFile);
 
-test("a desk printer is counted, and a long document is offered a cheaper printer", { skip: noCupsd() }, async (t) => {
+test("a desk printer is counted, and a long document is offered a cheaper printer", {
+  skip: noCupsd(),
+}, async (t) => {
   const inkjet: Buffer[] = [];
-  const sink = createServer((socket) => void socket.on("data", (part) => inkjet.push(part)).on("error", () => undefined));
+  const sink = createServer(
+    (socket) => void socket.on("data", (part) => inkjet.push(part)).on("error", () => undefined),
+  );
   await once(sink.listen(0, "127.0.0.1"), "listening");
   t.after(() => void sink.close());
   const { box, printer } = await ownHall(t, { box: { args: ["--https", "127.0.0.1:0"] } });
   const device = `socket://127.0.0.1:${(sink.address() as AddressInfo).port}/?waiteof=false&snmp=false`;
-  const computer = await startPrintServer([{ name: "bureau", device, model: "drv:///sample.drv/laserjet.ppd" }]);
+  const computer = await startPrintServer([
+    { name: "bureau", device, model: "drv:///sample.drv/laserjet.ppd" },
+  ]);
   t.after(() => computer.close());
   const before = await savedQueues(computer);
 
-  const { linux } = await box.client.call("POST /api/v1/print-logs/script", { body: { address: box.ready.https ?? "" } });
-  const [script, document] = [computer.at("quoin-count.sh"), computer.at("essay.pdf")];
+  const { linux } = await box.client.call("POST /api/v1/print-logs/script", {
+    body: { address: box.ready.https ?? "" },
+  });
+  const script = computer.at("quoin-count.sh");
+  const document = computer.at("essay.pdf");
   await writeFile(script, linux);
   await writeFile(document, testDocument("Essay"));
-  const keyFor = async (scope: string): Promise<string> => String((await box.quoin("api-key", "add", scope, "--scopes", scope))["token"]);
+  const keyFor = async (scope: string): Promise<string> =>
+    String((await box.quoin("api-key", "add", scope, "--scopes", scope))["token"]);
   const key = await keyFor("counting");
-  const places = { CUPS: computer.at("etc"), SOCKET: computer.at("socket"), BACKENDS: computer.at("bin/backend") };
+  const places = {
+    CUPS: computer.at("etc"),
+    SOCKET: computer.at("socket"),
+    BACKENDS: computer.at("bin/backend"),
+  };
   const count = (patience: number, ...args: readonly string[]) =>
-    run("sh", [script, ...args], { env: { PATH: process.env["PATH"], ...places, LONG: "1", PATIENCE: String(patience) } });
+    run("sh", [script, ...args], {
+      env: { PATH: process.env["PATH"], ...places, LONG: "1", PATIENCE: String(patience) },
+    });
   const print = (...more: readonly string[]) =>
-    run("lp", ["-h", computer.at("socket"), "-U", "amelie", "-d", "bureau", "-t", "Cours n° 1", ...more, document]);
+    run("lp", [
+      "-h",
+      computer.at("socket"),
+      "-U",
+      "amelie",
+      "-d",
+      "bureau",
+      "-t",
+      "Cours n° 1",
+      ...more,
+      document,
+    ]);
 
   // Neither with another key, nor with a certificate that the script does not know, is anything installed.
   await assert.rejects(count(2, await keyFor("read"), "bureau"), /The box refuses this key/);
@@ -58,8 +85,13 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
   assert.ok(printedHere > 0);
 
   // Ink is dear, and the queue of the corridor has both printers.
-  await box.client.call("PUT /api/v1/prices/{price}", { params: { price: "ink" }, body: { mono: 1500, color: 3000 } });
-  const [bureau] = (await box.client.call("GET /api/v1/printers", {})).printers.filter(({ name }) => name === "bureau");
+  await box.client.call("PUT /api/v1/prices/{price}", {
+    params: { price: "ink" },
+    body: { mono: 1500, color: 3000 },
+  });
+  const [bureau] = (await box.client.call("GET /api/v1/printers", {})).printers.filter(
+    ({ name }) => name === "bureau",
+  );
   await box.client.call("PUT /api/v1/printers/{printer}", {
     params: { printer: "bureau" },
     body: { uri: bureau?.uri ?? "", price: "ink" },
@@ -73,7 +105,10 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
   await print("-P", "2-3", "-o", "media=A4", "-o", "print-color-mode=monochrome");
   const [offered] = await pricedJobs(box, 1);
   await until("the offer", async () => {
-    const { entries } = await box.client.call("GET /api/v1/users/{login}/timeline", { params: { login: "amelie" }, query: {} });
+    const { entries } = await box.client.call("GET /api/v1/users/{login}/timeline", {
+      params: { login: "amelie" },
+      query: {},
+    });
     return /Print this document at/.test(JSON.stringify(entries)) ? true : undefined;
   });
   await box.client.call("POST /api/v1/jobs/{job}/release", {
@@ -82,8 +117,13 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
     once: "accepted-offer",
   });
   const taken = (await printed(box, 2)).find(({ printer: at }) => at === "hall");
-  assert.deepEqual([taken?.impressions, taken?.impressionsColor, taken?.report?.saved?.cheaper?.amount], [2, 0, money(2000)]);
-  await until("the computer to know", async () => ((await waiting(computer.at("socket"))) === "" ? true : undefined));
+  assert.deepEqual(
+    [taken?.impressions, taken?.impressionsColor, taken?.report?.saved?.cheaper?.amount],
+    [2, 0, money(2000)],
+  );
+  await until("the computer to know", async () =>
+    (await waiting(computer.at("socket"))) === "" ? true : undefined,
+  );
   assert.deepEqual([printer.paper.length, Buffer.concat(inkjet).length], [2, printedHere]);
 
   // Without an answer it comes out under the desk, and waits nowhere else.
@@ -106,7 +146,9 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
   assert.equal(await savedQueues(computer), before);
 });
 
-test("the desk script counts sheets by the driver's option, by sides, and by the driver's default", { skip: noCupsd() }, async (t) => {
+test("the desk script counts sheets by the driver's option, by sides, and by the driver's default", {
+  skip: noCupsd(),
+}, async (t) => {
   const sink = createServer((socket) => void socket.resume().on("error", () => undefined));
   await once(sink.listen(0, "127.0.0.1"), "listening");
   t.after(() => void sink.close());
@@ -122,8 +164,14 @@ test("the desk script counts sheets by the driver's option, by sides, and by the
   await writeFile(computer.at("count.sh"), linuxScript(box.ready.http ?? ""));
   await writeFile(computer.at("essay.pdf"), testDocument("Essay"));
   const key = String((await box.quoin("api-key", "add", "counting", "--scopes", "counting"))["token"]);
-  const places = { CUPS: computer.at("etc"), SOCKET: computer.at("socket"), BACKENDS: computer.at("bin/backend") };
-  await run("sh", [computer.at("count.sh"), key, "simple", "double"], { env: { PATH: process.env["PATH"], ...places } });
+  const places = {
+    CUPS: computer.at("etc"),
+    SOCKET: computer.at("socket"),
+    BACKENDS: computer.at("bin/backend"),
+  };
+  await run("sh", [computer.at("count.sh"), key, "simple", "double"], {
+    env: { PATH: process.env["PATH"], ...places },
+  });
 
   const jobs = [
     ["simple", "Duplex=DuplexTumble", true],
@@ -135,10 +183,22 @@ test("the desk script counts sheets by the driver's option, by sides, and by the
     ["double", "Duplex=None", false],
   ] as const;
   for (const [queue, options] of jobs)
-    await run("lp", ["-h", computer.at("socket"), "-U", "Jean Dupont", "-d", queue, "-o", options, computer.at("essay.pdf")]);
+    await run("lp", [
+      "-h",
+      computer.at("socket"),
+      "-U",
+      "Jean Dupont",
+      "-d",
+      queue,
+      "-o",
+      options,
+      computer.at("essay.pdf"),
+    ]);
   const rows = await printed(box, jobs.length);
   assert.deepEqual(
-    Object.fromEntries(rows.map(({ number, named, impressions, sheets }) => [number, [named, sheets < impressions]])),
+    Object.fromEntries(
+      rows.map(({ number, named, impressions, sheets }) => [number, [named, sheets < impressions]]),
+    ),
     Object.fromEntries(jobs.map(([, , isTwoSided], i) => [i + 1, ["Jean Dupont", isTwoSided]])),
   );
 });

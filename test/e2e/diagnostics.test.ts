@@ -45,19 +45,36 @@ test("the diagnostics and the kept log hold no card, code, PIN, password, token,
   assert.equal(printer.snmp?.encrypts, true);
   const token = (await readFile(join(box.data, "secrets", "api-token"), "utf8")).trim();
   const bundle = async (url: string): Promise<string> => {
-    const answer = await fetch(new URL("/api/v1/diagnostics", url), { headers: { authorization: `Bearer ${token}` } });
-    assert.match(answer.headers.get("content-disposition") ?? "", /^attachment; filename="quoin-.*\.tar\.gz"$/);
+    const answer = await fetch(new URL("/api/v1/diagnostics", url), {
+      headers: { authorization: `Bearer ${token}` },
+    });
+    assert.match(
+      answer.headers.get("content-disposition") ?? "",
+      /^attachment; filename="quoin-.*\.tar\.gz"$/,
+    );
     return gunzipSync(Buffer.from(await answer.arrayBuffer())).toString("latin1");
   };
   const texts = [await bundle(box.ready.http)];
-  for (const name of await readdir(join(box.data, "log"))) texts.push(await readFile(join(box.data, "log", name), "latin1"));
-  for (const part of ["status.json", "findings.json", "settings.json", "printers.json", "machine.json", "log.ndjson", "ustar"])
+  for (const name of await readdir(join(box.data, "log")))
+    texts.push(await readFile(join(box.data, "log", name), "latin1"));
+  for (const part of [
+    "status.json",
+    "findings.json",
+    "settings.json",
+    "printers.json",
+    "machine.json",
+    "log.ndjson",
+    "ustar",
+  ])
     assert.ok(texts[0]?.includes(part), part);
   for (const secret of ["C0FFEE", "86420975", "48291375", password, token, "licenciement", "quagga"])
-    for (const text of texts) assert.equal(text.toLowerCase().includes(secret.toLowerCase()), false, `${secret} is in it`);
+    for (const text of texts)
+      assert.equal(text.toLowerCase().includes(secret.toLowerCase()), false, `${secret} is in it`);
   await box.stop();
   const next = await again(t, box.data);
-  const { lines, from } = await next.client.call("GET /api/v1/log", { query: { level: "info", text: "ready" } });
+  const { lines, from } = await next.client.call("GET /api/v1/log", {
+    query: { level: "info", text: "ready" },
+  });
   assert.equal(lines.filter(({ event }) => event === "ready").length, 2, "of both lives, newest first");
   assert.ok((from ?? 0) <= (lines.at(-1)?.at ?? 0));
 });

@@ -39,11 +39,16 @@ test("zoe signs in with her school's password, also while the directory is away;
     account: readerOf(realm),
     base: baseOf(realm),
   } as const;
-  await box.client.call("PUT /api/v1/sources/{source}", { params, body: { title: "Lycée", directory, password: readerPassword } });
+  await box.client.call("PUT /api/v1/sources/{source}", {
+    params,
+    body: { title: "Lycée", directory, password: readerPassword },
+  });
   await box.client.call("POST /api/v1/sources/{source}/runs", { params, body: {} });
   await until("the people of the directory", async () => {
     const { users } = await box.client.call("GET /api/v1/users", {});
-    return users.some(({ login }) => login === "leo") && users.some(({ login }) => login === "zoe") ? true : undefined;
+    return users.some(({ login }) => login === "leo") && users.some(({ login }) => login === "zoe")
+      ? true
+      : undefined;
   });
 
   const kiosk = await screenAt(t, box, { size: sizes.kiosk });

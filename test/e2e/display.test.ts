@@ -23,17 +23,29 @@ function monitor(t: TestContext, { data }: TestBox): () => string {
 test("a new box shows its address and code, then its terminal, at each step of a visit", async (t) => {
   const { box } = await ownHall(t, { box: { config: "version: 1\ndevices: { simulated: true }\n" } });
   const shown = monitor(t, box);
-  await until(async () => /\/admin/.test(shown()) && /[A-Z0-9]{5}-[A-Z0-9]{5}/.test(shown()), "address and code are shown");
+  await until(
+    async () => /\/admin/.test(shown()) && /[A-Z0-9]{5}-[A-Z0-9]{5}/.test(shown()),
+    "address and code are shown",
+  );
   const params = { terminal: "hall" as never };
-  await box.client.call("PUT /api/v1/terminals/{terminal}", { params, body: { printers: ["hall" as never] } });
-  await box.client.call("POST /api/v1/terminals/{terminal}/devices", { params, body: { driver: "simulated-reader" } });
+  await box.client.call("PUT /api/v1/terminals/{terminal}", {
+    params,
+    body: { printers: ["hall" as never] },
+  });
+  await box.client.call("POST /api/v1/terminals/{terminal}/devices", {
+    params,
+    body: { driver: "simulated-reader" },
+  });
   await until(async () => /card/i.test(shown()), "the terminal asks for a card");
   assert.ok(shown().endsWith(box.ready.http), "a technician reads the address at the foot");
   await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall");
   await until(async () => shown().includes("Amélie"), "she is greeted");
   await box.stop();
   await until(async () => shown().includes("One moment"), "the box is away");
-  const again = await startBoxProcess({ data: box.data, config: "version: 1\ndevices: { simulated: true }\n" });
+  const again = await startBoxProcess({
+    data: box.data,
+    config: "version: 1\ndevices: { simulated: true }\n",
+  });
   t.after(() => again.stop());
   await until(async () => /card/i.test(shown()), "it asks for a card again");
   assert.ok(!shown().includes("Amélie"));

@@ -18,7 +18,8 @@ test("text, PostScript and a scan of several pages are announced, priced, and pr
   skip: needs("gs", "tiff2pdf"),
 }, async (t) => {
   const { box, printer } = await hall(t);
-  for (const [name, format] of sent) await printJob(box.ready.ipp, await readFile((await fixture(name)).path), "amelie", name, [], format);
+  for (const [name, format] of sent)
+    await printJob(box.ready.ipp, await readFile((await fixture(name)).path), "amelie", name, [], format);
   await pricedJobs(box, sent.length);
   await release(box);
   const jobs = await printed(box, sent.length);

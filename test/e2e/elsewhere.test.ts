@@ -16,16 +16,24 @@ const skip = needs("etcd");
 const patienceMs = 240_000;
 
 const spooled = async (boxes: Boxes, i: number): Promise<string[]> =>
-  (await readdir(join(boxes.all[i]?.data ?? "", "spool"))).filter((name) => /\.(job|delivery|handed)$/.test(name));
+  (await readdir(join(boxes.all[i]?.data ?? "", "spool"))).filter((name) =>
+    /\.(job|delivery|handed)$/.test(name),
+  );
 
 /** Prints that the box reports as paid. */
 const printed = async ({ client }: TestBox): Promise<readonly unknown[]> =>
   (await client.call("GET /api/v1/ledger/entries", { query: { kind: "charge" } })).entries;
 
 const forgotten = (boxes: Boxes): Promise<unknown> =>
-  until(async () => (await Promise.all(boxes.all.map((_, i) => spooled(boxes, i)))).flat().length === 0, "no copy is left");
+  until(
+    async () => (await Promise.all(boxes.all.map((_, i) => spooled(boxes, i)))).flat().length === 0,
+    "no copy is left",
+  );
 
-test("sent at one box, released by card at another, printed and charged once", { skip, timeout: patienceMs }, async () => {
+test("sent at one box, released by card at another, printed and charged once", {
+  skip,
+  timeout: patienceMs,
+}, async () => {
   await using boxes = await startBoxes(["hosted", "hosted", "hosted"]);
   const printer = await startFakePrinter();
   try {
@@ -42,7 +50,11 @@ test("sent at one box, released by card at another, printed and charged once", {
       await until(async () => (await heldJobs(boxes.at(to))).length === 1, "the other box knows of it");
       await pricedJobs(boxes.at(to), 1);
       await release(boxes.at(to));
-      await until(async () => (await person(boxes.at(0))).balance < before && (await person(boxes.at(0))).reserved === 0, "it is charged");
+      await until(
+        async () =>
+          (await person(boxes.at(0))).balance < before && (await person(boxes.at(0))).reserved === 0,
+        "it is charged",
+      );
       assert.equal(before - (await person(boxes.at(0))).balance, 3_000);
       assert.equal(printer.jobs.length, ++sent, "it came out once");
       for (const { name, box } of boxes.all)
@@ -70,7 +82,11 @@ test("of two cards at two boxes one prints; of a box that is away only what has 
     const ask = (i: number) =>
       boxes
         .at(i)
-        .client.call("POST /api/v1/jobs/{job}/release", { params, once: `release-at-${i}`, body: { printer: "hall" } })
+        .client.call("POST /api/v1/jobs/{job}/release", {
+          params,
+          once: `release-at-${i}`,
+          body: { printer: "hall" },
+        })
         .then(
           () => "printed" as const,
           () => "refused" as const,
@@ -84,7 +100,10 @@ test("of two cards at two boxes one prints; of a box that is away only what has 
     await printJob(boxes.at(1).ready.ipp, testDocument("Later"));
     await pricedJobs(boxes.at(0), 1);
     process.kill(boxes.at(1).pid, "SIGSTOP");
-    const away = await until(async () => (await heldJobs(boxes.at(0)))[0]?.away, "the list says that its box is away");
+    const away = await until(
+      async () => (await heldJobs(boxes.at(0)))[0]?.away,
+      "the list says that its box is away",
+    );
     assert.equal(away.box, "box2");
     assert.ok(away.seenAt, "and when it answered last");
     await insist(boxes.at(0));
@@ -104,7 +123,10 @@ test("of two cards at two boxes one prints; of a box that is away only what has 
     await pricedJobs(boxes.at(1), 1);
     await boxes.cut(0);
     await insist(boxes.at(1));
-    await until(async () => (await person(boxes.at(1))).balance === 41_000, "it is printed from the copy, and charged");
+    await until(
+      async () => (await person(boxes.at(1))).balance === 41_000,
+      "it is printed from the copy, and charged",
+    );
     assert.equal(printer.jobs.length, 3, "it came out once");
     await boxes.again(0);
     await forgotten(boxes);

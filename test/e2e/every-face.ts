@@ -6,11 +6,19 @@ import { openBrowser, openWindow, type Window } from "./browser.ts";
 import { enter, params } from "./console.ts";
 
 /** At the second box; what is said of its terminal is decided at the first. */
-export async function openFaces(t: TestContext, boxes: Boxes): Promise<readonly (readonly [string, Window])[]> {
+export async function openFaces(
+  t: TestContext,
+  boxes: Boxes,
+): Promise<readonly (readonly [string, Window])[]> {
   const { http } = boxes.at(1).ready;
-  await boxes.at(0).quoin("printer", "add", "hall", "--uri", `folder:${join(boxes.all[0]?.data ?? "", "printed")}`);
+  await boxes
+    .at(0)
+    .quoin("printer", "add", "hall", "--uri", `folder:${join(boxes.all[0]?.data ?? "", "printed")}`);
   const { address } = await until(
-    () => boxes.at(0).client.call("POST /api/v1/terminals/{terminal}/screens", { params: { terminal: "hall" as never } }),
+    () =>
+      boxes
+        .at(0)
+        .client.call("POST /api/v1/terminals/{terminal}/screens", { params: { terminal: "hall" as never } }),
     "the terminal has its printer",
   );
   const { pathname, search, hash } = new URL(address);

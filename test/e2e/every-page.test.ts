@@ -20,7 +20,12 @@ const skip = needs("chromium-headless-shell");
 const script = `<img src=x onerror="document.title='ran'">`;
 const bad = {
   name: `${script} \u202Eelgnaro\u202C ${"é".repeat(60)}`,
-  titles: [`${script}<script>document.title='ran'</script>`, "\u202Etitle\u202E of words", "W".repeat(250), "=1+1"],
+  titles: [
+    `${script}<script>document.title='ran'</script>`,
+    "\u202Etitle\u202E of words",
+    "W".repeat(250),
+    "=1+1",
+  ],
   reason: `${"A reason without end ".repeat(8)}${script}`.slice(0, 190),
 } as const;
 
@@ -31,7 +36,10 @@ async function badPlace(t: TestContext): Promise<TestBox> {
   await addPerson(box, { login: "mallory", name: bad.name, card: "04FFEE11" });
   for (const login of ["amelie", "mallory"])
     await box.client.call("PUT /api/v1/users/{login}/password", { params: { login }, body: { password } });
-  await box.client.call("PATCH /api/v1/users/{login}", { params: { login: "mallory" }, body: { department: bad.name.slice(0, 60) } });
+  await box.client.call("PATCH /api/v1/users/{login}", {
+    params: { login: "mallory" },
+    body: { department: bad.name.slice(0, 60) },
+  });
   await box.client.call("POST /api/v1/users/{login}/adjustments", {
     params: { login: "mallory" },
     once: "a-hostile-reason",
@@ -57,17 +65,28 @@ async function settled(page: Page): Promise<void> {
 
 /** Each address of this face that the page links to; of the people, the one whose name is bad. */
 const linked = async (page: Page, below: string): Promise<string[]> =>
-  (await page.evaluate(linkedPaths)).filter((path) => path.startsWith(below) && !/\/accounts\/(?!mallory)/.test(path));
+  (await page.evaluate(linkedPaths)).filter(
+    (path) => path.startsWith(below) && !/\/accounts\/(?!mallory)/.test(path),
+  );
 
-async function looksGood({ page, accessible, picture }: Window, language: "fr" | "en", name: string): Promise<void> {
+async function looksGood(
+  { page, accessible, picture }: Window,
+  language: "fr" | "en",
+  name: string,
+): Promise<void> {
   for (const scheme of isSweep ? (["light", "dark"] as const) : []) {
     await page.emulateMedia({ colorScheme: scheme });
     await page.waitForFunction(isStillIn, scheme);
     await accessible();
   }
   // Addresses of the API are names, and say their parts in braces; names of its fields are single words.
-  const text = (await page.locator("body").ariaSnapshot()).replaceAll(/^ *- \/url:.*$|\/api\/v1\/[\w/{}-]+/gm, "");
-  const foreign = foreignWords(text, language).filter((words) => words.includes(" ") || !page.url().endsWith("/admin/api"));
+  const text = (await page.locator("body").ariaSnapshot()).replaceAll(
+    /^ *- \/url:.*$|\/api\/v1\/[\w/{}-]+/gm,
+    "",
+  );
+  const foreign = foreignWords(text, language).filter(
+    (words) => words.includes(" ") || !page.url().endsWith("/admin/api"),
+  );
   assert.deepEqual(foreign, [], `words of another language on ${page.url()}`);
   // A format of CUPS has its own holes: `%{media}`.
   assert.doesNotMatch(text, /(?<!%)\{\w+\}|undefined|NaN|\[object/, `a hole in a sentence on ${page.url()}`);

@@ -40,7 +40,8 @@ const checked = ["4-printer", "8-ready"];
 
 /** The page as it stands, in French and English, on a desk and a phone; axe once. */
 async function show({ page, picture, accessible }: Window, name: string): Promise<void> {
-  if (!(isSweep || takesPictures || name === shownWhole)) return checked.includes(name) ? accessible() : undefined;
+  if (!(isSweep || takesPictures || name === shownWhole))
+    return checked.includes(name) ? accessible() : undefined;
   for (const language of ["en", "fr"] as const) {
     await page
       .getByRole("radiogroup")
@@ -59,7 +60,8 @@ async function codeOf(box: BoxProcess): Promise<string> {
   return until("the code", async () => /: ([A-Z0-9]{5}-[A-Z0-9]{5})\n/.exec(box.log())?.[1]);
 }
 
-const heading = (page: Page, name: string | RegExp): Promise<void> => page.getByRole("heading", { level: 1, name }).waitFor();
+const heading = (page: Page, name: string | RegExp): Promise<void> =>
+  page.getByRole("heading", { level: 1, name }).waitFor();
 
 async function newBox(t: TestContext, args: readonly string[] = []): Promise<BoxProcess> {
   const data = await newDirectory();
@@ -106,7 +108,11 @@ test("from the code to the first charged page", { skip, timeout }, async (t) => 
 
   await heading(page, "Langue, devise et heure");
   await page.getByRole("combobox", { name: "Fuseau horaire" }).waitFor();
-  assert.equal(await page.getByRole("combobox", { name: "Fuseau horaire" }).inputValue(), "Europe/Paris", "found by the browser");
+  assert.equal(
+    await page.getByRole("combobox", { name: "Fuseau horaire" }).inputValue(),
+    "Europe/Paris",
+    "found by the browser",
+  );
   assert.match(await page.getByRole("combobox", { name: "Devise" }).inputValue(), /^EUR/);
   await show(window, "2-place");
   await hand.press("Continuer");
@@ -216,7 +222,9 @@ test("another currency before money moved; two browsers, and the box restarted, 
   await two.page.getByRole("button", { name: "Continue without a printer" }).click();
   await heading(two.page, "What a page costs");
   // A page goes on before the box has its step.
-  await until("the step", async () => ((await box.client.call("GET /api/v1/first-run", {})).step === "prices" ? true : undefined));
+  await until("the step", async () =>
+    (await box.client.call("GET /api/v1/first-run", {})).step === "prices" ? true : undefined,
+  );
   await one.page.getByRole("button", { name: "Continue" }).click();
   await heading(one.page, "The first printer");
   await one.page.getByRole("button", { name: "Back" }).click();

@@ -115,7 +115,15 @@ for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)
         },
       );
     }
-    const topUp = await quoinHere(["topup", "amelie", "1.00", "--reason", "on a full disk", "--data", disk.mount]);
+    const topUp = await quoinHere([
+      "topup",
+      "amelie",
+      "1.00",
+      "--reason",
+      "on a full disk",
+      "--data",
+      disk.mount,
+    ]);
     if (topUp.code === 0) money += 10_000;
     else assert.match(topUp.stderr, /room|full|can't be reached/i);
     await release(box);
@@ -134,7 +142,15 @@ for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)
     );
     acknowledged.push("After");
     const later = await until("a top-up to be taken again", async () => {
-      const { code } = await quoinHere(["topup", "amelie", "1.00", "--reason", "room again", "--data", disk.mount]);
+      const { code } = await quoinHere([
+        "topup",
+        "amelie",
+        "1.00",
+        "--reason",
+        "room again",
+        "--data",
+        disk.mount,
+      ]);
       return code === 0 ? true : undefined;
     });
     if (later) money += 10_000;
@@ -144,7 +160,11 @@ for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)
     await box.kill();
     assert.deepEqual(await contradictions(disk.mount), []);
     box = await startBoxProcess({ data: disk.mount, config });
-    assert.deepEqual(await held(box), acknowledged.toSorted(), "killed and started again: the same jobs wait");
+    assert.deepEqual(
+      await held(box),
+      acknowledged.toSorted(),
+      "killed and started again: the same jobs wait",
+    );
     assert.equal(await balance(box), money);
     await until("prices", async () => {
       const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { held: "true" } });
@@ -176,17 +196,25 @@ test("the disk fills while a document is made for its printer: nobody pays, the 
   await release(box);
   await says(box, /Nothing was printed or charged.*the box's disk is full/);
   const { balance, reserved } = await person(box);
-  assert.deepEqual([balance, reserved, printer.documents.length, await held(box)], [50_000, 0, 0, ["Homework"]]);
+  assert.deepEqual(
+    [balance, reserved, printer.documents.length, await held(box)],
+    [50_000, 0, 0, ["Homework"]],
+  );
   await run("mount", ["-o", "remount,size=256m", disk.mount]);
   await keys(box, "*"); // a card that is read again within seconds still lies there
   await release(box);
   const [row] = await printed(box);
-  assert.deepEqual([row?.impressions, row?.charged, printer.documents.map(sniff)], [2, 1000, ["image/pwg-raster"]]);
+  assert.deepEqual(
+    [row?.impressions, row?.charged, printer.documents.map(sniff)],
+    [2, 1000, ["image/pwg-raster"]],
+  );
   assert.equal((await person(box)).balance, 49_000);
   t.diagnostic(`${printer.documents[0]?.length} bytes were made, on a disk of 16 MB`);
 });
 
-test("the disk fills while a job prints: what came out is charged once there is room again", { skip: needs("root") }, async (t) => {
+test("the disk fills while a job prints: what came out is charged once there is room again", {
+  skip: needs("root"),
+}, async (t) => {
   const disk = await smallDisk(t, "ext4");
   const printer = await startFakePrinter({ pageMs: 300 });
   t.after(() => printer.close());
@@ -203,8 +231,13 @@ test("the disk fills while a job prints: what came out is charged once there is 
   const at = await until(
     "the settlement",
     async () => {
-      const { balance, reserved } = await box.client.call("GET /api/v1/users/{login}", { params: { login: "amelie" } });
-      assert.ok((balance === 50_000 && reserved === 3000) || (balance === 47_000 && reserved === 0), `${balance}, ${reserved} set aside`);
+      const { balance, reserved } = await box.client.call("GET /api/v1/users/{login}", {
+        params: { login: "amelie" },
+      });
+      assert.ok(
+        (balance === 50_000 && reserved === 3000) || (balance === 47_000 && reserved === 0),
+        `${balance}, ${reserved} set aside`,
+      );
       return reserved === 0 ? "on the full disk" : undefined;
     },
     3_000,

@@ -47,8 +47,14 @@ console.log(JSON.stringify([user.login, department ?? always ?? "", paid.data.ba
 
 const tsconfig = {
   compilerOptions: {
-    ...{ strict: true, noEmit: true, target: "es2024", module: "nodenext", lib: ["es2024", "dom", "dom.iterable"], types: ["node"] },
-    ...{ allowImportingTsExtensions: true, skipLibCheck: true },
+    strict: true,
+    noEmit: true,
+    target: "es2024",
+    module: "nodenext",
+    lib: ["es2024", "dom", "dom.iterable"],
+    types: ["node"],
+    allowImportingTsExtensions: true,
+    skipLibCheck: true,
   },
   files: ["program.ts"],
 };
@@ -58,7 +64,9 @@ test("a client generated from openapi.json compiles, and calls the box with its 
   const home = await mkdtemp(join(tmpdir(), "quoin-client-"));
   t.after(() => rm(home, { recursive: true }));
   const token = (await readFile(join(box.data, "secrets", "api-token"), "utf8")).trim();
-  const heard = await fetch(`${box.ready.http}/api/openapi.json`, { headers: { authorization: `Bearer ${token}` } });
+  const heard = await fetch(`${box.ready.http}/api/openapi.json`, {
+    headers: { authorization: `Bearer ${token}` },
+  });
   await writeFile(join(home, "openapi.json"), await heard.text());
   await createClient({
     input: join(home, "openapi.json"),
@@ -70,7 +78,9 @@ test("a client generated from openapi.json compiles, and calls the box with its 
   await writeFile(join(home, "tsconfig.json"), JSON.stringify(tsconfig));
   await writeFile(join(home, "program.ts"), program);
   await symlink(modules, join(home, "node_modules"));
-  const compiled = await run(join(modules, "typescript-7/bin/tsc"), ["-p", home]).catch((error: { stdout: string }) => error);
+  const compiled = await run(join(modules, "typescript-7/bin/tsc"), ["-p", home]).catch(
+    (error: { stdout: string }) => error,
+  );
   assert.equal(compiled.stdout, "");
   const { stdout } = await run(process.execPath, [join(home, "program.ts"), box.ready.http, token]);
   assert.deepEqual(JSON.parse(stdout), ["o'hare", "", 12_500, 12_500, "no-such-thing", "checking"]);

@@ -12,7 +12,14 @@ import { quoin } from "../daemon/cli/quoin.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { boxProgram } from "../runner/joined-box.ts";
-import { furnish, hallConfig, newDirectory, removeDirectory, startBoxProcess, startInVain } from "./box-process.ts";
+import {
+  furnish,
+  hallConfig,
+  newDirectory,
+  removeDirectory,
+  startBoxProcess,
+  startInVain,
+} from "./box-process.ts";
 import { again, person } from "./hall.ts";
 
 interface StoppedBox {
@@ -75,7 +82,8 @@ test("secrets lost: no start makes new ones in silence; a backup brings the card
   for (const start of [1, 2]) {
     const { code, said } = await startInVain(data);
     assert.equal(code, 3, `start ${start}`);
-    for (const word of [join(data, "secrets"), "cards, codes and PINs", "quoin restore"]) assert.ok(said.includes(word), said);
+    for (const word of [join(data, "secrets"), "cards, codes and PINs", "quoin restore"])
+      assert.ok(said.includes(word), said);
   }
   assert.equal((await quoin(["restore", backup, "--data", data])).code, 0);
   const box = await again(t, data);
@@ -88,7 +96,8 @@ test("the store lost beside full books: no start makes an empty one of it; a bac
   for (const start of [1, 2]) {
     const { code, said } = await startInVain(data);
     assert.equal(code, 3, `start ${start}`);
-    for (const word of [join(data, "store"), "the balances stand", "quoin restore"]) assert.ok(said.includes(word), said);
+    for (const word of [join(data, "store"), "the balances stand", "quoin restore"])
+      assert.ok(said.includes(word), said);
   }
   assert.equal((await quoin(["restore", backup, "--data", data])).code, 0);
   assert.equal((await person(await again(t, data))).balance, 50_000);
@@ -100,7 +109,10 @@ test("another currency in the settings relabels nobody's money, and a newer vers
   assert.deepEqual([code, /currency: CHF\b.*\bEUR\b/.test(said)], [3, true], said);
   const store = await openEmbeddedStore({ directory: join(data, "store") });
   const meta = JSON.parse((await store.get("/q/meta"))?.value ?? "");
-  await store.commit({ compares: [], writes: [{ key: "/q/meta", value: JSON.stringify({ ...meta, level: meta.level + 1 }) }] });
+  await store.commit({
+    compares: [],
+    writes: [{ key: "/q/meta", value: JSON.stringify({ ...meta, level: meta.level + 1 }) }],
+  });
   await store.close();
   const newer = await startInVain(data);
   assert.deepEqual([newer.code, /written by a newer version/.test(newer.said)], [3, true], newer.said);
@@ -121,10 +133,23 @@ test("a restore killed at any of its renames: the next start has the old box or 
     const copy = await newDirectory();
     t.after(() => removeDirectory(copy));
     await cp(data, copy, { recursive: true });
-    const kill = ["-f", "-qq", "-o", join(copy, "trace"), "-e", "trace=rename", "-e", `inject=rename:signal=KILL:when=${nth}`];
-    const killed = await run("strace", [...kill, process.execPath, boxProgram(), "restore", backup, "--data", copy], {
-      env: { ...process.env, UV_THREADPOOL_SIZE: "1" },
-    }).then(
+    const kill = [
+      "-f",
+      "-qq",
+      "-o",
+      join(copy, "trace"),
+      "-e",
+      "trace=rename",
+      "-e",
+      `inject=rename:signal=KILL:when=${nth}`,
+    ];
+    const killed = await run(
+      "strace",
+      [...kill, process.execPath, boxProgram(), "restore", backup, "--data", copy],
+      {
+        env: { ...process.env, UV_THREADPOOL_SIZE: "1" },
+      },
+    ).then(
       () => false,
       () => true,
     );
@@ -133,7 +158,10 @@ test("a restore killed at any of its renames: the next start has the old box or 
     const { balance } = await person(box);
     await box.kill();
     assert.equal(balance, isDecided || !killed ? 50_000 : 60_000, `at rename ${nth}`);
-    assert.ok(!existsSync(join(copy, "restore.unfinished")) && !existsSync(join(copy, "restoring")), `nothing is left at rename ${nth}`);
+    assert.ok(
+      !existsSync(join(copy, "restore.unfinished")) && !existsSync(join(copy, "restoring")),
+      `nothing is left at rename ${nth}`,
+    );
     if (!killed) told.restored++;
     else if (isDecided) told.finished++;
     else told.old++;

@@ -35,7 +35,10 @@ type Ending = { after(end: () => Promise<void>): void };
 
 /** The box shares its process with those of other tests. */
 export async function hall(t: Ending, options: HallOptions = {}): Promise<Hall> {
-  const [box, printer] = await Promise.all([startHostedBox(options.box?.config), startFakePrinter(options.printer)]);
+  const [box, printer] = await Promise.all([
+    startHostedBox(options.box?.config),
+    startFakePrinter(options.printer),
+  ]);
   t.after(async () => {
     await box.stop();
     await printer.close();
@@ -71,7 +74,11 @@ export function sharedHall(options: HallOptions = {}): () => Promise<Hall> {
 }
 
 /** Starts a box again on the same data, and ends it with the test. */
-export async function again(t: TestContext, data: string, options: BoxProcessOptions = {}): Promise<BoxProcess> {
+export async function again(
+  t: TestContext,
+  data: string,
+  options: BoxProcessOptions = {},
+): Promise<BoxProcess> {
   const box = await startBoxProcess({ ...options, data });
   t.after(() => box.kill());
   return box;
@@ -87,7 +94,8 @@ export const printed = (box: TestBox, jobs = 1): Promise<JobRow[]> =>
     return rows.length >= jobs ? rows : undefined;
   });
 
-export const heldJobs = async (box: TestBox) => (await box.client.call("GET /api/v1/jobs", { query: { held: "true" } })).jobs;
+export const heldJobs = async (box: TestBox) =>
+  (await box.client.call("GET /api/v1/jobs", { query: { held: "true" } })).jobs;
 
 /** Waits until so many held jobs have their price. */
 export const pricedJobs = (box: TestBox, count: number) =>
@@ -139,6 +147,7 @@ export async function insist(box: TestBox, card = "C0FFEE"): Promise<void> {
 /** Prints all jobs: messages are left for later, and every job on the list needs its price first. */
 async function printAll(box: TestBox): Promise<void> {
   const told = /Message \d+ of \d+/;
-  while (told.test(await says(box, new RegExp(`to print.*(0\\.\\d\\d|last seen)|${told.source}`)))) await keys(box, "*");
+  while (told.test(await says(box, new RegExp(`to print.*(0\\.\\d\\d|last seen)|${told.source}`))))
+    await keys(box, "*");
   await keys(box, "0##");
 }

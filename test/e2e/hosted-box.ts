@@ -39,7 +39,9 @@ class Host {
   #last = 0;
 
   constructor() {
-    this.#child = spawn(process.execPath, [...roomyHeap, hostProgram()], { stdio: ["ignore", "ignore", "pipe", "ipc"] });
+    this.#child = spawn(process.execPath, [...roomyHeap, hostProgram()], {
+      stdio: ["ignore", "ignore", "pipe", "ipc"],
+    });
     endsWithTests(this.#child);
     this.#ended = once(this.#child, "exit");
     this.#child.stderr?.setEncoding("utf8").on("data", (text: string) => {

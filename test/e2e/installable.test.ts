@@ -32,8 +32,13 @@ test("nothing keeps a browser from installing the portal: its manifest, its icon
   const { errors, data } = await devtools.send("Page.getAppManifest");
   assert.deepEqual(errors, []);
   const manifest = JSON.parse(data ?? "");
-  assert.deepEqual([manifest.display, manifest.start_url, manifest.scope, manifest.id], ["standalone", "/", "/", "/"]);
-  assert.ok(manifest.name && manifest.short_name.length <= 12 && manifest.background_color && manifest.theme_color);
+  assert.deepEqual(
+    [manifest.display, manifest.start_url, manifest.scope, manifest.id],
+    ["standalone", "/", "/", "/"],
+  );
+  assert.ok(
+    manifest.name && manifest.short_name.length <= 12 && manifest.background_color && manifest.theme_color,
+  );
   const icons: readonly Icon[] = manifest.icons;
   for (const wanted of ["192x192 any", "512x512 any", "512x512 maskable"])
     assert.ok(
@@ -45,7 +50,10 @@ test("nothing keeps a browser from installing the portal: its manifest, its icon
     assert.equal(drawn.sizes, sizes, src);
     if (purpose !== "maskable") continue;
     assert.equal(drawn.corner, 255, "a maskable icon covers its square");
-    assert.ok(drawn.reach > 0.1 && drawn.reach <= safeRadius, `the mark stands inside the circle a launcher may cut: ${drawn.reach}`);
+    assert.ok(
+      drawn.reach > 0.1 && drawn.reach <= safeRadius,
+      `the mark stands inside the circle a launcher may cut: ${drawn.reach}`,
+    );
   }
   const { viewport, touchIcon, language } = await page.evaluate(headOf);
   assert.match(viewport, /width=device-width, initial-scale=1/);

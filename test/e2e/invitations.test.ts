@@ -36,7 +36,10 @@ async function arrive(token: string): Promise<string> {
   return "refused" in answer ? (answer as JoinRefusal).refused : (answer.welcome.name ?? "");
 }
 
-test("200 boxes are expected from one list, and each that comes does so once, under its name", { skip, timeout: 240_000 }, async (t) => {
+test("200 boxes are expected from one list, and each that comes does so once, under its name", {
+  skip,
+  timeout: 240_000,
+}, async (t) => {
   await using boxes = await startBoxes(["hosted"]);
   await boxes.at(0).quoin("cluster", "init");
   const directory = await newDirectory();
@@ -51,7 +54,8 @@ test("200 boxes are expected from one list, and each that comes does so once, un
   assert.ok(days > 29.9 && days <= 30, `${days} days`);
 
   const [real, late, ...rest] = expected as [InvitedBox, InvitedBox, ...InvitedBox[]];
-  const [absent, others] = [rest.slice(0, -arriving), rest.slice(-arriving)];
+  const absent = rest.slice(0, -arriving);
+  const others = rest.slice(-arriving);
   await boxes.at(0).quoin("cluster", "uninvite", late.name);
   assert.equal(await arrive(late.token), "join-token-unknown", "one that was taken back");
   const coming = [...others];
@@ -64,7 +68,9 @@ test("200 boxes are expected from one list, and each that comes does so once, un
   assert.deepEqual(names.sort(), others.map(({ name }) => name).sort());
   assert.equal(await arrive(others[0]?.token ?? ""), "join-token-unknown", "a second time");
 
-  const box = await startHostedBox(`version: 1\ncluster: { listen: "127.0.0.1:${await freePort()}", address: 127.0.0.1 }\n`);
+  const box = await startHostedBox(
+    `version: 1\ncluster: { listen: "127.0.0.1:${await freePort()}", address: 127.0.0.1 }\n`,
+  );
   t.after(async () => {
     await box.stop();
     await removeDirectory(box.data);
@@ -72,7 +78,9 @@ test("200 boxes are expected from one list, and each that comes does so once, un
   await box.quoin("cluster", "join", real.token);
   await until(async () => {
     const { boxes: all } = await boxes.view(0);
-    return all.some(({ name, place, state }) => name === real.name && place === real.place && state === "reached");
+    return all.some(
+      ({ name, place, state }) => name === real.name && place === real.place && state === "reached",
+    );
   }, "the real box works under its name");
   const invited = (await boxes.at(0).quoin("cluster", "invited"))["boxes"] as readonly InvitedBox[];
   assert.deepEqual(invited.map(({ name }) => name).sort(), absent.map(({ name }) => name).sort());

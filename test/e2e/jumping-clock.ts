@@ -28,9 +28,13 @@ export async function jumpingClock(t: TestContext, ahead = 0): Promise<JumpingCl
       const from = await nowAt(box);
       offset += seconds;
       await write();
-      await until("the box to see its clock move", async () => (await nowAt(box).catch(() => from)) >= from + seconds * 1000 || undefined);
+      await until(
+        "the box to see its clock move",
+        async () => (await nowAt(box).catch(() => from)) >= from + seconds * 1000 || undefined,
+      );
     },
   };
 }
 
-const nowAt = async (box: BoxProcess): Promise<number> => (await box.client.call("GET /api/v1/status", {})).now;
+const nowAt = async (box: BoxProcess): Promise<number> =>
+  (await box.client.call("GET /api/v1/status", {})).now;

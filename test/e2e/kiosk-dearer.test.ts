@@ -19,12 +19,24 @@ test("what costs less elsewhere is asked about, for one document and for several
 }, async (t) => {
   const { box, printer } = await hall(t);
   const { client, ready } = box;
-  await client.call("PUT /api/v1/prices/{price}", { params: { price: "dear" as never }, body: { mono: 1_000, color: 4_000 } });
-  await client.call("PUT /api/v1/printers/{printer}", { params: { printer: "upstairs" }, body: { uri: printer.uri } });
-  await client.call("PUT /api/v1/printers/{printer}", { params: { printer: "hall" }, body: { uri: printer.uri, price: "dear" as never } });
+  await client.call("PUT /api/v1/prices/{price}", {
+    params: { price: "dear" as never },
+    body: { mono: 1_000, color: 4_000 },
+  });
+  await client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "upstairs" },
+    body: { uri: printer.uri },
+  });
+  await client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "hall" },
+    body: { uri: printer.uri, price: "dear" as never },
+  });
   const body = { mode: "pull" as const, printers: ["hall", "upstairs"] as never };
   await client.call("PUT /api/v1/queues/{queue}", { params: { queue: "school" }, body });
-  await client.call("PATCH /api/v1/users/{login}", { params: { login: "amelie" }, body: { release: "automatic" } });
+  await client.call("PATCH /api/v1/users/{login}", {
+    params: { login: "amelie" },
+    body: { release: "automatic" },
+  });
   // Signed in there, she is known by her address.
   const portal = await amelieAt(t, box, { size: "phone" });
   await tab(portal.page, "portal.to-print").waitFor();

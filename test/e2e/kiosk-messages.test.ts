@@ -20,18 +20,21 @@ test("a refund is told before the list; its button leads on, # alone asks which 
   await pricedJobs(box, 1);
   printer.jam(1);
   const job = { job: String(stopped) } as never;
-  await box.client.call("POST /api/v1/jobs/{job}/release", { params: job, body: { printer: "hall" } as never, once: "release-essay" });
+  await box.client.call("POST /api/v1/jobs/{job}/release", {
+    params: job,
+    body: { printer: "hall" } as never,
+    once: "release-essay",
+  });
   await until("the first side", async () => printer.paper.length === 1 || undefined);
   await box.client.call("POST /api/v1/jobs/{job}/stop", { params: job });
   await printed(box, 1);
   printer.resume();
-  for (const title of ["Un", "Deux", "Trois"]) await printJob(box.ready.ipp, testDocument(title), "amelie", title);
+  for (const title of ["Un", "Deux", "Trois"])
+    await printJob(box.ready.ipp, testDocument(title), "amelie", title);
   await pricedJobs(box, 3);
 
-  const [wide, narrow] = [
-    { width: 1280, height: 800 },
-    { width: 390, height: 844 },
-  ];
+  const wide = { width: 1280, height: 800 };
+  const narrow = { width: 390, height: 844 };
   const { shows, showsAgain, resize, press, card } = await screenAt(t, box, { size: wide });
   const both = async (heading: string | RegExp, picture: string): Promise<void> => {
     await resize(narrow);

@@ -22,18 +22,28 @@ async function twoPrinters(t: TestContext): Promise<TestBox> {
   const { box } = await hall(t);
   const { client, data } = box;
   const set = (printer: string, query = "") =>
-    client.call("PUT /api/v1/printers/{printer}", { params: { printer }, body: { uri: `simulated:${join(data, printer)}${query}` } });
+    client.call("PUT /api/v1/printers/{printer}", {
+      params: { printer },
+      body: { uri: `simulated:${join(data, printer)}${query}` },
+    });
   await set("salle");
   await set("cdi", "?color=no&a3=no");
   const printers = ["salle", "cdi"];
-  await client.call("PUT /api/v1/queues/{queue}", { params: { queue: "school" }, body: { mode: "pull", printers, makeDefault: true } });
+  await client.call("PUT /api/v1/queues/{queue}", {
+    params: { queue: "school" },
+    body: { mode: "pull", printers, makeDefault: true },
+  });
   await client.call("PUT /api/v1/terminals/{terminal}", { params: { terminal: "hall" }, body: { printers } });
   return box;
 }
 
-test("a jam is said before yes, with the printer beside it; what that one cannot do, too", { skip, timeout }, async (t) => {
+test("a jam is said before yes, with the printer beside it; what that one cannot do, too", {
+  skip,
+  timeout,
+}, async (t) => {
   const box = await twoPrinters(t);
-  for (const title of ["Exposé", "Affiche"]) await printJob(box.ready.ipp, testDocument(title), "amelie", title);
+  for (const title of ["Exposé", "Affiche"])
+    await printJob(box.ready.ipp, testDocument(title), "amelie", title);
   await pricedJobs(box, 2);
   const looks = [
     { size: small, language: "fr", scheme: "dark" },
@@ -59,7 +69,9 @@ test("a jam is said before yes, with the printer beside it; what that one cannot
     await shows(en ? "2 documents to print" : "2 documents à imprimer", `stopped-list-${name}`);
     await press(/Affiche/);
     await press(en ? /Continue.*€0\.30/ : /Continuer.*0,30/);
-    await page.getByText(en ? "salle has stopped: the paper is jammed." : "salle est arrêtée : bourrage de papier.").waitFor();
+    await page
+      .getByText(en ? "salle has stopped: the paper is jammed." : "salle est arrêtée : bourrage de papier.")
+      .waitFor();
     await page.getByText(en ? /^cdi, next to it, can print/ : /^cdi, juste à côté, peut/).waitFor();
     await shows("Affiche", `stopped-job-${name}`);
     await press(en ? /At cdi instead/ : /Plutôt sur cdi/);
@@ -91,7 +103,10 @@ test("who leaves while it prints: the next person sees that it goes on, begins a
   await pricedJobs(box, titles.length);
   const { page, shows, press, card } = await screenAt(t, box, { size: middle });
   const hinder = (body: object) =>
-    page.request.put(`${box.ready.http}/api/v1/kiosk/simulation/printers/salle`, { data: body, headers: { "quoin-csrf": "kiosk" } });
+    page.request.put(`${box.ready.http}/api/v1/kiosk/simulation/printers/salle`, {
+      data: body,
+      headers: { "quoin-csrf": "kiosk" },
+    });
   await card();
   await page
     .getByText("0,30 €")
@@ -116,7 +131,10 @@ test("who leaves while it prints: the next person sees that it goes on, begins a
   assert.equal((await person(box)).reserved, 0);
 });
 
-test("a login and a password by the keys on the screen, or by a keyboard alone; a wrong one is told", { skip, timeout }, async (t) => {
+test("a login and a password by the keys on the screen, or by a keyboard alone; a wrong one is told", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
   const params = { login: "amelie" };
   await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password: "Bonjour-42" } });
@@ -130,7 +148,8 @@ test("a login and a password by the keys on the screen, or by a keyboard alone; 
   const first = await screenAt(t, box, visits[0]);
   for (const { size, language, scheme } of isSweep ? visits : visits.slice(0, 3)) {
     const en = language === "en";
-    const { page, shows, showsAgain, resize, press } = language === "fr" ? first : await screenAt(t, box, { size, language, scheme });
+    const { page, shows, showsAgain, resize, press } =
+      language === "fr" ? first : await screenAt(t, box, { size, language, scheme });
     await page.emulateMedia({ colorScheme: scheme });
     await resize(size);
     await press(en ? "Login and password" : "Identifiant et mot de passe");
@@ -167,12 +186,18 @@ test("a login and a password by the keys on the screen, or by a keyboard alone; 
         continue;
       }
     }
-    await (size === middle ? shows : showsAgain)(en ? "Nothing to print" : "Aucun document à imprimer", `signed-in-${size.width}`);
+    await (size === middle ? shows : showsAgain)(
+      en ? "Nothing to print" : "Aucun document à imprimer",
+      `signed-in-${size.width}`,
+    );
     await press(en ? "Leave" : "Quitter");
   }
 });
 
-test("a part that cannot be fetched does not blank the screen for good: it begins anew by itself", { skip, timeout }, async (t) => {
+test("a part that cannot be fetched does not blank the screen for good: it begins anew by itself", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
   const { page, press, showsAgain } = await screenAt(t, box, { size: middle, worker: false });
   const parts = "**/assets/login-*.js";

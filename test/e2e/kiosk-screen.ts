@@ -29,11 +29,18 @@ interface ScreenLook extends Look {
 
 export async function screenAt(t: TestContext, box: TestBox, look: ScreenLook): Promise<Screen> {
   // On a slow machine a screen is looked at for longer than half a minute.
-  await box.client.call("PATCH /api/v1/users/{login}", { params: { login: "amelie" }, body: { moreTime: true } });
-  const { address } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", { params: { terminal: "hall" as never } });
+  await box.client.call("PATCH /api/v1/users/{login}", {
+    params: { login: "amelie" },
+    body: { moreTime: true },
+  });
+  const { address } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", {
+    params: { terminal: "hall" as never },
+  });
   const { page, picture, accessible } = await openWindow(t, await openBrowser(t), look);
   // The demonstration's strip is looked at by its own test.
-  await page.addInitScript("localStorage.getItem('quoin-simulation') ?? localStorage.setItem('quoin-simulation', 'no')");
+  await page.addInitScript(
+    "localStorage.getItem('quoin-simulation') ?? localStorage.setItem('quoin-simulation', 'no')",
+  );
   await page.goto(address);
   const isLegible: Screen["shows"] = async (heading, name) => {
     await page.getByRole("heading", { level: 1, name: heading }).waitFor();
@@ -46,8 +53,13 @@ export async function screenAt(t: TestContext, box: TestBox, look: ScreenLook): 
     await accessible("color-contrast-enhanced");
   };
   const missing = (what: string) => async (cause: unknown) => {
-    const { state } = await box.client.call("GET /api/v1/terminals/{terminal}/screen", { params: { terminal: "hall" as never } });
-    throw new Error(`no ${what}: the terminal is in "${state}", and the page says ${await page.textContent("body")}`, { cause });
+    const { state } = await box.client.call("GET /api/v1/terminals/{terminal}/screen", {
+      params: { terminal: "hall" as never },
+    });
+    throw new Error(
+      `no ${what}: the terminal is in "${state}", and the page says ${await page.textContent("body")}`,
+      { cause },
+    );
   };
   return {
     page,
@@ -56,7 +68,9 @@ export async function screenAt(t: TestContext, box: TestBox, look: ScreenLook): 
     showsAgain: isSweep ? shows : isLegible,
     resize: async (size) => {
       await page.setViewportSize(size);
-      await page.evaluate("new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
+      await page.evaluate(
+        "new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))",
+      );
     },
     picture: (name) => picture(`kiosk-${name}`),
     press: (label) =>
@@ -65,17 +79,28 @@ export async function screenAt(t: TestContext, box: TestBox, look: ScreenLook): 
         .click()
         .catch(missing(`${label} to press`)),
     card: (number = "C0FFEE") =>
-      box.client.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal: "hall" as never }, body: { number } }),
+      box.client.call("POST /api/v1/terminals/{terminal}/card", {
+        params: { terminal: "hall" as never },
+        body: { number },
+      }),
   };
 }
 
 /** Address in the QR code of the hall's screen. */
 export async function addressInCode(box: TestBox): Promise<string> {
-  const { address } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", { params: { terminal: "hall" as never } });
+  const { address } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", {
+    params: { terminal: "hall" as never },
+  });
   const url = new URL("/api/v1/kiosk", box.ready.http);
   const headers = { "content-type": "application/json", "quoin-csrf": "kiosk" };
-  const bound = await fetch(url, { method: "POST", headers, body: JSON.stringify({ token: address.split("#")[1] }) });
-  const view = await fetch(url, { headers: { cookie: bound.headers.getSetCookie()[0]?.split(";")[0] ?? "" } });
+  const bound = await fetch(url, {
+    method: "POST",
+    headers,
+    body: JSON.stringify({ token: address.split("#")[1] }),
+  });
+  const view = await fetch(url, {
+    headers: { cookie: bound.headers.getSetCookie()[0]?.split(";")[0] ?? "" },
+  });
   return ((await view.json()) as { readonly portal: string }).portal;
 }
 

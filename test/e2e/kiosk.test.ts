@@ -17,11 +17,14 @@ const middle = { width: 800, height: 480 };
 const large = { width: 1280, height: 800 };
 
 const send = (box: TestBox, ...titles: string[]): Promise<unknown> =>
-  Promise.all(titles.map((title) => printJob(box.ready.ipp, testDocument("Essay"), "amelie", title))).then(() =>
-    pricedJobs(box, titles.length),
+  Promise.all(titles.map((title) => printJob(box.ready.ipp, testDocument("Essay"), "amelie", title))).then(
+    () => pricedJobs(box, titles.length),
   );
 
-test("a card, the list with its price, one chosen, printed, the result, and the next person", { skip, timeout }, async (t) => {
+test("a card, the list with its price, one chosen, printed, the result, and the next person", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box, printer } = await hall(t, { printer: { pageMs: 400, finishings: [3, 4, 5] } });
   await send(box, "Rapport de stage");
   const { page, shows, showsAgain, press, card } = await screenAt(t, box, { size: middle });
@@ -78,7 +81,14 @@ for (const look of isSweep ? looks : looks.slice(0, 1)) {
     timeout,
   }, async (t) => {
     const { box } = await hall(t, { printer: { pageMs: 200, finishings: [3, 4, 5] } });
-    await send(box, "Rapport de stage sur la qualité de l'eau.pdf", "Exposé", "affiche-fête-du-lycée-format-A3.pdf", "", "Notes");
+    await send(
+      box,
+      "Rapport de stage sur la qualité de l'eau.pdf",
+      "Exposé",
+      "affiche-fête-du-lycée-format-A3.pdf",
+      "",
+      "Notes",
+    );
     const { page, shows, showsAgain, press, card } = await screenAt(t, box, look);
     await shows(en ? /Present your card/ : /Présentez votre carte/, `idle-${name}`);
     await press("1");
@@ -108,7 +118,9 @@ for (const look of isSweep ? looks : looks.slice(0, 1)) {
     await press("2");
     await shows(en ? "How many copies?" : "Combien de copies ?", `copies-${name}`);
     await press(en ? "Confirm" : "Valider");
-    await page.getByRole("button", { name: en ? /Print 6 pages.*€0\.60/ : /Imprimer 6 pages.*0,60 €/ }).waitFor();
+    await page
+      .getByRole("button", { name: en ? /Print 6 pages.*€0\.60/ : /Imprimer 6 pages.*0,60 €/ })
+      .waitFor();
     await press(en ? "Back" : "Retour");
     await press(en ? "Choose all" : "Tout choisir");
     await press("Options");
@@ -120,7 +132,9 @@ for (const look of isSweep ? looks : looks.slice(0, 1)) {
     await press(/Notes/);
     await press("Options");
     await press(en ? "Delete" : "Supprimer");
-    await page.getByRole("heading", { level: 1, name: en ? "Delete this document?" : "Supprimer ce document ?" }).waitFor();
+    await page
+      .getByRole("heading", { level: 1, name: en ? "Delete this document?" : "Supprimer ce document ?" })
+      .waitFor();
     await press(en ? "Delete" : "Supprimer");
     await page.getByText(en ? "4 documents to print" : "4 documents à imprimer").waitFor();
     await press(en ? /Print all/ : /Tout imprimer/);
@@ -134,10 +148,19 @@ for (const look of isSweep ? looks : looks.slice(0, 1)) {
   });
 }
 
-test("a code and a PIN on the touched pad; a wrong PIN and an unknown card are told in a sentence", { skip, timeout }, async (t) => {
+test("a code and a PIN on the touched pad; a wrong PIN and an unknown card are told in a sentence", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
-  await box.client.call("PUT /api/v1/users/{login}/code", { params: { login: "amelie" }, body: { code: "4829137" } });
-  await box.client.call("PUT /api/v1/users/{login}/pin", { params: { login: "amelie" }, body: { pin: "2580" } });
+  await box.client.call("PUT /api/v1/users/{login}/code", {
+    params: { login: "amelie" },
+    body: { code: "4829137" },
+  });
+  await box.client.call("PUT /api/v1/users/{login}/pin", {
+    params: { login: "amelie" },
+    body: { pin: "2580" },
+  });
   const { page, shows, showsAgain, press, card } = await screenAt(t, box, { size: middle });
   const type = async (digits: string): Promise<void> => {
     for (const digit of digits) await page.getByRole("button", { name: digit, exact: true }).click();
@@ -160,9 +183,15 @@ test("a code and a PIN on the touched pad; a wrong PIN and an unknown card are t
   await page.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
 });
 
-test("a keypad alone: code, first row, print, leave; and Tab reaches what a finger does", { skip, timeout }, async (t) => {
+test("a keypad alone: code, first row, print, leave; and Tab reaches what a finger does", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box, printer } = await hall(t);
-  await box.client.call("PUT /api/v1/users/{login}/code", { params: { login: "amelie" }, body: { code: "4829137" } });
+  await box.client.call("PUT /api/v1/users/{login}/code", {
+    params: { login: "amelie" },
+    body: { code: "4829137" },
+  });
   await send(box, "Essay", "Talk");
   const { page } = await screenAt(t, box, { size: small, language: "en" });
   await page.getByRole("heading", { name: /Present your card/ }).waitFor();
@@ -228,7 +257,10 @@ test("a jam: what stopped, waiting or being refunded, and what came back", { ski
   assert.equal((await person(box)).reserved, 0);
 });
 
-test("more than a page of documents, credit for a part of them, and a quiet visit that ends", { skip, timeout }, async (t) => {
+test("more than a page of documents, credit for a part of them, and a quiet visit that ends", {
+  skip,
+  timeout,
+}, async (t) => {
   const clock = await jumpingClock(t);
   const { box } = await ownHall(t, { box: { env: clock.env } });
   await send(box, ...Array.from({ length: 18 }, (_, place) => `Fiche de lecture ${place + 1}.pdf`));
@@ -238,13 +270,20 @@ test("more than a page of documents, credit for a part of them, and a quiet visi
     [large, "1280"],
   ] as const;
   for (const [size, name] of isSweep ? all : all.slice(0, 1)) {
-    const { page, sees, shows, showsAgain, press, card } = await screenAt(t, box, { size, scheme: size === small ? "light" : "dark" });
+    const { page, sees, shows, showsAgain, press, card } = await screenAt(t, box, {
+      size,
+      scheme: size === small ? "light" : "dark",
+    });
     await card();
     await sees(page.getByText("0,30 €").nth(7));
     await shows(/18 documents à imprimer · page 1 sur 3/, `many-${name}`);
     const first = page.getByRole("button", { name: /^Fiche de lecture \d+\.pdf/ }).first();
-    const [tile, number] = [await first.boundingBox(), await first.getByText(/^\s*\d+\.pdf$/).boundingBox()];
-    assert.ok(tile && number && number.x + number.width <= tile.x + tile.width, "the number that tells the titles apart is in sight");
+    const tile = await first.boundingBox();
+    const number = await first.getByText(/^\s*\d+\.pdf$/).boundingBox();
+    assert.ok(
+      tile && number && number.x + number.width <= tile.x + tile.width,
+      "the number that tells the titles apart is in sight",
+    );
     await press(/Page suivante/);
     await page.getByRole("heading", { name: /page 2 sur 3/ }).waitFor();
     await press(/Tout choisir/);

@@ -19,8 +19,15 @@ test("toner at 9 % is told, a job is proven by the life count, and twenty pages 
   const directory = await mkdtemp(join(tmpdir(), "quoin-paper-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
   const paperFile = join(directory, "paper");
-  const snmp = { user: "quoin", authentication: "sha256", password: "correct horse", encryption: "battery staple" } as const;
-  const agent = await startSnmpAgent({ paperFile, supplies: [{ name: "Black", level: 9, color: "black" }] }, [snmp]);
+  const snmp = {
+    user: "quoin",
+    authentication: "sha256",
+    password: "correct horse",
+    encryption: "battery staple",
+  } as const;
+  const agent = await startSnmpAgent({ paperFile, supplies: [{ name: "Black", level: 9, color: "black" }] }, [
+    snmp,
+  ]);
   t.after(() => agent.close());
   const { box } = await hall(t, {
     printer: { paperFile, supplies: [], quirks: { counts: "none" } },
@@ -28,14 +35,20 @@ test("toner at 9 % is told, a job is proven by the life count, and twenty pages 
   });
   const params = { printer: "hall" };
   const { uri } = await box.client.call("GET /api/v1/printers/{printer}", { params });
-  const { printer } = await box.client.call("PUT /api/v1/printers/{printer}", { params, body: { uri, snmp } });
+  const { printer } = await box.client.call("PUT /api/v1/printers/{printer}", {
+    params,
+    body: { uri, snmp },
+  });
   assert.deepEqual(printer.supplies, [{ name: "Black", level: 9, low: true, colors: ["#000000"] }]);
 
   await printJob(box.ready.ipp, testDocument("Hers"));
   await pricedJobs(box, 1);
   await release(box);
   const [job] = await printed(box);
-  assert.deepEqual([job?.evidence?.source, job?.evidence?.impressions, job?.impressions, job?.charged], ["snmp", 3, 3, 3000]);
+  assert.deepEqual(
+    [job?.evidence?.source, job?.evidence?.impressions, job?.impressions, job?.charged],
+    ["snmp", 3, 3, 3000],
+  );
 
   const look = () => box.client.call("PUT /api/v1/printers/{printer}", { params, body: { uri } });
   await look();
@@ -54,9 +67,16 @@ test("a counter that names sheets and counts sides: a two-sided job, its cover s
   const directory = await mkdtemp(join(tmpdir(), "quoin-paper-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
   const paperFile = join(directory, "paper");
-  const agent = await startSnmpAgent({ paperFile, unit: 8, trays: [{ name: "Tray 1", unit: 8, capacity: 500, level: 125 }] });
+  const agent = await startSnmpAgent({
+    paperFile,
+    unit: 8,
+    trays: [{ name: "Tray 1", unit: 8, capacity: 500, level: 125 }],
+  });
   t.after(() => agent.close());
-  const { box } = await hall(t, { printer: { paperFile }, box: { config: `${hallConfig}snmp:\n  port: ${agent.port}\n` } });
+  const { box } = await hall(t, {
+    printer: { paperFile },
+    box: { config: `${hallConfig}snmp:\n  port: ${agent.port}\n` },
+  });
   const params = { printer: "hall" };
   const { uri } = await box.client.call("GET /api/v1/printers/{printer}", { params });
   const look = () => box.client.call("PUT /api/v1/printers/{printer}", { params, body: { uri } });
@@ -73,7 +93,8 @@ test("a counter that names sheets and counts sides: a two-sided job, its cover s
   await look();
   await box.client.call("POST /api/v1/printers/{printer}/test-page", { params });
   await look();
-  const unexplained = async () => (await box.client.call("GET /api/v1/printers/{printer}/unexplained", { params })).days;
+  const unexplained = async () =>
+    (await box.client.call("GET /api/v1/printers/{printer}/unexplained", { params })).days;
   assert.deepEqual(await unexplained(), []);
 
   await appendFile(paperFile, "past the box\n".repeat(20));

@@ -14,11 +14,15 @@ import { amelieAt } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 
-const change = (box: TestBox, body: object) => box.client.call("PATCH /api/v1/users/{login}", { params: { login: "amelie" }, body });
+const change = (box: TestBox, body: object) =>
+  box.client.call("PATCH /api/v1/users/{login}", { params: { login: "amelie" }, body });
 const right = (box: TestBox, group: string, body: object) =>
   box.client.call("PUT /api/v1/rights/{group}", { params: { group }, body: body as { ticks: object } });
 
-test("a group of printers is named in a printer's record, and ticked in the matrix", { skip, timeout }, async (t) => {
+test("a group of printers is named in a printer's record, and ticked in the matrix", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
   await right(box, "élèves", { ticks: { "print-color": true } });
   const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/printers?open=hall");
@@ -55,13 +59,26 @@ test("groups of a directory and those of the place are rows of the matrix, and w
   const { box } = await hall(t);
   const realm = "lycee";
   const users = [{ login: "hugo", name: "Hugo Petit", unit: "Élèves", groups: ["GG-Color"] }];
-  await using server = await startSlapd({ [realm]: { people: [], domain: { users, groups: { "GG-Color": [] } } } });
-  const reached = { address: server.secure, authority: server.certificate, account: readerOf(realm), base: domainOf(realm) };
+  await using server = await startSlapd({
+    [realm]: { people: [], domain: { users, groups: { "GG-Color": [] } } },
+  });
+  const reached = {
+    address: server.secure,
+    authority: server.certificate,
+    account: readerOf(realm),
+    base: domainOf(realm),
+  };
   const directory = { preset: "active-directory", ...reached } as const;
   const params = { source: realm as never };
-  await box.client.call("PUT /api/v1/sources/{source}", { params, body: { title: "Lycée", directory, password: readerPassword } });
+  await box.client.call("PUT /api/v1/sources/{source}", {
+    params,
+    body: { title: "Lycée", directory, password: readerPassword },
+  });
   await box.client.call("POST /api/v1/sources/{source}/runs", { params, body: {} });
-  await box.client.call("PUT /api/v1/groups/{name}", { params: { name: "guests" }, body: { title: "Invités" } });
+  await box.client.call("PUT /api/v1/groups/{name}", {
+    params: { name: "guests" },
+    body: { title: "Invités" },
+  });
   await right(box, "*", { ticks: { "print-color": false } });
   const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/rights");
   await page.getByRole("button", { name: "Invités · Impression couleur : Interdit" }).waitFor();
@@ -69,7 +86,10 @@ test("groups of a directory and those of the place are rows of the matrix, and w
   await page.getByRole("button", { name: "GG-Color · Impression couleur : Autorisé" }).waitFor();
   await picture("admin-rights-groups");
   await accessible();
-  const { rights } = await box.client.call("GET /api/v1/users/{login}/rights", { params: { login: "hugo" }, query: {} });
+  const { rights } = await box.client.call("GET /api/v1/users/{login}/rights", {
+    params: { login: "hugo" },
+    query: {},
+  });
   assert.deepEqual(
     rights.find((each) => each.function === "print-color"),
     { function: "print-color", allowed: true, group: "GG-Color" },
@@ -92,17 +112,28 @@ test("where colour is refused, the same document is offered in black", { skip, t
   assert.deepEqual([row?.impressions, row?.impressionsColor], [3, 0]);
 });
 
-test("at the printer the colours come back for who may, and an activity is found among many", { skip, timeout }, async (t) => {
+test("at the printer the colours come back for who may, and an activity is found among many", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
   const { client } = box;
   for (let n = 1; n <= 30; n++)
-    await client.call("PUT /api/v1/activities/{name}", { params: { name: `P-${100 + n}` }, body: { title: `Projet ${n}` } });
+    await client.call("PUT /api/v1/activities/{name}", {
+      params: { name: `P-${100 + n}` },
+      body: { title: `Projet ${n}` },
+    });
   await change(box, { groups: ["professeurs"], activities: ["*"], asksActivity: true });
   await right(box, "professeurs", { ticks: { "print-color": true } });
-  await client.call("PUT /api/v1/rules", { body: { rules: [{ id: "black", when: { color: true }, action: { do: "black" } }] } });
+  await client.call("PUT /api/v1/rules", {
+    body: { rules: [{ id: "black", when: { color: true }, action: { do: "black" } }] },
+  });
   await printJob(box.ready.ipp, testDocument("Affiche"), "amelie", "Affiche");
   await pricedJobs(box, 1);
-  const { page, shows, press, card } = await screenAt(t, box, { size: { width: 800, height: 480 }, language: "fr" });
+  const { page, shows, press, card } = await screenAt(t, box, {
+    size: { width: 800, height: 480 },
+    language: "fr",
+  });
   await shows(/Présentez votre carte/, "rules-idle");
   await card();
   await press(/Affiche/);

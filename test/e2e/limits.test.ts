@@ -25,19 +25,30 @@ const send = async (title: string, pages: number): Promise<string> => {
   await printJob(box.ready.ipp, documentOf(leaves), "amelie", title);
   return String(await priced(box));
 };
-const used = async (who: string): Promise<number> => (await at("quota", "show", who, "--json")).json.pages.used;
+const used = async (who: string): Promise<number> =>
+  (await at("quota", "show", who, "--json")).json.pages.used;
 
 test("of three quotas the one that lacks pages is named and none moves; what fits is taken from all three", async () => {
   const owners = ["user:amelie", "department:Physics", "activity:P-2026"] as const;
-  assert.equal((await at("user", "change", "amelie", "--department", "Physics", "--activities", "P-2026,P-2027")).code, 0);
+  assert.equal(
+    (await at("user", "change", "amelie", "--department", "Physics", "--activities", "P-2026,P-2027")).code,
+    0,
+  );
   for (const [i, pages] of ["20", "50", "5"].entries())
-    assert.equal((await at("quota", "set", owners[i] as string, "--pages", pages, "--period", "year")).code, 0);
+    assert.equal(
+      (await at("quota", "set", owners[i] as string, "--pages", pages, "--period", "year")).code,
+      0,
+    );
   const six = await send("Six pages", 6);
   const refused = await at("job", "release", six, "--printer", "hall", "--activity", "P-2026", "--json");
   assert.equal(refused.code, 1);
   assert.match(refused.json.detail, /P-2026/);
   assert.deepEqual(await Promise.all(owners.map(used)), [0, 0, 0]);
-  assert.equal((await at("job", "release", six, "--printer", "hall", "--activity", "P-9")).code, 1, "no activity of hers");
+  assert.equal(
+    (await at("job", "release", six, "--printer", "hall", "--activity", "P-9")).code,
+    1,
+    "no activity of hers",
+  );
   assert.equal((await at("job", "delete", six)).code, 0);
   const five = await send("Five pages", 5);
   assert.equal((await at("job", "release", five, "--printer", "hall", "--activity", "P-2026")).code, 0);
@@ -45,13 +56,25 @@ test("of three quotas the one that lacks pages is named and none moves; what fit
 });
 
 test("free credit is spent first, shown apart from her own, and given back where it came from", async () => {
-  const given = await at("grant", "add", "amelie", "0.10", "--until", "2099-08-31", "--reason", "new term", "--json");
+  const given = await at(
+    "grant",
+    "add",
+    "amelie",
+    "0.10",
+    "--until",
+    "2099-08-31",
+    "--reason",
+    "new term",
+    "--json",
+  );
   assert.equal(given.code, 0, given.stderr);
   const shown = async () => (await at("user", "show", "amelie", "--json")).json;
   const before = await shown();
   assert.deepEqual(before.grants, [{ amount: 1_000, until: "2099-08-31" }]);
   const number = await send("Two pages", 2);
-  const { charged } = (await at("job", "release", number, "--printer", "hall", "--activity", "P-2027", "--json")).json;
+  const { charged } = (
+    await at("job", "release", number, "--printer", "hall", "--activity", "P-2027", "--json")
+  ).json;
   const after = await shown();
   assert.deepEqual([after.grants, after.own], [[], before.own - (charged - 1_000)]);
   assert.equal((await at("job", "refund", number, "--reason", "streaks")).code, 0);

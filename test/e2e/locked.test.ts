@@ -32,7 +32,10 @@ test("typed on the owner's page, then at the screen beside the printer: counted,
   assert.equal(printer.paper.length, 3);
 
   await printJob(box.ready.ipp, document, "amelie", "Avenant");
-  await until("the second one to be looked into", async () => (await heldJobs(box)).some(({ problem }) => problem) || undefined);
+  await until(
+    "the second one to be looked into",
+    async () => (await heldJobs(box)).some(({ problem }) => problem) || undefined,
+  );
   const screen = await screenAt(t, box, { size: { width: 800, height: 480 } });
   await screen.card();
   // That each was locked is told before the list.

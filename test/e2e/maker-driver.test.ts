@@ -22,33 +22,85 @@ test("a job of Ricoh's driver is held, released by card, stapled under its user 
 }, async (t) => {
   const [copier, labels] = await Promise.all([startPjlPrinter({ pages: 3 }), startSocketSink(t)]);
   t.after(() => copier.close());
-  const { box } = await hall(t, { box: { config: `${hallConfig}printers:\n  ports: [${copier.port}, ${labels.port}]\n` } });
-  await box.client.call("PUT /api/v1/prices/{price}", { params: { price: "default" }, body: { finishing: 100 } });
+  const { box } = await hall(t, {
+    box: { config: `${hallConfig}printers:\n  ports: [${copier.port}, ${labels.port}]\n` },
+  });
+  await box.client.call("PUT /api/v1/prices/{price}", {
+    params: { price: "default" },
+    body: { finishing: 100 },
+  });
   const server = await startPrintServer([{ name: "labels", device: `socket://127.0.0.1:${labels.port}` }]);
   t.after(() => server.close());
   const host = ["-h", server.at("socket")];
-  const [driver = ""] = await unpackMakerDrivers(["Gestetner/PDF/Gestetner-MP_C3004_PDF.ppd"], server.at("tmp"));
+  const [driver = ""] = await unpackMakerDrivers(
+    ["Gestetner/PDF/Gestetner-MP_C3004_PDF.ppd"],
+    server.at("tmp"),
+  );
   const addQueue = (name: string, option: string) =>
-    run("lpadmin", [...host, "-p", name, "-E", "-v", `socket://127.0.0.1:${copier.port}`, "-P", driver, "-o", "PageSize=A4", "-o", option]);
+    run("lpadmin", [
+      ...host,
+      "-p",
+      name,
+      "-E",
+      "-v",
+      `socket://127.0.0.1:${copier.port}`,
+      "-P",
+      driver,
+      "-o",
+      "PageSize=A4",
+      "-o",
+      option,
+    ]);
   await addQueue("copier", "UserCode=1001");
   await addQueue("archive", "JobType=DocServer");
   await savedQueues(server);
 
   const redirect = async (...args: readonly string[]) =>
-    (await box.quoin("print-server", "redirect", ...args, "--trust", "--cups", server.at("etc"), "--socket", server.at("socket")))[
-      "queues"
-    ] as readonly { name: string; passes?: string; why?: string }[];
-  const outcomes = [...(await redirect("copier", "archive", "--mode", "pull")), ...(await redirect("labels"))];
+    (
+      await box.quoin(
+        "print-server",
+        "redirect",
+        ...args,
+        "--trust",
+        "--cups",
+        server.at("etc"),
+        "--socket",
+        server.at("socket"),
+      )
+    )["queues"] as readonly { name: string; passes?: string; why?: string }[];
+  const outcomes = [
+    ...(await redirect("copier", "archive", "--mode", "pull")),
+    ...(await redirect("labels")),
+  ];
   assert.deepEqual(
     outcomes.map(({ name, passes, why }) => `${name}: ${passes ?? why}`),
     ["archive: stores", "copier: original", "labels: raw"],
   );
-  await box.client.call("PUT /api/v1/terminals/{terminal}", { params: { terminal: "hall" }, body: { printers: ["copier"] } });
+  await box.client.call("PUT /api/v1/terminals/{terminal}", {
+    params: { terminal: "hall" },
+    body: { printers: ["copier"] },
+  });
 
   const essay = server.at("essay.pdf");
   await writeFile(essay, testDocument("Essay"));
-  const options = ["StapleLocation=UpperLeft", "InputSlot=2Tray", "Collate=True", "Duplex=None", "ColorModel=Gray"];
-  await run("lp", [...host, "-U", "amelie", "-d", "copier", "-n", "2", ...options.flatMap((option) => ["-o", option]), essay]);
+  const options = [
+    "StapleLocation=UpperLeft",
+    "InputSlot=2Tray",
+    "Collate=True",
+    "Duplex=None",
+    "ColorModel=Gray",
+  ];
+  await run("lp", [
+    ...host,
+    "-U",
+    "amelie",
+    "-d",
+    "copier",
+    "-n",
+    "2",
+    ...options.flatMap((option) => ["-o", option]),
+    essay,
+  ]);
   const [held] = await pricedJobs(box, 1);
   // Two copies of three pages in grey, each with a staple.
   const price = 6 * 500 + 2 * 100;
@@ -56,7 +108,10 @@ test("a job of Ricoh's driver is held, released by card, stapled under its user 
 
   await release(box);
   const [row] = await printed(box);
-  assert.deepEqual([row?.impressions, row?.impressionsColor, row?.charged, row?.review], [6, 0, price, undefined]);
+  assert.deepEqual(
+    [row?.impressions, row?.impressionsColor, row?.charged, row?.review],
+    [6, 0, price, undefined],
+  );
   assert.equal((await person(box)).balance, 50_000 - price);
   assert.deepEqual([copier.paper.length, copier.paper.every(({ gray }) => gray)], [6, true]);
   for (const command of ["SET STAPLE=LEFTTOP", 'SET USERCODE="1001"', "SET TRAY=TRAY2", "SET QTY=2"])

@@ -24,7 +24,11 @@ test(`${isSweep ? "every picture" : "each picture of the portal"} in the manual 
   const wrong = await walk(t, isSweep ? shots : portalShots, async ({ shot, language, read }) => {
     const expected = await readFile(join(picturesOf(language), `${shot.name}.txt`), "utf8");
     let now = "";
-    const same = await until("the page to say it", async () => (now = await read()) === expected || undefined, settleMs).catch(() => false);
+    const same = await until(
+      "the page to say it",
+      async () => (now = await read()) === expected || undefined,
+      settleMs,
+    ).catch(() => false);
     if (!same)
       aged.push(
         `the manual's picture ${language}/${shot.name} no longer shows what the page says: npm run manual\n${firstChange(expected, now)}`,
@@ -35,16 +39,23 @@ test(`${isSweep ? "every picture" : "each picture of the portal"} in the manual 
 
 /** The first line that is not what it was. */
 function firstChange(before: string, now: string): string {
-  const [was, is] = [before.split("\n"), now.split("\n")];
+  const was = before.split("\n");
+  const is = now.split("\n");
   const at = was.findIndex((line, i) => line !== is[i]);
   return `  it said: ${was[at] ?? "nothing more"}\n  it says: ${is[at] ?? "nothing more"}`;
 }
 
-test("a page leads to its place in the manual, in its language; search and the other language lead on", { skip, timeout }, async (t) => {
+test("a page leads to its place in the manual, in its language; search and the other language lead on", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await shared();
   const { page, picture, accessible } = await openWindow(t, await openBrowser(t));
   await page.goto(box.ready.http);
-  const [tab] = await Promise.all([page.context().waitForEvent("page"), page.getByRole("link", { name: "Aide" }).click()]);
+  const [tab] = await Promise.all([
+    page.context().waitForEvent("page"),
+    page.getByRole("link", { name: "Aide" }).click(),
+  ]);
   await tab.getByRole("heading", { name: "Se connecter" }).waitFor();
   assert.equal(new URL(tab.url()).pathname + new URL(tab.url()).hash, "/help/fr/portal#sign-in");
   await tab.close();
@@ -85,7 +96,10 @@ for (const look of isSweep ? looks : looks.slice(0, 1))
       // One chapter with pictures and one with tables stand for the others.
       if (isSweep || chapter === "at-the-printer" || chapter === "network") await accessible();
       await picture(`help-${look.size}-${look.language}-${look.scheme}-${chapter || "contents"}`);
-      assert.ok(await page.evaluate("document.documentElement.scrollWidth <= innerWidth"), `${chapter} is too wide`);
+      assert.ok(
+        await page.evaluate("document.documentElement.scrollWidth <= innerWidth"),
+        `${chapter} is too wide`,
+      );
     }
     await page.emulateMedia({ media: "print" });
     assert.equal(await page.getByRole("navigation").count(), 0, "what leads elsewhere is not printed");

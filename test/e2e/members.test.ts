@@ -17,7 +17,13 @@ interface CommandAnswer {
 }
 
 const ask = async (boxes: Boxes, i: number, ...args: string[]): Promise<CommandAnswer> => {
-  const { code, stdout, stderr } = await quoinHere([...args, "--data", boxes.all[i]?.data ?? "", "--language", "en"]);
+  const { code, stdout, stderr } = await quoinHere([
+    ...args,
+    "--data",
+    boxes.all[i]?.data ?? "",
+    "--language",
+    "en",
+  ]);
   return { code, text: stdout + stderr };
 };
 
@@ -27,7 +33,8 @@ async function done(boxes: Boxes, i: number, ...args: string[]): Promise<string>
   return text;
 }
 
-const pay = (boxes: Boxes, i: number): Promise<string> => done(boxes, i, "topup", "amelie", "1.00", "--reason", "cash");
+const pay = (boxes: Boxes, i: number): Promise<string> =>
+  done(boxes, i, "topup", "amelie", "1.00", "--reason", "cash");
 
 /** Everything that was paid in, and at least so much of it to be spent, never more than there is. */
 async function has(boxes: Boxes, i: number, balance: number, spendable = balance): Promise<void> {
@@ -37,9 +44,11 @@ async function has(boxes: Boxes, i: number, balance: number, spendable = balance
     last = `${user.balance} and ${user.spendable}`;
     return user.balance === balance && user.spendable >= spendable && user.spendable <= balance;
   };
-  await until(look, `Amélie has ${balance} at box ${i + 1} and may spend ${spendable}`).catch((cause: unknown) => {
-    throw new Error(`she has ${last}`, { cause });
-  });
+  await until(look, `Amélie has ${balance} at box ${i + 1} and may spend ${spendable}`).catch(
+    (cause: unknown) => {
+      throw new Error(`she has ${last}`, { cause });
+    },
+  );
 }
 
 const verifies = (boxes: Boxes, i: number): Promise<unknown> =>
@@ -48,7 +57,8 @@ const verifies = (boxes: Boxes, i: number): Promise<unknown> =>
 const becomes = (boxes: Boxes, i: number, role: string, voters: number): Promise<unknown> =>
   boxes.sees(
     i,
-    (view) => view.role === role && view.linked && view.boxes.filter((box) => box.role === "voter").length === voters,
+    (view) =>
+      view.role === role && view.linked && view.boxes.filter((box) => box.role === "voter").length === voters,
     `it is ${role}, one of ${voters} that decide`,
   );
 
@@ -69,8 +79,15 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
     told,
     /continues as the only main box[\s\S]*box2 is no longer a main box[\s\S]*To confirm:[\s\S]*quoin cluster recover box1/,
   );
-  assert.equal((await ask(boxes, 0, "cluster", "recover", "box2")).code, 1, "another's name is not typed by mistake");
-  assert.match(await done(boxes, 0, "cluster", "recover", "box1"), /This box goes on alone\.\nbox2 is no longer a main box/);
+  assert.equal(
+    (await ask(boxes, 0, "cluster", "recover", "box2")).code,
+    1,
+    "another's name is not typed by mistake",
+  );
+  assert.match(
+    await done(boxes, 0, "cluster", "recover", "box1"),
+    /This box goes on alone\.\nbox2 is no longer a main box/,
+  );
   // Payments at a box that was cut off can be spent there alone for a while.
   for (const i of [0, 2]) await has(boxes, i, 70_000, 60_000);
   await verifies(boxes, 0);
@@ -81,7 +98,10 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
   await done(boxes, 0, "cluster", "promote", "box2");
   await becomes(boxes, 1, "voter", 2);
   // A box votes a moment before the ledger says so, and until then the other one is needed.
-  await until(async () => (await ask(boxes, 1, "cluster", "demote", "box1")).code === 0, "the first box need not vote any more");
+  await until(
+    async () => (await ask(boxes, 1, "cluster", "demote", "box1")).code === 0,
+    "the first box need not vote any more",
+  );
   await becomes(boxes, 0, "observer", 1);
   await becomes(boxes, 1, "voter", 1); // the ledger knows it, too
   assert.match((await ask(boxes, 0, "cluster", "token")).text, /on a main box/, "it lets nobody in");
@@ -92,9 +112,19 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
   assert.match(await done(boxes, 0, "cluster", "leave"), /To confirm:/);
   assert.match(await done(boxes, 0, "cluster", "leave", "box1"), /starts as new/);
   await boxes.cut(2);
-  await boxes.sees(1, ({ boxes: all }) => all.some(({ name, state }) => name === "box3" && state === "silent"), "box3 is silent");
-  assert.match(await done(boxes, 1, "cluster", "free", "box3"), /€1\.00 set aside for box3[\s\S]*To confirm:/);
-  assert.match(await done(boxes, 1, "cluster", "free", "box3", "--reason", "in repair"), /€1\.00 set aside for box3 can be spent again/);
+  await boxes.sees(
+    1,
+    ({ boxes: all }) => all.some(({ name, state }) => name === "box3" && state === "silent"),
+    "box3 is silent",
+  );
+  assert.match(
+    await done(boxes, 1, "cluster", "free", "box3"),
+    /€1\.00 set aside for box3[\s\S]*To confirm:/,
+  );
+  assert.match(
+    await done(boxes, 1, "cluster", "free", "box3", "--reason", "in repair"),
+    /€1\.00 set aside for box3 can be spent again/,
+  );
   await has(boxes, 1, 80_000);
 
   // The new one takes its place, by a token that is whole; what comes back later is heard no more.
@@ -104,7 +134,11 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
   await done(boxes, 0, "cluster", "join", token);
   await has(boxes, 0, 80_000);
   await boxes.again(2);
-  const { boxes: all } = await boxes.sees(2, ({ sentence }) => sentence.includes("was removed from the cluster"), "it was removed");
+  const { boxes: all } = await boxes.sees(
+    2,
+    ({ sentence }) => sentence.includes("was removed from the cluster"),
+    "it was removed",
+  );
   assert.equal(all.length, 3);
   assert.notEqual((await ask(boxes, 2, "user", "add", "thief")).code, 0);
   assert.equal((await ask(boxes, 1, "user", "show", "thief")).code, 1);

@@ -15,19 +15,25 @@ import { jumpingClock } from "./jumping-clock.ts";
 const passphrase = "twelve letters and more";
 const day = 24 * 60 * 60;
 
-const planAt = (box: TestBox): Promise<NightlyBackupView> => box.client.call("GET /api/v1/nightly-backup", {});
+const planAt = (box: TestBox): Promise<NightlyBackupView> =>
+  box.client.call("GET /api/v1/nightly-backup", {});
 
 /** Waits for the end of a backup, or of a try, that began after `after`. */
 const ended = (box: TestBox, after = 0): Promise<NightlyBackupView> =>
   until("the end of a backup", async () => {
     const backup = await planAt(box);
-    return !backup.running && Math.max(backup.last?.at ?? 0, backup.failure?.at ?? 0) > after ? backup : undefined;
+    return !backup.running && Math.max(backup.last?.at ?? 0, backup.failure?.at ?? 0) > after
+      ? backup
+      : undefined;
   });
 
 const findingsAt = async (box: TestBox): Promise<string[]> =>
-  (await box.client.call("GET /api/v1/findings", {})).findings.map(({ code }) => code).filter((code) => code.startsWith("backup"));
+  (await box.client.call("GET /api/v1/findings", {})).findings
+    .map(({ code }) => code)
+    .filter((code) => code.startsWith("backup"));
 
-const mount = (...args: string[]): void => assert.equal(spawnSync(args[0] ?? "", args.slice(1)).status, 0, args.join(" "));
+const mount = (...args: string[]): void =>
+  assert.equal(spawnSync(args[0] ?? "", args.slice(1)).status, 0, args.join(" "));
 
 test("a backup each night; a disk that is away or full is told, and the next night heals it", {
   skip: needs("faketime", "root"),
@@ -42,9 +48,13 @@ test("a backup each night; a disk that is away or full is told, and the next nig
     spawnSync("umount", ["-l", disk]);
     await removeDirectory(disk);
   });
-  const backups = async (): Promise<string[]> => (await readdir(disk)).filter((name) => name.endsWith(".backup"));
+  const backups = async (): Promise<string[]> =>
+    (await readdir(disk)).filter((name) => name.endsWith(".backup"));
 
-  const set = await quoin(["nightly-backup", "set", disk, "--keep", "2", "--passphrase", "--data", box.data], { input: `${passphrase}\n` });
+  const set = await quoin(
+    ["nightly-backup", "set", disk, "--keep", "2", "--passphrase", "--data", box.data],
+    { input: `${passphrase}\n` },
+  );
   assert.equal(set.code, 0, set.stderr);
   const first = await ended(box);
   assert.deepEqual([first.failure, first.last?.files, first.plan?.sameDisk], [undefined, 1, false]);
@@ -56,13 +66,20 @@ test("a backup each night; a disk that is away or full is told, and the next nig
   mount("umount", disk);
   await clock.forward(box, day);
   const away = await ended(box, second.last?.at);
-  assert.deepEqual([away.failure?.problem, await readdir(disk), await findingsAt(box)], ["disk-away", [], ["backup-failed"]]);
+  assert.deepEqual(
+    [away.failure?.problem, await readdir(disk), await findingsAt(box)],
+    ["disk-away", [], ["backup-failed"]],
+  );
 
   plugIn();
   await writeFile(join(disk, "photos"), Buffer.alloc(4 * 1024 * 1024 - 8 * 1024));
   await clock.forward(box, day);
   const full = await ended(box, away.failure?.at);
-  assert.deepEqual([full.failure?.problem, await readdir(disk)], ["disk-full", ["photos"]], "no half of a backup stays");
+  assert.deepEqual(
+    [full.failure?.problem, await readdir(disk)],
+    ["disk-full", ["photos"]],
+    "no half of a backup stays",
+  );
 
   await rm(join(disk, "photos"));
   await box.quoin("topup", "amelie", "2.50", "--reason", "before the fire");
@@ -79,7 +96,11 @@ test("a backup each night; a disk that is away or full is told, and the next nig
   assert.equal(restored.code, 0, restored.stderr);
   const other = await again(t, data);
   assert.deepEqual(await person(other), before);
-  assert.equal((await planAt(other)).plan?.paused, true, "a rehearsal writes nothing among the backups of the other box");
+  assert.equal(
+    (await planAt(other)).plan?.paused,
+    true,
+    "a rehearsal writes nothing among the backups of the other box",
+  );
   assert.deepEqual(await findingsAt(other), ["backup-paused"]);
 });
 
@@ -91,7 +112,12 @@ test("on a file server: sealed with a key that is shown once, read back, and onl
   await mkdir(join(server.folder, "quoin"));
   const { box } = await hall(t);
   const put = (body: object) => box.client.call("PUT /api/v1/nightly-backup", { body });
-  const wrong = await put({ folder: `${server.share}/quoin`.replaceAll("/", "\\"), user: server.user, password: "wrong", keep: 1 });
+  const wrong = await put({
+    folder: `${server.share}/quoin`.replaceAll("/", "\\"),
+    user: server.user,
+    password: "wrong",
+    keep: 1,
+  });
   assert.match(wrong.key ?? "", /^([A-Z0-9]{6}-){4}[A-Z0-9]{6}$/);
   assert.equal((await ended(box)).failure?.problem, "folder-password");
 
@@ -99,11 +125,15 @@ test("on a file server: sealed with a key that is shown once, read back, and onl
   assert.equal(mended.key, undefined, "the key stays");
   assert.equal((await ended(box)).last?.files, 1);
   await box.client.call("POST /api/v1/nightly-backup/run", {});
-  const [file = "", ...others] = (await readdir(join(server.folder, "quoin"))).filter((name) => name !== "erased.json");
+  const [file = "", ...others] = (await readdir(join(server.folder, "quoin"))).filter(
+    (name) => name !== "erased.json",
+  );
   assert.deepEqual([others, (await planAt(box)).last?.name], [[], file]);
 
   const data = await newDirectory();
   t.after(() => removeDirectory(data));
-  const restored = await quoin(["restore", join(server.folder, "quoin", file), "--data", data], { input: `${wrong.key}\n` });
+  const restored = await quoin(["restore", join(server.folder, "quoin", file), "--data", data], {
+    input: `${wrong.key}\n`,
+  });
   assert.equal(restored.code, 0, restored.stderr);
 });

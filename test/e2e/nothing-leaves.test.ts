@@ -15,16 +15,21 @@ async function watchedBox(t: TestContext, ipp: string): Promise<BoxProcess> {
   return box;
 }
 
-const search = (box: BoxProcess, query = {}): Promise<unknown> => box.client.call("GET /api/v1/discovery/printers", { query });
+const search = (box: BoxProcess, query = {}): Promise<unknown> =>
+  box.client.call("GET /api/v1/discovery/printers", { query });
 
-test("a box that only this machine reaches sends nothing beyond it, even while it searches printers", { skip }, async (t) => {
+test("a box that only this machine reaches sends nothing beyond it, even while it searches printers", {
+  skip,
+}, async (t) => {
   const box = await watchedBox(t, "127.0.0.1:0");
   for (const query of [{}, { announced: true }, { pluggedIn: true }]) await search(box, query);
   await box.client.call("GET /api/v1/network", {});
   assert.equal(packetsThatLeft(box.pid), 0);
 });
 
-test("a box that others reach searches its network when it is asked to, and not for what is on its own cable", { skip }, async (t) => {
+test("a box that others reach searches its network when it is asked to, and not for what is on its own cable", {
+  skip,
+}, async (t) => {
   const box = await watchedBox(t, "0.0.0.0:0");
   await search(box, { pluggedIn: true });
   assert.equal(packetsThatLeft(box.pid), 0);

@@ -11,7 +11,9 @@ import type { DemoReport } from "./demo-run.ts";
 
 const root = join(import.meta.dirname, "../..");
 /** Variables that npm gives the script of the tests are not meant for another project. */
-const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_|^NODE_TEST_CONTEXT$/i.test(name)));
+const env = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) => !/^npm_|^NODE_TEST_CONTEXT$/i.test(name)),
+);
 /** A slow machine brings and builds some 500 packages in ten minutes. */
 const timeout = 20 * 60_000;
 const run = promisify(execFile);
@@ -28,7 +30,11 @@ const patience = ["--prefer-offline", "--fetch-retry-mintimeout=1000", "--fetch-
 const unreachable = /EAI_AGAIN|ENOTFOUND|ENOTCACHED|ECONNREFUSED|ECONNRESET|ENETUNREACH|ETIMEDOUT/;
 
 /** An empty project with the package in it; undefined: the registry does not answer, and the test is skipped. */
-async function projectWith(t: TestContext, source: string, ...options: string[]): Promise<string | undefined> {
+async function projectWith(
+  t: TestContext,
+  source: string,
+  ...options: string[]
+): Promise<string | undefined> {
   const project = await folder(t);
   try {
     await runIn(project, "npm", "install", ...patience, ...options, source);
@@ -41,7 +47,9 @@ async function projectWith(t: TestContext, source: string, ...options: string[])
 }
 
 async function printsItsJob(project: string): Promise<void> {
-  const told = JSON.parse(await runIn(project, "npx", "quoin", "demo", "--", "--once", "--json")) as DemoReport;
+  const told = JSON.parse(
+    await runIn(project, "npx", "quoin", "demo", "--", "--once", "--json"),
+  ) as DemoReport;
   assert.deepEqual([told.impressions, told.color, told.charged, told.balanceAfter], [3, 1, 3_000, 47_000]);
   await removeDirectory(dirname(dirname(told.file)));
 }
@@ -60,11 +68,20 @@ async function servesPages(t: TestContext, program: string): Promise<TestBox> {
   return box;
 }
 
-test("the tree of the package holds no types and no tests, and starts a box with its pages", { timeout }, async (t) => {
+test("the tree of the package holds no types and no tests, and starts a box with its pages", {
+  timeout,
+}, async (t) => {
   const built = join(root, "built");
   t.after(() => removeDirectory(built));
   await runIn(root, process.execPath, "image/npm-package.ts");
-  assert.deepEqual((await readdir(built)).sort(), ["cluster", "config", "daemon", "devices", "package.json", "webui"]);
+  assert.deepEqual((await readdir(built)).sort(), [
+    "cluster",
+    "config",
+    "daemon",
+    "devices",
+    "package.json",
+    "webui",
+  ]);
   const sources = await readdir(built, { recursive: true });
   assert.deepEqual(
     sources.filter((name) => name.endsWith(".ts")),
@@ -75,13 +92,22 @@ test("the tree of the package holds no types and no tests, and starts a box with
 
 // Each installs some 500 packages, which takes minutes.
 if (isSweep)
-  test("packed: it is installed elsewhere, prints the demonstration's job, and starts a box with its pages", { timeout }, async (t) => {
+  test("packed: it is installed elsewhere, prints the demonstration's job, and starts a box with its pages", {
+    timeout,
+  }, async (t) => {
     const packed = await folder(t);
-    const name = (await runIn(root, "npm", "pack", "--pack-destination", packed)).trim().split("\n").at(-1) ?? "";
+    const name =
+      (await runIn(root, "npm", "pack", "--pack-destination", packed)).trim().split("\n").at(-1) ?? "";
     const project = await projectWith(t, join(packed, name));
     if (project === undefined) return;
     const installed = join(project, "node_modules/quoin");
-    assert.deepEqual((await readdir(installed)).sort(), ["LICENSE", "README.md", "built", "package.json", "setup.mjs"]);
+    assert.deepEqual((await readdir(installed)).sort(), [
+      "LICENSE",
+      "README.md",
+      "built",
+      "package.json",
+      "setup.mjs",
+    ]);
     await printsItsJob(project);
     const { client } = await servesPages(t, join(project, "node_modules/.bin/quoin"));
     const { packages } = await client.call("GET /api/v1/about/packages", {});
@@ -91,14 +117,29 @@ if (isSweep)
 /** Files of this checkout that git tracks or would add, as a repository of its own. */
 async function repository(t: TestContext): Promise<string> {
   const copy = await folder(t);
-  const files = (await runIn(root, "git", "ls-files", "-z", "--cached", "--others", "--exclude-standard")).split("\0");
+  const files = (
+    await runIn(root, "git", "ls-files", "-z", "--cached", "--others", "--exclude-standard")
+  ).split("\0");
   for (const file of files.filter((name) => name !== "")) {
     await mkdir(dirname(join(copy, file)), { recursive: true });
-    await cp(join(root, file), join(copy, file)).catch((error: NodeJS.ErrnoException) => assert.equal(error.code, "ENOENT"));
+    await cp(join(root, file), join(copy, file)).catch((error: NodeJS.ErrnoException) =>
+      assert.equal(error.code, "ENOENT"),
+    );
   }
   await runIn(copy, "git", "init", "--quiet");
   await runIn(copy, "git", "add", "--all");
-  await runIn(copy, "git", "-c", "user.name=test", "-c", "user.email=test@example.org", "commit", "--quiet", "--message", "As it is");
+  await runIn(
+    copy,
+    "git",
+    "-c",
+    "user.name=test",
+    "-c",
+    "user.email=test@example.org",
+    "commit",
+    "--quiet",
+    "--message",
+    "As it is",
+  );
   return copy;
 }
 

@@ -10,11 +10,21 @@ import type { BoxPlan } from "./boxes.ts";
 import { params, password } from "./console.ts";
 
 /** Sent to `address` with the key that stands on this box's disk, and no daemon between. */
-export async function sayAs({ data, box }: BoxPlan, address: string, command: Command): Promise<{ outcome?: { refused?: string } }> {
+export async function sayAs(
+  { data, box }: BoxPlan,
+  address: string,
+  command: Command,
+): Promise<{ outcome?: { refused?: string } }> {
   const { key, certificate, ca } = await readIdentity(data, box.ready.box);
   const body = JSON.stringify({ command });
   return new Promise((resolve, reject) => {
-    const how = { method: "POST", key, cert: `${certificate}\n${ca}`, rejectUnauthorized: false, agent: false } as const;
+    const how = {
+      method: "POST",
+      key,
+      cert: `${certificate}\n${ca}`,
+      rejectUnauthorized: false,
+      agent: false,
+    } as const;
     const asking = request(`https://${address}/propose`, how, (answer) => {
       const chunks: Buffer[] = [];
       answer.on("data", (chunk: Buffer) => chunks.push(chunk));
@@ -34,7 +44,9 @@ export const forgedTopUp = (user: string): Command<"top-up"> => ({
 });
 
 /** In a browser at this box: signs in, and answers how that browser asks from then on. */
-export async function signedIn({ box }: BoxPlan): Promise<(method: string, path: string, body: object) => Promise<ApiAnswer>> {
+export async function signedIn({
+  box,
+}: BoxPlan): Promise<(method: string, path: string, body: object) => Promise<ApiAnswer>> {
   const url = box.ready.http;
   const opened = await ask({ url }, "POST", "/api/v1/session", { body: { ...params, password } });
   assert.equal(opened.status, 200, opened.text);

@@ -14,7 +14,9 @@ import { administrator, enter, params } from "./console.ts";
 import { person, pricedJobs } from "./hall.ts";
 
 const halted = async (box: TestBox): Promise<readonly string[]> =>
-  (await box.client.call("GET /api/v1/findings", {})).findings.flatMap(({ code, subject = "" }) => (code === "box-copy" ? [subject] : []));
+  (await box.client.call("GET /api/v1/findings", {})).findings.flatMap(({ code, subject = "" }) =>
+    code === "box-copy" ? [subject] : [],
+  );
 
 const release = (box: TestBox, job: string, once: string): Promise<unknown> =>
   box.client.call("POST /api/v1/jobs/{job}/release", { params: { job }, once, body: { printer: "hall" } });
@@ -29,10 +31,15 @@ test("an older copy of a box is found there and at the others, spends nothing, a
   await furnish(boxes.at(0), printer.uri);
   await administrator(boxes.at(0));
   await cluster(boxes, 1);
-  for (const title of ["While it is cut off", "After that"]) await printJob(boxes.at(1).ready.ipp, testDocument(title), "amelie", title);
+  for (const title of ["While it is cut off", "After that"])
+    await printJob(boxes.at(1).ready.ipp, testDocument(title), "amelie", title);
   const [first, second] = await pricedJobs(boxes.at(1), 2);
   assert.ok(first && second);
-  await boxes.sees(1, ({ boxes: all }) => all.some(({ here, setAside = 0 }) => here && setAside > 0), "something is set aside there");
+  await boxes.sees(
+    1,
+    ({ boxes: all }) => all.some(({ here, setAside = 0 }) => here && setAside > 0),
+    "something is set aside there",
+  );
 
   const { data } = boxes.all[1] ?? assert.fail();
   const aside = await newDirectory();
@@ -52,7 +59,8 @@ test("an older copy of a box is found there and at the others, spends nothing, a
   await rename(data, join(aside, "newer"));
   await cp(join(aside, "copy"), data, { recursive: true });
   await boxes.again(1);
-  for (const i of [0, 1]) await until(async () => (await halted(boxes.at(i))).join() === "box2", `box ${i + 1} has found it`);
+  for (const i of [0, 1])
+    await until(async () => (await halted(boxes.at(i))).join() === "box2", `box ${i + 1} has found it`);
   assert.match((await boxes.view(1)).sentence, /^box2 has stopped printing: its data is an old copy/);
   await assert.rejects(release(boxes.at(1), second.id, "from-the-copy"), /has an old copy/);
 
@@ -67,7 +75,8 @@ test("an older copy of a box is found there and at the others, spends nothing, a
   await page.getByRole("dialog").getByRole("button", { name: "Remettre en service" }).click();
   await page.getByText("box2 imprime de nouveau.").waitFor();
   await boxes.at(1).quoin("cluster", "resume", "--reason", "a second time changes nothing");
-  for (const i of [0, 1]) await until(async () => (await halted(boxes.at(i))).length === 0, `box ${i + 1} knows that it goes on`);
+  for (const i of [0, 1])
+    await until(async () => (await halted(boxes.at(i))).length === 0, `box ${i + 1} knows that it goes on`);
   await until(() => release(boxes.at(1), second.id, "after-that").then(() => true), "it prints again");
   await until(async () => (await person(boxes.at(0))).balance === 44_000, "each document was paid once");
   assert.equal(printer.paper.length, 6);

@@ -8,13 +8,16 @@ type Language = "fr" | "en";
 const leastLetters = 9;
 
 const plain = (catalogue: Readonly<Record<string, unknown>>): string[] =>
-  Object.values(catalogue).filter((text): text is string => typeof text === "string" && !text.includes("{") && text.length >= leastLetters);
+  Object.values(catalogue).filter(
+    (text): text is string => typeof text === "string" && !text.includes("{") && text.length >= leastLetters,
+  );
 
 const spaced = (text: string): string => text.replaceAll(/[\s\u00a0\u202f]+/g, " ");
 
 /** Texts that only the other language has, word for word. */
 const only: Readonly<Record<Language, readonly string[]>> = (() => {
-  const [french, english] = [plain(fr).map(spaced), plain(en).map(spaced)];
+  const french = plain(fr).map(spaced);
+  const english = plain(en).map(spaced);
   const without = (these: readonly string[], those: readonly string[]): string[] => {
     const all = those.join("\n");
     return these.filter((text) => !all.includes(text));

@@ -19,16 +19,40 @@ const driverFile = (...lines: string[]): string =>
   `${exit}@PJL JOB\n${lines.map((line) => `@PJL ${line}\n`).join("")}@PJL ENTER LANGUAGE=POSTSCRIPT\n${twoPages}${exit}@PJL EOJ\n${exit}`;
 
 /** A box whose direct queue `copier` is tied to a PostScript driver and the printer at this address. */
-async function tiedBox(t: TestContext, uri: string): Promise<{ box: TestBox; send: (file: string) => Promise<number> }> {
-  const { box } = await hall(t, { box: { config: `${hallConfig}printers:\n  ports: [${new URL(uri).port}]\n` } });
+async function tiedBox(
+  t: TestContext,
+  uri: string,
+): Promise<{ box: TestBox; send: (file: string) => Promise<number> }> {
+  const { box } = await hall(t, {
+    box: { config: `${hallConfig}printers:\n  ports: [${new URL(uri).port}]\n` },
+  });
   await box.quoin("printer", "add", "copier", "--uri", uri);
-  const queue = await box.quoin("queue", "add", "copier", "--printer", "copier", "--trust", "127.0.0.1", "--driver", "Copier PS");
+  const queue = await box.quoin(
+    "queue",
+    "add",
+    "copier",
+    "--printer",
+    "copier",
+    "--trust",
+    "127.0.0.1",
+    "--driver",
+    "Copier PS",
+  );
   const send = (file: string) =>
-    printJob(String(queue["uri"]), Buffer.from(file, "latin1"), "amelie", "Essay", [], "application/postscript");
+    printJob(
+      String(queue["uri"]),
+      Buffer.from(file, "latin1"),
+      "amelie",
+      "Essay",
+      [],
+      "application/postscript",
+    );
   return { box, send };
 }
 
-test("a file that prints 500 pages for 2 is cancelled, is a finding, and its sender's next file is converted", { skip }, async (t) => {
+test("a file that prints 500 pages for 2 is cancelled, is a finding, and its sender's next file is converted", {
+  skip,
+}, async (t) => {
   const printer = await startFakePrinter({ pages: 500, pageMs: 20 });
   t.after(() => printer.close());
   const { box, send } = await tiedBox(t, printer.uri);
@@ -38,7 +62,10 @@ test("a file that prints 500 pages for 2 is cancelled, is a finding, and its sen
   assert.equal(printer.documents[0]?.toString("latin1"), driverFile('SET USERCODE="1001"'));
   assert.ok(printer.paper.length < 500, `${printer.paper.length} sides came out`);
   const { findings } = await box.client.call("GET /api/v1/findings", {});
-  assert.match(findings.find(({ code }) => code === "overrun")?.sentence ?? "", /pages for a file of amelie that had 2\./);
+  assert.match(
+    findings.find(({ code }) => code === "overrun")?.sentence ?? "",
+    /pages for a file of amelie that had 2\./,
+  );
 
   await send(driverFile('SET USERCODE="1002"'));
   await printed(box, 2);
@@ -63,7 +90,9 @@ test("the console says what originals risk and clears an overrun; portal and ter
   await admin.page.getByText("More pages than counted").waitFor({ state: "detached" });
   await admin.page.goto(new URL("/admin/queues?open=copier", box.ready.http).href);
   await admin.page.getByRole("button", { name: "Advanced" }).click();
-  await admin.page.getByText(/A crafted file can show the box one page and print 500/).scrollIntoViewIfNeeded();
+  await admin.page
+    .getByText(/A crafted file can show the box one page and print 500/)
+    .scrollIntoViewIfNeeded();
   await admin.picture("originals-queue-form");
   await admin.page.setViewportSize(sizes.phone);
   await admin.page.getByText(/A crafted file/).scrollIntoViewIfNeeded();
@@ -75,7 +104,14 @@ test("the console says what originals risk and clears an overrun; portal and ter
   assert.equal(queues.find(({ name }) => name === "copier")?.driver, undefined);
 
   const locked = driverFile('SET USERCODE="1001"', "SECUREJOB", 'SET JOBPASSWORD2="4001"');
-  await printJob(box.ready.ipp, Buffer.from(locked, "latin1"), "amelie", "Sujet", [], "application/postscript");
+  await printJob(
+    box.ready.ipp,
+    Buffer.from(locked, "latin1"),
+    "amelie",
+    "Sujet",
+    [],
+    "application/postscript",
+  );
   await pricedJobs(box, 1);
   const portal = await amelieAt(t, box, { size: "phone" });
   await portal.page.getByText(/sans le code utilisateur du pilote/).waitFor();
@@ -94,11 +130,16 @@ test("a locked print is charged as the box counted it, though nothing has come o
   const { box, send } = await tiedBox(t, `socket://127.0.0.1:${printer.port}`);
   await send(driverFile("SECUREJOB", 'SET JOBPASSWORD2="4001"'));
   const [row] = await printed(box);
-  assert.deepEqual([row?.ended, row?.charged, row?.verified, printer.paper.length], ["completed", 1_000, false, 0]);
+  assert.deepEqual(
+    [row?.ended, row?.charged, row?.verified, printer.paper.length],
+    ["completed", 1_000, false, 0],
+  );
   assert.ok(printer.commands.includes('SET JOBPASSWORD2="4001"'));
 });
 
-test("a locked print that an IPP printer holds for its PIN is charged, and is not cancelled there", { skip }, async (t) => {
+test("a locked print that an IPP printer holds for its PIN is charged, and is not cancelled there", {
+  skip,
+}, async (t) => {
   const printer = await startFakePrinter({ waitsForPin: true });
   t.after(() => printer.close());
   const { box, send } = await tiedBox(t, printer.uri);
@@ -111,7 +152,9 @@ test("a locked print that an IPP printer holds for its PIN is charged, and is no
   );
 });
 
-test("by LPD an original arrives without its harmful lines, and with the printer's code where it has none", { skip }, async (t) => {
+test("by LPD an original arrives without its harmful lines, and with the printer's code where it has none", {
+  skip,
+}, async (t) => {
   const server = await startLpdServer();
   t.after(() => server.close());
   const { box, send } = await tiedBox(t, `lpd://127.0.0.1:${server.port}/lp?takes=POSTSCRIPT`);
@@ -121,7 +164,10 @@ test("by LPD an original arrives without its harmful lines, and with the printer
 
   await box.client.call("PUT /api/v1/printers/{printer}", {
     params: { printer: "copier" },
-    body: { uri: `lpd://127.0.0.1:${server.port}/lp?takes=POSTSCRIPT`, accounting: { make: "ricoh", code: "77" } },
+    body: {
+      uri: `lpd://127.0.0.1:${server.port}/lp?takes=POSTSCRIPT`,
+      accounting: { make: "ricoh", code: "77" },
+    },
   });
   await send(driverFile("SET TRAY=TRAY1"));
   await send(driverFile('SET USERCODE="1001"'));

@@ -2,7 +2,9 @@
 import type { TestBox } from "./box-process.ts";
 
 interface Use {
-  readonly services: Readonly<Record<"copy" | "print" | "scan" | "fax", { readonly impressions: number; readonly percent: number }>>;
+  readonly services: Readonly<
+    Record<"copy" | "print" | "scan" | "fax", { readonly impressions: number; readonly percent: number }>
+  >;
 }
 
 export interface OwnPage {
@@ -23,6 +25,7 @@ export async function ownPage(box: TestBox, login: string): Promise<OwnPage> {
     .getSetCookie()
     .map((each) => each.split(";")[0])
     .join("; ");
-  const get = (path: string): Promise<Response> => fetch(new URL(path, box.ready.http), { headers: { cookie } });
+  const get = (path: string): Promise<Response> =>
+    fetch(new URL(path, box.ready.http), { headers: { cookie } });
   return { get, use: async () => ((await (await get("/api/v1/me/use")).json()) as Use).services };
 }

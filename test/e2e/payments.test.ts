@@ -6,7 +6,12 @@ import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { fill, say } from "../../daemon/words/index.ts";
 import { deliver } from "../../daemon/demo/payments/provider-server.ts";
-import { type StripeServer, startStripe, stripeEndpoint, stripeKey } from "../../daemon/demo/payments/stripe-server.ts";
+import {
+  type StripeServer,
+  startStripe,
+  stripeEndpoint,
+  stripeKey,
+} from "../../daemon/demo/payments/stripe-server.ts";
 import { needs } from "../setup/tools.ts";
 import { type TestBox, printJob, priced, until } from "./box-process.ts";
 import { cluster, startBoxes } from "./boxes.ts";
@@ -27,12 +32,20 @@ async function stripeOf(t: TestContext, notify?: Parameters<typeof startStripe>[
 const openContract = (box: TestBox, { address }: StripeServer): Promise<unknown> =>
   box.client.call("PUT /api/v1/payment-contracts/{contract}", {
     params: { contract: "cards" },
-    body: { provider: "stripe", title: "Carte bancaire", offered: true, fields: { key: stripeKey, endpoint: stripeEndpoint, address } },
+    body: {
+      provider: "stripe",
+      title: "Carte bancaire",
+      offered: true,
+      fields: { key: stripeKey, endpoint: stripeEndpoint, address },
+    },
   });
 
 const adding = (amount: string): string => fill("fr", "pay.add", { amount });
 
-test("on a phone: ten euros by card at a box that the provider cannot reach; they print at once", { skip, timeout }, async (t) => {
+test("on a phone: ten euros by card at a box that the provider cannot reach; they print at once", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box, printer } = await hall(t);
   const stripe = await stripeOf(t);
   await openContract(box, stripe);
@@ -159,10 +172,13 @@ test("three boxes: a notification five times, two at once at two of them, one af
   for (const i of [0, 1]) assert.equal(await deliver(at(i), event), 200);
   await until("the credit everywhere", async () => ((await balance(2)) === 100_000 ? true : undefined));
   await boxes.cut(0);
-  await until("an answer after the death of one", async () => ((await deliver(at(1), event)) === 200 ? true : undefined));
+  await until("an answer after the death of one", async () =>
+    (await deliver(at(1), event)) === 200 ? true : undefined,
+  );
   await until("two boxes that decide again", async () => {
     await boxes.at(1).client.call("POST /api/v1/users/{login}/top-ups", {
-      ...{ params: { login: "odile" }, once: "after-the-failover" },
+      params: { login: "odile" },
+      once: "after-the-failover",
       body: { amount: 10_000 as never, reason: "cash" },
     });
     return true;
@@ -172,16 +188,30 @@ test("three boxes: a notification five times, two at once at two of them, one af
   assert.equal((await boxes.at(1).client.call("GET /api/v1/ledger/verification", {})).ok, true);
 });
 
-test("from the home page, an administrator credits a payment that the box did not know", { skip, timeout }, async (t) => {
+test("from the home page, an administrator credits a payment that the box did not know", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
   const stripe = await stripeOf(t);
   await openContract(box, stripe);
   const { balance: before } = await person(box);
   const order = "QN019B000000007000800000000A";
   const asked = { client_reference_id: order };
-  const event = stripe.event({ reference: "cs_live_lost", order, cents: 1_000, currency: "eur", back: "", asked, end: "paid" });
+  const event = stripe.event({
+    reference: "cs_live_lost",
+    order,
+    cents: 1_000,
+    currency: "eur",
+    back: "",
+    asked,
+    end: "paid",
+  });
   assert.equal(await deliver(`${box.ready.http}/payments/cards/notification`, event), 200);
-  await until("the finding", async () => (await box.client.call("GET /api/v1/payment-findings", {})).total === 1);
+  await until(
+    "the finding",
+    async () => (await box.client.call("GET /api/v1/payment-findings", {})).total === 1,
+  );
   const { page, picture, accessible } = await consoleAt(t, box);
   await page.getByRole("link", { name: say("fr", "admin.fix.payments") }).click();
   const link = page.getByRole("link", { name: say("fr", "payments.findings.open"), exact: true });

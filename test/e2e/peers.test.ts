@@ -32,11 +32,19 @@ test("ipptool's ipp-1.1 and get-printer-attributes suites: no FAIL, and more PAS
   const media = ["iso_a4_210x297mm", "na_letter_8.5x11in", "na_index-4x6_4x6in"] as const;
   const { box } = await hall(t, { printer: { pageMs: 100, media } });
   await printAtOnce(box);
-  const peer = await startIppeveprinter({ duplex: true, formats: ["application/pdf", "image/jpeg", "image/pwg-raster", "image/urf"] });
+  const peer = await startIppeveprinter({
+    duplex: true,
+    formats: ["application/pdf", "image/jpeg", "image/pwg-raster", "image/urf"],
+  });
   t.after(() => peer.close());
   const tell = (who: string, { pass, failed, skip }: Score): void =>
-    t.diagnostic(`${who}: ${pass} PASS, ${failed.length} FAIL, ${skip} SKIP${failed.length > 0 ? ` (${failed.join("; ")})` : ""}`);
-  const [ours, theirs] = await Promise.all([runSuite(box.ready.ipp, "ipp-1.1.test"), runSuite(peer.uri, "ipp-1.1.test")]);
+    t.diagnostic(
+      `${who}: ${pass} PASS, ${failed.length} FAIL, ${skip} SKIP${failed.length > 0 ? ` (${failed.join("; ")})` : ""}`,
+    );
+  const [ours, theirs] = await Promise.all([
+    runSuite(box.ready.ipp, "ipp-1.1.test"),
+    runSuite(peer.uri, "ipp-1.1.test"),
+  ]);
   tell("ipp-1.1, the box", ours);
   tell("ipp-1.1, ippeveprinter", theirs);
   assert.deepEqual(ours.failed, []);
@@ -53,7 +61,9 @@ test("ipptool's ipp-1.1 and get-printer-attributes suites: no FAIL, and more PAS
   assert.deepEqual((await runSuite(box.ready.ipp, "get-printer-attributes-suite.test")).failed, [wrongTest]);
 });
 
-test("CUPS's lp, twice in a row: both jobs are held, then released by card and charged", { skip: needs("lp") }, async (t) => {
+test("CUPS's lp, twice in a row: both jobs are held, then released by card and charged", {
+  skip: needs("lp"),
+}, async (t) => {
   const { box, printer } = await hall(t);
   const cwd = await fixtures(["document-a4.pdf", "color.jpg"]);
   const port = new URL(box.ready.ipp.replace("ipp:", "http:")).port;
@@ -91,20 +101,33 @@ const counts = `pages=$(grep -ac '/Type/Page/' "$1"); echo "ATTR: job-impression
 
 for (const { how, command, review } of [
   { how: "that reports its impressions: charged by evidence", command: counts, review: undefined },
-  { how: "with /bin/true: charged by quote, unverified, and a person is asked to look", command: undefined, review: "no-count" },
+  {
+    how: "with /bin/true: charged by quote, unverified, and a person is asked to look",
+    command: undefined,
+    review: "no-count",
+  },
 ] as const) {
   test(`released to CUPS's own printer ${how}`, { skip: noIppeveprinter() }, async (t) => {
     const { box } = await hall(t);
     const peer = await startIppeveprinter(command === undefined ? {} : { command });
     t.after(() => peer.close());
-    await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: "hall" as never }, body: { uri: peer.uri } });
+    await box.client.call("PUT /api/v1/printers/{printer}", {
+      params: { printer: "hall" as never },
+      body: { uri: peer.uri },
+    });
     await printJob(box.ready.ipp, testDocument("Essay"));
     await pricedJobs(box, 1);
     await release(box);
     const [row] = await printed(box);
     // The printer announces no colour: it prints, and is paid for, in black.
-    assert.deepEqual([row?.ended, row?.impressions, row?.charged, row?.review], ["completed", 3, 1500, review]);
-    assert.deepEqual([row?.evidence?.source, row?.evidence?.final, row?.verified], ["ipp", "completed", false]);
+    assert.deepEqual(
+      [row?.ended, row?.impressions, row?.charged, row?.review],
+      ["completed", 3, 1500, review],
+    );
+    assert.deepEqual(
+      [row?.evidence?.source, row?.evidence?.final, row?.verified],
+      ["ipp", "completed", false],
+    );
     assert.equal(row?.evidence?.impressions ?? 0, command === undefined ? 0 : 3);
     const [file = ""] = (await readdir(peer.spool)).filter((name) => name.endsWith(".pdf"));
     // The printer has Letter loaded, so the A4 document is made to fit.
@@ -114,6 +137,11 @@ for (const { how, command, review } of [
       Array(3).fill("0 0 612 792"),
     );
     assert.equal((await person(box)).balance, 48_500);
-    await says(box, review === undefined ? /3 pages printed · €0.15 Homework 3 \/ 3 pages €0.15 \*/ : /The printer didn't count the pages/);
+    await says(
+      box,
+      review === undefined
+        ? /3 pages printed · €0.15 Homework 3 \/ 3 pages €0.15 \*/
+        : /The printer didn't count the pages/,
+    );
   });
 }

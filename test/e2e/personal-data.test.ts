@@ -30,8 +30,11 @@ async function holding(directory: string, text: string): Promise<string[]> {
 /** Waits until no file holds the text; says which ones do. */
 async function gone(directory: string, text: string): Promise<void> {
   let left: readonly string[] = [];
-  const found = async (): Promise<true | undefined> => (left = await holding(directory, text)).length === 0 || undefined;
-  await until(`${text} to be gone`, found).catch((error: unknown) => assert.deepEqual(left, [], String(error)));
+  const found = async (): Promise<true | undefined> =>
+    (left = await holding(directory, text)).length === 0 || undefined;
+  await until(`${text} to be gone`, found).catch((error: unknown) =>
+    assert.deepEqual(left, [], String(error)),
+  );
 }
 
 test("a title is gone from every file after its time; an erased person, too, and the totals stay", {
@@ -41,8 +44,16 @@ test("a title is gone from every file after its time; an erased person, too, and
   const { box } = await ownHall(t, { box: { env: clock.env } });
   await box.quoin("privacy", "keep", "titles", "30");
   const port = Number(new URL(box.ready.ipp.replace(/^ipp:/, "http:")).port);
-  const asked = { code: operations.printJob, printer: "/ipp/print/school", user: "amelie", document: testDocument("Letter") };
-  assert.equal((await ask(port, { ...asked, operation: [nameValue("job-name", title)] })).status, statuses.ok);
+  const asked = {
+    code: operations.printJob,
+    printer: "/ipp/print/school",
+    user: "amelie",
+    document: testDocument("Letter"),
+  };
+  assert.equal(
+    (await ask(port, { ...asked, operation: [nameValue("job-name", title)] })).status,
+    statuses.ok,
+  );
   await priced(box);
   await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall");
   await says(box, /to print/);
@@ -54,7 +65,9 @@ test("a title is gone from every file after its time; an erased person, too, and
 
   await clock.forward(box, 31 * day);
   await gone(box.data, title);
-  const later = await until("the row to be without its title", async () => (await printed(box)).find((each) => each.title === ""));
+  const later = await until("the row to be without its title", async () =>
+    (await printed(box)).find((each) => each.title === ""),
+  );
   assert.deepEqual([later.charged, later.impressions], [row?.charged, row?.impressions]);
 
   const beside = await newDirectory();
@@ -71,10 +84,17 @@ test("a title is gone from every file after its time; an erased person, too, and
   const backups = await newDirectory();
   t.after(() => removeDirectory(backups));
   await box.quoin("backup", join(backups, "before"));
-  await assert.rejects(box.client.call("DELETE /api/v1/users/{login}/data", { params }), /Pay back the remaining €4\.\d\d first/);
+  await assert.rejects(
+    box.client.call("DELETE /api/v1/users/{login}/data", { params }),
+    /Pay back the remaining €4\.\d\d first/,
+  );
   const { balance } = await person(box);
   const paidOut = { amount: money(-balance), reason: "paid out" };
-  await box.client.call("POST /api/v1/users/{login}/adjustments", { params, once: "paid-out-to-her", body: paidOut });
+  await box.client.call("POST /api/v1/users/{login}/adjustments", {
+    params,
+    once: "paid-out-to-her",
+    body: paidOut,
+  });
   await box.quoin("privacy", "erase", "amelie", "--yes");
   // Answers of commands are kept for a day.
   await clock.forward(box, 3 * day);
@@ -85,7 +105,8 @@ test("a title is gone from every file after its time; an erased person, too, and
   const [last] = await printed(box);
   assert.deepEqual([last?.login, last?.charged, last?.impressions], ["", row?.charged, row?.impressions]);
   await clock.forward(box, 91 * day);
-  const left = async (): Promise<true | undefined> => !(await readdir(backups)).includes("before") || undefined;
+  const left = async (): Promise<true | undefined> =>
+    !(await readdir(backups)).includes("before") || undefined;
   await until("the backup that held her to be deleted", left);
   assert.ok((await readdir(backups)).includes("after"));
   assert.equal(await box.stop(), 0, box.log());

@@ -7,9 +7,21 @@ import { consoleAt, open } from "./console.ts";
 import { hall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
-const reader = { driver: "keyboard-wedge", kind: "reader", vendorId: "09d8", productId: "0410", serialNumber: "08FF" };
+const reader = {
+  driver: "keyboard-wedge",
+  kind: "reader",
+  vendorId: "09d8",
+  productId: "0410",
+  serialNumber: "08FF",
+};
 const known = { ...reader, name: "ELATEC TWN4", known: true };
-const keyboard = { driver: "keyboard-wedge", kind: "reader", vendorId: "046d", productId: "c31c", name: "Logitech USB Keyboard" };
+const keyboard = {
+  driver: "keyboard-wedge",
+  kind: "reader",
+  vendorId: "046d",
+  productId: "c31c",
+  name: "Logitech USB Keyboard",
+};
 const could = [
   { driver: "keyboard-wedge", kind: "reader" },
   { driver: "number-pad", kind: "keypad" },
@@ -28,9 +40,14 @@ test("a reader is plugged in: one click gives it to its terminal, at once, where
     "nothing is plugged in here",
   );
   const printers = ["hall" as never];
-  await box.client.call("PUT /api/v1/terminals/{terminal}", { params: { terminal: "hall" as never }, body: { printers } });
+  await box.client.call("PUT /api/v1/terminals/{terminal}", {
+    params: { terminal: "hall" as never },
+    body: { printers },
+  });
   const { page, picture, accessible } = await consoleAt(t, box);
-  await page.route("**/api/v1/discovery/devices", (route) => route.fulfill({ json: { devices: [known, { ...keyboard, could }] } }));
+  await page.route("**/api/v1/discovery/devices", (route) =>
+    route.fulfill({ json: { devices: [known, { ...keyboard, could }] } }),
+  );
   await open(page, "Imprimantes", "Terminaux");
   await page.getByText("Un lecteur de cartes est branché : ELATEC TWN4 (09d8:0410).").waitFor();
   await page.getByText("On dirait un lecteur de cartes : Logitech USB Keyboard (046d:c31c).").waitFor();
@@ -66,7 +83,10 @@ test("where the operator's file says which terminals there are, the box says so"
   const { box } = await hall(t);
   const { kind: _kind, ...body } = reader;
   await assert.rejects(
-    box.client.call("POST /api/v1/terminals/{terminal}/devices", { params: { terminal: "hall" as never }, body }),
+    box.client.call("POST /api/v1/terminals/{terminal}/devices", {
+      params: { terminal: "hall" as never },
+      body,
+    }),
     /quoin\.yaml/,
   );
 });

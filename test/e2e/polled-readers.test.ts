@@ -13,9 +13,12 @@ import { addPerson, newDirectory, printJob, removeDirectory, type TestBox, until
 import { keys, ownHall, person, pricedJobs, printed, says } from "./hall.ts";
 
 const params = { terminal: "hall" as never };
-const devicesOf = async (box: TestBox) => (await box.client.call("GET /api/v1/terminals", {})).terminals[0]?.devices ?? [];
+const devicesOf = async (box: TestBox) =>
+  (await box.client.call("GET /api/v1/terminals", {})).terminals[0]?.devices ?? [];
 
-test("an ACR122U, a WAVE ID in SDK mode and a TWN4 are taken into use, and each releases a job", { skip: needsPcscd() }, async (t) => {
+test("an ACR122U, a WAVE ID in SDK mode and a TWN4 are taken into use, and each releases a job", {
+  skip: needsPcscd(),
+}, async (t) => {
   const usb = await newDirectory();
   const pcscd = await createPcscd(["ACS ACR122U PICC Interface"]);
   const waveId = new PcProx(() => systemClock.monotonic());
@@ -33,22 +36,33 @@ test("an ACR122U, a WAVE ID in SDK mode and a TWN4 are taken into use, and each 
   const terminals = JSON.stringify([{ name: "hall", printers: ["hall"], devices: own }]);
   await box.client.call("PATCH /api/v1/settings", { body: { values: { terminals } } });
 
-  for (const id of ["0c27:3bfa", "ACS ACR122U PICC Interface 00"]) await box.quoin("reader", "add", "hall", id);
+  for (const id of ["0c27:3bfa", "ACS ACR122U PICC Interface 00"])
+    await box.quoin("reader", "add", "hall", id);
   assert.deepEqual((await box.quoin("reader", "plugged-in"))["devices"], []);
   await assert.rejects(box.quoin("reader", "add", "hall", "0c27:3bfa"), /ended with 1/);
   const path = { driver: "serial-line", port: twn4Port };
-  await assert.rejects(box.client.call("POST /api/v1/terminals/{terminal}/devices", { params, body: path }), /port/);
+  await assert.rejects(
+    box.client.call("POST /api/v1/terminals/{terminal}/devices", { params, body: path }),
+    /port/,
+  );
   const holders = [
     { login: "bruno", card: "04A1B2C3", show: () => pcscd.present(cards.mifareClassic("04A1B2C3")) },
     { login: "chloe", card: "7BB26E", show: () => waveId.hold(h10301(123, 45_678)) },
-    { login: "david", card: "04112233445566", show: () => Object.assign(twn4, { tags: [{ type: 0x80, bits: 56, id: "04112233445566" }] }) },
+    {
+      login: "david",
+      card: "04112233445566",
+      show: () => Object.assign(twn4, { tags: [{ type: 0x80, bits: 56, id: "04112233445566" }] }),
+    },
   ];
   for (const { login, card } of holders) {
     await addPerson(box, { login, name: login, card });
     await printJob(box.ready.ipp, testDocument(login), login);
   }
   await pricedJobs(box, holders.length);
-  await until("four devices", async () => (await devicesOf(box)).filter(({ state }) => state === "ready").length === 4 || undefined);
+  await until(
+    "four devices",
+    async () => (await devicesOf(box)).filter(({ state }) => state === "ready").length === 4 || undefined,
+  );
 
   pcscd.present(cards.phone("A1B2C3"), 0, 1);
   await says(box, /changes its number each time/);
@@ -65,7 +79,9 @@ test("an ACR122U, a WAVE ID in SDK mode and a TWN4 are taken into use, and each 
 
   await pcscd.stop();
   const sentence = "The reader hall/pcsc needs the service pcscd, which isn't running.";
-  await until("the reason", async () => (await devicesOf(box)).find((device) => device.sentence === sentence));
+  await until("the reason", async () =>
+    (await devicesOf(box)).find((device) => device.sentence === sentence),
+  );
   for (const { card } of holders) assert.doesNotMatch(box.log(), new RegExp(card, "i"));
   assert.equal(await box.stop(), 0);
 });

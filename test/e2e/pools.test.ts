@@ -19,14 +19,28 @@ async function startPool(t: TestContext, name: string, options: FakePrinterOptio
   const [first, second] = await Promise.all([startFakePrinter(options), startFakePrinter()]);
   t.after(() => Promise.all([first.close(), second.close()]));
   for (const [i, { uri }] of [first, second].entries())
-    await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: `${name}-${i + 1}` }, body: { uri } });
-  const { uri } = await box.quoin("queue", "add", name, "--printer", `${name}-1,${name}-2`, "--trust", "127.0.0.1");
+    await box.client.call("PUT /api/v1/printers/{printer}", {
+      params: { printer: `${name}-${i + 1}` },
+      body: { uri },
+    });
+  const { uri } = await box.quoin(
+    "queue",
+    "add",
+    name,
+    "--printer",
+    `${name}-1,${name}-2`,
+    "--trust",
+    "127.0.0.1",
+  );
   const print = (title: string, document = page) => printJob(String(uri), document, "amelie", title);
   return { box, first, second, print };
 }
 
 const printerOf = (box: TestBox, title: string): Promise<string> =>
-  until(`"${title}" to be printed`, async () => (await printed(box, 0)).find((row) => row.title === title)?.printer);
+  until(
+    `"${title}" to be printed`,
+    async () => (await printed(box, 0)).find((row) => row.title === title)?.printer,
+  );
 
 describe("a pool", () => {
   test("sends nothing to a printer that ran out of paper a moment ago, and uses it again once it has some", async (t) => {
@@ -35,11 +49,17 @@ describe("a pool", () => {
     first.say(withoutPaper, Number.POSITIVE_INFINITY);
     await print("round it");
     assert.equal(await printerOf(box, "round it"), "paper-2");
-    assert.deepEqual([first.jobs.length, second.paper.length, before - (await person(box)).balance], [0, 2, 1000]);
+    assert.deepEqual(
+      [first.jobs.length, second.paper.length, before - (await person(box)).balance],
+      [0, 2, 1000],
+    );
 
     second.vanish();
     await print("waits");
-    const [held] = await until("a price", async () => (await heldJobs(box)).filter(({ price }) => price).at(0) && heldJobs(box));
+    const [held] = await until(
+      "a price",
+      async () => (await heldJobs(box)).filter(({ price }) => price).at(0) && heldJobs(box),
+    );
     assert.equal(held?.title, "waits");
     first.say([], 0);
     assert.equal(await printerOf(box, "waits"), "paper-1");

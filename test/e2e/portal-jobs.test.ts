@@ -16,7 +16,8 @@ test("three documents: some pages of one, two together at one price, the one tha
   timeout,
 }, async () => {
   const { box, printer, page, picture, accessible } = await shared();
-  for (const title of ["Un", "Deux", "Trois"]) await printJob(box.ready.ipp, testDocument(title), "amelie", title);
+  for (const title of ["Un", "Deux", "Trois"])
+    await printJob(box.ready.ipp, testDocument(title), "amelie", title);
   await pricedJobs(box, 3);
   const dear = page.getByRole("article", { name: "Trois" });
   const [explained] = await Promise.all([
@@ -26,7 +27,8 @@ test("three documents: some pages of one, two together at one price, the one tha
   await dear.getByLabel("Exemplaires").fill("20");
   const missing = dear.getByText("Crédit insuffisant : il manque 1,00 €.");
   await missing.waitFor();
-  const [said, card] = [await missing.boundingBox(), await dear.boundingBox()];
+  const said = await missing.boundingBox();
+  const card = await dear.boundingBox();
   assert.ok(said && card && said.x + said.width <= card.x + card.width, "all of it can be read on a phone");
   await dear.getByText("20 pages en couleur A4 à 0,20 € : 4,00 €").waitFor();
   let again = 0;
@@ -56,9 +58,13 @@ test("three documents: some pages of one, two together at one price, the one tha
       (await together.getByRole("button", { name: /Imprimer 2 documents/ }).textContent()) ?? "",
     )?.[1] ?? "";
   const problem = { code: "printer-stopped", status: 409, detail: "L'imprimante est arrêtée." };
-  await page.route(/\/release$/, (route) => route.fulfill({ status: 409, contentType: "application/problem+json", json: problem }), {
-    times: 1,
-  });
+  await page.route(
+    /\/release$/,
+    (route) => route.fulfill({ status: 409, contentType: "application/problem+json", json: problem }),
+    {
+      times: 1,
+    },
+  );
   await together.getByRole("button", { name: /Imprimer 2 documents/ }).click();
   await page
     .getByRole("alert")
@@ -87,7 +93,10 @@ test("three documents: some pages of one, two together at one price, the one tha
   );
 });
 
-test("an address is copied where the browser keeps its clipboard from pages without TLS", { skip, timeout }, async () => {
+test("an address is copied where the browser keeps its clipboard from pages without TLS", {
+  skip,
+  timeout,
+}, async () => {
   const { page, picture, accessible } = await shared();
   await page.addInitScript("Object.defineProperty(navigator, 'clipboard', { value: undefined })");
   await tab(page, "portal.printers").waitFor();

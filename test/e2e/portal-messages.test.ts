@@ -46,7 +46,14 @@ test("a print is told with its price as chosen: to be confirmed, after a reload,
   await priced(box);
   await page.getByRole("button", { name: /Imprimer 3 pages/ }).click();
   await told.waitFor();
-  const { shows, showsAgain, resize, press, card, page: screen } = await screenAt(t, box, { size: sizes.kiosk });
+  const {
+    shows,
+    showsAgain,
+    resize,
+    press,
+    card,
+    page: screen,
+  } = await screenAt(t, box, { size: sizes.kiosk });
   for (const [size, answer] of [
     [{ width: 480, height: 320 }, "Plus tard"],
     [sizes.kiosk, "J'ai lu"],
@@ -65,7 +72,10 @@ test("a print is told with its price as chosen: to be confirmed, after a reload,
   // A message that asks for no answer is behind the bell.
   const jobNumber = await printJob(box.ready.ipp, testDocument("Letter"), "amelie", "Lettre");
   await pricedJobs(box, 1);
-  await box.client.call("DELETE /api/v1/jobs/{job}", { params: { job: String(jobNumber) }, query: { reason: "en double" } });
+  await box.client.call("DELETE /api/v1/jobs/{job}", {
+    params: { job: String(jobNumber) },
+    query: { reason: "en double" },
+  });
   const bell = page.getByRole("button", { name: "1 message", exact: true });
   await bell.waitFor();
   const messages = page.getByRole("status", { name: "Messages" });

@@ -2,7 +2,15 @@
 import { after } from "node:test";
 import { fill, type Key, say } from "../../daemon/words/index.ts";
 import type { TestBox } from "./box-process.ts";
-import { type Ending, type Look, openBrowser, openWindow, password, signInDirectly, type Window } from "./browser.ts";
+import {
+  type Ending,
+  type Look,
+  openBrowser,
+  openWindow,
+  password,
+  signInDirectly,
+  type Window,
+} from "./browser.ts";
 import { type Hall, sharedHall } from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { goTo } from "./in-page.mjs";
@@ -10,7 +18,10 @@ import { goTo } from "./in-page.mjs";
 export { password };
 
 export async function amelieAt(t: Ending, box: TestBox, look: Look): Promise<Window> {
-  await box.client.call("PUT /api/v1/users/{login}/password", { params: { login: "amelie" }, body: { password } });
+  await box.client.call("PUT /api/v1/users/{login}/password", {
+    params: { login: "amelie" },
+    body: { password },
+  });
   const window = await openWindow(t, await openBrowser(t), look);
   await signInDirectly(window, box, "amelie");
   await window.page.goto(box.ready.http);
@@ -18,7 +29,10 @@ export async function amelieAt(t: Ending, box: TestBox, look: Look): Promise<Win
 }
 
 /** One box and one window for those tests of a file that leave each other's documents alone. Each test begins at the portal's first page. */
-export function sharedPortal(look: Look, options?: Parameters<typeof sharedHall>[0]): () => Promise<Hall & Window> {
+export function sharedPortal(
+  look: Look,
+  options?: Parameters<typeof sharedHall>[0],
+): () => Promise<Hall & Window> {
   const ends: (() => unknown)[] = [];
   after(async () => {
     for (const end of ends) await end();
@@ -35,7 +49,8 @@ export function sharedPortal(look: Look, options?: Parameters<typeof sharedHall>
 }
 
 export async function signIn(page: Window["page"], url: string, language: "fr" | "en" = "fr"): Promise<void> {
-  const [login, secret, enter] = language === "fr" ? ["Identifiant", "Mot de passe", "Se connecter"] : ["Login", "Password", "Sign in"];
+  const [login, secret, enter] =
+    language === "fr" ? ["Identifiant", "Mot de passe", "Se connecter"] : ["Login", "Password", "Sign in"];
   await page.goto(url);
   await page.getByLabel(login).fill("amelie");
   await page.getByLabel(secret, { exact: true }).fill(password);
@@ -57,8 +72,11 @@ export async function choose(page: Window["page"], ...files: readonly SentFile[]
 
 /** Opens parts of the account page. */
 export async function unfold(page: Window["page"], ...parts: readonly Key[]): Promise<void> {
-  for (const part of parts) await page.getByRole("heading", { name: fill("fr", part, {}), exact: true }).click();
+  for (const part of parts)
+    await page.getByRole("heading", { name: fill("fr", part, {}), exact: true }).click();
 }
 
-export const tab = (page: Window["page"], key: "portal.to-print" | "portal.history" | "portal.printers" | "portal.account") =>
-  page.getByRole("navigation").getByRole("link", { name: say("fr", key) });
+export const tab = (
+  page: Window["page"],
+  key: "portal.to-print" | "portal.history" | "portal.printers" | "portal.account",
+) => page.getByRole("navigation").getByRole("link", { name: say("fr", key) });

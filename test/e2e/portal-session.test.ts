@@ -32,7 +32,10 @@ test("signed out elsewhere: what was typed is still there after signing in again
   await page.getByLabel("Mot de passe", { exact: true }).fill(password);
   await page.getByRole("button", { name: "Se connecter" }).click();
   await page.getByText("Ce que vous avez imprimé").waitFor();
-  assert.equal(await page.getByLabel("Nouveau mot de passe, 8 caractères au moins").inputValue(), "half of a new secr");
+  assert.equal(
+    await page.getByLabel("Nouveau mot de passe, 8 caractères au moins").inputValue(),
+    "half of a new secr",
+  );
   await page.getByRole("row", { name: /Impression 0 %/ }).waitFor();
 
   await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport");

@@ -13,12 +13,25 @@ import { hasFirstPages } from "./in-page.mjs";
 import { amelieAt, choose, sharedPortal } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
-const shared = sharedPortal({ size: "phone" }, { box: { config: `${hallConfig}\nspool: { maxDocumentBytes: 1 MiB }\n` } });
-const pdf = (name: string, text = "Talk") => ({ name, mimeType: "application/pdf", buffer: Buffer.from(testDocument(text)) });
+const shared = sharedPortal(
+  { size: "phone" },
+  { box: { config: `${hallConfig}\nspool: { maxDocumentBytes: 1 MiB }\n` } },
+);
+const pdf = (name: string, text = "Talk") => ({
+  name,
+  mimeType: "application/pdf",
+  buffer: Buffer.from(testDocument(text)),
+});
 /** One black dot on nothing. */
-const png = Buffer.from("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg==", "base64");
+const png = Buffer.from(
+  "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg==",
+  "base64",
+);
 
-test("several at once, a PNG among them: each waits with its pages and price, and is printed from there", { skip, timeout }, async (t) => {
+test("several at once, a PNG among them: each waits with its pages and price, and is printed from there", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
   const { page, picture, accessible } = await amelieAt(t, box, { size: "phone", scheme: "dark" });
   await page.getByText(say("fr", "portal.to-print.none")).waitFor();
@@ -85,7 +98,10 @@ test("empty, too large, of the wrong kind, sent twice, with a name that lies or 
     .waitFor();
 });
 
-test("cut in the middle, twice: the page says so, keeps the file, and sends it when asked", { skip, timeout }, async (t) => {
+test("cut in the middle, twice: the page says so, keeps the file, and sends it when asked", {
+  skip,
+  timeout,
+}, async (t) => {
   const { page, picture } = await shared();
   // Two uploads are cut, the third arrives, and the fourth is never answered.
   let uploads = 0;
@@ -108,5 +124,9 @@ test("cut in the middle, twice: the page says so, keeps the file, and sends it w
     .waitFor();
   await choose(page, pdf("Lent.pdf"));
   await page.getByRole("button", { name: "Arrêter" }).click();
-  await page.getByRole("alert").filter({ hasText: "L'envoi de « " }).getByRole("button", { name: "Fermer" }).click();
+  await page
+    .getByRole("alert")
+    .filter({ hasText: "L'envoi de « " })
+    .getByRole("button", { name: "Fermer" })
+    .click();
 });

@@ -15,7 +15,10 @@ import { amelieAt, password, sharedPortal, signIn, tab, unfold } from "./portal-
 const skip = needs("chromium-headless-shell");
 const shared = sharedPortal({ size: "phone" });
 
-test("on a phone: what waits, with its price; changed to two copies; printed; in the history", { skip, timeout }, async () => {
+test("on a phone: what waits, with its price; changed to two copies; printed; in the history", {
+  skip,
+  timeout,
+}, async () => {
   const { box, printer, page, picture, accessible } = await shared();
   await page.setViewportSize(sizes.phone);
   await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport de stage");
@@ -49,7 +52,10 @@ test("on a phone: what waits, with its price; changed to two copies; printed; in
   await page.getByText("4 pages en noir et blanc A4 à 0,05 € : 0,20 €").waitFor();
   await picture("portal-history");
   await accessible();
-  const [prints] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Télécharger en CSV" }).click()]);
+  const [prints] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "Télécharger en CSV" }).click(),
+  ]);
   const jobs = (await savedText(prints)).trim().split("\r\n");
   assert.ok(
     jobs.some((line) => /;Rapport de stage;hall;\d+;;0,6;0$/.test(line)),
@@ -61,7 +67,10 @@ test("on a phone: what waits, with its price; changed to two copies; printed; in
   await page.getByText("débit").first().waitFor();
   await picture("portal-statement");
   await accessible();
-  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Télécharger en CSV" }).click()]);
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "Télécharger en CSV" }).click(),
+  ]);
   const lines = (await savedText(file)).trim().split("\r\n");
   assert.match(lines[1] ?? "", /;débit;Rapport de stage;hall;6;;-0,6;0;4,4$/);
   assert.equal(lines.length, 3, "a head, a charge, a top-up");
@@ -89,7 +98,10 @@ test("the account: use, code, language; signed out elsewhere it asks again", { s
   await page.getByText("Carte se terminant par EE").waitFor();
   await page.getByRole("button", { name: "Lire ma carte" }).click();
   await page.getByText("Présentez votre carte au lecteur").waitFor();
-  await box.client.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal: "hall" as never }, body: { number: "BADCAFE5" } });
+  await box.client.call("POST /api/v1/terminals/{terminal}/card", {
+    params: { terminal: "hall" as never },
+    body: { number: "BADCAFE5" },
+  });
   await page.getByText("Une carte se terminant par E5 vient d'être lue").waitFor();
   await says(box, /Confirm it on your page/);
   await page.getByRole("heading", { name: "Mes cartes" }).scrollIntoViewIfNeeded();
@@ -132,8 +144,14 @@ test("over TLS: a cookie of the safe name only, live news, no way in by the othe
   const { box } = await ownHall(t, { box: { args: ["--https", "127.0.0.1:0"] } });
   const url = box.ready.https ?? "";
   assert.match(url, /^https:/);
-  await box.client.call("PUT /api/v1/users/{login}/password", { params: { login: "amelie" }, body: { password } });
-  const { page, picture, accessible } = await openWindow(t, await openBrowser(t), { size: "phone", ignoreCertificate: true });
+  await box.client.call("PUT /api/v1/users/{login}/password", {
+    params: { login: "amelie" },
+    body: { password },
+  });
+  const { page, picture, accessible } = await openWindow(t, await openBrowser(t), {
+    size: "phone",
+    ignoreCertificate: true,
+  });
   await signIn(page, url);
   await page.getByText(say("fr", "portal.to-print.none")).waitFor();
   const cookies = await page.context().cookies();

@@ -11,7 +11,12 @@ import { money } from "../../daemon/domain/money.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { startCupsServer, untilRuns } from "../fakes/cups-server.ts";
 import { noCupsd } from "../fakes/cupsd.ts";
-import { finisherAttributes, type Ippeveprinter, noIppeveprinter, startIppeveprinter } from "../fakes/ippeveprinter.ts";
+import {
+  finisherAttributes,
+  type Ippeveprinter,
+  noIppeveprinter,
+  startIppeveprinter,
+} from "../fakes/ippeveprinter.ts";
 import { needs } from "../setup/tools.ts";
 import { furnish, printJob, removeDirectory, type TestBox } from "./box-process.ts";
 import { sizes, browserTestMs as timeout } from "./browser.ts";
@@ -43,7 +48,10 @@ async function hallWithFinisher(t: TestContext): Promise<{ box: TestBox; printer
 const setOptionPrices = (box: TestBox): Promise<unknown> =>
   box.client.call("PUT /api/v1/prices/{price}", {
     params: { price: "default" },
-    body: { finishes: { staple: 200, fold: 300 }, paperTypes: { "stationery-letterhead": 400, cardstock: 1000 } },
+    body: {
+      finishes: { staple: 200, fold: 300 },
+      paperTypes: { "stationery-letterhead": 400, cardstock: 1000 },
+    },
   });
 
 /** Reads the attributes of the only job that the printer got. */
@@ -51,7 +59,9 @@ async function receivedAttributes({ spool }: Ippeveprinter): Promise<Record<stri
   const [file = "", ...others] = (await readdir(spool)).filter((name) => name.endsWith(".attributes"));
   assert.deepEqual(others, []);
   const lines = (await readFile(join(spool, file), "utf8")).trim().split("\n");
-  return Object.fromEntries(lines.map((line) => [line.slice("IPP_".length, line.indexOf("=")), line.slice(line.indexOf("=") + 1)]));
+  return Object.fromEntries(
+    lines.map((line) => [line.slice("IPP_".length, line.indexOf("=")), line.slice(line.indexOf("=") + 1)]),
+  );
 }
 
 const operation = `GROUP operation
@@ -89,7 +99,11 @@ test("ipptool asks for letterhead from tray 2, two staples left, folded: the pri
   await setOptionPrices(box);
   await box.client.call("PUT /api/v1/queues/{queue}", {
     params: { queue: "school" },
-    body: { mode: "pull", printers: ["hall"], defaults: { color: "monochrome", sides: "two-sided-long-edge" } },
+    body: {
+      mode: "pull",
+      printers: ["hall"],
+      defaults: { color: "monochrome", sides: "two-sided-long-edge" },
+    },
   });
   const folder = await mkdtemp(join(tmpdir(), "quoin-options-"));
   t.after(() => removeDirectory(folder));
@@ -103,9 +117,15 @@ test("ipptool asks for letterhead from tray 2, two staples left, folded: the pri
 
   const received = await receivedAttributes(printer);
   assert.deepEqual(
-    ["MEDIA_COL", "FINISHINGS", "OUTPUT_BIN", "ORIENTATION_REQUESTED", "PRINT_SCALING", "PRINT_COLOR_MODE", "SIDES"].map(
-      (name) => received[name],
-    ),
+    [
+      "MEDIA_COL",
+      "FINISHINGS",
+      "OUTPUT_BIN",
+      "ORIENTATION_REQUESTED",
+      "PRINT_SCALING",
+      "PRINT_COLOR_MODE",
+      "SIDES",
+    ].map((name) => received[name]),
     [
       "{media-size={x-dimension=21000 y-dimension=29700} media-source=tray-2 media-type=stationery-letterhead}",
       "staple-dual-left,fold-half",
@@ -125,7 +145,11 @@ test("CUPS, set up by the box's script, starts from a queue's defaults, and what
   timeout,
 }, async (t) => {
   const { box, printer } = await hallWithFinisher(t);
-  const defaults = { color: "monochrome", sides: "two-sided-long-edge", options: { paperType: "stationery-letterhead" } } as const;
+  const defaults = {
+    color: "monochrome",
+    sides: "two-sided-long-edge",
+    options: { paperType: "stationery-letterhead" },
+  } as const;
   await box.client.call("PUT /api/v1/queues/{queue}", {
     params: { queue: "school" },
     body: { mode: "pull", printers: ["hall"], defaults },
@@ -142,7 +166,10 @@ test("CUPS, set up by the box's script, starts from a queue's defaults, and what
   const folder = await mkdtemp(join(tmpdir(), "quoin-options-"));
   t.after(() => removeDirectory(folder));
   await writeFile(join(folder, "letter.pdf"), testDocument("Letter"));
-  const choices = ["InputSlot=Tray2", "StapleLocation=DualPortrait", "FoldType=Half"].flatMap((choice) => ["-o", choice]);
+  const choices = ["InputSlot=Tray2", "StapleLocation=DualPortrait", "FoldType=Half"].flatMap((choice) => [
+    "-o",
+    choice,
+  ]);
   await run("lp", ["-U", "amelie", "-d", "quoin-school", ...choices, join(folder, "letter.pdf")], { env });
   await pricedJobs(box, 1);
   await release(box);

@@ -37,7 +37,8 @@ async function startSite(t: TestContext, { box, printer: east }: Hall) {
     server,
     cups,
     quoin: (...args: string[]) => quoinHere(["print-server", ...args, ...places]),
-    lp: (queue: string, title: string, user = "amelie") => cups("lp", "-U", user, "-d", queue, "-t", title, server.at("essay.pdf")),
+    lp: (queue: string, title: string, user = "amelie") =>
+      cups("lp", "-U", user, "-d", queue, "-t", title, server.at("essay.pdf")),
     /** Its files, but for the number that the next queue would get. */
     saved: async () => {
       const queues = (await savedQueues(server)).replace(/^NextPrinterId.*$/m, "");
@@ -52,7 +53,9 @@ const namesAt = async (box: TestBox): Promise<readonly string[]> => {
   return [...queues, ...printers].map(({ name }) => name);
 };
 
-test("a class prints round a printer without paper, for the same people, and gets its members back", { skip }, async (t) => {
+test("a class prints round a printer without paper, for the same people, and gets its members back", {
+  skip,
+}, async (t) => {
   const place = await hall(t);
   const { box, printer: east } = place;
   const { west, server, cups, quoin, lp, saved } = await startSite(t, place);
@@ -67,16 +70,25 @@ test("a class prints round a printer without paper, for the same people, and get
 
   await cups("lp", "-U", "amelie", "-d", "floor", "-H", "hold", server.at("essay.pdf"));
   for (const _ of ["first", "second"])
-    assert.match((await quoin("redirect", "floor", "--mode", "direct", "--trust")).stdout, /^floor .* as a pool\n3 of 3/m);
+    assert.match(
+      (await quoin("redirect", "floor", "--mode", "direct", "--trust")).stdout,
+      /^floor .* as a pool\n3 of 3/m,
+    );
   assert.doesNotMatch((await quoin("list")).stdout, /floor-quoin/);
   east.say([keyword("printer-state-reasons", "media-empty-error")], Number.POSITIVE_INFINITY);
   await cups("lp", "-U", "amelie", "-i", "floor-1", "-H", "resume");
   const [row] = await printed(box);
-  assert.deepEqual([row?.queue, row?.printer, row?.login, row?.charged, east.jobs.length], ["floor", "west", "amelie", 3000, 0]);
+  assert.deepEqual(
+    [row?.queue, row?.printer, row?.login, row?.charged, east.jobs.length],
+    ["floor", "west", "amelie", 3000, 0],
+  );
   await assert.rejects(lp("floor", "Not allowed", "bob"));
   await assert.rejects(lp("floor-quoin", "Round the class", "bob"));
   const pool = (await box.client.call("GET /api/v1/queues", {})).queues.find(({ name }) => name === "floor");
-  assert.deepEqual([pool?.title, pool?.mode, pool?.driver?.printers], ["First floor", "direct", ["east", "west"]]);
+  assert.deepEqual(
+    [pool?.title, pool?.mode, pool?.driver?.printers],
+    ["First floor", "direct", ["east", "west"]],
+  );
 
   // A jam at one printer does not keep the class from the other.
   west.jam(1);
@@ -108,9 +120,15 @@ test("a class that was stopped half-way is finished by a second run, and goes ba
 
   await place.box.kill();
   await lp("floor", "For a box that is off");
-  await until("CUPS to try the box", async () => /now printing/.test(await cups("lpstat", "-p", "floor-quoin")) || undefined);
+  await until(
+    "CUPS to try the box",
+    async () => /now printing/.test(await cups("lpstat", "-p", "floor-quoin")) || undefined,
+  );
   const returned = await quoin("undo", "--all");
   assert.equal(returned.code, 0, returned.stdout);
-  await until("the job at a printer", async () => place.printer.documents.length + west.documents.length === 1 || undefined);
+  await until(
+    "the job at a printer",
+    async () => place.printer.documents.length + west.documents.length === 1 || undefined,
+  );
   assert.equal(await saved(), before);
 });

@@ -18,7 +18,8 @@ const text = (key: Key, values = {}): string => fill("en", key, values);
 const patienceMs = 120_000;
 const folder = process.argv[2] ?? ".";
 
-const sh = async (line: string): Promise<string> => (await run("sh", ["-c", line], { cwd: folder, maxBuffer: 1 << 24 })).stdout;
+const sh = async (line: string): Promise<string> =>
+  (await run("sh", ["-c", line], { cwd: folder, maxBuffer: 1 << 24 })).stdout;
 
 const tell = (name: string, since: number): unknown =>
   process.stdout.write(`${name}: ${((clock.monotonic() - since) / 1000).toFixed(1)} s\n`);
@@ -33,7 +34,10 @@ async function step(name: string, act: () => Promise<unknown>): Promise<void> {
 async function furnishServer(printer: string): Promise<void> {
   const driver = "drv:///sample.drv/generic.ppd";
   const queues: readonly (readonly [name: string, device: string, model: string])[] = [
-    ...Array.from({ length: 14 }, (_, i) => [`salle-${i + 1}`, `${printer}/${i + 1}`, i < 9 ? driver : "raw"] as const),
+    ...Array.from(
+      { length: 14 },
+      (_, i) => [`salle-${i + 1}`, `${printer}/${i + 1}`, i < 9 ? driver : "raw"] as const,
+    ),
     ["secretariat", "ipp://cups:S3cret%40@10.0.0.9/ipp/print", "raw"],
     ["no-password", "ipp://cups@10.0.0.9/ipp/print", "raw"],
     ["bureau", "usb://HP/LaserJet%20400?serial=VNB3", "raw"],
@@ -41,7 +45,8 @@ async function furnishServer(printer: string): Promise<void> {
     ["annonce", "dnssd://Brother%20HL._ipp._tcp.local/?uuid=1", "raw"],
     ["matricielle", "socket://10.0.0.7", "drv:///sample.drv/epson24.ppd"],
   ];
-  for (const [name, device, model] of queues) await run("lpadmin", ["-p", name, "-E", "-v", device, "-m", model]);
+  for (const [name, device, model] of queues)
+    await run("lpadmin", ["-p", name, "-E", "-v", device, "-m", model]);
   await writeFile(join(folder, "essay.pdf"), testDocument("Essay"));
   await keepQueues("before", (conf) => queues.every(([name]) => conf.includes(`Printer ${name}>`)));
 }
@@ -57,7 +62,8 @@ async function keepQueues(name: string, isWritten: (conf: string) => boolean): P
 
 const press = (page: Page, key: Key, values = {}): Promise<void> =>
   page.getByRole("button", { name: text(key, values), exact: true }).click();
-const picture = (page: Page, name: string): Promise<unknown> => page.screenshot({ path: join(folder, `${name}.png`), fullPage: true });
+const picture = (page: Page, name: string): Promise<unknown> =>
+  page.screenshot({ path: join(folder, `${name}.png`), fullPage: true });
 
 /** The assistant, without a printer: the server has them. */
 async function firstSteps(page: Page, address: string, code: string): Promise<void> {
@@ -86,12 +92,17 @@ async function firstSteps(page: Page, address: string, code: string): Promise<vo
 const printer = await startFakePrinter();
 await furnishServer(printer.uri);
 const browser = await chromium.launch(launchOptions());
-const context = await browser.newContext({ locale: "en-GB", ignoreHTTPSErrors: true, viewport: { width: 1280, height: 800 } });
+const context = await browser.newContext({
+  locale: "en-GB",
+  ignoreHTTPSErrors: true,
+  viewport: { width: 1280, height: 800 },
+});
 const page = await context.newPage();
 page.setDefaultTimeout(patienceMs);
 try {
   const begun = clock.monotonic();
-  let [address, code] = ["", ""];
+  let address = "";
+  let code = "";
   await step("install the package", () => sh("apt-get install -y ./quoin.deb > installed 2>&1"));
   await step("read the address and the code", async () => {
     const line = /(https:\S+\/admin)\b.*: ([A-Z0-9]{5}-[A-Z0-9]{5})/;
@@ -104,7 +115,9 @@ try {
   });
   await step("first steps in the console", () => firstSteps(page, address, code));
   await step("list the queues", () => sh("quoin print-server list > list"));
-  await step("redirect one queue", () => sh("quoin print-server redirect salle-1 --mode direct --trust > one"));
+  await step("redirect one queue", () =>
+    sh("quoin print-server redirect salle-1 --mode direct --trust > one"),
+  );
   await step("print a page, and see its price in the console", async () => {
     await sh("lp -d salle-1 -U amelie -t Essay essay.pdf");
     await page.goto(new URL("/admin/jobs/ended", address).href);
@@ -115,7 +128,9 @@ try {
   });
   tell("first charged page, from the installation", begun);
   await picture(page, "charged");
-  await step("redirect the others", () => sh("quoin print-server redirect --all --mode direct --trust > all"));
+  await step("redirect the others", () =>
+    sh("quoin print-server redirect --all --mode direct --trust > all"),
+  );
   await step("give all back", () => sh("quoin print-server undo --all > undone"));
   await keepQueues("after", (conf) => !conf.includes(":8631/"));
 } catch (error) {

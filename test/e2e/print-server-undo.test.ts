@@ -13,9 +13,13 @@ import { ownHall } from "./hall.ts";
 
 const run = promisify(execFile);
 
-test("undo gives back queues that are trying to reach a box that is off, and their jobs print", { skip: noCupsd() }, async (t) => {
+test("undo gives back queues that are trying to reach a box that is off, and their jobs print", {
+  skip: noCupsd(),
+}, async (t) => {
   const { box, printer } = await ownHall(t);
-  const server = await startPrintServer(["near", "far"].map((name) => ({ name, device: `${printer.uri}/${name}` })));
+  const server = await startPrintServer(
+    ["near", "far"].map((name) => ({ name, device: `${printer.uri}/${name}` })),
+  );
   t.after(() => server.close());
   const host = ["-h", server.at("socket")];
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket")];
@@ -27,9 +31,22 @@ test("undo gives back queues that are trying to reach a box that is off, and the
   const ways = { near: ["--data", box.data], far: ["--box", box.ready.http ?? "", "--token", "any"] };
   for (const [queue, way] of Object.entries(ways)) {
     await run("lp", [...host, "-d", queue, server.at("essay.pdf")]);
-    await until("CUPS to try the box", async () => /now printing/.test((await run("lpstat", [...host, "-p", queue])).stdout) || undefined);
-    const { stdout } = await run(process.execPath, [boxProgram(), "print-server", "undo", queue, ...places, ...way, "--json"]);
-    assert.deepEqual(JSON.parse(stdout).queues, [{ name: queue, device: `${printer.uri}/${queue}`, emptied: false }]);
+    await until(
+      "CUPS to try the box",
+      async () => /now printing/.test((await run("lpstat", [...host, "-p", queue])).stdout) || undefined,
+    );
+    const { stdout } = await run(process.execPath, [
+      boxProgram(),
+      "print-server",
+      "undo",
+      queue,
+      ...places,
+      ...way,
+      "--json",
+    ]);
+    assert.deepEqual(JSON.parse(stdout).queues, [
+      { name: queue, device: `${printer.uri}/${queue}`, emptied: false },
+    ]);
   }
   await until("both jobs at the printer", async () => printer.documents.length === 2 || undefined);
 });

@@ -7,7 +7,13 @@ import { type AddressInfo, createServer } from "node:net";
 import { test, type TestContext } from "node:test";
 import { promisify } from "node:util";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { type CupsServer, type QueueToMake, savedQueues, startPrintServer, withoutPrints } from "../fakes/cups-server.ts";
+import {
+  type CupsServer,
+  type QueueToMake,
+  savedQueues,
+  startPrintServer,
+  withoutPrints,
+} from "../fakes/cups-server.ts";
 import { noCupsd } from "../fakes/cupsd.ts";
 import { boxProgram } from "../runner/joined-box.ts";
 import { isSweep } from "../runner/sweeps.ts";
@@ -37,13 +43,18 @@ interface Site {
 /** Old printer that takes PCL and says nothing. */
 async function startSink(t: TestContext): Promise<{ port: number; paper: () => Buffer }> {
   const parts: Buffer[] = [];
-  const sink = createServer((socket) => void socket.on("data", (part) => parts.push(part)).on("error", () => undefined));
+  const sink = createServer(
+    (socket) => void socket.on("data", (part) => parts.push(part)).on("error", () => undefined),
+  );
   await once(sink.listen(0, "127.0.0.1"), "listening");
   t.after(() => void sink.close());
   return { port: (sink.address() as AddressInfo).port, paper: () => Buffer.concat(parts) };
 }
 
-async function site(t: TestContext, queuesOf: (printer: string, port: number) => readonly QueueToMake[]): Promise<Site> {
+async function site(
+  t: TestContext,
+  queuesOf: (printer: string, port: number) => readonly QueueToMake[],
+): Promise<Site> {
   const { port, paper } = await startSink(t);
   const { box, printer } = await hall(t, { box: { config: `${hallConfig}printers:\n  ports: [${port}]\n` } });
   const server = await startPrintServer(queuesOf(printer.uri, port));
@@ -53,7 +64,8 @@ async function site(t: TestContext, queuesOf: (printer: string, port: number) =>
     box,
     server,
     paper,
-    quoin: async (...args) => (await box.quoin("print-server", ...args, ...places))["queues"] as readonly Outcome[],
+    quoin: async (...args) =>
+      (await box.quoin("print-server", ...args, ...places))["queues"] as readonly Outcome[],
   };
 }
 
@@ -63,7 +75,8 @@ const lp = async ({ server }: Site, queue: string, user = "amelie"): Promise<voi
   await run("lp", ["-h", server.at("socket"), "-U", user, "-d", queue, "-t", "Essay", file]);
 };
 
-const cups = (name: "cupsenable" | "cupsdisable", { server }: Site, queue: string) => run(name, ["-h", server.at("socket"), queue]);
+const cups = (name: "cupsenable" | "cupsdisable", { server }: Site, queue: string) =>
+  run(name, ["-h", server.at("socket"), queue]);
 
 /** Writes a language of its maker. */
 const epson = "drv:///sample.drv/epson24.ppd";
@@ -71,26 +84,41 @@ const laserjet = "drv:///sample.drv/laserjet.ppd";
 
 /** Fourteen that a box can print for, six that it cannot. */
 const twenty = (printer: string, port: number): readonly QueueToMake[] => [
-  ...Array.from({ length: 9 }, (_, i) => ({ name: `salle-${i + 1}`, device: `${printer}/${i + 1}`, more: ["-D", `Salle ${i + 1}`] })),
+  ...Array.from({ length: 9 }, (_, i) => ({
+    name: `salle-${i + 1}`,
+    device: `${printer}/${i + 1}`,
+    more: ["-D", `Salle ${i + 1}`],
+  })),
   {
     name: "Vie_scolaire",
     device: printer,
     model: "drv:///sample.drv/generic.ppd",
     more: ["-o", "PageSize=A4", "-o", "printer-is-shared=false"],
   },
-  { name: "profs", device: `socket://127.0.0.1:${port}/?waiteof=false&snmp=false`, model: laserjet, more: ["-u", "allow:amelie"] },
+  {
+    name: "profs",
+    device: `socket://127.0.0.1:${port}/?waiteof=false&snmp=false`,
+    model: laserjet,
+    more: ["-u", "allow:amelie"],
+  },
   { name: "profs-2", device: `socket://127.0.0.1:${port}`, model: "lsb/usr/cupsfilters/pxlmono.ppd" },
   { name: "old-address", device: `${printer.replace(/^ipp/, "http")}/15?version=1.1` },
   { name: "lpr", device: `lpd://lycee@127.0.0.1:${port}/lp?reserve=none` },
   { name: "secretariat", device: "ipp://cups:S3cret%40@127.0.0.1:9/ipp/print" },
-  { name: "windows", device: "smb://dom%5cadmin:Passw0rd@srv/HP", more: ["-o", "auth-info-required=username,password"] },
+  {
+    name: "windows",
+    device: "smb://dom%5cadmin:Passw0rd@srv/HP",
+    more: ["-o", "auth-info-required=username,password"],
+  },
   { name: "no-password", device: "ipp://cups@127.0.0.1:9/ipp/print" },
   { name: "bureau", device: "usb://HP/LaserJet%20400?serial=VNB3", more: ["-L", "Bureau 12"] },
   { name: "annonce", device: "dnssd://Brother%20HL._ipp._tcp.local/?uuid=1" },
   { name: "matricielle", device: `socket://127.0.0.1:${port}`, model: epson },
 ];
 
-test("twenty queues print through the box under their names, and get their printers, options and passwords back", { skip }, async (t) => {
+test("twenty queues print through the box under their names, and get their printers, options and passwords back", {
+  skip,
+}, async (t) => {
   const place = await site(t, twenty);
   const { box, server, quoin, paper } = place;
   for (const queue of ["salle-1", "Vie_scolaire", "secretariat"]) {
@@ -100,7 +128,9 @@ test("twenty queues print through the box under their names, and get their print
   const before = await savedQueues(server);
   assert.equal((await quoin("list")).length, 20);
 
-  const outcomes = new Map((await quoin("redirect", "--all", "--mode", "direct", "--trust")).map((each) => [each.name, each]));
+  const outcomes = new Map(
+    (await quoin("redirect", "--all", "--mode", "direct", "--trust")).map((each) => [each.name, each]),
+  );
   const kept = [...outcomes.values()].flatMap(({ name, why, refused }) =>
     (why ?? refused) === undefined ? [] : [`${name}: ${why ?? refused}`],
   );
@@ -112,16 +142,24 @@ test("twenty queues print through the box under their names, and get their print
     "secretariat: password",
     "windows: device",
   ]);
-  assert.deepEqual([outcomes.get("profs")?.counts, outcomes.get("profs-2")?.counts], ["estimated", "estimated"]);
+  assert.deepEqual(
+    [outcomes.get("profs")?.counts, outcomes.get("profs-2")?.counts],
+    ["estimated", "estimated"],
+  );
 
   // Documents that waited go on under the name of their sender, who pays.
   assert.equal((await endedTitles(box)).length, 0);
   for (const queue of ["salle-1", "Vie_scolaire"]) await cups("cupsenable", place, queue);
   const rows = await printed(box, 2);
-  assert.deepEqual(rows.map(({ queue, login, strength, charged, title }) => [queue, login, strength, charged, title]).toSorted(), [
-    ["Vie_scolaire", "amelie", "bound", 3000, "Essay"],
-    ["salle-1", "amelie", "bound", 1500, "Essay"],
-  ]);
+  assert.deepEqual(
+    rows
+      .map(({ queue, login, strength, charged, title }) => [queue, login, strength, charged, title])
+      .toSorted(),
+    [
+      ["Vie_scolaire", "amelie", "bound", 3000, "Essay"],
+      ["salle-1", "amelie", "bound", 1500, "Essay"],
+    ],
+  );
   // Output of a maker's driver reaches its printer as it was written.
   await lp(place, "profs");
   const driven = (await printed(box, 3)).find(({ queue }) => queue === "profs");
@@ -130,7 +168,10 @@ test("twenty queues print through the box under their names, and get their print
   assert.equal((await person(box)).balance, 50_000 - 3000 - 2 * 1500);
 
   // Passwords stay on the server, where root alone reads them.
-  const records = JSON.stringify([await box.client.call("GET /api/v1/printers", {}), await box.client.call("GET /api/v1/queues", {})]);
+  const records = JSON.stringify([
+    await box.client.call("GET /api/v1/printers", {}),
+    await box.client.call("GET /api/v1/queues", {}),
+  ]);
   assert.doesNotMatch(records, /S3cret|Passw0rd/);
   assert.equal((await stat(server.at("etc/quoin/printers.conf"))).mode & 0o777, 0o600);
 
@@ -150,7 +191,9 @@ test("twenty queues print through the box under their names, and get their print
 const endedTitles = async (box: TestBox): Promise<readonly string[]> =>
   (await box.rows()).flatMap((row) => (row.kind === "job" ? [row.title] : []));
 
-test("a queue of the same name needs a prefix; a document that waits at the box outlives the way back", { skip }, async (t) => {
+test("a queue of the same name needs a prefix; a document that waits at the box outlives the way back", {
+  skip,
+}, async (t) => {
   const place = await site(t, (printer) => [{ name: "school", device: printer }]);
   const { quoin, box, server } = place;
   const before = await savedQueues(server);
@@ -172,7 +215,11 @@ test("a queue of the same name needs a prefix; a document that waits at the box 
 });
 
 /** The same where nothing was done, which is exit code 1. */
-async function quoinRefused(box: TestBox, server: CupsServer, ...args: readonly string[]): Promise<readonly Outcome[]> {
+async function quoinRefused(
+  box: TestBox,
+  server: CupsServer,
+  ...args: readonly string[]
+): Promise<readonly Outcome[]> {
   const { quoinHere } = await import("../daemon/cli/quoin.ts");
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket"), "--data", box.data, "--json"];
   const { code, json } = await quoinHere(["print-server", ...args, ...places]);
@@ -185,14 +232,19 @@ const many = isSweep ? 40 : 16;
 const classrooms = (printer: string): readonly QueueToMake[] =>
   Array.from({ length: many }, (_, i) => ({ name: `salle-${i + 1}`, device: `${printer}/${i + 1}` }));
 const firstQueues = (box: TestBox): Promise<true> =>
-  until("the first queues", async () => (await box.client.call("GET /api/v1/queues", {})).queues.length > 2 || undefined);
+  until(
+    "the first queues",
+    async () => (await box.client.call("GET /api/v1/queues", {})).queues.length > 2 || undefined,
+  );
 
 test("stopped half-way, the command is run again, or everything is given back", { skip }, async (t) => {
   const { box, server, quoin } = await site(t, classrooms);
   const before = await savedQueues(server);
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket"), "--data", box.data];
   const stopped = async (): Promise<void> => {
-    const child = spawn(process.execPath, [boxProgram(), "print-server", "redirect", "--all", ...places], { stdio: "ignore" });
+    const child = spawn(process.execPath, [boxProgram(), "print-server", "redirect", "--all", ...places], {
+      stdio: "ignore",
+    });
     await firstQueues(box);
     child.kill("SIGKILL");
     await once(child, "exit");
@@ -208,18 +260,33 @@ test("stopped half-way, the command is run again, or everything is given back", 
   assert.deepEqual((await heldJobs(box)).length, 0);
 });
 
-test("without its driver a queue sends documents that the box reads, and gets the driver back", { skip }, async (t) => {
+test("without its driver a queue sends documents that the box reads, and gets the driver back", {
+  skip,
+}, async (t) => {
   const place = await site(t, (printer, port) => [
-    { name: "profs", device: `socket://127.0.0.1:${port}/?waiteof=false&snmp=false`, model: laserjet, more: ["-o", "PageSize=A4"] },
+    {
+      name: "profs",
+      device: `socket://127.0.0.1:${port}/?waiteof=false&snmp=false`,
+      model: laserjet,
+      more: ["-o", "PageSize=A4"],
+    },
     { name: "maker", device: `${printer}/2`, model: epson },
     { name: "matricielle", device: `socket://127.0.0.1:${port}`, model: epson },
   ]);
   const { box, server, quoin, paper } = place;
-  const [before, driver] = [await savedQueues(server), await readFile(server.at("etc/ppd/profs.ppd"), "utf8")];
+  const before = await savedQueues(server);
+  const driver = await readFile(server.at("etc/ppd/profs.ppd"), "utf8");
   assert.equal((await quoin("redirect", "profs", "--mode", "direct", "--trust"))[0]?.counts, "estimated");
   assert.deepEqual(await quoin("driverless", "profs"), [{ name: "profs", driverless: true }]);
-  assert.match(await readFile(server.at("etc/ppd/profs.ppd"), "utf8"), /application\/vnd\.cups-pdf application\/pdf/);
-  assert.doesNotMatch((await run("lpoptions", ["-h", server.at("socket"), "-p", "profs"])).stdout, /LaserJet/, "CUPS uses the new driver");
+  assert.match(
+    await readFile(server.at("etc/ppd/profs.ppd"), "utf8"),
+    /application\/vnd\.cups-pdf application\/pdf/,
+  );
+  assert.doesNotMatch(
+    (await run("lpoptions", ["-h", server.at("socket"), "-p", "profs"])).stdout,
+    /LaserJet/,
+    "CUPS uses the new driver",
+  );
   await lp(place, "profs");
   const [row] = await printed(box);
   assert.deepEqual([row?.impressions, row?.login], [3, "amelie"]);
@@ -227,9 +294,24 @@ test("without its driver a queue sends documents that the box reads, and gets th
 
   // A maker's own language: the command names both ways on, and replaces the driver only where the printer takes another language.
   const { quoinHere } = await import("../daemon/cli/quoin.ts");
-  const { stdout } = await quoinHere(["print-server", "list", "--cups", server.at("etc"), "--socket", server.at("socket")]);
+  const { stdout } = await quoinHere([
+    "print-server",
+    "list",
+    "--cups",
+    server.at("etc"),
+    "--socket",
+    server.at("socket"),
+  ]);
   assert.match(stdout, /redirect maker --driverless.*sh quoin-count\.sh KEY maker matricielle$/ms);
-  const [maker, matricielle] = await quoin("redirect", "maker", "matricielle", "--driverless", "--mode", "direct", "--trust");
+  const [maker, matricielle] = await quoin(
+    "redirect",
+    "maker",
+    "matricielle",
+    "--driverless",
+    "--mode",
+    "direct",
+    "--trust",
+  );
   assert.deepEqual([maker?.counts, matricielle?.why], ["pages", "language"]);
   await lp(place, "maker");
   const read = (await printed(box, 2)).find(({ queue }) => queue === "maker");
@@ -238,10 +320,15 @@ test("without its driver a queue sends documents that the box reads, and gets th
   await quoin("undo", "--all");
   // CUPS writes down that the queue has no location.
   assert.equal(withoutPrints(await savedQueues(server)).replaceAll("Location \n", ""), withoutPrints(before));
-  assert.ok((await readFile(server.at("etc/ppd/profs.ppd"), "utf8")) === driver, "the driver is the former one, with its settings");
+  assert.ok(
+    (await readFile(server.at("etc/ppd/profs.ppd"), "utf8")) === driver,
+    "the driver is the former one, with its settings",
+  );
 });
 
-test("CUPS stops half-way: a sentence for each queue, and all go back once it runs again", { skip }, async (t) => {
+test("CUPS stops half-way: a sentence for each queue, and all go back once it runs again", {
+  skip,
+}, async (t) => {
   const { box, server, quoin } = await site(t, classrooms);
   const before = await savedQueues(server);
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket"), "--data", box.data];
@@ -270,17 +357,33 @@ test("from another machine, with the box's own certificate: a second run changes
   const server = await startPrintServer([{ name: "profs", device: `${printer.uri}/2` }]);
   t.after(() => server.close());
   const before = await savedQueues(server);
-  const token = String((await box.quoin("api-key", "add", "print-server", "--scopes", "technician"))["token"]);
+  const token = String(
+    (await box.quoin("api-key", "add", "print-server", "--scopes", "technician"))["token"],
+  );
   const { quoinHere } = await import("../daemon/cli/quoin.ts");
   const at = (address: string, ...args: readonly string[]) =>
-    quoinHere(["print-server", ...args, "--cups", server.at("etc"), "--socket", server.at("socket"), "--box", address, "--token", token]);
+    quoinHere([
+      "print-server",
+      ...args,
+      "--cups",
+      server.at("etc"),
+      "--socket",
+      server.at("socket"),
+      "--box",
+      address,
+      "--token",
+      token,
+    ]);
   const https = box.ready.https ?? "";
 
   const unknown = await at(https, "redirect", "profs");
   assert.equal(unknown.code, 3, unknown.stderr);
   const [, fingerprint = ""] = /--fingerprint ((?:[\dA-F]{2}:){31}[\dA-F]{2})/.exec(unknown.stderr) ?? [];
   assert.equal(fingerprint, (await box.client.call("GET /api/v1/certificate", {})).inForce?.fingerprint);
-  assert.equal((await at(https, "redirect", "profs", "--fingerprint", fingerprint.replace(/..$/, "00"))).code, 3);
+  assert.equal(
+    (await at(https, "redirect", "profs", "--fingerprint", fingerprint.replace(/..$/, "00"))).code,
+    3,
+  );
   for (const _ of ["first", "second"]) {
     const ran = await at(https, "redirect", "profs", "--fingerprint", fingerprint, "--json");
     assert.match(ran.json.queues?.[0]?.to, /\/ipp\/print\/profs$/, ran.stdout);
@@ -293,7 +396,9 @@ test("from another machine, with the box's own certificate: a second run changes
 
 test("a job that prints is left to end, or starts over where that is asked", { skip }, async (t) => {
   // A printer that takes a connection and nothing else keeps its job.
-  const place = await site(t, (_, port) => [{ name: "busy", device: `lpd://127.0.0.1:${port}/lp?reserve=none` }]);
+  const place = await site(t, (_, port) => [
+    { name: "busy", device: `lpd://127.0.0.1:${port}/lp?reserve=none` },
+  ]);
   await lp(place, "busy");
   const { box, server, quoin } = place;
   await savedQueues(server);

@@ -27,10 +27,18 @@ export async function startPrinterProcess(
   options: { pageMs?: number; quirks?: Quirks; printJobOnly?: boolean } = {},
 ): Promise<PrinterProcess> {
   const { pageMs = 0, quirks = {}, printJobOnly = false } = options;
-  const args = ["--page-ms", String(pageMs), "--quirks", JSON.stringify(quirks), ...(printJobOnly ? ["--print-job-only"] : [])];
+  const args = [
+    "--page-ms",
+    String(pageMs),
+    "--quirks",
+    JSON.stringify(quirks),
+    ...(printJobOnly ? ["--print-job-only"] : []),
+  ];
   const child = spawn(process.execPath, [script, ...args], { stdio: ["pipe", "pipe", "inherit"] });
   const exited = once(child, "exit");
-  const first = once(createInterface({ input: child.stdout }), "line").then(([line]) => JSON.parse(line as string));
+  const first = once(createInterface({ input: child.stdout }), "line").then(([line]) =>
+    JSON.parse(line as string),
+  );
   const ready = await Promise.race([first, exited]);
   if (Array.isArray(ready)) throw new Error(`the fake printer ended with code ${ready[0]}`);
   const { uri, control } = ready as { uri: string; control: string };

@@ -33,7 +33,10 @@ test("a printer that stops taking bytes, never seen to count: after two minutes 
   await keys(box, "2");
   const result = await says(box, /The printer didn't confirm your document\. Nothing was charged/);
   assert.match(result, /An administrator will check/);
-  assert.deepEqual([(await person(box)).balance, (await person(box)).reserved, printer.paper.length], [50_000, 0, 0]);
+  assert.deepEqual(
+    [(await person(box)).balance, (await person(box)).reserved, printer.paper.length],
+    [50_000, 0, 0],
+  );
 });
 
 test("a jam while its owner leaves: after two minutes it is canceled, one side is charged, and who waits is told why, then printed", {
@@ -57,7 +60,10 @@ test("a jam while its owner leaves: after two minutes it is canceled, one side i
   assert.deepEqual([hers?.title, hers?.ended, hers?.impressions, hers?.charged], ["Hers", "aborted", 1, 500]);
   assert.deepEqual([hers?.expected, hers?.reason?.split(", ")[0]], [3, "media-jam-error"], "1 of 3, and why");
   assert.deepEqual([his?.title, his?.ended, his?.impressions, his?.charged], ["His", "completed", 3, 3000]);
-  assert.deepEqual([(await person(box)).balance, (await person(box)).reserved, (await person(box, "bruno")).balance], [49_500, 0, 47_000]);
+  assert.deepEqual(
+    [(await person(box)).balance, (await person(box)).reserved, (await person(box, "bruno")).balance],
+    [49_500, 0, 47_000],
+  );
   assert.deepEqual(
     printer.paper.map(({ user }) => user),
     ["amelie", "bruno", "bruno", "bruno"],
@@ -75,7 +81,10 @@ test("a printer that vanishes mid-job and comes back: everything that came out i
   await printer.comeBack();
   assert.match(await says(box, /pages printed/), /3 pages printed · €0.30/);
   const [row, ...more] = await printed(box);
-  assert.deepEqual([more.length, row?.impressions, row?.charged, row?.review, printer.documents.length], [0, 3, 3000, undefined, 1]);
+  assert.deepEqual(
+    [more.length, row?.impressions, row?.charged, row?.review, printer.documents.length],
+    [0, 3, 3000, undefined, 1],
+  );
 });
 
 test("a printer that vanishes for good: after five minutes its pages so far are charged, and a person is asked to look", {
@@ -127,11 +136,23 @@ const lies: readonly {
   readonly charged: number;
   readonly review: string | undefined;
 }[] = [
-  { says: "more than was sent", quirks: { overcount: 5 }, impressions: 3, charged: 3000, review: "more-than-sent" },
+  {
+    says: "more than was sent",
+    quirks: { overcount: 5 },
+    impressions: 3,
+    charged: 3000,
+    review: "more-than-sent",
+  },
   { says: "nothing at all", quirks: { counts: "none" }, impressions: 3, charged: 3000, review: "no-count" },
   // 0 at the end is no evidence; the sheets of a one-sided job are.
   { says: "0 at the end", quirks: { zeroAtEnd: true }, impressions: 3, charged: 3000, review: undefined },
-  { says: "fewer than came out", quirks: { overcount: -1 }, impressions: 2, charged: 2500, review: "fewer-than-sent" },
+  {
+    says: "fewer than came out",
+    quirks: { overcount: -1 },
+    impressions: 2,
+    charged: 2500,
+    review: "fewer-than-sent",
+  },
 ];
 for (const lie of lies) {
   test(`a printer that counts ${lie.says}: charged ${lie.charged}, ${lie.review === undefined ? "by its sheets" : "and a person is asked to look"}`, async (t) => {
@@ -140,7 +161,10 @@ for (const lie of lies) {
     await pricedJobs(box, 1);
     await release(box);
     const [row] = await printed(box);
-    assert.deepEqual([row?.impressions, row?.charged, row?.review, row?.verified], [lie.impressions, lie.charged, lie.review, false]);
+    assert.deepEqual(
+      [row?.impressions, row?.charged, row?.review, row?.verified],
+      [lie.impressions, lie.charged, lie.review, false],
+    );
     assert.equal(printer.paper.length, 3);
     assert.equal((await person(box)).balance, 50_000 - lie.charged);
     const shown = await box.quoin("job", "show", String(row?.number));
@@ -169,7 +193,15 @@ test("a printer that answers nonsense before it has the document: nothing is pri
   await pricedJobs(box, 1);
   printer.answer("html", [operations.createJob]);
   await release(box);
-  for (const kind of ["html", "garbage", "wrong-request-id", "no-attributes", "wild-values", "reset", "endless"] as const) {
+  for (const kind of [
+    "html",
+    "garbage",
+    "wrong-request-id",
+    "no-attributes",
+    "wild-values",
+    "reset",
+    "endless",
+  ] as const) {
     printer.answer(kind, [operations.createJob]);
     if (kind !== "html") await keys(box, "##");
     const said = await says(box, /Nothing was printed or charged|charged/);
@@ -202,7 +234,10 @@ test("a printer that answers nonsense once it has the document: told as stopped,
   await until("the box to give up", async () => /asking the printer to cancel/.test(box.log()) || undefined);
   await clock.forward(box, 60);
   const [row] = await printed(box);
-  assert.deepEqual([row?.impressions, row?.charged, row?.verified, row?.review], [0, 0, false, "printer-lost"]);
+  assert.deepEqual(
+    [row?.impressions, row?.charged, row?.verified, row?.review],
+    [0, 0, false, "printer-lost"],
+  );
   assert.deepEqual([(await person(box)).balance, (await person(box)).reserved], [50_000, 0]);
 });
 
@@ -218,12 +253,18 @@ test("killed amid a print, the printer silent ever after: after fifteen minutes 
   printer.vanish();
   const clock = await jumpingClock(t);
   const life = await again(t, box.data, { env: clock.env });
-  await until("a try in vain", async () => /printer silent, asked again shortly/.test(life.log()) || undefined);
+  await until(
+    "a try in vain",
+    async () => /printer silent, asked again shortly/.test(life.log()) || undefined,
+  );
   await clock.forward(life, 14 * 60);
   assert.equal((await person(life)).reserved, 3000, "it may yet answer");
   await clock.forward(life, 90);
   const [row] = await printed(life);
-  assert.deepEqual([row?.impressions, row?.charged, row?.verified, row?.review], [0, 0, false, "printer-lost"]);
+  assert.deepEqual(
+    [row?.impressions, row?.charged, row?.verified, row?.review],
+    [0, 0, false, "printer-lost"],
+  );
   assert.deepEqual([(await person(life)).balance, (await person(life)).reserved], [50_000, 0]);
   await printer.comeBack();
   await clock.forward(life, 60);

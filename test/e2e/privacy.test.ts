@@ -27,7 +27,8 @@ import { again, heldJobs, keys, ownHall, printed, release, says } from "./hall.t
 
 const secrets = { card: "04A1B2C3D4E5F6", code: "90817263", pin: "73910482", password: "correct-horse-4711" };
 const title = { printed: "Report-4711", given: "Dismissal-4711", unclaimed: "Complaint-4711" };
-const portOf = (uri: string | undefined): number => Number(new URL((uri ?? "").replace(/^ipps?:/, "http:")).port);
+const portOf = (uri: string | undefined): number =>
+  Number(new URL((uri ?? "").replace(/^ipps?:/, "http:")).port);
 
 /** Every file under a directory that holds these bytes. */
 async function holding(directory: string, text: string): Promise<string[]> {
@@ -45,15 +46,24 @@ test("after a visit with everything secret in it, neither data nor log nor backu
   await addPerson(box, { login: "karim", name: "Karim", card: secrets.card });
   await box.quoin("code", "set", "karim", secrets.code);
   await box.quoin("pin", "set", "karim", secrets.pin);
-  await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password: secrets.password } });
+  await box.client.call("PUT /api/v1/users/{login}/password", {
+    params,
+    body: { password: secrets.password },
+  });
   const safe = { mode: "pull" as const, least: "proven" as const, printers: ["hall" as never] };
   await box.client.call("PUT /api/v1/queues/{queue}", { params: { queue: "safe" as never }, body: safe });
 
   const authorization = `Basic ${Buffer.from(`karim:${secrets.password}`).toString("base64")}`;
-  const asking = { code: operations.printJob, printer: "/ipp/print/safe", user: "karim", document: testDocument("Essay") };
+  const asking = {
+    code: operations.printJob,
+    printer: "/ipp/print/safe",
+    user: "karim",
+    document: testDocument("Essay"),
+  };
   const named = (name: string) => ({ operation: [nameValue("job-name", name)] });
   const proven = { secure: true, headers: { authorization } };
-  const [ipp, ipps] = [portOf(box.ready.ipp), portOf(box.ready.ipps)];
+  const ipp = portOf(box.ready.ipp);
+  const ipps = portOf(box.ready.ipps);
   assert.equal((await ask(ipps, { ...asking, ...proven, ...named(title.printed) })).status, statuses.ok);
   await priced(box);
   await box.quoin("sim", "card", secrets.card, "--terminal", "hall");
@@ -63,16 +73,27 @@ test("after a visit with everything secret in it, neither data nor log nor backu
   await says(box, /to print.*0\.\d\d/);
   await keys(box, "##");
   const [row] = await printed(box);
-  assert.deepEqual([row?.title, printer.paper.length], [title.printed, 3], "its owner's history tells what it was");
+  assert.deepEqual(
+    [row?.title, printer.paper.length],
+    [title.printed, 3],
+    "its owner's history tells what it was",
+  );
   await keys(box, "*");
   await keys(box, `${secrets.code}#`);
 
   const given = jobId(await ask(ipps, { ...asking, ...proven, ...named(title.given) }));
   const unclaimed = jobId(await ask(ipp, { ...asking, ...named(title.unclaimed) }));
-  const cancel = (id: number) => ({ ...asking, document: [], code: operations.cancelJob, operation: [integerValue("job-id", id)] });
+  const cancel = (id: number) => ({
+    ...asking,
+    document: [],
+    code: operations.cancelJob,
+    operation: [integerValue("job-id", id)],
+  });
   assert.equal((await ask(ipps, { ...cancel(given), ...proven })).status, statuses.ok);
   assert.equal((await ask(ipp, cancel(unclaimed))).status, statuses.ok);
-  const rows = await until("both ends", async () => ((await endedJobs(box)).length === 3 ? endedJobs(box) : undefined));
+  const rows = await until("both ends", async () =>
+    (await endedJobs(box)).length === 3 ? endedJobs(box) : undefined,
+  );
   assert.deepEqual(rows.map((each) => each.title).toSorted(), ["", "", title.printed]);
 
   const beside = await newDirectory();
@@ -97,18 +118,28 @@ test("titles of documents that wait, were printed, refused and told by mail are 
   const config = `${hallConfig}mail: { server: 127.0.0.1, port: ${server.port}, encryption: none, sender: print@school.example }\n`;
   const { box } = await ownHall(t, { box: { args: ["--ipps", "127.0.0.1:0"], config } });
   const params = { login: "amelie" };
-  await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password: secrets.password } });
+  await box.client.call("PUT /api/v1/users/{login}/password", {
+    params,
+    body: { password: secrets.password },
+  });
   const action = { do: "mail" as const, to: "office@school.example" };
   await box.client.call("PUT /api/v1/rules", { body: { rules: [{ id: "all", when: {}, action }] } });
   await printJob(box.ready.ipp, testDocument("x"), "amelie", "Thesis-4712");
   await priced(box);
   await release(box);
   await printed(box);
-  await until("the mail to wait", async () => ((await readdir(join(box.data, "mail"))).length > 0 ? true : undefined));
+  await until("the mail to wait", async () =>
+    (await readdir(join(box.data, "mail"))).length > 0 ? true : undefined,
+  );
   await printJob(box.ready.ipp, testDocument("x"), "amelie", "Waiting-4713");
   await priced(box);
   const headers = { authorization: `Basic ${Buffer.from(`amelie:${secrets.password}`).toString("base64")}` };
-  const empty = { code: operations.printJob, printer: "/ipp/print/school", user: "amelie", document: new Uint8Array() };
+  const empty = {
+    code: operations.printJob,
+    printer: "/ipp/print/school",
+    user: "amelie",
+    document: new Uint8Array(),
+  };
   const refused = await ask(portOf(box.ready.ipps), {
     ...empty,
     secure: true,
@@ -119,8 +150,12 @@ test("titles of documents that wait, were printed, refused and told by mail are 
   const shown = async (from: BoxProcess) => {
     const file = join(beside, `${from.pid}.html`);
     await from.quoin("privacy", "export", "amelie", file);
-    const { jobs } = await from.client.call("GET /api/v1/jobs", { query: { ended: "true", search: "thesis-47" } });
-    return [...new Set((await readFile(file, "utf8")).match(/\w+-471\d/g))].toSorted().concat(jobs.map(({ title }) => title));
+    const { jobs } = await from.client.call("GET /api/v1/jobs", {
+      query: { ended: "true", search: "thesis-47" },
+    });
+    return [...new Set((await readFile(file, "utf8")).match(/\w+-471\d/g))]
+      .toSorted()
+      .concat(jobs.map(({ title }) => title));
   };
   const all = ["Refused-4714", "Thesis-4712", "Waiting-4713", "Thesis-4712"];
   assert.deepEqual(await shown(box), all);

@@ -41,12 +41,18 @@ test("after a print the price is on the device, though no page is open", { skip,
 
   const config = `${hallConfig}network: { proxy: "${service.proxy}" }\n`;
   const { box } = await ownHall(t, { box: { config, env: { NODE_EXTRA_CA_CERTS: ca } } });
-  await box.client.call("PUT /api/v1/users/{login}/password", { params: { login: "amelie" }, body: { password } });
+  await box.client.call("PUT /api/v1/users/{login}/password", {
+    params: { login: "amelie" },
+    body: { password },
+  });
   // Subscriptions belong to a profile on the disk; the whole browser has them, its headless shell does not.
   const context = await chromium.launchPersistentContext(join(home, "profile"), {
     ...launchOptions(),
     executablePath: toolPath("chromium") ?? "",
-    args: [...(launchOptions().args ?? []).filter((each) => each !== "--disable-background-networking"), ...service.switches],
+    args: [
+      ...(launchOptions().args ?? []).filter((each) => each !== "--disable-background-networking"),
+      ...service.switches,
+    ],
     ignoreDefaultArgs: ["--disable-background-networking"],
     env: { ...(process.env as Record<string, string>), HOME: home },
     locale: "fr-FR",

@@ -25,7 +25,8 @@ test("a reader on the network writes bytes the other way round: learnt from a kn
   await box.quoin("reader", "connect", "hall", address);
   let [socket] = (await connected) as [Socket];
   t.after(() => socket.destroy());
-  const state = async (): Promise<string> => (await client.call("GET /api/v1/terminals/{terminal}/screen", { params })).state;
+  const state = async (): Promise<string> =>
+    (await client.call("GET /api/v1/terminals/{terminal}/screen", { params })).state;
   const show = (): void => void socket.write("C3B2A104\r\n");
 
   show();
@@ -50,10 +51,15 @@ test("a reader on the network writes bytes the other way round: learnt from a kn
   show();
   await until(async () => (await state()) === "list", "Zoé is signed in");
 
-  await assert.rejects(client.call("DELETE /api/v1/reader-profiles/{profile}", { params: { profile: "office" } }), /hall/);
+  await assert.rejects(
+    client.call("DELETE /api/v1/reader-profiles/{profile}", { params: { profile: "office" } }),
+    /hall/,
+  );
   // A socket that nobody reads never notices its end.
   const closed = once(socket.resume(), "close");
-  await client.call("DELETE /api/v1/terminals/{terminal}/devices/{device}", { params: { ...params, device: "network-line" } });
+  await client.call("DELETE /api/v1/terminals/{terminal}/devices/{device}", {
+    params: { ...params, device: "network-line" },
+  });
   await closed;
   await box.quoin("reader", "remove", "office");
   assert.deepEqual(await client.call("GET /api/v1/reader-profiles", {}), { profiles: [] });

@@ -29,12 +29,18 @@ for (const archive of globSync(join(folder, "data-*.tar.gz")).sort()) {
   const held = JSON.parse(readFileSync(join(folder, `${name}.json`), "utf8")) as ReleasedData;
   const options = { config: releasedConfig, env: timeOf(held) };
 
-  test(`${name}: opened, and all that it holds works`, { skip: needs("faketime", "tar"), timeout }, async (t) => {
+  test(`${name}: opened, and all that it holds works`, {
+    skip: needs("faketime", "tar"),
+    timeout,
+  }, async (t) => {
     const directory = await unpacked(t, archive);
     const box = await started(t, { ...options, data: join(directory, "data") });
     await holds(box, held);
     for (const { login, card, pin, code, password } of held.people) {
-      for (const show of [() => box.quoin("sim", "card", card, "--terminal", "hall"), () => keys(box, `${code}#`)])
+      for (const show of [
+        () => box.quoin("sim", "card", card, "--terminal", "hall"),
+        () => keys(box, `${code}#`),
+      ])
         await signsIn(box, show, pin);
       const session = await fetch(new URL("/api/v1/session", box.ready.http), {
         method: "POST",
@@ -73,11 +79,18 @@ async function started(t: TestContext, options: Parameters<typeof startBoxProces
 /** `rows`: 0 where the ledger may be a shorter one. */
 async function holds(box: TestBox, { people, ended, rows, head }: ReleasedData): Promise<void> {
   for (const { login, balance } of people)
-    assert.equal((await box.client.call("GET /api/v1/users/{login}", { params: { login } })).balance, balance, login);
+    assert.equal(
+      (await box.client.call("GET /api/v1/users/{login}", { params: { login } })).balance,
+      balance,
+      login,
+    );
   assert.equal((await box.client.call("GET /api/v1/ledger/verification", {})).ok, true);
   const found = await box.rows();
-  if (rows > 0) assert.equal((found[rows - 1] as unknown as { hash: string }).hash, head, "every row is what it was");
-  const jobs = found.flatMap((row) => (row.kind === "job" ? [{ number: row.number, ended: row.ended, charged: row.charged }] : []));
+  if (rows > 0)
+    assert.equal((found[rows - 1] as unknown as { hash: string }).hash, head, "every row is what it was");
+  const jobs = found.flatMap((row) =>
+    row.kind === "job" ? [{ number: row.number, ended: row.ended, charged: row.charged }] : [],
+  );
   assert.deepEqual(jobs.slice(0, ended.length), ended);
 }
 
@@ -94,24 +107,42 @@ async function signsIn(box: TestBox, show: () => Promise<unknown>, pin: string):
   });
 }
 
-async function printsWhatWaits(t: TestContext, box: TestBox, { people, waiting }: ReleasedData): Promise<void> {
+async function printsWhatWaits(
+  t: TestContext,
+  box: TestBox,
+  { people, waiting }: ReleasedData,
+): Promise<void> {
   const printer = await startFakePrinter();
   t.after(() => printer.close());
-  await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: "hall" }, body: { uri: printer.uri } });
+  await box.client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "hall" },
+    body: { uri: printer.uri },
+  });
   const jobs = await heldJobs(box);
   assert.deepEqual(
-    jobs.map(({ number, login, title, impressions, price }) => ({ number, login, title, impressions, price })),
+    jobs.map(({ number, login, title, impressions, price }) => ({
+      number,
+      login,
+      title,
+      impressions,
+      price,
+    })),
     waiting,
   );
   for (const { id } of jobs) {
     const before = printer.paper.length;
-    await box.client.call("POST /api/v1/jobs/{job}/release", { params: { job: id }, once: `later-${id}`, body: { printer: "hall" } });
+    await box.client.call("POST /api/v1/jobs/{job}/release", {
+      params: { job: id },
+      once: `later-${id}`,
+      body: { printer: "hall" },
+    });
     await until("its three sides to come out", async () => printer.paper.length === before + 3 || undefined);
   }
   for (const { login, balance } of people) {
     const paid = waiting.filter((job) => job.login === login).reduce((sum, { price }) => sum + price, 0);
     const left = async () =>
-      (await box.client.call("GET /api/v1/users/{login}", { params: { login } })).balance === balance - paid || undefined;
+      (await box.client.call("GET /api/v1/users/{login}", { params: { login } })).balance ===
+        balance - paid || undefined;
     await until(`${login} to have paid ${paid}`, left);
   }
 }

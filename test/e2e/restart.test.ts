@@ -13,7 +13,8 @@ import { type TestBox, printJob, until } from "./box-process.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { hall, ownHall } from "./hall.ts";
 
-const set = (box: TestBox, values: Record<string, string | null>) => box.client.call("PATCH /api/v1/settings", { body: { values } });
+const set = (box: TestBox, values: Record<string, string | null>) =>
+  box.client.call("PATCH /api/v1/settings", { body: { values } });
 
 /** Asks for a restart and waits for the next life. */
 async function restart(box: TestBox): Promise<void> {
@@ -31,14 +32,21 @@ test("a setting takes effect by a restart at the same addresses, and the box sti
   const { findings } = await box.client.call("GET /api/v1/findings", {});
   assert.ok(findings.some(({ code }) => code === "settings-wait"));
   const port = Number(new URL(box.ready.ipp.replace("ipp:", "http:")).port);
-  const events = group(tags.subscription, [keyword("notify-pull-method", "ippget"), keyword("notify-events", "printer-state-changed")]);
+  const events = group(tags.subscription, [
+    keyword("notify-pull-method", "ippget"),
+    keyword("notify-events", "printer-state-changed"),
+  ]);
   const asked = requestOf({ code: operations.createPrinterSubscriptions });
   const { body } = await post(port, {}, [encode({ ...asked, groups: [...asked.groups, events] })]);
-  const subscription = numberOf(groupsOf(decode(body).message, tags.subscription)[0], "notify-subscription-id") ?? 0;
+  const subscription =
+    numberOf(groupsOf(decode(body).message, tags.subscription)[0], "notify-subscription-id") ?? 0;
   await restart(box);
   const operation = [integer("notify-subscription-ids", subscription)];
   const heard = await ask(port, { code: operations.getNotifications, operation });
-  assert.match(textOf(groupsOf(heard.message, tags.eventNotification)[0], "notify-text") ?? "", /available again/);
+  assert.match(
+    textOf(groupsOf(heard.message, tags.eventNotification)[0], "notify-text") ?? "",
+    /available again/,
+  );
   const status = await box.client.call("GET /api/v1/status", {});
   assert.deepEqual([status.name, status.http, status.ipp], ["library", box.ready.http, box.ready.ipp]);
   assert.equal((await box.client.call("GET /api/v1/settings", {})).waits, false);
@@ -58,6 +66,13 @@ test("a setting that does not let the box start is undone, and the box says so",
   await restart(box);
   const { findings } = await box.client.call("GET /api/v1/findings", {});
   const undone = findings.find(({ code }) => code === "settings-undone");
-  assert.match(undone?.sentence ?? "", new RegExp(`cannot listen on ${taken}: another program listens there`));
-  assert.equal((await box.client.call("GET /api/v1/status", {})).name, "library", "what it ran with before stays");
+  assert.match(
+    undone?.sentence ?? "",
+    new RegExp(`cannot listen on ${taken}: another program listens there`),
+  );
+  assert.equal(
+    (await box.client.call("GET /api/v1/status", {})).name,
+    "library",
+    "what it ran with before stays",
+  );
 });

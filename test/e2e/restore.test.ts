@@ -6,7 +6,15 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { RestoreView } from "../../daemon/api/contract/restore.ts";
 import { defined } from "../../daemon/domain/defined.ts";
-import { type TestBox, furnish, hallConfig, newDirectory, removeDirectory, startBoxProcess, until } from "./box-process.ts";
+import {
+  type TestBox,
+  furnish,
+  hallConfig,
+  newDirectory,
+  removeDirectory,
+  startBoxProcess,
+  until,
+} from "./box-process.ts";
 import { administrator, params, password } from "./console.ts";
 import { again, hall, ownHall, person } from "./hall.ts";
 
@@ -20,11 +28,18 @@ interface Backup {
   readonly key: string;
 }
 
-async function bring(box: TestBox, { bytes, key }: { readonly bytes: Uint8Array | string; readonly key?: string }): Promise<Answer> {
+async function bring(
+  box: TestBox,
+  { bytes, key }: { readonly bytes: Uint8Array | string; readonly key?: string },
+): Promise<Answer> {
   const token = (await readFile(join(box.data, "secrets", "api-token"), "utf8")).trim();
   const answer = await fetch(new URL("/api/v1/restore", box.ready.http), {
     method: "POST",
-    headers: { authorization: `Bearer ${token}`, "accept-language": "en", ...defined({ "quoin-passphrase": key }) },
+    headers: {
+      authorization: `Bearer ${token}`,
+      "accept-language": "en",
+      ...defined({ "quoin-passphrase": key }),
+    },
     body: bytes,
   });
   return { status: answer.status, said: (await answer.json()) as Answer["said"] };
@@ -38,7 +53,8 @@ async function backup(t: TestContext, box: TestBox): Promise<Backup> {
   return { bytes: await readFile(file), key: (await readFile(`${file}.key`, "utf8")).trim() };
 }
 
-const startedAt = async (box: TestBox): Promise<number> => (await box.client.call("GET /api/v1/status", {})).startedAt;
+const startedAt = async (box: TestBox): Promise<number> =>
+  (await box.client.call("GET /api/v1/status", {})).startedAt;
 
 /** Asked for over the socket, which needs no password; answers once the box started again. */
 async function restore(box: TestBox, { id, confirm }: RestoreView): Promise<void> {
@@ -86,7 +102,11 @@ test("restored while the box runs: the credit, the people and the certificate of
     rows.slice(before.rows.length).map((row) => row.kind === "audit" && [row.act, row.detail]),
     [["backup restored", "rows not in it: 2"]],
   );
-  assert.equal(await readFile(join(box.data, "secrets/tls/authority.pem"), "utf8"), authority, "whoever trusts the box goes on doing so");
+  assert.equal(
+    await readFile(join(box.data, "secrets/tls/authority.pem"), "utf8"),
+    authority,
+    "whoever trusts the box goes on doing so",
+  );
   const names = await until("the prepared data to be gone", async () => {
     const now = await readdir(box.data);
     return now.includes("restoring") ? undefined : now;
@@ -96,7 +116,11 @@ test("restored while the box runs: the credit, the people and the certificate of
     [true, false, false],
   );
   assert.match(box.log(), /a backup was restored/);
-  assert.equal((await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall"))["state"], "list", "the card opens");
+  assert.equal(
+    (await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall"))["state"],
+    "list",
+    "the card opens",
+  );
   assert.equal(await box.stop(), 0);
 });
 
@@ -122,7 +146,11 @@ test("a file that is no whole backup of a box somebody runs: each fault has its 
     [unclaimed, /nobody could sign in/],
   ] as const) {
     const { status, said } = await bring(box, file);
-    assert.deepEqual([status, said.code, sentence.test(said.detail ?? "")], [422, "backup-unusable", true], `${sentence}: ${said.detail}`);
+    assert.deepEqual(
+      [status, said.code, sentence.test(said.detail ?? "")],
+      [422, "backup-unusable", true],
+      `${sentence}: ${said.detail}`,
+    );
     assert.ok(!existsSync(join(box.data, "restoring")), "nothing of it stays");
   }
   assert.deepEqual(await box.client.call("GET /api/v1/restore", {}), {});
@@ -153,7 +181,11 @@ test("a backup the box cannot start with: the old data is in force again, and th
   assert.match(box.log(), /the restore failed, and the data from before is in force/);
   const names = await readdir(box.data);
   assert.ok(!names.some((name) => name.startsWith("replaced-") || name.startsWith("restor")), String(names));
-  assert.equal((await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall"))["state"], "list", "with its own keys");
+  assert.equal(
+    (await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall"))["state"],
+    "list",
+    "with its own keys",
+  );
 });
 
 test("over the pages, whoever is signed in shows their password once more", async (t) => {

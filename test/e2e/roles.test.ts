@@ -20,11 +20,20 @@ interface Staff {
   readonly scope?: { readonly sites: string[] };
 }
 
-async function consoleOf(t: TestContext, box: TestBox, { login, name, roles, scope }: Staff, path: string, look = {}): Promise<Window> {
+async function consoleOf(
+  t: TestContext,
+  box: TestBox,
+  { login, name, roles, scope }: Staff,
+  path: string,
+  look = {},
+): Promise<Window> {
   const params = { login };
   await box.client.call("POST /api/v1/users", { body: { login, name } });
   await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
-  await box.client.call("PATCH /api/v1/users/{login}", { params, body: { roles: [...roles], ...(scope ? { scope } : {}) } });
+  await box.client.call("PATCH /api/v1/users/{login}", {
+    params,
+    body: { roles: [...roles], ...(scope ? { scope } : {}) },
+  });
   const window = await openWindow(t, await openBrowser(t), look);
   await signInDirectly(window, box, login);
   await window.page.goto(new URL(path, box.ready.http).href);
@@ -38,7 +47,12 @@ test("a site's manager finds the people of the site only", { skip, timeout }, as
     ["tom", "paris"],
   ] as const)
     await box.client.call("POST /api/v1/users", { body: { login, name: `${login} de ${site}`, site } });
-  const manager: Staff = { login: "paul", name: "Paul Girard", roles: ["administrator"], scope: { sites: ["lyon"] } };
+  const manager: Staff = {
+    login: "paul",
+    name: "Paul Girard",
+    roles: ["administrator"],
+    scope: { sites: ["lyon"] },
+  };
   const window = await consoleOf(t, box, manager, "/admin", { size: { width: 390, height: 844 } });
   const { page, picture } = window;
   await page.getByRole("heading", { level: 1, name: /Paul Girard/ }).waitFor();

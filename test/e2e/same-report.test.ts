@@ -44,29 +44,41 @@ test("three boxes make the same files of a report, and mail it once though the o
   const { client } = boxes.at(0);
   await furnish(boxes.at(0), printer.uri);
   await cluster(boxes, 3);
-  await client.call("POST /api/v1/report-mails", { body: { report: "departments", span: "day", as: "csv", to: ["head@school.example"] } });
+  await client.call("POST /api/v1/report-mails", {
+    body: { report: "departments", span: "day", as: "csv", to: ["head@school.example"] },
+  });
   for (const [i, department] of departments.entries()) {
     await client.call("PATCH /api/v1/users/{login}", { params: { login: "amelie" }, body: { department } });
     const box = boxes.at(i);
     await until(
-      async () => (await box.client.call("GET /api/v1/users/{login}", { params: { login: "amelie" } })).department === department,
+      async () =>
+        (await box.client.call("GET /api/v1/users/{login}", { params: { login: "amelie" } })).department ===
+        department,
       "the box knows the department",
     );
     await printJob(box.ready.ipp, testDocument("Essay"), "amelie", `Essay ${i}`);
     await pricedJobs(box, 1);
     await release(box);
-    await until(async () => (await box.rows()).filter(({ kind }) => kind === "job").length === i + 1, "it is printed");
+    await until(
+      async () => (await box.rows()).filter(({ kind }) => kind === "job").length === i + 1,
+      "it is printed",
+    );
   }
   const upTo = await rowsAt(boxes.at(departments.length - 1));
-  for (const i of [0, 1, 2]) await until(async () => (await rowsAt(boxes.at(i))) >= upTo, "the box has these rows");
+  for (const i of [0, 1, 2])
+    await until(async () => (await rowsAt(boxes.at(i))) >= upTo, "the box has these rows");
 
   const today = dateOf((await client.call("GET /api/v1/status", {})).now)
     .toISOString()
     .slice(0, 10);
-  for (const report of isSweep ? ["departments", "users", "printers", "savings", "transactions"] : ["departments", "transactions"])
+  for (const report of isSweep
+    ? ["departments", "users", "printers", "savings", "transactions"]
+    : ["departments", "transactions"])
     for (const as of isSweep || report === "departments" ? ["csv", "xlsx", "pdf"] : ["csv"]) {
       const path = `/api/v1/reports/${report}/file?${new URLSearchParams({ as, from: today, to: today, upTo: String(upTo) })}`;
-      const files = await Promise.all([0, 1, 2].map((i) => bytesFrom(join(boxes.at(i).data, "quoin.sock"), path)));
+      const files = await Promise.all(
+        [0, 1, 2].map((i) => bytesFrom(join(boxes.at(i).data, "quoin.sock"), path)),
+      );
       assert.ok(
         files.every(({ length }) => length > 50),
         path,

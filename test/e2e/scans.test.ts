@@ -26,19 +26,26 @@ import { amelieAt } from "./portal-person.ts";
 const scansIn = async (box: TestBox) => (await box.client.call("GET /api/v1/scans", {})).scans;
 
 const card = (box: TestBox, number = "C0FFEE"): Promise<unknown> =>
-  box.client.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal: "hall" as never }, body: { number } });
+  box.client.call("POST /api/v1/terminals/{terminal}/card", {
+    params: { terminal: "hall" as never },
+    body: { number },
+  });
 
 test("scans sent by FTP and by mail are of the person at the terminal, and wait for their folder while the file server is away", {
   skip: needs("curl", "smbd", "smbclient", "root"),
 }, async (t) => {
   await using server = await startFileServer({ password: "secret" });
   await mkdir(join(server.folder, "amelie"));
-  const [ftp, smtp] = [await freePort(), await freePort()];
+  const ftp = await freePort();
+  const smtp = await freePort();
   const scans = `scans: { ftp: "127.0.0.1:${ftp}", ftpDataPort: 0 }\n`;
   const mail = `mailToPrint: { address: documents@school.example, listen: "127.0.0.1:${smtp}" }\n`;
   const { box } = await hall(t, { box: { config: hallConfig + scans + mail } });
   const scanner = { address: "127.0.0.1", terminal: "hall" as never, password: "scan-secret" };
-  await box.client.call("PUT /api/v1/scanning/scanners/{scanner}", { params: { scanner: "copier" }, body: scanner });
+  await box.client.call("PUT /api/v1/scanning/scanners/{scanner}", {
+    params: { scanner: "copier" },
+    body: scanner,
+  });
   const folder = { path: `${server.share}/{login}`, user: server.user, password: "secret" };
   await box.client.call("PUT /api/v1/scanning", { body: { to: "folder", folder } });
   await box.client.call("POST /api/v1/scanning/trial", { body: { login: "amelie" } });
@@ -47,7 +54,14 @@ test("scans sent by FTP and by mail are of the person at the terminal, and wait 
   await server.stop();
   await card(box);
   const document = Buffer.from(testDocument("Scan"));
-  const send = promisify(execFile)("curl", ["-sS", "--user", "copier:scan-secret", "-T", "-", `ftp://127.0.0.1:${ftp}/Scan0001.pdf`]);
+  const send = promisify(execFile)("curl", [
+    "-sS",
+    "--user",
+    "copier:scan-secret",
+    "-T",
+    "-",
+    `ftp://127.0.0.1:${ftp}/Scan0001.pdf`,
+  ]);
   send.child.stdin?.end(document);
   await send;
   const transport = createTransport({ host: "127.0.0.1", port: smtp, tls: { rejectUnauthorized: false } });
@@ -97,7 +111,11 @@ test("an Internet fax of a person with the right is sent on and charged as a fax
   const tiff = tiffFile([page, page]);
   const transport = createTransport({ host: "127.0.0.1", port: smtp, tls: { rejectUnauthorized: false } });
   const fax = (content = tiff, to = "fax@town-hall.example") =>
-    transport.sendMail({ from: "copier@school.example", to, attachments: [{ filename: "Fax.tif", content }] });
+    transport.sendMail({
+      from: "copier@school.example",
+      to,
+      attachments: [{ filename: "Fax.tif", content }],
+    });
 
   await assert.rejects(fax(), /550 5.1.1/, "the scanner is not set up for it");
   await box.quoin("scan", "scanner", "copier", "--ifax");
@@ -117,12 +135,17 @@ test("an Internet fax of a person with the right is sent on and charged as a fax
   assert.match(head, /^Content-Type: image\/tiff/m);
   assert.deepEqual(Buffer.from(body, "base64"), tiff);
   const [row] = await printed(box);
-  assert.deepEqual([row?.service, row?.login, row?.impressions, row?.charged, row?.review], ["fax", "amelie", 2, 2_000, undefined]);
+  assert.deepEqual(
+    [row?.service, row?.login, row?.impressions, row?.charged, row?.review],
+    ["fax", "amelie", 2, 2_000, undefined],
+  );
 
   server.refusesRecipients = "550 no such mailbox";
   await fax(tiff, "wrong@town-hall.example");
   await until("the refusal", async () =>
-    (await scansIn(box)).find(({ faxTo, problem }) => faxTo === "wrong@town-hall.example" && problem === "fax-refused"),
+    (await scansIn(box)).find(
+      ({ faxTo, problem }) => faxTo === "wrong@town-hall.example" && problem === "fax-refused",
+    ),
   );
   await box.quoin("scan", "scanner", "copier", "--no-ifax");
   await assert.rejects(fax(), /550 5.1.1/);
@@ -214,9 +237,19 @@ test("a jam in the feeder and half a file by FTP are told at the screen, on the 
 }, async (t) => {
   await using device = await startEsclScanner((number) => scannedPage(number));
   const ftp = await freePort();
-  const { box } = await hall(t, { box: { config: `${hallConfig}scans: { ftp: "127.0.0.1:${ftp}", ftpDataPort: 0 }\n` } });
-  const scanner = { address: "127.0.0.1", terminal: "hall" as never, password: "secret", escl: device.address };
-  await box.client.call("PUT /api/v1/scanning/scanners/{scanner}", { params: { scanner: "copieur" }, body: scanner });
+  const { box } = await hall(t, {
+    box: { config: `${hallConfig}scans: { ftp: "127.0.0.1:${ftp}", ftpDataPort: 0 }\n` },
+  });
+  const scanner = {
+    address: "127.0.0.1",
+    terminal: "hall" as never,
+    password: "secret",
+    escl: device.address,
+  };
+  await box.client.call("PUT /api/v1/scanning/scanners/{scanner}", {
+    params: { scanner: "copieur" },
+    body: scanner,
+  });
   await box.quoin("price", "set", "default", "--copier", "scan=0.01");
   const screen = await screenAt(t, box, { size: { width: 1280, height: 800 } });
   await screen.card();

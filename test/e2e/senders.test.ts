@@ -3,7 +3,17 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { AuditRow } from "../../daemon/domain/ledger.ts";
-import { attribute, boolean, enumeration, groupOf, keyword, mime, nameValue, textOf, textsOf } from "../../daemon/ipp/protocol/build.ts";
+import {
+  attribute,
+  boolean,
+  enumeration,
+  groupOf,
+  keyword,
+  mime,
+  nameValue,
+  textOf,
+  textsOf,
+} from "../../daemon/ipp/protocol/build.ts";
 import { operations, statuses } from "../../daemon/ipp/protocol/codes.ts";
 import { tags } from "../../daemon/ipp/protocol/message.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
@@ -16,9 +26,13 @@ import { hall, heldJobs, keys, ownHall, person, pricedJobs, printed, release, sa
 type Queue = { readonly mode: "direct" | "pull" | "tracked"; readonly least?: "none" | "named" | "proven" };
 
 const addQueue = (box: TestBox, name: string, { mode, least = "named" }: Queue): Promise<unknown> =>
-  box.client.call("PUT /api/v1/queues/{queue}", { params: { queue: name as never }, body: { mode, least, printers: ["hall" as never] } });
+  box.client.call("PUT /api/v1/queues/{queue}", {
+    params: { queue: name as never },
+    body: { mode, least, printers: ["hall" as never] },
+  });
 
-const portOf = (uri: string | undefined): number => Number(new URL((uri ?? "").replace(/^ipps?:/, "http:")).port);
+const portOf = (uri: string | undefined): number =>
+  Number(new URL((uri ?? "").replace(/^ipps?:/, "http:")).port);
 const print = (queue: string, more: Partial<IppRequest> = {}): IppRequest => ({
   code: operations.printJob,
   printer: `/ipp/print/${queue}`,
@@ -33,7 +47,10 @@ const basic = (login: string, password: string): Record<string, string> => ({
 /** A box that listens on ipps, too, and where Amélie has a password. */
 async function secureHall(t: TestContext) {
   const all = await hall(t, { box: { config: `${hallConfig}listen: { ipps: "127.0.0.1:0" }\n` } });
-  await all.box.client.call("PUT /api/v1/users/{login}/password", { params: { login: "amelie" }, body: { password: "correct horse" } });
+  await all.box.client.call("PUT /api/v1/users/{login}/password", {
+    params: { login: "amelie" },
+    body: { password: "correct horse" },
+  });
   return { ...all, ipp: portOf(all.box.ready.ipp), ipps: portOf(all.box.ready.ipps) };
 }
 
@@ -45,10 +62,16 @@ test("a password over TLS proves who sent it: a direct queue prints at once and 
   const wrong = await ask(ipps, print("desk", { headers: basic("amelie", "guessed it"), secure: true }));
   assert.equal(wrong.http, 401);
   assert.deepEqual([await heldJobs(box), printer.paper.length], [[], 0]);
-  const right = await ask(ipps, print("desk", { headers: basic("amelie", "correct horse"), secure: true, user: "phone" }));
+  const right = await ask(
+    ipps,
+    print("desk", { headers: basic("amelie", "correct horse"), secure: true, user: "phone" }),
+  );
   assert.equal(right.status, statuses.ok);
   const [row] = await printed(box);
-  assert.deepEqual([row?.strength, row?.login, row?.named, row?.charged, row?.ended], ["proven", "amelie", "phone", 3000, "completed"]);
+  assert.deepEqual(
+    [row?.strength, row?.login, row?.named, row?.charged, row?.ended],
+    ["proven", "amelie", "phone", 3000, "completed"],
+  );
   assert.deepEqual([printer.paper.length, (await person(box)).balance], [3, 47_000]);
 });
 
@@ -63,7 +86,10 @@ test("a personal address proves its owner and prints by itself on a direct queue
   const port = portOf(box.ready.ipp);
   assert.equal((await ask(port, print(`desk/${token}`, { user: "unknown-phone" }))).status, statuses.ok);
   const [row] = await printed(box);
-  assert.deepEqual([row?.strength, row?.login, row?.named, row?.charged], ["proven", "amelie", "unknown-phone", 3000]);
+  assert.deepEqual(
+    [row?.strength, row?.login, row?.named, row?.charged],
+    ["proven", "amelie", "unknown-phone", 3000],
+  );
   assert.equal(printer.paper.length, 3);
   await box.client.call("DELETE /api/v1/queue-tokens/{token}", { params: { token } });
   assert.equal((await ask(port, print(`desk/${token}`))).status, statuses.notFound);
@@ -76,11 +102,17 @@ test("a mere name on a direct queue is held; Release-Job does not help; the card
   const port = portOf(box.ready.ipp);
   const sent = await ask(port, print("desk"));
   const [job] = await pricedJobs(box, 1);
-  assert.deepEqual([job?.login, job?.strength, job?.price, job?.reasons], ["amelie", "named", 3000, ["job-release-wait"]]);
+  assert.deepEqual(
+    [job?.login, job?.strength, job?.price, job?.reasons],
+    ["amelie", "named", 3000, ["job-release-wait"]],
+  );
   const id = integerValue("job-id", jobId(sent));
   for (const code of [operations.holdJob, operations.releaseJob])
     await ask(port, { code, printer: "/ipp/print/desk", user: "amelie", operation: [id] });
-  await until("both tries to be refused", async () => box.log().split('"msg":"held"').length > 2 || undefined);
+  await until(
+    "both tries to be refused",
+    async () => box.log().split('"msg":"held"').length > 2 || undefined,
+  );
   assert.deepEqual([printer.paper.length, (await person(box)).reserved], [0, 0]);
   await release(box);
   await says(box, /3 pages printed/);
@@ -104,12 +136,25 @@ test("below a queue's least a job is nobody's: in no list, never released, until
   assert.deepEqual([forced.code, /This job has no owner/.test(forced.stderr)], [1, true], forced.stderr);
   const unexplained = await quoinHere(["job", "assign", number, "amelie", "--data", box.data]);
   assert.equal(unexplained.code, 2, "a reason is asked for");
-  const assigned = await quoinHere(["job", "assign", number, "amelie", "--reason", "she showed me the page", "--data", box.data, "--json"]);
+  const assigned = await quoinHere([
+    "job",
+    "assign",
+    number,
+    "amelie",
+    "--reason",
+    "she showed me the page",
+    "--data",
+    box.data,
+    "--json",
+  ]);
   assert.equal(assigned.code, 0, assigned.stderr);
   const audit = await until("the audit", async () =>
     (await box.rows()).find((row): row is AuditRow => row.kind === "audit" && row.act === "job assigned"),
   );
-  assert.deepEqual([audit.subject, audit.reason, audit.by.kind], [`${number} to amelie`, "she showed me the page", "operator"]);
+  assert.deepEqual(
+    [audit.subject, audit.reason, audit.by.kind],
+    [`${number} to amelie`, "she showed me the page", "operator"],
+  );
   assert.equal(printer.paper.length, 0);
   await release(box);
   await says(box, /3 pages printed/);
@@ -121,11 +166,20 @@ test("a tracked queue prints at once: a mere name is recorded and charged to nob
   await addQueue(box, "lab", { mode: "tracked" });
   assert.equal((await ask(ipp, print("lab"))).status, statuses.ok);
   const [named] = await printed(box);
-  assert.deepEqual([named?.strength, named?.named, named?.charged, named?.impressions], ["named", "amelie", 0, 3]);
+  assert.deepEqual(
+    [named?.strength, named?.named, named?.charged, named?.impressions],
+    ["named", "amelie", 0, 3],
+  );
   assert.deepEqual([named?.login, named?.price, (await person(box)).balance], ["amelie", 3000, 50_000]);
-  assert.equal((await ask(ipps, print("lab", { headers: basic("amelie", "correct horse"), secure: true }))).status, statuses.ok);
+  assert.equal(
+    (await ask(ipps, print("lab", { headers: basic("amelie", "correct horse"), secure: true }))).status,
+    statuses.ok,
+  );
   const [, proven] = await printed(box, 2);
-  assert.deepEqual([proven?.strength, proven?.charged, (await person(box)).balance], ["proven", 3000, 47_000]);
+  assert.deepEqual(
+    [proven?.strength, proven?.charged, (await person(box)).balance],
+    ["proven", 3000, 47_000],
+  );
   assert.equal(printer.paper.length, 6);
 });
 
@@ -137,17 +191,31 @@ test("another address sees that a job is there and nothing of it, and cannot can
   const id = integerValue("job-id", jobId(sent));
   const all = keyword("requested-attributes", "all");
   const list = (from: string) =>
-    ask(port, { code: operations.getJobs, printer: "/ipp/print/school", operation: [all], user: "amelie", from });
+    ask(port, {
+      code: operations.getJobs,
+      printer: "/ipp/print/school",
+      operation: [all],
+      user: "amelie",
+      from,
+    });
   const [seen] = (await list("127.0.0.2")).jobs;
   assert.deepEqual(names(seen), ["job-id", "job-uri", "job-state"]);
   assert.equal(textOf((await list("127.0.0.1")).jobs[0], "job-originating-user-name"), "amelie");
   const cancel = (from: string) =>
-    ask(port, { code: operations.cancelJob, printer: "/ipp/print/school", operation: [id], user: "amelie", from });
+    ask(port, {
+      code: operations.cancelJob,
+      printer: "/ipp/print/school",
+      operation: [id],
+      user: "amelie",
+      from,
+    });
   assert.equal((await cancel("127.0.0.2")).status, statuses.notAuthorized);
   assert.equal((await heldJobs(box)).length, 1);
   assert.equal((await cancel("127.0.0.1")).status, statuses.ok);
   assert.deepEqual(await heldJobs(box), []);
-  const [row] = await until("its row", async () => ((await endedJobs(box)).length > 0 ? endedJobs(box) : undefined));
+  const [row] = await until("its row", async () =>
+    (await endedJobs(box)).length > 0 ? endedJobs(box) : undefined,
+  );
   assert.deepEqual([row?.ended, row?.charged], ["canceled", 0]);
 });
 
@@ -155,7 +223,10 @@ test("Identify-Printer shows at the terminals beside the queue's printers, and a
   const { box } = await hall(t);
   const port = portOf(box.ready.ipp);
   const rest = await screen(box);
-  assert.equal((await ask(port, { code: operations.identifyPrinter, printer: "/ipp/print/school" })).status, statuses.ok);
+  assert.equal(
+    (await ask(port, { code: operations.identifyPrinter, printer: "/ipp/print/school" })).status,
+    statuses.ok,
+  );
   assert.match(await screen(box), /Documents sent to school print here/);
   await until("the terminal to rest again", async () => (await screen(box)) === rest || undefined);
   await ask(port, { code: operations.identifyPrinter, printer: "/ipp/print/school" });
@@ -169,7 +240,15 @@ test("with a PIN it comes out once that is typed, beside the card; the sheet wit
   await ask(portOf(box.ready.ipp), print("school", { operation, job: [keyword("job-sheets", "standard")] }));
   const [job] = await pricedJobs(box, 1);
   assert.deepEqual(job?.reasons, ["job-release-wait", "job-password-wait"]);
-  const byCommand = await quoinHere(["job", "release", String(job?.number), "--printer", "hall", "--data", box.data]);
+  const byCommand = await quoinHere([
+    "job",
+    "release",
+    String(job?.number),
+    "--printer",
+    "hall",
+    "--data",
+    box.data,
+  ]);
   assert.match(byCommand.stderr, /has a PIN/);
   await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall");
   await says(box, /1 document to print.*PIN/);
@@ -179,7 +258,10 @@ test("with a PIN it comes out once that is typed, beside the card; the sheet wit
   await says(box, /3 pages.*€0\.30/);
   await keys(box, "#");
   const [row] = await printed(box);
-  assert.deepEqual([row?.impressions, row?.charged, printer.paper.length, printer.documents.length], [3, 3000, 4, 2]);
+  assert.deepEqual(
+    [row?.impressions, row?.charged, printer.paper.length, printer.documents.length],
+    [3, 3000, 4, 2],
+  );
 });
 
 /** Grey on white, on both sides of A4. */
@@ -198,19 +280,44 @@ const pwg = pwgFile(three);
  * formats follow their documentation.
  */
 const systems = [
-  { system: "macOS", user: "amelie-brunel", validates: true, format: "application/pdf", document: testDocument("Essay") },
+  {
+    system: "macOS",
+    user: "amelie-brunel",
+    validates: true,
+    format: "application/pdf",
+    document: testDocument("Essay"),
+  },
   { system: "iOS", user: "mobile", validates: true, format: "image/urf", document: urfFile(three) },
   { system: "Android", user: "anonymous", validates: true, format: "image/pwg-raster", document: pwg },
-  { system: "Windows", user: "LAPTOP-7\\Propriétaire", validates: false, format: "image/pwg-raster", document: pwg },
-  { system: "ChromeOS", user: "chronos", validates: false, format: "application/pdf", document: testDocument("Essay") },
+  {
+    system: "Windows",
+    user: "LAPTOP-7\\Propriétaire",
+    validates: false,
+    format: "image/pwg-raster",
+    document: pwg,
+  },
+  {
+    system: "ChromeOS",
+    user: "chronos",
+    validates: false,
+    format: "application/pdf",
+    document: testDocument("Essay"),
+  },
 ] as const;
 
 test("whatever system it comes from, three pages on both sides are two sheets of the person whose address was added there", async (t) => {
   const { box } = await hall(t);
   const params = { login: "amelie" };
-  const { token } = await box.client.call("POST /api/v1/users/{login}/queue-tokens", { params, body: { queue: "school" as never } });
+  const { token } = await box.client.call("POST /api/v1/users/{login}/queue-tokens", {
+    params,
+    body: { queue: "school" as never },
+  });
   const port = portOf(box.ready.ipp);
-  const job = [keyword("media", "iso_a4_210x297mm"), keyword("sides", "two-sided-long-edge"), enumeration("print-quality", 4)];
+  const job = [
+    keyword("media", "iso_a4_210x297mm"),
+    keyword("sides", "two-sided-long-edge"),
+    enumeration("print-quality", 4),
+  ];
   for (const { system, user, validates, format, document } of systems) {
     const told = async (code: number, more: Partial<IppRequest> = {}): Promise<IppAnswer> => {
       const heard = await ask(port, { code, printer: `/ipp/print/school/${token}`, user, ...more });
@@ -218,16 +325,31 @@ test("whatever system it comes from, three pages on both sides are two sheets of
       return heard;
     };
     const operation = [nameValue("job-name", system)];
-    const described = (await told(operations.getPrinterAttributes, { operation: [keyword("requested-attributes", "all")] })).message;
-    assert.ok(textsOf(groupOf(described, tags.printer), "document-format-supported").includes(format), system);
-    if (validates) await told(operations.validateJob, { operation: [...operation, mime("document-format", format)], job });
+    const described = (
+      await told(operations.getPrinterAttributes, { operation: [keyword("requested-attributes", "all")] })
+    ).message;
+    assert.ok(
+      textsOf(groupOf(described, tags.printer), "document-format-supported").includes(format),
+      system,
+    );
+    if (validates)
+      await told(operations.validateJob, { operation: [...operation, mime("document-format", format)], job });
     const id = integerValue("job-id", jobId(await told(operations.createJob, { operation, job })));
-    await told(operations.sendDocument, { operation: [id, mime("document-format", format), boolean("last-document", true)], document });
+    await told(operations.sendDocument, {
+      operation: [id, mime("document-format", format), boolean("last-document", true)],
+      document,
+    });
     await told(operations.getJobAttributes, { operation: [id] });
   }
   const jobs = await pricedJobs(box, systems.length);
   assert.deepEqual(
-    jobs.map(({ title, login, strength, impressions, sheets }) => [title, login, strength, impressions, sheets]),
+    jobs.map(({ title, login, strength, impressions, sheets }) => [
+      title,
+      login,
+      strength,
+      impressions,
+      sheets,
+    ]),
     systems.map(({ system }) => [system, "amelie", "proven", 3, 2]),
   );
 });

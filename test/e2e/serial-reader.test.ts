@@ -8,7 +8,14 @@ import { Client } from "../../daemon/cli/client.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { plugIn } from "../fakes/serial-line.ts";
 import { needs } from "../setup/tools.ts";
-import { type BoxProcess, furnish, newDirectory, removeDirectory, startBoxProcess, until } from "./box-process.ts";
+import {
+  type BoxProcess,
+  furnish,
+  newDirectory,
+  removeDirectory,
+  startBoxProcess,
+  until,
+} from "./box-process.ts";
 
 const config = (port: string): string => `version: 1
 devices:
@@ -32,7 +39,8 @@ async function screen(box: BoxProcess): Promise<string> {
 }
 
 const device = async (box: BoxProcess): Promise<string | undefined> =>
-  (await box.client.call("GET /api/v1/status", {})).devices.find(({ name }) => name === "hall/serial-line")?.state;
+  (await box.client.call("GET /api/v1/status", {})).devices.find(({ name }) => name === "hall/serial-line")
+    ?.state;
 
 const shows = (box: BoxProcess, state: string, withinMs: number): Promise<true> =>
   until(`the screen ${state}`, async () => ((await screen(box)) === state ? true : undefined), withinMs);
@@ -47,7 +55,9 @@ async function signedInAndOut(box: BoxProcess, present: () => Promise<void>): Pr
   await shows(box, "idle", 2_000);
 }
 
-test("a card at a reader on a line opens the session, before and after the reader is pulled out", { skip: needs("socat") }, async (t) => {
+test("a card at a reader on a line opens the session, before and after the reader is pulled out", {
+  skip: needs("socat"),
+}, async (t) => {
   const data = await newDirectory();
   t.after(() => removeDirectory(data));
   const port = join(data, "reader");
@@ -58,13 +68,17 @@ test("a card at a reader on a line opens the session, before and after the reade
   await furnish(box, `folder:${paper}`);
   await is(box, "absent", 5_000);
   const absent = await box.client.call("GET /api/v1/findings", {});
-  assert.ok(absent.findings.some(({ code, subject }) => code === "device-absent" && subject === "hall/serial-line"));
+  assert.ok(
+    absent.findings.some(({ code, subject }) => code === "device-absent" && subject === "hall/serial-line"),
+  );
 
   // The reader of this make writes the number last byte first; the card was learnt as C0FFEE at another.
   const first = await plugIn(port);
   await is(box, "ready", 3_000);
   await signedInAndOut(box, () => first.send("EEFFC0\r\n"));
-  const doctor = await box.quoin("doctor").catch((error: { stdout: string }) => JSON.parse(error.stdout) as Record<string, unknown>);
+  const doctor = await box
+    .quoin("doctor")
+    .catch((error: { stdout: string }) => JSON.parse(error.stdout) as Record<string, unknown>);
   assert.deepEqual(doctor["devices"], [
     { name: "hall/serial-line", kind: "reader", state: "ready" },
     { name: "hall/simulated-keypad", kind: "keypad", state: "ready" },
@@ -85,15 +99,22 @@ test("a card at a reader on a line opens the session, before and after the reade
   // Nothing that was presented or typed is in the log, not even at its most talkative: a card, a stranger's, a bank's, a code.
   await second.send("0DF0AD0B\r\n;4111111111111111=2512?\r\n\xff12\r\n");
   await shows(box, "message", 2_000);
-  await until("the end of the line", async () => (/is no card of ours.*\n.*is no card of ours/s.test(box.log()) ? true : undefined), 2_000);
+  await until(
+    "the end of the line",
+    async () => (/is no card of ours.*\n.*is no card of ours/s.test(box.log()) ? true : undefined),
+    2_000,
+  );
   await box.quoin("sim", "key", "*", "--terminal", terminal);
   await box.quoin("sim", "key", "271828#", "--terminal", terminal);
   assert.match(box.log(), /"device":"hall\/serial-line","why":"payment-card"/);
-  for (const secret of [/C0FFEE/i, /EEFFC0/i, /0BADF00D/i, /0DF0AD0B/i, /41111/, /271828/]) assert.doesNotMatch(box.log(), secret);
+  for (const secret of [/C0FFEE/i, /EEFFC0/i, /0BADF00D/i, /0DF0AD0B/i, /41111/, /271828/])
+    assert.doesNotMatch(box.log(), secret);
   assert.equal(await box.stop(), 0);
 });
 
-test("cards given by command go through the simulated reader, and are refused where there is none", { skip: needs("socat") }, async (t) => {
+test("cards given by command go through the simulated reader, and are refused where there is none", {
+  skip: needs("socat"),
+}, async (t) => {
   const data = await newDirectory();
   t.after(() => removeDirectory(data));
   const paper = join(data, "paper");
@@ -106,7 +127,10 @@ test("cards given by command go through the simulated reader, and are refused wh
     english.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal: at }, body: { number } });
   await assert.rejects(card("C0FFEE"), /no device .simulated-reader./);
   await assert.rejects(card("C0FFEE", "attic"), /no terminal .attic./);
-  const keys = await english.call("POST /api/v1/terminals/{terminal}/keys", { params: { terminal }, body: { keys: "12" } });
+  const keys = await english.call("POST /api/v1/terminals/{terminal}/keys", {
+    params: { terminal },
+    body: { keys: "12" },
+  });
   assert.equal(keys.state, "code", "the simulated keypad is there");
 });
 
@@ -119,7 +143,10 @@ test("settings that name no driver of ours keep the box from starting, with the 
       error.message,
       /quoin\.yaml: Terminal hall, device serial-lin: There is no driver serial-lin\. Write one of serial-line, /,
     );
-    assert.match(error.message, /Terminal hall, device serial-line: Its options do not fit the driver serial-line: baudRate: /);
+    assert.match(
+      error.message,
+      /Terminal hall, device serial-line: Its options do not fit the driver serial-line: baudRate: /,
+    );
     return true;
   });
 });

@@ -41,10 +41,14 @@ cp -r "$copy/root/asked" "$1/told"
 export async function givePackage(folder: string, ...options: readonly string[]): Promise<void> {
   for (const each of ["disk", "given"]) await mkdir(join(folder, each));
   const given = join(folder, "given");
-  const made = await run(process.execPath, [join(root, "image/debian-package.ts"), "--quick", ...options, given], {
-    cwd: root,
-    maxBuffer: 1 << 24,
-  });
+  const made = await run(
+    process.execPath,
+    [join(root, "image/debian-package.ts"), "--quick", ...options, given],
+    {
+      cwd: root,
+      maxBuffer: 1 << 24,
+    },
+  );
   await copyFile(made.stdout.trim(), join(given, "quoin.deb"));
 }
 

@@ -10,12 +10,20 @@ import { noCupsd } from "../fakes/cupsd.ts";
 import { hall, printed } from "./hall.ts";
 
 const run = promisify(execFile);
-const pdfOf = (pages: number): Uint8Array => plainPdf(Array.from({ length: pages }, (_, i) => `BT /F 12 Tf 72 720 Td (Page ${i}) Tj ET`));
+const pdfOf = (pages: number): Uint8Array =>
+  plainPdf(Array.from({ length: pages }, (_, i) => `BT /F 12 Tf 72 720 Td (Page ${i}) Tj ET`));
 
-test("every file of a job prints in its order, and a banner page costs nothing", { skip: noCupsd() }, async (t) => {
+test("every file of a job prints in its order, and a banner page costs nothing", {
+  skip: noCupsd(),
+}, async (t) => {
   const { box, printer } = await hall(t);
   const server = await startPrintServer([
-    { name: "postscript", device: `${printer.uri}/1`, model: "drv:///sample.drv/generic.ppd", more: ["-o", "job-sheets-default=standard"] },
+    {
+      name: "postscript",
+      device: `${printer.uri}/1`,
+      model: "drv:///sample.drv/generic.ppd",
+      more: ["-o", "job-sheets-default=standard"],
+    },
     { name: "pdf", device: `${printer.uri}/2`, model: "lsb/usr/cupsfilters/Generic-PDF_Printer-PDF.ppd" },
   ]);
   t.after(() => server.close());
@@ -29,7 +37,10 @@ test("every file of a job prints in its order, and a banner page costs nothing",
 
   const ways = [
     { to: ["-h", server.at("socket"), "-d", "postscript"], sheets: [1, 6, 2, 2] },
-    { to: ["-h", server.at("socket"), "-d", "pdf", "-o", "job-sheets=secret,standard"], sheets: [1, 6, 2, 2] },
+    {
+      to: ["-h", server.at("socket"), "-d", "pdf", "-o", "job-sheets=secret,standard"],
+      sheets: [1, 6, 2, 2],
+    },
     { to: ["-h", new URL(String(uri)).host, "-d", "straight"], sheets: [6, 2, 2] },
   ];
   for (const [i, { to, sheets }] of ways.entries()) {

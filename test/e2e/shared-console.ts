@@ -20,7 +20,10 @@ export function prepared(shared: Shared, prepare: (hall: Hall) => Promise<unknow
 }
 
 /** Each call loads a page anew for Odile, in light colours and without the routes of another test. The page's own errors fail the file. */
-export function sharedConsole(shared: Shared, look: Pick<Look, "zone"> = {}): (path?: string, size?: Look["size"]) => Promise<Window> {
+export function sharedConsole(
+  shared: Shared,
+  look: Pick<Look, "zone"> = {},
+): (path?: string, size?: Look["size"]) => Promise<Window> {
   const ends: (() => unknown)[] = [];
   const ending = { after: (end: () => unknown): void => void ends.push(end) };
   let opened: Promise<Window> | undefined;
@@ -30,7 +33,9 @@ export function sharedConsole(shared: Shared, look: Pick<Look, "zone"> = {}): (p
   return async (path = "/admin", size = "desk") => {
     const { box } = await shared();
     await administrator(box);
-    const window = await (opened ??= openBrowser(ending).then((browser) => openWindow(ending, browser, look)));
+    const window = await (opened ??= openBrowser(ending).then((browser) =>
+      openWindow(ending, browser, look),
+    ));
     const { page } = window;
     await page.unrouteAll();
     await page.emulateMedia({ colorScheme: "light" });

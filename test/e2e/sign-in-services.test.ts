@@ -18,7 +18,8 @@ import { tab, unfold } from "./portal-person.ts";
 const skip = needs("chromium-headless-shell");
 
 /** A box with a public name: this machine's own, the only one that a test can reach. */
-const namedHall = (t: TestContext): Promise<Hall> => hall(t, { box: { config: `${hallConfig}names: [localhost]\n` } });
+const namedHall = (t: TestContext): Promise<Hall> =>
+  hall(t, { box: { config: `${hallConfig}names: [localhost]\n` } });
 const originOf = ({ box }: Hall): string => box.ready.http.replace("127.0.0.1", "localhost");
 
 async function signInAt(page: Page, service: string, user: string): Promise<void> {
@@ -27,7 +28,10 @@ async function signInAt(page: Page, service: string, user: string): Promise<void
   await page.getByRole("button", { name: "Log in" }).click();
 }
 
-test("CAS: an administrator adds the service, tries it and switches it on; a student signs in on a phone", { skip, timeout }, async (t) => {
+test("CAS: an administrator adds the service, tries it and switches it on; a student signs in on a phone", {
+  skip,
+  timeout,
+}, async (t) => {
   const here = await namedHall(t);
   const cas = await startCasServer({ amelie: { mail: "amelie@school.example" }, stranger: {} });
   t.after(() => cas.close());
@@ -110,7 +114,10 @@ test("SAML: the answer comes by a form of the provider's page", { skip, timeout 
   await page.getByText(say("fr", "refused.provider-refused")).waitFor();
 });
 
-test("two steps: an administrator sets up an app, and signs in with its code", { skip, timeout }, async (t) => {
+test("two steps: an administrator sets up an app, and signs in with its code", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
   const { page, picture, accessible } = await consoleAt(t, box, { size: "phone" });
   await page.getByRole("button", { name: say("fr", "admin.menu") }).click();
@@ -123,7 +130,8 @@ test("two steps: an administrator sets up an app, and signs in with its code", {
   await picture("two-steps", true);
   await accessible();
   const secret = await page.getByLabel(say("fr", "factor.typed")).inputValue();
-  const codeIn = (periods: number): string => codeAt(fromBase32(secret) ?? new Uint8Array(), periodAt(Date.now()) + periods);
+  const codeIn = (periods: number): string =>
+    codeAt(fromBase32(secret) ?? new Uint8Array(), periodAt(Date.now()) + periods);
   await page.getByLabel(say("fr", "factor.code")).fill(codeIn(0));
   await page.getByRole("button", { name: say("fr", "factor.confirm") }).click();
   await page.getByText(say("fr", "factor.recovery")).waitFor();

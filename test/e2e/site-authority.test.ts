@@ -18,7 +18,10 @@ import { ownHall } from "./hall.ts";
 const skip = needs("chromium-headless-shell", "slapd", "openssl");
 const file = (name: string, buffer: Buffer) => ({ name, buffer, mimeType: "application/octet-stream" });
 
-test("a technician chooses the school's authority: webhook, mail and directory work until it is removed", { skip, timeout }, async (t) => {
+test("a technician chooses the school's authority: webhook, mail and directory work until it is removed", {
+  skip,
+  timeout,
+}, async (t) => {
   const tools = { clock: systemClock, random: systemRandom };
   const authority = await makeAuthority("Lycée", tools);
   const { key, chain } = await issue(authority, { dns: ["localhost"], ip: ["127.0.0.1"] }, tools);
@@ -30,18 +33,28 @@ test("a technician chooses the school's authority: webhook, mail and directory w
 
   const { box } = await ownHall(t);
   const { client } = box;
-  const values = { "mail.server": "127.0.0.1", "mail.port": String(mail.port), "mail.sender": "print@school.example" };
+  const values = {
+    "mail.server": "127.0.0.1",
+    "mail.port": String(mail.port),
+    "mail.sender": "print@school.example",
+  };
   await client.call("PATCH /api/v1/settings", { body: { values } });
   const url = `https://127.0.0.1:${(receiver.address() as AddressInfo).port}/`;
   const hook = await client.call("POST /api/v1/webhooks", { body: { url, topics: ["money"] } });
-  const directory = { preset: "openldap", address: ldap.secure, account: readerOf("lycee"), base: baseOf("lycee") } as const;
+  const directory = {
+    preset: "openldap",
+    address: ldap.secure,
+    account: readerOf("lycee"),
+    base: baseOf("lycee"),
+  } as const;
   const working = async (): Promise<readonly boolean[]> => [
     (await client.call("POST /api/v1/webhooks/{hook}/send", { params: { hook: hook.id }, body: {} })).taken,
     await client.call("POST /api/v1/mail/trial", { body: { to: "it@school.example" } }).then(
       () => true,
       () => false,
     ),
-    (await client.call("POST /api/v1/sources/trial", { body: { directory, password: readerPassword } })).people.length === 1,
+    (await client.call("POST /api/v1/sources/trial", { body: { directory, password: readerPassword } }))
+      .people.length === 1,
   ];
   assert.deepEqual(await working(), [false, false, false]);
 
@@ -51,7 +64,10 @@ test("a technician chooses the school's authority: webhook, mail and directory w
   const input = part.locator("input[type=file]");
   await input.setInputFiles(file("ca.pem", Buffer.from(`${authority.key}${authority.chain}`)));
   await part.getByText(/sans clé privée/).waitFor();
-  await input.setInputFiles([file("ca.cer", new X509Certificate(authority.chain).raw), file("ldap.pem", Buffer.from(ldap.certificate))]);
+  await input.setInputFiles([
+    file("ca.cer", new X509Certificate(authority.chain).raw),
+    file("ldap.pem", Buffer.from(ldap.certificate)),
+  ]);
   await part.getByText(/Lycée/).waitFor();
   await part.scrollIntoViewIfNeeded();
   await picture("network-authority");

@@ -27,7 +27,11 @@ test("from the command line: a jammed job is stopped and says what it cost, a pr
     printer.jam(1);
     const seen = printer.paper.length;
     const job = { job: String(number) };
-    await box.client.call("POST /api/v1/jobs/{job}/release", { params: job as never, body: params as never, once: `release-${title}` });
+    await box.client.call("POST /api/v1/jobs/{job}/release", {
+      params: job as never,
+      body: params as never,
+      once: `release-${title}`,
+    });
     await until("the first side", async () => printer.paper.length > seen || undefined);
     return job.job;
   };
@@ -74,7 +78,9 @@ test("from the command line: a jammed job is stopped and says what it cost, a pr
   const jam = await until("the jam", async () => (await why("--state", "stopped"))[0]);
   assert.deepEqual([jam.title, jam.printer, jam.remedy], ["Poster", "hall", "stop"]);
   await box.quoin("job", "stop", poster);
-  const stop = await until("the stop", async () => (await why("--state", "stopped")).find(({ id }) => id !== jam.id));
+  const stop = await until("the stop", async () =>
+    (await why("--state", "stopped")).find(({ id }) => id !== jam.id),
+  );
   const day = new Intl.DateTimeFormat("sv-SE").format(stop.at);
   assert.deepEqual(await why("--state", "stopped", "--printer", "hall", "--day", day), [stop]);
   assert.deepEqual([await why("--day", "2001-01-01"), await why("--printer", "attic")], [[], []]);
@@ -104,18 +110,31 @@ test("in the portal: the printer that was chosen prints, whatever the box says m
   await picture("portal-printer");
 
   // Another printer becomes the cheaper one: the box proposes it first now, and the choice stays.
-  await client.call("PUT /api/v1/prices/{price}", { params: { price: "cheap" }, body: { mono: 100, color: 100 } });
-  await client.call("PUT /api/v1/printers/{printer}", { params: { printer: "attic" }, body: { ...beside, price: "cheap" as never } });
+  await client.call("PUT /api/v1/prices/{price}", {
+    params: { price: "cheap" },
+    body: { mono: 100, color: 100 },
+  });
+  await client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "attic" },
+    body: { ...beside, price: "cheap" as never },
+  });
   await page.reload();
   await essay.getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ }).waitFor();
 
   // The page asks for another printer when the chosen one is gone.
-  await client.call("PUT /api/v1/queues/{queue}", { params: { queue: "school" }, body: { mode: "pull", printers: ["attic"] as never } });
+  await client.call("PUT /api/v1/queues/{queue}", {
+    params: { queue: "school" },
+    body: { mode: "pull", printers: ["attic"] as never },
+  });
   await page
     .getByRole("button", { name: /à hall/ })
     .first()
     .waitFor({ state: "detached" });
-  assert.equal(await page.getByRole("button", { name: /à attic/ }).count(), 0, "no button says another printer by itself");
+  assert.equal(
+    await page.getByRole("button", { name: /à attic/ }).count(),
+    0,
+    "no button says another printer by itself",
+  );
   await picture("portal-printer-gone");
   await accessible();
   await client.call("PUT /api/v1/queues/{queue}", {
@@ -143,7 +162,11 @@ test("at the console a printing job has its own button to stop it", { skip, time
   await pricedJobs(box, 1);
   printer.jam(1);
   const job = { job: String(number) } as never;
-  await box.client.call("POST /api/v1/jobs/{job}/release", { params: job, body: { printer: "hall" } as never, once: "release-essay" });
+  await box.client.call("POST /api/v1/jobs/{job}/release", {
+    params: job,
+    body: { printer: "hall" } as never,
+    once: "release-essay",
+  });
   const { page, picture, accessible } = await consoleAt(t, box);
   await open(page, "Impressions", "En cours");
   await page.getByRole("link", { name: "Essay" }).click();

@@ -60,7 +60,9 @@ after(async () => made.directory && removeDirectory(made.directory));
 /** A stopped box on which Amélie got five euros in one life and a sixth in the next, and a backup with all six. */
 async function makeStopped(): Promise<StoppedBox> {
   const directory = (made.directory = await newDirectory());
-  const [data, backup, oldBooks] = [join(directory, "data"), join(directory, "monday.backup"), join(directory, "books.sqlite")];
+  const data = join(directory, "data");
+  const backup = join(directory, "monday.backup");
+  const oldBooks = join(directory, "books.sqlite");
   await mkdir(data, { mode: 0o700 });
   const first = await startBoxProcess({ data });
   await furnish(first, `folder:${join(directory, "paper")}`);
@@ -93,7 +95,8 @@ test("16 flipped bytes in the data file: named, kept aside, never served; a back
   for (const start of [1, 2]) {
     const { code, said } = await startInVain(box.data);
     assert.equal(code, 3, `start ${start}`);
-    for (const word of ["damaged", join(box.data, "store/quarantine-1"), "quoin restore"]) assert.ok(said.includes(word), said);
+    for (const word of ["damaged", join(box.data, "store/quarantine-1"), "quoin restore"])
+      assert.ok(said.includes(word), said);
   }
   assert.ok(existsSync(join(box.data, "store/quarantine-1/store.lmdb")), "the damaged file is kept");
   const restored = await quoin(["restore", backup, "--data", box.data, "--json"]);
@@ -107,9 +110,17 @@ test("16 flipped bytes in the books: the box says so at its start, verify names 
   const file = join(box.data, "books.sqlite");
   await flip(file, placesOf(await readFile(file), '"reason":"cash"'));
   const damaged = await again(t, box.data);
-  await until("the log to say so", async () => /the books do not verify/.test(damaged.log()) || undefined, 10_000);
+  await until(
+    "the log to say so",
+    async () => /the books do not verify/.test(damaged.log()) || undefined,
+    10_000,
+  );
   const verified = await quoinHere(["ledger", "verify", "--data", box.data]);
-  assert.deepEqual([verified.code, /Row \d+ /.test(verified.stdout + verified.stderr)], [1, true], verified.stdout + verified.stderr);
+  assert.deepEqual(
+    [verified.code, /Row \d+ /.test(verified.stdout + verified.stderr)],
+    [1, true],
+    verified.stdout + verified.stderr,
+  );
   assert.equal((await person(damaged)).balance, before.balance, "balances do not stand on the books");
   assert.equal(await damaged.stop(), 0);
   assert.equal((await quoin(["restore", backup, "--data", box.data])).code, 0);
@@ -122,20 +133,31 @@ for (const { story, put } of [
 ]) {
   test(`books ${story}: whole in themselves, and still told, for the accounts know better`, async (t) => {
     const box = await stopped(t);
-    for (const name of await readdir(box.data)) if (name.startsWith("books.sqlite")) await rm(join(box.data, name));
+    for (const name of await readdir(box.data))
+      if (name.startsWith("books.sqlite")) await rm(join(box.data, name));
     await put(box.oldBooks, join(box.data, "books.sqlite"));
     const life = await again(t, box.data);
-    await until("the log to say so", async () => /the books do not verify/.test(life.log()) || undefined, 10_000);
+    await until(
+      "the log to say so",
+      async () => /the books do not verify/.test(life.log()) || undefined,
+      10_000,
+    );
     const verified = await quoinHere(["ledger", "verify", "--data", box.data]);
     assert.equal(verified.code, 1);
-    assert.match(verified.stdout + verified.stderr, /Account user\.\S+ stands at 60000 after its row 2; the books end at/);
+    assert.match(
+      verified.stdout + verified.stderr,
+      /Account user\.\S+ stands at 60000 after its row 2; the books end at/,
+    );
     assert.equal((await person(life)).balance, 60_000);
   });
 }
 
 /** Every row is in the books. */
 const kept = (box: TestBox): Promise<true> =>
-  until("the keeper", async () => (await box.client.call("GET /api/v1/status", {})).books.behind === 0 || undefined);
+  until(
+    "the keeper",
+    async () => (await box.client.call("GET /api/v1/status", {})).books.behind === 0 || undefined,
+  );
 
 async function aside(t: TestContext): Promise<string> {
   const directory = await newDirectory();
@@ -173,7 +195,11 @@ test("flipped bytes in a waiting document: its owner is told, nothing is printed
     rows.map(({ title, impressions, charged }) => [title, impressions, charged]),
     [["Sound", 3, 3000]],
   );
-  assert.deepEqual(new Set(printer.paper.map(({ name }) => /Sound/.test(name))), new Set([true]), "only the sound one came out");
+  assert.deepEqual(
+    new Set(printer.paper.map(({ name }) => /Sound/.test(name))),
+    new Set([true]),
+    "only the sound one came out",
+  );
   await until("nothing to be reserved", async () => (await person(box)).reserved === 0 || undefined);
   assert.equal((await person(box)).balance, 47_000);
   const left = await box.client.call("GET /api/v1/jobs/{job}", { params: { job: String(number) as never } });
@@ -209,19 +235,34 @@ test("a backup put back into a new directory: balances, cards and codes as befor
   assert.deepEqual(await person(copy), before.person);
   assert.deepEqual(await copy.rows(), before.rows, "the same books, hashes included");
   assert.equal((await quoinHere(["ledger", "verify", "--data", data])).code, 0);
-  assert.equal((await copy.quoin("sim", "key", "482913#", "--terminal", "hall"))["state"], "list", "the code opens");
+  assert.equal(
+    (await copy.quoin("sim", "key", "482913#", "--terminal", "hall"))["state"],
+    "list",
+    "the code opens",
+  );
   await copy.quoin("sim", "key", "*", "--terminal", "hall");
-  assert.equal((await copy.quoin("sim", "card", "C0FFEE", "--terminal", "hall"))["state"], "list", "the card opens");
+  assert.equal(
+    (await copy.quoin("sim", "card", "C0FFEE", "--terminal", "hall"))["state"],
+    "list",
+    "the card opens",
+  );
 
   // Documents stay in the box that took them: the job is there, what it was is not.
   await copy.quoin("sim", "key", "##", "--terminal", "hall");
   const left = await until("its owner to be told", async () => {
-    const job = await copy.client.call("GET /api/v1/jobs/{job}", { params: { job: String(waiting) as never } });
+    const job = await copy.client.call("GET /api/v1/jobs/{job}", {
+      params: { job: String(waiting) as never },
+    });
     return job.sentence === undefined ? undefined : job;
   });
-  assert.deepEqual([left.held, (await person(copy)).balance, (await person(copy)).reserved], [true, before.person.balance, 0]);
+  assert.deepEqual(
+    [left.held, (await person(copy)).balance, (await person(copy)).reserved],
+    [true, before.person.balance, 0],
+  );
   await printJob(copy.ready.ipp, testDocument("After the restore"));
-  const taken = await until("the new job", async () => (await heldJobs(copy)).find(({ id }) => id !== left.id));
+  const taken = await until("the new job", async () =>
+    (await heldJobs(copy)).find(({ id }) => id !== left.id),
+  );
   assert.ok(taken.number > left.number, `job-id ${taken.number} is another job's than ${left.number}`);
 });
 
@@ -235,7 +276,10 @@ test("SIGTERM while a job prints: the box ends at once, and the next start charg
   assert.ok(printer.paper.length < 3, "it did not wait for the printer");
   const life = await again(t, box.data);
   const [row] = await printed(life);
-  assert.deepEqual([row?.impressions, row?.charged, printer.paper.length, printer.documents.length], [3, 3000, 3, 1]);
+  assert.deepEqual(
+    [row?.impressions, row?.charged, printer.paper.length, printer.documents.length],
+    [3, 3000, 3, 1],
+  );
   await until("money to be free", async () => (await person(life)).reserved === 0 || undefined);
   assert.equal((await person(life)).balance, 47_000);
 });
@@ -260,21 +304,27 @@ test(`kill −9 amid ${submissions} submissions: every acknowledged job waits af
   let killed: Promise<void> | undefined;
   const client = async (): Promise<void> => {
     for (const title of queue) {
-      const number = await printJob(box.ready.ipp, testDocument(title), "amelie", title).catch(() => undefined);
+      const number = await printJob(box.ready.ipp, testDocument(title), "amelie", title).catch(
+        () => undefined,
+      );
       if (number !== undefined) told.set(title, number);
       if (told.size >= killedAfter) killed ??= box.kill();
     }
   };
   await Promise.all(Array.from({ length: 8 }, client));
   await killed;
-  assert.ok(told.size >= killedAfter && told.size < submissions, `${told.size} were acknowledged before the kill`);
+  assert.ok(
+    told.size >= killedAfter && told.size < submissions,
+    `${told.size} were acknowledged before the kill`,
+  );
   assert.equal(new Set(told.values()).size, told.size, "every number once");
   const life = await again(t, box.data);
   const listed = await until("every acknowledged job", async () => {
     const { jobs } = await life.client.call("GET /api/v1/jobs", { query: { held: "true", limit: 1000 } });
     return [...told.keys()].every((title) => jobs.some((job) => job.title === title)) ? jobs : undefined;
   });
-  for (const title of titles) assert.ok(listed.filter((job) => job.title === title).length <= 1, `${title} is there once at most`);
+  for (const title of titles)
+    assert.ok(listed.filter((job) => job.title === title).length <= 1, `${title} is there once at most`);
   for (const [title, number] of told) assert.equal(listed.find((job) => job.title === title)?.number, number);
   const next = await printJob(life.ready.ipp, testDocument("Next"), "amelie", "Next");
   assert.ok(!listed.some(({ number }) => number === next), "no number comes again");

@@ -6,7 +6,9 @@ import { systemClock } from "../../daemon/runtime/clock.ts";
 import { addPerson, type BoxProcess, removeDirectory, startBoxProcess } from "./box-process.ts";
 
 const till = "hall" as never;
-const [rounds, paymentsEach, amount] = [4, 6, money(10_000)];
+const rounds = 4;
+const paymentsEach = 6;
+const amount = money(10_000);
 
 test("a box that is killed amid payments at its till keeps each of them once", async (t) => {
   let box: BoxProcess = await startBoxProcess();
@@ -16,9 +18,18 @@ test("a box that is killed amid payments at its till keeps each of them once", a
     await removeDirectory(data);
   });
   await addPerson(box, { login: "amelie", name: "Amélie", card: "25F512BA" });
-  const { balance: before } = await box.client.call("GET /api/v1/users/{login}", { params: { login: "amelie" } });
-  await box.client.call("PUT /api/v1/tills/{till}", { params: { till }, body: { title: "Hall", mostHeld: 10_000_000 } });
-  await box.client.call("POST /api/v1/tills/{till}/opening", { params: { till }, once: "open-the-till", body: { float: money(0) } });
+  const { balance: before } = await box.client.call("GET /api/v1/users/{login}", {
+    params: { login: "amelie" },
+  });
+  await box.client.call("PUT /api/v1/tills/{till}", {
+    params: { till },
+    body: { title: "Hall", mostHeld: 10_000_000 },
+  });
+  await box.client.call("POST /api/v1/tills/{till}/opening", {
+    params: { till },
+    once: "open-the-till",
+    body: { float: money(0) },
+  });
   const pay = (n: number) =>
     box.client.call("POST /api/v1/tills/{till}/payments", {
       params: { till },

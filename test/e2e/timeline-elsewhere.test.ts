@@ -11,11 +11,12 @@ import { pricedJobs } from "./hall.ts";
 const params = { login: "amelie" };
 
 /** Titles of what was refused, and what lacked. */
-const refusals = async ({ client }: TestBox): Promise<readonly (readonly [string | undefined, string | undefined])[]> =>
-  (await client.call("GET /api/v1/users/{login}/timeline", { params, query: { state: "refused" } })).entries.map(({ title, sentence }) => [
-    title,
-    sentence,
-  ]);
+const refusals = async ({
+  client,
+}: TestBox): Promise<readonly (readonly [string | undefined, string | undefined])[]> =>
+  (
+    await client.call("GET /api/v1/users/{login}/timeline", { params, query: { state: "refused" } })
+  ).entries.map(({ title, sentence }) => [title, sentence]);
 
 /** Sends a document to this box and has its release refused there. */
 async function refusedAt(box: TestBox, title: string, waiting: number): Promise<void> {
@@ -50,5 +51,8 @@ test("refused at another box, and refused while it was cut off: the timeline say
   assert.equal(printer.jobs.length, 0);
   await boxes.again(0);
   for (const i of [0, 1])
-    await until(async () => (await refusals(boxes.at(i))).some(([title]) => title === "Essay"), `box ${i + 1} tells of both`);
+    await until(
+      async () => (await refusals(boxes.at(i))).some(([title]) => title === "Essay"),
+      `box ${i + 1} tells of both`,
+    );
 });

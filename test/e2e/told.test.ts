@@ -17,7 +17,10 @@ import { hall, pricedJobs, printed, release } from "./hall.ts";
 const pages = (count: number): Uint8Array =>
   plainPdf(Array.from({ length: count }, (_, i) => `BT /F 24 Tf 72 720 Td (page ${i + 1}) Tj ET`));
 /** Options for the third and the fourth of eight pages, on one side. */
-const bothOnOne = [integer("number-up", 2), attribute("page-ranges", tags.rangeOfInteger, { from: 3, to: 4 })];
+const bothOnOne = [
+  integer("number-up", 2),
+  attribute("page-ranges", tags.rangeOfInteger, { from: 3, to: 4 }),
+];
 
 test("two chosen pages on a side, sent by a print server: they come out, on one side, at its price", {
   skip: noCupsd(),
@@ -47,14 +50,19 @@ test("two chosen pages on a side, at the printer of a print server: the same, wh
   const { box } = await hall(t);
   const cups = await startCupsd(undefined, "drv:///sample.drv/generic.ppd");
   t.after(() => cups.close());
-  await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: "hall" as never }, body: { uri: cups.uri } });
+  await box.client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "hall" as never },
+    body: { uri: cups.uri },
+  });
   await printJob(box.ready.ipp, pages(8), "amelie", "Essay", bothOnOne);
   await pricedJobs(box, 1);
   await release(box);
   const [row] = await printed(box);
   assert.deepEqual([row?.ended, row?.charged], ["completed", 500]);
   const drawn = () =>
-    execFileSync("gs", ["-q", "-dBATCH", "-dNOPAUSE", "-sDEVICE=txtwrite", "-o", "-", "-"], { input: cups.paper() }).toString();
+    execFileSync("gs", ["-q", "-dBATCH", "-dNOPAUSE", "-sDEVICE=txtwrite", "-o", "-", "-"], {
+      input: cups.paper(),
+    }).toString();
   const text = await until("the paper", async () => (cups.paper().includes("%%EOF") ? drawn() : undefined));
   assert.deepEqual(text.match(/page \d/g)?.toSorted(), ["page 3", "page 4"]);
 });
@@ -74,8 +82,16 @@ for (const tell of ["held", "completed"] as const) {
     t.after(() => cups.close());
     const port = Number(new URL(cups.uri.replace(/^ipp:/, "http:")).port);
     const states = async (): Promise<readonly (number | undefined)[]> => {
-      const operation = [keyword("which-jobs", "all"), keyword("requested-attributes", "job-id", "job-state")];
-      const { jobs } = await ask(port, { code: operations.getJobs, printer: "/printers/queue", path: "/printers/queue", operation });
+      const operation = [
+        keyword("which-jobs", "all"),
+        keyword("requested-attributes", "job-id", "job-state"),
+      ];
+      const { jobs } = await ask(port, {
+        code: operations.getJobs,
+        printer: "/printers/queue",
+        path: "/printers/queue",
+        operation,
+      });
       return jobs.map((job) => numberOf(job, "job-state"));
     };
     for (const title of ["First", "Second"]) await printJob(cups.uri, testDocument(title), "amelie", title);

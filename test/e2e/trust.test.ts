@@ -16,7 +16,10 @@ import { enter, password } from "./console.ts";
 const skip = needs("chromium-headless-shell", "certutil");
 const run = promisify(execFile);
 
-test("the browser warns, the page helps, the authority is installed, and the portal is an app", { skip, timeout }, async (t) => {
+test("the browser warns, the page helps, the authority is installed, and the portal is an app", {
+  skip,
+  timeout,
+}, async (t) => {
   const box = await startBoxProcess({ args: ["--https", "127.0.0.1:0"] });
   const home = await newDirectory();
   t.after(async () => {
@@ -24,7 +27,10 @@ test("the browser warns, the page helps, the authority is installed, and the por
     await Promise.all([removeDirectory(box.data), removeDirectory(home)]);
   });
   await box.client.call("POST /api/v1/users", { body: { login: "amelie", name: "Amélie" } });
-  await box.client.call("PUT /api/v1/users/{login}/password", { params: { login: "amelie" }, body: { password } });
+  await box.client.call("PUT /api/v1/users/{login}/password", {
+    params: { login: "amelie" },
+    body: { password },
+  });
   const https = (box.ready.https ?? "").replace("127.0.0.1", "localhost");
 
   const stranger = await openBrowser(t);
@@ -41,7 +47,10 @@ test("the browser warns, the page helps, the authority is installed, and the por
   assert.equal(shown, authority?.fingerprint);
   await picture("trust-phone");
   await accessible();
-  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "Fichier PEM" }).click()]);
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("link", { name: "Fichier PEM" }).click(),
+  ]);
   const ca = join(home, "quoin.pem");
   await file.saveAs(ca);
   await page.getByRole("button", { name: "Windows" }).click();
@@ -68,17 +77,26 @@ test("the browser warns, the page helps, the authority is installed, and the por
   await trusting.page.evaluate("navigator.serviceWorker.ready.then(({ scope }) => scope)");
 });
 
-test("at an address nobody vouches for the account says what is missing, and the portal works", { skip, timeout }, async (t) => {
+test("at an address nobody vouches for the account says what is missing, and the portal works", {
+  skip,
+  timeout,
+}, async (t) => {
   const own = Object.values(networkInterfaces())
     .flatMap((all) => all ?? [])
     .find(({ family, internal }) => family === "IPv4" && !internal)?.address;
-  const box = await startBoxProcess({ args: ["--http", `${own ?? "127.0.0.1"}:0`], config: "listen:\n  announce: false\n" });
+  const box = await startBoxProcess({
+    args: ["--http", `${own ?? "127.0.0.1"}:0`],
+    config: "listen:\n  announce: false\n",
+  });
   t.after(async () => {
     await box.kill();
     await removeDirectory(box.data);
   });
   await box.client.call("POST /api/v1/users", { body: { login: "amelie", name: "Amélie" } });
-  await box.client.call("PUT /api/v1/users/{login}/password", { params: { login: "amelie" }, body: { password } });
+  await box.client.call("PUT /api/v1/users/{login}/password", {
+    params: { login: "amelie" },
+    body: { password },
+  });
   const { page, picture, accessible } = await openWindow(t, await openBrowser(t), { size: "phone" });
   await page.goto(`${box.ready.http}/my/account`);
   await enter(page, "amelie");

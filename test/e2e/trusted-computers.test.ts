@@ -34,7 +34,9 @@ test("a trusted computer's user prints at once and pays; the same name from anot
   // Two doors on two addresses of this machine: who comes to [::1] comes from there.
   const listen = { http: "127.0.0.1:0", ipp: "[::1]:0" };
   const lpd = `127.0.0.1:${await freePort()}`;
-  const { box, printer } = await ownHall(t, { box: { listen, config: `${hallConfig}listen:\n  lpd: ${lpd}\n` } });
+  const { box, printer } = await ownHall(t, {
+    box: { listen, config: `${hallConfig}listen:\n  lpd: ${lpd}\n` },
+  });
   const room = await box.quoin(
     "queue",
     "add",
@@ -48,18 +50,25 @@ test("a trusted computer's user prints at once and pays; the same name from anot
     "::1,10.2.0.0/16",
   );
   assert.deepEqual([room.title, room.trustedComputers], ["Salle info", ["::1", "10.2.0.0/16"]]);
-  const [script, document] = [join(box.data, "print-job.test"), join(box.data, "essay.pdf")];
+  const script = join(box.data, "print-job.test");
+  const document = join(box.data, "essay.pdf");
   await writeFile(script, printJob);
   await writeFile(document, testDocument("Essay"));
   const address = box.ready.ipp.replace(/\/ipp\/.*/, "/ipp/print/room");
   await run("ipptool", ["-tT", "30", "-d", "login=amelie", "-f", document, address, script]);
   const [row] = await printed(box);
-  assert.deepEqual([row?.login, row?.strength, row?.charged, row?.ended], ["amelie", "bound", 3000, "completed"]);
+  assert.deepEqual(
+    [row?.login, row?.strength, row?.charged, row?.ended],
+    ["amelie", "bound", 3000, "completed"],
+  );
   assert.equal(printer.paper.length, 3);
 
   const env = { ...process.env, DEVICE_URI: `lpd://${lpd}/room?reserve=none` };
   await run("/usr/lib/cups/backend/lpd", ["12", "amelie", "Essay", "1", "", document], { env });
   const [waiting] = await pricedJobs(box, 1);
   assert.deepEqual([waiting?.login, waiting?.strength], ["amelie", "named"]);
-  assert.deepEqual([(await heldJobs(box)).length, printer.paper.length, (await person(box)).balance], [1, 3, 47_000]);
+  assert.deepEqual(
+    [(await heldJobs(box)).length, printer.paper.length, (await person(box)).balance],
+    [1, 3, 47_000],
+  );
 });

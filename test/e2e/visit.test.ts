@@ -16,7 +16,8 @@ import {
 } from "./box-process.ts";
 import { keys, release, says } from "./hall.ts";
 
-const balance = async (box: TestBox): Promise<unknown> => (await box.quoin("user", "show", "amelie"))["balance"];
+const balance = async (box: TestBox): Promise<unknown> =>
+  (await box.quoin("user", "show", "amelie"))["balance"];
 
 describe("a visit at the hall", () => {
   let box: BoxProcess;
@@ -36,10 +37,18 @@ describe("a visit at the hall", () => {
     assert.equal(await priced(box), number);
     assert.equal(printer.documents.length, 0, "nothing leaves before the card");
     await release(box);
-    const [row] = await until("the end of the job", async () => ((await endedJobs(box)).length > 0 ? endedJobs(box) : undefined));
-    assert.deepEqual([row?.impressions, row?.impressionsColor, row?.charged, row?.ended], [3, 1, 3000, "completed"]);
+    const [row] = await until("the end of the job", async () =>
+      (await endedJobs(box)).length > 0 ? endedJobs(box) : undefined,
+    );
+    assert.deepEqual(
+      [row?.impressions, row?.impressionsColor, row?.charged, row?.ended],
+      [3, 1, 3000, "completed"],
+    );
     assert.equal(printer.paper.length, 3);
-    assert.ok(printer.documents[0]?.equals(Buffer.from(testDocument("Essay"))), "the printer got the very bytes");
+    assert.ok(
+      printer.documents[0]?.equals(Buffer.from(testDocument("Essay"))),
+      "the printer got the very bytes",
+    );
     assert.equal(await balance(box), 47_000);
   });
 

@@ -16,7 +16,9 @@ const minutes = 60;
 const pdf = (title: string, pages: number) => ({
   name: `${title}.pdf`,
   mimeType: "application/pdf",
-  buffer: Buffer.from(plainPdf(Array.from({ length: pages }, (_, i) => `BT /F 24 Tf 72 720 Td (${title} ${i + 1}) Tj ET`))),
+  buffer: Buffer.from(
+    plainPdf(Array.from({ length: pages }, (_, i) => `BT /F 24 Tf 72 720 Td (${title} ${i + 1}) Tj ET`)),
+  ),
 });
 
 async function choose(page: Window["page"], file: ReturnType<typeof pdf>): Promise<void> {
@@ -32,7 +34,8 @@ const codeOn = async (page: Window["page"]): Promise<string> => {
   return text ?? assert.fail("no code");
 };
 
-const open = (box: TestBox) => box.client.call("PATCH /api/v1/settings", { body: { values: { "visits.open": "true" } } });
+const open = (box: TestBox) =>
+  box.client.call("PATCH /api/v1/settings", { body: { values: { "visits.open": "true" } } });
 
 test("scenario 12: four pages for 0.40, six digits, nobody else's documents, and no byte after an hour", {
   skip: needs("chromium-headless-shell", "faketime"),
@@ -40,11 +43,18 @@ test("scenario 12: four pages for 0.40, six digits, nobody else's documents, and
 }, async (t) => {
   const clock = await jumpingClock(t);
   const { box, printer } = await ownHall(t, { box: { env: clock.env } });
-  await box.client.call("PUT /api/v1/prices/{price}", { params: { price: "default" }, body: { mono: 1_000, color: 2_000 } });
+  await box.client.call("PUT /api/v1/prices/{price}", {
+    params: { price: "default" },
+    body: { mono: 1_000, color: 2_000 },
+  });
   await using stripe = await startStripe();
   await box.client.call("PUT /api/v1/payment-contracts/{contract}", {
     params: { contract: "cards" },
-    body: { provider: "stripe", offered: true, fields: { key: stripeKey, endpoint: stripeEndpoint, address: stripe.address } },
+    body: {
+      provider: "stripe",
+      offered: true,
+      fields: { key: stripeKey, endpoint: stripeEndpoint, address: stripe.address },
+    },
   });
   await open(box);
   const browser = await openBrowser(t);
@@ -85,7 +95,9 @@ test("scenario 12: four pages for 0.40, six digits, nobody else's documents, and
   const [row] = await printed(box);
   assert.deepEqual([row?.charged, row?.impressions, row?.title], [4_000, 4, ""]);
   assert.equal(printer.paper.length, 4);
-  const report = (await box.quoin("report", "users")) as { readonly rows?: readonly { readonly key: string }[] };
+  const report = (await box.quoin("report", "users")) as {
+    readonly rows?: readonly { readonly key: string }[];
+  };
   assert.deepEqual(
     report.rows?.map(({ key }) => key),
     [""],

@@ -18,7 +18,9 @@ test("ten cards, each typed at two boxes at once for two people: ten credits, an
   await addPerson(boxes.at(0), { login: "amelie", name: "Amélie", card: "C0FFEE01" });
   await addPerson(boxes.at(0), { login: "hugo", name: "Hugo", card: "C0FFEE02" });
   const amount = 20_000;
-  const { codes } = await boxes.at(0).client.call("POST /api/v1/vouchers", { body: { title: "Prix", amount: amount as never, count: 10 } });
+  const { codes } = await boxes
+    .at(0)
+    .client.call("POST /api/v1/vouchers", { body: { title: "Prix", amount: amount as never, count: 10 } });
   await until(
     async () => (await boxes.at(last).client.call("GET /api/v1/vouchers", {})).batches[0]?.count === 10,
     "the cards at the last box",
@@ -26,7 +28,11 @@ test("ten cards, each typed at two boxes at once for two people: ten credits, an
   const redeem = (i: number, login: string, code: string): Promise<boolean> =>
     boxes
       .at(i)
-      .client.call("POST /api/v1/users/{login}/vouchers", { params: { login }, once: `${login}-${code}`, body: { code } })
+      .client.call("POST /api/v1/users/{login}/vouchers", {
+        params: { login },
+        once: `${login}-${code}`,
+        body: { code },
+      })
       .then(
         () => true,
         (error: ProblemAnswer) => {
@@ -34,13 +40,16 @@ test("ten cards, each typed at two boxes at once for two people: ten credits, an
           return false;
         },
       );
-  const answers = await Promise.all(codes.map((code) => Promise.all([redeem(last - 1, "amelie", code), redeem(last, "hugo", code)])));
+  const answers = await Promise.all(
+    codes.map((code) => Promise.all([redeem(last - 1, "amelie", code), redeem(last, "hugo", code)])),
+  );
   assert.deepEqual(
     answers.map((pair) => pair.filter(Boolean).length),
     codes.map(() => 1),
   );
   const paid = async (i: number): Promise<number> =>
     (await person(boxes.at(i), "amelie")).balance + (await person(boxes.at(i), "hugo")).balance - 2 * 50_000;
-  for (const i of boxes.all.keys()) await until(async () => (await paid(i)) === 10 * amount, `the credit at box ${i + 1}`);
+  for (const i of boxes.all.keys())
+    await until(async () => (await paid(i)) === 10 * amount, `the credit at box ${i + 1}`);
   assert.equal((await boxes.at(1).client.call("GET /api/v1/ledger/verification", {})).ok, true);
 });

@@ -24,7 +24,10 @@ const exported = (command: string, lists: Readonly<Record<string, CmdletRows>>):
     .flatMap(([, list = "", selected = ""]) => {
       const columns = selected.split(",");
       const rows = [columns, ...(lists[list] ?? []).map((row) => columns.map((column) => row[column] ?? ""))];
-      return ["#TYPE Selected.CimInstance", ...rows.map((cells) => cells.map((cell) => `"${cell}"`).join(","))];
+      return [
+        "#TYPE Selected.CimInstance",
+        ...rows.map((cells) => cells.map((cell) => `"${cell}"`).join(",")),
+      ];
     })
     .join("\r\n");
 
@@ -38,11 +41,16 @@ test("queues of a Windows server are set up in the console and charge their send
   timeout,
 }, async (t) => {
   const paper: Buffer[] = [];
-  const sink = createServer((socket) => void socket.on("data", (part) => paper.push(part)).on("error", () => undefined));
+  const sink = createServer(
+    (socket) => void socket.on("data", (part) => paper.push(part)).on("error", () => undefined),
+  );
   await once(sink.listen(0, "127.0.0.1"), "listening");
   t.after(() => void sink.close());
-  const [{ port }, lpd] = [sink.address() as AddressInfo, await freePort()];
-  const { box } = await ownHall(t, { box: { config: `${hallConfig}printers:\n  ports: [${port}]\nlisten:\n  lpd: 127.0.0.1:${lpd}\n` } });
+  const { port } = sink.address() as AddressInfo;
+  const lpd = await freePort();
+  const { box } = await ownHall(t, {
+    box: { config: `${hallConfig}printers:\n  ports: [${port}]\nlisten:\n  lpd: 127.0.0.1:${lpd}\n` },
+  });
   const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/queues/servers");
   const bring = (name: string, text: string) =>
     page
@@ -50,7 +58,9 @@ test("queues of a Windows server are set up in the console and charge their send
       .first()
       .setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(`\ufeff${text}`) });
   const saved = async (name: string): Promise<string> =>
-    savedText((await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).click()]))[0]);
+    savedText(
+      (await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).click()]))[0],
+    );
 
   const list = exported(await page.getByLabel("Commande PowerShell").inputValue(), {
     "Get-Printer": [
@@ -60,37 +70,60 @@ test("queues of a Windows server are set up in the console and charge their send
     ],
     "Get-PrinterPort": [
       { Name: "profs", PrinterHostAddress: "127.0.0.1", Protocol: "RAW", PortNumber: port },
-      { Name: "compta", PrinterHostAddress: "compta.invalid", Protocol: "LPR", PortNumber: 515, LprQueueName: "PASS" },
+      {
+        Name: "compta",
+        PrinterHostAddress: "compta.invalid",
+        Protocol: "LPR",
+        PortNumber: 515,
+        LprQueueName: "PASS",
+      },
       { Name: "USB001" },
     ],
   });
   await bring("printers.csv", list);
-  for (const text of [`socket://127.0.0.1:${port}`, "lpd://compta.invalid/PASS", "Comptée seulement", /^LPR, /, /^IPP\s:/, /^Brut /])
+  for (const text of [
+    `socket://127.0.0.1:${port}`,
+    "lpd://compta.invalid/PASS",
+    "Comptée seulement",
+    /^LPR, /,
+    /^IPP\s:/,
+    /^Brut /,
+  ])
     await page.getByText(text).waitFor();
   await page.getByRole("checkbox", { name: "Compta" }).uncheck();
   await page.getByRole("combobox").last().selectOption("direct");
-  const [address, setUp] = [page.getByLabel("Adresse IP du serveur"), page.getByRole("button", { name: "Préparer 1 file" })];
+  const address = page.getByLabel("Adresse IP du serveur");
+  const setUp = page.getByRole("button", { name: "Préparer 1 file" });
   await address.fill("10.0.0.400");
   await page.getByText("Saisissez une adresse IP").waitFor();
   assert.ok(await setUp.isDisabled());
   await address.fill("127.0.0.1");
   await setUp.click();
-  const [, queue, number] = /Queue = '([^']+)'.*PortNumber = \[uint32\](\d+)/s.exec(await saved("Script de redirection")) ?? [];
+  const [, queue, number] =
+    /Queue = '([^']+)'.*PortNumber = \[uint32\](\d+)/s.exec(await saved("Script de redirection")) ?? [];
   assert.match(await saved("Script d'annulation"), /Name = 'Salle des profs'; Port = 'profs'/);
 
   const document = join(box.data, "essay.pdf");
   await writeFile(document, testDocument("Essay"));
   const env = { ...process.env, DEVICE_URI: `lpd://127.0.0.1:${number}/${queue}?reserve=none` };
-  await promisify(execFile)("/usr/lib/cups/backend/lpd", ["12", "amelie", "Essay", "1", "", document], { env });
+  await promisify(execFile)("/usr/lib/cups/backend/lpd", ["12", "amelie", "Essay", "1", "", document], {
+    env,
+  });
   const [row] = await printed(box);
   assert.deepEqual([row?.login, row?.strength, row?.impressions, row?.charged], ["amelie", "bound", 3, 3000]);
   assert.match(Buffer.concat(paper).toString("latin1"), /%PDF/);
 
-  await bring("prints.xml", `${event307(Date.now() - 60_000)}<Event><EventID>307</EventID></Event><Event><EventID>805</EventID></Event>`);
+  await bring(
+    "prints.xml",
+    `${event307(Date.now() - 60_000)}<Event><EventID>307</EventID></Event><Event><EventID>805</EventID></Event>`,
+  );
   await page.getByRole("region", { name: "Non compté" }).getByText("2: EventID 307").waitFor();
   await page.getByText(/Pages comptées\s:\s14/).waitFor();
   const counted = (await printed(box, 2)).find(({ title }) => title === "Lettre");
-  assert.deepEqual([counted?.login, counted?.impressions, counted?.charged, counted?.verified], ["amelie", 14, 0, false]);
+  assert.deepEqual(
+    [counted?.login, counted?.impressions, counted?.charged, counted?.verified],
+    ["amelie", 14, 0, false],
+  );
   assert.ok((await saved("Script pour Windows")).includes(`$Box = '${new URL(box.ready.http).origin}'`));
 
   await accessible();

@@ -16,7 +16,10 @@ const dayS = 24 * 60 * 60;
 const card = "C0FFEE";
 
 const showCard = (box: TestBox): Promise<unknown> =>
-  box.client.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal: "hall" as never }, body: { number: card } });
+  box.client.call("POST /api/v1/terminals/{terminal}/card", {
+    params: { terminal: "hall" as never },
+    body: { number: card },
+  });
 
 /** Five wrong PINs at the observer lock the card at the voter. */
 async function lockCard(boxes: Boxes): Promise<void> {
@@ -36,20 +39,25 @@ test("a PIN locks at every box; after 400 days the boxes know each other, and on
   skip: needs("etcd", "faketime"),
   timeout: 600_000,
 }, async (t) => {
-  const [clock, printer] = [await jumpingClock(t), await startFakePrinter()];
+  const clock = await jumpingClock(t);
+  const printer = await startFakePrinter();
   t.after(() => printer.close());
   await using boxes = await startBoxes(2, [], clock.env);
   await furnish(boxes.at(0), printer.uri);
   const { client } = boxes.at(0);
   await client.call("PUT /api/v1/users/{login}/pin", { params: { login: "amelie" }, body: { pin: "7531" } });
-  await client.call("PUT /api/v1/printers/{printer}", { params: { printer: "hall" }, body: { uri: printer.uri, pinNeeded: true } });
+  await client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "hall" },
+    body: { uri: printer.uri, pinNeeded: true },
+  });
   await cluster(boxes, 1);
   await lockCard(boxes);
 
   // The first certificates of the boxes last 365 days, and are renewed from day 243 on. In two steps: the observer may see a step before the
   // voter, which then signs by the date before it.
   for (const days of [200, 50]) await clock.forward(boxes.at(0), days * dayS);
-  for (const { name, box } of boxes.all) await until(async () => /certificate of this box was renewed/.test(box.log()), `${name} renews`);
+  for (const { name, box } of boxes.all)
+    await until(async () => /certificate of this box was renewed/.test(box.log()), `${name} renews`);
   await clock.forward(boxes.at(0), 150 * dayS);
 
   // Started again, with a reader on the network, the observer has to show its certificate anew.
@@ -68,7 +76,11 @@ test("a PIN locks at every box; after 400 days the boxes know each other, and on
   await printJob(box.ready.ipp, testDocument("A year later"));
   await pricedJobs(boxes.at(0), 1);
   await pricedJobs(box, 1);
-  await boxes.sees(1, ({ boxes: all }) => all.some(({ here, setAside = 0 }) => here && setAside > 0), "credit is set aside there");
+  await boxes.sees(
+    1,
+    ({ boxes: all }) => all.some(({ here, setAside = 0 }) => here && setAside > 0),
+    "credit is set aside there",
+  );
 
   await boxes.cut(0);
   await boxes.sees(1, ({ linked }) => !linked, "it is cut off");

@@ -61,23 +61,38 @@ export const guidOf = (login: string): Buffer => createHash("sha256").update(log
 
 export function domainLdif(base: string, { users, groups }: Domain): string {
   const dnOfGroup = (name: string): string => `CN=${escaped(name)},OU=Groups,${base}`;
-  const heldBy = (names: readonly string[]): string => names.map((name) => text("memberOf", dnOfGroup(name))).join("");
+  const heldBy = (names: readonly string[]): string =>
+    names.map((name) => text("memberOf", dnOfGroup(name))).join("");
   const units = ["Groups", ...new Set(users.map(({ unit }) => unit))];
   return [
-    ...units.map((unit) => `${text("dn", `OU=${unit},${base}`)}objectClass: organizationalUnit\n${text("ou", unit)}`),
+    ...units.map(
+      (unit) => `${text("dn", `OU=${unit},${base}`)}objectClass: organizationalUnit\n${text("ou", unit)}`,
+    ),
     ...Object.entries(groups).map(
-      ([name, holders]) => `${text("dn", dnOfGroup(name))}objectClass: group\n${text("cn", name)}${heldBy(holders)}`,
+      ([name, holders]) =>
+        `${text("dn", dnOfGroup(name))}objectClass: group\n${text("cn", name)}${heldBy(holders)}`,
     ),
     ...users.map((user) => {
-      const { login, name, unit, department, isDisabled, isComputer, expires = "9223372036854775807", changedAt = 1 } = user;
+      const {
+        login,
+        name,
+        unit,
+        department,
+        isDisabled,
+        isComputer,
+        expires = "9223372036854775807",
+        changedAt = 1,
+      } = user;
       const facts = [
-        ...[text("dn", `CN=${escaped(name)},OU=${unit},${base}`), "objectClass: user\n", text("cn", name), text("sn", name)],
-        ...[
-          text("displayName", name),
-          text("sAMAccountName", login),
-          text("department", department),
-          text("userPassword", `${login} secret`),
-        ],
+        text("dn", `CN=${escaped(name)},OU=${unit},${base}`),
+        "objectClass: user\n",
+        text("cn", name),
+        text("sn", name),
+
+        text("displayName", name),
+        text("sAMAccountName", login),
+        text("department", department),
+        text("userPassword", `${login} secret`),
         `objectGUID:: ${guidOf(login).toString("base64")}\n`,
         `objectCategory: ${isComputer ? "computer" : "person"}\n`,
         `userAccountControl: ${normalAccount + (isDisabled ? accountDisabled : 0)}\n`,

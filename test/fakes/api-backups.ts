@@ -7,7 +7,8 @@ import { refuse } from "../../daemon/domain/refusal.ts";
 export const backupsOfNobody: Pick<Deps, "data" | "backup" | "takeBackup" | "nightlyBackups" | "restores"> = {
   data: tmpdir(),
   backup: async (file) => ({ bytes: file.length, authority: "AB:CD", journals: [] }),
-  takeBackup: async (passphrase) => Readable.from([`sealed under ${passphrase.length} letters`], { objectMode: false }),
+  takeBackup: async (passphrase) =>
+    Readable.from([`sealed under ${passphrase.length} letters`], { objectMode: false }),
   nightlyBackups: {
     start: () => ({ soon: async () => undefined, stop: async () => undefined }),
     runDue: async () => undefined,

@@ -4,7 +4,14 @@ import { approvalOf, type CommandId, isAllReversals, refundOf, rowId } from "../
 import { BookReview } from "../../daemon/books/index.ts";
 import { listVat } from "../../daemon/domain/vat.ts";
 import { noSums } from "../../daemon/domain/report.ts";
-import { isMoneyRow, isPosted, type JobRow, type MoneyRow, type Row, unbalanced } from "../../daemon/domain/ledger.ts";
+import {
+  isMoneyRow,
+  isPosted,
+  type JobRow,
+  type MoneyRow,
+  type Row,
+  unbalanced,
+} from "../../daemon/domain/ledger.ts";
 import { tryRule } from "../../daemon/domain/rule-trial.ts";
 import type { RecordParts } from "../../daemon/payments/payment-records.ts";
 import type { World } from "../daemon/state/world.ts";
@@ -13,7 +20,9 @@ import { explainedBy } from "../../daemon/domain/unexplained-pages.ts";
 export function fakeBooks(world: World, readers: Set<(revision: number) => void>): Deps["books"] {
   const jobRows = (): JobRow[] => world.rows.filter((row): row is JobRow => row.kind === "job");
   const isLookedAt: Deps["books"]["isLookedAt"] = (job, reservation) =>
-    world.rows.some(({ id }) => id === rowId(approvalOf(job), 0) || (reservation && id === rowId(refundOf(reservation), 0)));
+    world.rows.some(
+      ({ id }) => id === rowId(approvalOf(job), 0) || (reservation && id === rowId(refundOf(reservation), 0)),
+    );
   const entry: Deps["books"]["entry"] = (id) => {
     const seq = world.rows.findIndex((row) => row.id === id);
     const row = world.rows[seq];
@@ -23,7 +32,8 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
     get rows() {
       return world.rows.length;
     },
-    rowsToReview: (after: number, last: number) => world.rows.slice(after, last).map((row, i) => ({ seq: after + i + 1, row })),
+    rowsToReview: (after: number, last: number) =>
+      world.rows.slice(after, last).map((row, i) => ({ seq: after + i + 1, row })),
     entry,
   };
   const review = new BookReview({ books, rateAt: () => undefined, pause: () => Promise.resolve() });
@@ -39,7 +49,9 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
     },
     verify: async () => {
       const broken = world.rows.find((row: Row) => isMoneyRow(row) && unbalanced(row.legs) !== undefined);
-      return broken ? { ok: false, sentence: `Row ${broken.id} does not sum to zero.` } : { ok: true, rows: world.rows.length };
+      return broken
+        ? { ok: false, sentence: `Row ${broken.id} does not sum to zero.` }
+        : { ok: true, rows: world.rows.length };
     },
     verification: () => ({}),
     statement: (account, { limit }) =>
@@ -54,7 +66,11 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
     tillRows: (till, { closings, limit }) =>
       world.rows
         .filter(isPosted)
-        .filter((row) => row.till?.name === till && (!closings || row.till.act === "closing" || row.till.act === "counted"))
+        .filter(
+          (row) =>
+            row.till?.name === till &&
+            (!closings || row.till.act === "closing" || row.till.act === "counted"),
+        )
         .toReversed()
         .slice(0, limit),
     endedJobs: async ({ user, users, review, since = 0, printed, before, limit }) => {
@@ -73,7 +89,11 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
     timeline: async ({ user, before = Number.MAX_SAFE_INTEGER, limit }) =>
       [...world.rows.entries()]
         .flatMap(([i, row]) =>
-          row.kind === "audit" || row.kind === "alert" || row.kind === "till" || row.kind === "charge" || row.user !== user
+          row.kind === "audit" ||
+          row.kind === "alert" ||
+          row.kind === "till" ||
+          row.kind === "charge" ||
+          row.user !== user
             ? []
             : [{ seq: i + 1, row }],
         )
@@ -82,12 +102,19 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
         .slice(0, limit),
     *entries({ from = 0, to = Number.MAX_SAFE_INTEGER, kind, before = Number.MAX_SAFE_INTEGER }) {
       for (const [i, row] of [...world.rows.entries()].reverse())
-        if (isMoneyRow(row) && row.at >= from && row.at < to && i + 1 < before && (kind ?? row.kind) === row.kind)
+        if (
+          isMoneyRow(row) &&
+          row.at >= from &&
+          row.at < to &&
+          i + 1 < before &&
+          (kind ?? row.kind) === row.kind
+        )
           yield { seq: i + 1, row };
     },
     entry,
     mistakes: () => review.mistakes(),
-    correctedVat: (id) => world.rows.flatMap((row) => (row.kind === "audit" && row.corrects === id ? listVat(row) : [])),
+    correctedVat: (id) =>
+      world.rows.flatMap((row) => (row.kind === "audit" && row.corrects === id ? listVat(row) : [])),
     formerPerson: async (login) => {
       const row = world.rows.findLast((each) => isMoneyRow(each) && each.login === login);
       return row && isMoneyRow(row) ? { id: row.user, login } : undefined;
@@ -107,13 +134,23 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
           .toReversed(),
       ),
     takings: async (from, to, users) => {
-      const isTheirs = (row: Row): boolean => !users || ("user" in row && row.user !== undefined && users.includes(row.user));
+      const isTheirs = (row: Row): boolean =>
+        !users || ("user" in row && row.user !== undefined && users.includes(row.user));
       const within = world.rows.filter((row) => row.at >= from && row.at < to && isTheirs(row));
       const jobs = within.filter((row): row is JobRow => row.kind === "job" && row.impressions > 0);
       const sum = (of: (row: JobRow) => number): number => jobs.reduce((total, row) => total + of(row), 0);
       const color = sum((row) => row.impressionsColor);
-      const paidIn = within.reduce((total, row) => total + (row.kind === "top-up" ? (row.legs[0]?.amount ?? 0) : 0), 0);
-      return { jobs: jobs.length, mono: sum((row) => row.impressions) - color, color, charged: sum((row) => row.charged), paidIn };
+      const paidIn = within.reduce(
+        (total, row) => total + (row.kind === "top-up" ? (row.legs[0]?.amount ?? 0) : 0),
+        0,
+      );
+      return {
+        jobs: jobs.length,
+        mono: sum((row) => row.impressions) - color,
+        color,
+        charged: sum((row) => row.charged),
+        paidIn,
+      };
     },
     printed: async (printers, from) =>
       jobRows()
@@ -137,7 +174,8 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
     get rowCount() {
       return world.rows.length;
     },
-    chargesOfJob: (job) => world.rows.filter(isMoneyRow).filter((row) => row.kind === "charge" && row.job === job),
+    chargesOfJob: (job) =>
+      world.rows.filter(isMoneyRow).filter((row) => row.kind === "charge" && row.job === job),
     jobsByNumber: (box, wanted) =>
       jobRows()
         .filter(({ number, spoolBox }) => number === wanted && spoolBox === box)
@@ -151,14 +189,21 @@ export const rowsOfAct = (rows: readonly Row[], act: CommandId): Row[] =>
   rows.filter(({ id }) => id.startsWith(isAllReversals(act) ? act : `${act}/`));
 
 export function fakePaymentBooks(world: Pick<World, "rows">): RecordParts["books"] {
-  const credits = (): MoneyRow[] => world.rows.filter(isMoneyRow).filter(({ id }) => id.startsWith("payment."));
+  const credits = (): MoneyRow[] =>
+    world.rows.filter(isMoneyRow).filter(({ id }) => id.startsWith("payment."));
   return {
     findCommand: (act) => rowsOfAct(world.rows, act),
     countPayments: () => credits().length,
     paymentIds: ({ from = "", before = "~", user, reference, limit }) =>
       credits()
-        .filter((row) => (user ?? row.user) === row.user && (reference === undefined || reference === row.provider?.reference))
-        .flatMap(({ payment }) => (payment !== undefined && payment >= from && payment < before ? [payment] : []))
+        .filter(
+          (row) =>
+            (user ?? row.user) === row.user &&
+            (reference === undefined || reference === row.provider?.reference),
+        )
+        .flatMap(({ payment }) =>
+          payment !== undefined && payment >= from && payment < before ? [payment] : [],
+        )
         .sort()
         .reverse()
         .slice(0, limit),

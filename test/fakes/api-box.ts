@@ -96,7 +96,14 @@ const hashOf = (text: string): string => `hashed:${createHash("sha256").update(t
 export function fakeBox(clock: Clock = systemClock): FakeBox {
   const world = new World();
   world.now = clock.now();
-  world.must({ name: "init-box", by: { kind: "box", name: box }, box, boxName: "corridor", incarnation: "i-1", currency: "EUR" });
+  world.must({
+    name: "init-box",
+    by: { kind: "box", name: box },
+    box,
+    boxName: "corridor",
+    incarnation: "i-1",
+    currency: "EUR",
+  });
   const jobs = new JobIndex(box);
   const reader: StateReader = {
     get at() {
@@ -212,7 +219,8 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     },
   };
 
-  const cardIndex = (number: string): string => `1.${createHmac("sha256", "test").update(number.toUpperCase()).digest("hex")}`;
+  const cardIndex = (number: string): string =>
+    `1.${createHmac("sha256", "test").update(number.toUpperCase()).digest("hex")}`;
   const codeIndex = (code: string): string => `1.${createHmac("sha256", "code").update(code).digest("hex")}`;
   const numbers = {
     cardIndex,
@@ -224,12 +232,22 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
   const log = createLog({ level: "error", sink: { write: (line) => void process.stderr.write(line) } });
   const seals = {
     seal: (text: string) => `sealed ${Buffer.from(text).toString("hex")}`,
-    unseal: (sealed: string) => (sealed.startsWith("sealed ") ? Buffer.from(sealed.slice(7), "hex").toString() : undefined),
+    unseal: (sealed: string) =>
+      sealed.startsWith("sealed ") ? Buffer.from(sealed.slice(7), "hex").toString() : undefined,
   };
   const tokenHash = (token: string): string => createHash("sha256").update(token).digest("hex");
   const newId = (): string => uuidv7(clock.now(), systemRandom);
   const http = testHttpClient();
-  const signInParts = { accounting, http, clock, log, box, newId, random: systemRandom, secrets: { ...seals, mac: macOf, tokenHash } };
+  const signInParts = {
+    accounting,
+    http,
+    clock,
+    log,
+    box,
+    newId,
+    random: systemRandom,
+    secrets: { ...seals, mac: macOf, tokenHash },
+  };
 
   const secrets: Deps["secrets"] = {
     cardIndex,
@@ -242,7 +260,13 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     newToken: () => Buffer.from(systemRandom.bytes(24)).toString("base64url"),
     tokenHash,
   };
-  const { config, ...mail } = mailOf({ accounting, secrets: { ...secrets, codeIndexes: numbers.codeIndexes }, clock, log, box });
+  const { config, ...mail } = mailOf({
+    accounting,
+    secrets: { ...secrets, codeIndexes: numbers.codeIndexes },
+    clock,
+    log,
+    box,
+  });
   fake.config = config;
   const importRecords = new ImportRecords(join(tmpdir(), `quoin-imports-${process.pid}`));
   const noPins = { add: () => undefined, takeBack: async () => new Map() };
@@ -250,10 +274,22 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     isBooked: (id: CommandId) => world.get(keys.row(rowId(id, 0))) !== undefined,
     caughtUp: async () => undefined,
   };
-  const imports = { accounting, secrets: numbers, clock, random: systemRandom, pins: noPins, records: importRecords };
+  const imports = {
+    accounting,
+    secrets: numbers,
+    clock,
+    random: systemRandom,
+    pins: noPins,
+    records: importRecords,
+  };
   const importer = new PeopleImporter({ ...imports, ...ledger, currency: "EUR" });
   const deps: Deps = {
-    ...{ box, accounting, clock, log, secrets, ...mail },
+    box,
+    accounting,
+    clock,
+    log,
+    secrets,
+    ...mail,
     scans: noScans,
     random: systemRandom,
     currency: "EUR",
@@ -299,14 +335,35 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     },
     cardClaims: new CardClaims(clock, { warn: () => undefined }),
     importer,
-    schoolYear: new SchoolYear({ ...{ accounting, importer, records: importRecords, zone: "UTC", now: () => clock.now() }, ...ledger }),
-    accountImporter: new AccountImporter({ accounting, clock, random: systemRandom, records: importRecords, zone: "UTC", currency: "EUR" }),
+    schoolYear: new SchoolYear({
+      accounting,
+      importer,
+      records: importRecords,
+      zone: "UTC",
+      now: () => clock.now(),
+      ...ledger,
+    }),
+    accountImporter: new AccountImporter({
+      accounting,
+      clock,
+      random: systemRandom,
+      records: importRecords,
+      zone: "UTC",
+      currency: "EUR",
+    }),
     pins: { waiting: 0 },
     sources: new SourceRuns({
       currency: "EUR",
-      ...{ accounting, pins: noPins, language: () => "en", isBooked: ledger.isBooked },
+      accounting,
+      pins: noPins,
+      language: () => "en",
+      isBooked: ledger.isBooked,
       secrets: { ...numbers, unseal: (text) => text },
-      ...{ box, clock, log: createLog({ level: "error" }), zone: "UTC", mayRead: true },
+      box,
+      clock,
+      log: createLog({ level: "error" }),
+      zone: "UTC",
+      mayRead: true,
       folder: join(tmpdir(), `quoin-lists-${process.pid}`),
     }),
     privacy: {
@@ -330,12 +387,25 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     },
     certificates: noCertificates(),
     stops: new Stops({
-      ...{ accounting, clock, box, log: { warn: () => undefined } },
+      accounting,
+      clock,
+      box,
+      log: { warn: () => undefined },
       releases: { running: () => undefined },
       recovery: {
         stop: async (reservation) => {
-          const evidence = { source: "paper-log", final: "canceled", impressions: fake.cameOut, sent: true } as const;
-          const settled = await propose({ name: "settle", by: { kind: "box", name: box }, reservation, evidence });
+          const evidence = {
+            source: "paper-log",
+            final: "canceled",
+            impressions: fake.cameOut,
+            sent: true,
+          } as const;
+          const settled = await propose({
+            name: "settle",
+            by: { kind: "box", name: box },
+            reservation,
+            evidence,
+          });
           assert.ok(!isRefusal(settled));
           return settled;
         },
@@ -363,7 +433,12 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
       });
       if (isRefusal(reserved)) return reserved;
       if (fake.printsAtOnce) {
-        const evidence = { source: "paper-log", final: "completed", impressions: reserved.quote.impressions, sent: true } as const;
+        const evidence = {
+          source: "paper-log",
+          final: "completed",
+          impressions: reserved.quote.impressions,
+          sent: true,
+        } as const;
         setImmediate(() => void propose({ name: "settle", by, reservation: reserved.id, evidence }));
       }
       return reserved;
@@ -373,7 +448,12 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
         moved.add(changed);
         return () => moved.delete(changed);
       },
-      condition: (name) => (fake.conditions.get(name) as PrinterCondition | undefined) ?? { name, state: "unknown", reasons: [] },
+      condition: (name) =>
+        (fake.conditions.get(name) as PrinterCondition | undefined) ?? {
+          name,
+          state: "unknown",
+          reasons: [],
+        },
       counted: (device) => fake.counted.get(device),
       refuses: () => undefined,
       probe: async (printer) => {
@@ -402,12 +482,21 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     terminals: typedInto(fake.typed, accounting),
     status: () => ({
       box,
-      ...{ name: "corridor", version: "0.1.0", startedAt: clock.now() },
+      name: "corridor",
+      version: "0.1.0",
+      startedAt: clock.now(),
       ipp: "ipp://127.0.0.1:8631/ipp/print",
       http: "http://127.0.0.1:8080",
-      store: { engine: "embedded", revision: world.revision, keys: world.records.size, bytes: 4096, breaches: [] },
+      store: {
+        engine: "embedded",
+        revision: world.revision,
+        keys: world.records.size,
+        bytes: 4096,
+        breaches: [],
+      },
       books: { rows: world.rows.length, behind: 0 },
-      ...{ damagedKeys: [], unreadable: 0 },
+      damagedKeys: [],
+      unreadable: 0,
       spool: { jobs: 0, bytes: 0, most: 1_000_000, free: 5_000_000 },
       printers: [...fake.conditions.values()] as PrinterCondition[],
       devices: [],

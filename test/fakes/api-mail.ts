@@ -21,10 +21,22 @@ interface MailParts {
   readonly box: BoxId;
 }
 
-export function mailOf(parts: MailParts): Pick<Deps, "mailer" | "registration" | "visits"> & { readonly config: Config } {
+export function mailOf(
+  parts: MailParts,
+): Pick<Deps, "mailer" | "registration" | "visits"> & { readonly config: Config } {
   const { config } = loadLayers([]) as LayeredConfig;
-  const mailer = new Mailer({ ...parts, directory: join(tmpdir(), `quoin-mail-${uuidv7(parts.clock.now(), random)}`), config, random });
+  const mailer = new Mailer({
+    ...parts,
+    directory: join(tmpdir(), `quoin-mail-${uuidv7(parts.clock.now(), random)}`),
+    config,
+    random,
+  });
   const secrets = { ...parts.secrets, bucket: (text: string) => text.length.toString(16) };
   const visits = new Visits({ ...parts, config, random });
-  return { config, mailer, visits, registration: new Registration({ ...parts, secrets, mailer, config, random }) };
+  return {
+    config,
+    mailer,
+    visits,
+    registration: new Registration({ ...parts, secrets, mailer, config, random }),
+  };
 }

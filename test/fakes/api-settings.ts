@@ -4,7 +4,11 @@ import type { Deps } from "../../daemon/api/deps.ts";
 import { BoxSettings } from "../../daemon/settings.ts";
 
 export const settingsOfNobody: Pick<Deps, "settings" | "restart" | "kept"> = {
-  settings: new BoxSettings({ data: "nowhere", flags: {}, judge: () => [] }, loadLayers([]) as LayeredConfig, {}),
+  settings: new BoxSettings(
+    { data: "nowhere", flags: {}, judge: () => [] },
+    loadLayers([]) as LayeredConfig,
+    {},
+  ),
   restart: () => undefined,
   kept: { newestFirst: async function* () {}, oldest: async () => undefined },
 };

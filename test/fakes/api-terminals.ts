@@ -15,13 +15,15 @@ export function typedInto(typed: string[], accounting: Pick<Accounting, "ask">):
     for (const tell of followers) tell();
     return undefined;
   };
-  const known = (terminal: string): boolean => accounting.ask({ name: "terminals" }).some((one) => one.name === terminal);
+  const known = (terminal: string): boolean =>
+    accounting.ask({ name: "terminals" }).some((one) => one.name === terminal);
   const gone = (terminal: string) => refuse("no-such-thing", { kind: "terminal", name: terminal });
 
   return {
     unused: async () => [],
     screen: (terminal) => (known(terminal) ? screen() : undefined),
-    view: (terminal) => (known(terminal) ? { state: "idle", terminal, printers: ["hall"], typed: [...typed] } : undefined),
+    view: (terminal) =>
+      known(terminal) ? { state: "idle", terminal, printers: ["hall"], typed: [...typed] } : undefined,
     cards: () => typed.filter((one) => one.startsWith("card ")).length,
     press: async (terminal, keys) => (known(terminal) ? type(keys) : gone(terminal)),
     signIn: async (terminal, login) => (known(terminal) ? type(`login ${login}`) : gone(terminal)),

@@ -16,11 +16,17 @@ export interface PlayedDispenser {
 }
 
 /** `out`: a card lies in the slot. */
-export async function startDispenser(cards: string[], out: (number: string) => void = () => undefined): Promise<PlayedDispenser> {
+export async function startDispenser(
+  cards: string[],
+  out: (number: string) => void = () => undefined,
+): Promise<PlayedDispenser> {
   const port = await freePort();
   let isClosed = false;
   const played: PlayedDispenser = {
-    ...{ address: `127.0.0.1:${port}`, cards, given: 0, jammed: false },
+    address: `127.0.0.1:${port}`,
+    cards,
+    given: 0,
+    jammed: false,
     close: () => new Promise((resolve) => server.close(() => resolve())),
   };
   const give = (): void => {

@@ -20,10 +20,13 @@ interface Ticket {
 }
 
 const namespace = 'xmlns:cas="http://www.yale.edu/tp/cas"';
-const escaped = (value: string): string => value.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
+const escaped = (value: string): string =>
+  value.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
 
 /** `people`: login → attributes. Any password fits. */
-export async function startCasServer(people: Readonly<Record<string, Readonly<Record<string, string>>>>): Promise<CasServer> {
+export async function startCasServer(
+  people: Readonly<Record<string, Readonly<Record<string, string>>>>,
+): Promise<CasServer> {
   const tickets = new Map<string, Ticket>();
   const checks: URL[] = [];
 
@@ -36,7 +39,9 @@ export async function startCasServer(people: Readonly<Record<string, Readonly<Re
     if (!ticket || ticket.used) return failure("INVALID_TICKET");
     ticket.used = true;
     if (ticket.service !== url.searchParams.get("service")) return failure("INVALID_SERVICE");
-    const attributes = Object.entries(people[ticket.user] ?? {}).map(([name, value]) => `<cas:${name}>${escaped(value)}</cas:${name}>`);
+    const attributes = Object.entries(people[ticket.user] ?? {}).map(
+      ([name, value]) => `<cas:${name}>${escaped(value)}</cas:${name}>`,
+    );
     return `<cas:serviceResponse ${namespace}>
   <cas:authenticationSuccess>
     <cas:user>${escaped(ticket.user)}</cas:user>
@@ -78,7 +83,10 @@ export async function startCasServer(people: Readonly<Record<string, Readonly<Re
           if (ticket.user !== user) return [];
           const request = `<samlp:LogoutRequest xmlns:samlp="urn:oasis:names:tc:SAML:2.0:protocol" ID="LR-${id}" Version="2.0"><saml:NameID xmlns:saml="urn:oasis:names:tc:SAML:2.0:assertion">@NOT_USED@</saml:NameID><samlp:SessionIndex>${id}</samlp:SessionIndex></samlp:LogoutRequest>`;
           return [
-            fetch(ticket.service, { method: "POST", body: new URLSearchParams({ logoutRequest: request }) }).then(({ status }) => status),
+            fetch(ticket.service, {
+              method: "POST",
+              body: new URLSearchParams({ logoutRequest: request }),
+            }).then(({ status }) => status),
           ];
         }),
       ),

@@ -31,7 +31,10 @@ export class CashMachine extends CctalkLine {
   constructor(now: () => number, models: Models = {}) {
     const acceptor = new CoinAcceptor(models.acceptor ?? acceptors["Money Controls SR5"], now);
     const validator = new BillValidator(models.validator ?? nv11, now);
-    const hopper = new CoinHopper(models.hopper ?? { ...hoppers["Money Controls SCH2-NOENCRYPT"], coinName: "EU050A" }, now);
+    const hopper = new CoinHopper(
+      models.hopper ?? { ...hoppers["Money Controls SCH2-NOENCRYPT"], coinName: "EU050A" },
+      now,
+    );
     super([acceptor, validator, hopper], now);
     this.acceptor = acceptor;
     this.validator = validator;
@@ -69,9 +72,12 @@ export async function plugInDevice(
     if (systemClock.monotonic() > until) throw new Error("socat made no line");
     await systemClock.sleep(5);
   }
-  const [ears, mouth] = [await open(far, "r"), await open(far, "w")];
+  const ears = await open(far, "r");
+  const mouth = await open(far, "w");
   const bytes = ears.createReadStream({ autoClose: false });
-  bytes.on("data", (heard) => hear(heard as Buffer, (answer) => void mouth.write(answer).catch(() => undefined)));
+  bytes.on("data", (heard) =>
+    hear(heard as Buffer, (answer) => void mouth.write(answer).catch(() => undefined)),
+  );
   bytes.on("error", () => undefined);
   return {
     unplug: async () => {

@@ -7,7 +7,10 @@ import type { MibValue } from "./snmp-agent.ts";
 
 /** Pages of each kind so far. Those on A3 are not among the others. `print`: sides printed in black. */
 export type PlayedCounts = Readonly<
-  Record<"copy" | "copy-color" | "copy-a3" | "copy-color-a3" | "scan" | "fax" | "fax-in" | "print" | "print-a3", number>
+  Record<
+    "copy" | "copy-color" | "copy-a3" | "copy-color-a3" | "scan" | "fax" | "fax-in" | "print" | "print-a3",
+    number
+  >
 >;
 
 /** Values by their identifier below the layout's subtree: a number is a counter, a text a name. */
@@ -29,8 +32,16 @@ const layout = (objects: string, subtree: string, values: PlayedLayout["values"]
 });
 
 /** A table: each row is its index, then one cell for each of `columns`. */
-const table = (entry: string, columns: readonly number[], rows: readonly (readonly (number | string)[])[]): Values =>
-  Object.fromEntries(rows.flatMap(([index, ...cells]) => cells.map((cell, place) => [`${entry}.${columns[place]}.${index}`, cell])));
+const table = (
+  entry: string,
+  columns: readonly number[],
+  rows: readonly (readonly (number | string)[])[],
+): Values =>
+  Object.fromEntries(
+    rows.flatMap(([index, ...cells]) =>
+      cells.map((cell, place) => [`${entry}.${columns[place]}.${index}`, cell]),
+    ),
+  );
 
 const black = (counts: PlayedCounts): number => counts.copy + counts["copy-a3"];
 const color = (counts: PlayedCounts): number => counts["copy-color"] + counts["copy-color-a3"];
@@ -218,7 +229,16 @@ const toshiba = (counts: PlayedCounts): Values =>
     [
       ["1.1", color(counts), color(counts), 0, 0, color(counts), 0, counts["copy-color-a3"]],
       ["1.2", 0, 0, 0, 0, 0, 0, 0],
-      ["1.3", sides(counts) - color(counts), black(counts), counts["fax-in"], counts.scan, black(counts), counts.fax, counts["copy-a3"]],
+      [
+        "1.3",
+        sides(counts) - color(counts),
+        black(counts),
+        counts["fax-in"],
+        counts.scan,
+        black(counts),
+        counts.fax,
+        counts["copy-a3"],
+      ],
     ],
   );
 
@@ -226,7 +246,18 @@ const oki = (counts: PlayedCounts): Values =>
   table(
     "1.1.1.1.11.1.10.170.1",
     [14, 15, 16, 17, 21, 23, 24],
-    [[1, counts["copy-color-a3"], counts["copy-color"], counts["copy-a3"], counts.copy, counts.print, counts["fax-in"], counts.scan]],
+    [
+      [
+        1,
+        counts["copy-color-a3"],
+        counts["copy-color"],
+        counts["copy-a3"],
+        counts.copy,
+        counts.print,
+        counts["fax-in"],
+        counts.scan,
+      ],
+    ],
   );
 
 const epson = (counts: PlayedCounts): Values => ({
@@ -244,7 +275,12 @@ const epson = (counts: PlayedCounts): Values => ({
     [2, 4, 5],
     [
       ["1.1", "A3/Ledger", largeBlack(counts) + counts["copy-color-a3"], counts["copy-color-a3"]],
-      ["1.2", "A4/Letter", counts.copy + counts["copy-color"] + counts.print + counts["fax-in"], counts["copy-color"]],
+      [
+        "1.2",
+        "A4/Letter",
+        counts.copy + counts["copy-color"] + counts.print + counts["fax-in"],
+        counts["copy-color"],
+      ],
     ],
   ),
 });
@@ -269,7 +305,9 @@ const lexmark = (counts: PlayedCounts): Values => ({
     [2, 6, 7],
     [
       ["1.1", 68, counts.copy + counts.print + counts["fax-in"], counts["copy-color"]],
-      ...(largeBlack(counts) + counts["copy-color-a3"] > 0 ? [["1.2", 67, largeBlack(counts), counts["copy-color-a3"]]] : []),
+      ...(largeBlack(counts) + counts["copy-color-a3"] > 0
+        ? [["1.2", 67, largeBlack(counts), counts["copy-color-a3"]]]
+        : []),
     ],
   ),
   ...table(
@@ -324,16 +362,24 @@ export const layouts = {
   /** A Konica Minolta under a brand of its own. */
   rebranded: layout("99999.1", "18334", konicaMinolta),
   ricoh: layout("367.1.1", "367", ricoh),
-  "ricoh-black": layout("367.1.1", "367", (counts) => ({ "3.2.1.2.19.1.0": sides(counts), "3.2.1.2.19.4.0": copies(counts) })),
+  "ricoh-black": layout("367.1.1", "367", (counts) => ({
+    "3.2.1.2.19.1.0": sides(counts),
+    "3.2.1.2.19.4.0": copies(counts),
+  })),
   canon: layout("1602.4.7", "1602", canon),
   /** Its scan counter has the originals of copies, as glpi-agent's issue 574 reports. */
-  "canon-scanning-copies": layout("1602.4.7", "1602", (counts) => canon(counts, counts.scan + copies(counts))),
+  "canon-scanning-copies": layout("1602.4.7", "1602", (counts) =>
+    canon(counts, counts.scan + copies(counts)),
+  ),
   "canon-named": layout("1602.4.7", "1602", canonNamed),
   "canon-totals": layout("1602.4.7", "1602", canonTotals),
   xerox: layout("253.8.62.1", "253", xerox(11, 10)),
   "xerox-totals": layout("253.8.62.1", "253", xeroxTotals),
   fujifilm: layout("297.1.11.93", "253", xerox(103, 102)),
-  hp: layout("11.2.3.9.1", "11", (counts) => ({ "2.3.9.4.2.1.4.1.2.5.0": sides(counts), "2.3.9.4.2.1.4.1.2.7.0": color(counts) })),
+  hp: layout("11.2.3.9.1", "11", (counts) => ({
+    "2.3.9.4.2.1.4.1.2.5.0": sides(counts),
+    "2.3.9.4.2.1.4.1.2.7.0": color(counts),
+  })),
   "hp-laser": layout("11.2.3.9.1", "236", samsung),
   samsung: layout("236.11.5.11.62.1", "236", samsung),
   sharp: layout("2385.3.1.112.1.2", "2385", sharp),

@@ -35,12 +35,17 @@ const version1Only = ["[snmp] disableSNMPv2c yes", "[snmp] disableSNMPv3 yes"];
 
 const system = { clock: systemClock, random: systemRandom };
 
-export async function startCopier(maker: keyof typeof layouts, { isVersion1 = false } = {}): Promise<PlayedCopier> {
+export async function startCopier(
+  maker: keyof typeof layouts,
+  { isVersion1 = false } = {},
+): Promise<PlayedCopier> {
   const { objects, subtree } = layouts[maker];
   // Each subtree costs a process: only Sharp is also read by the life counter.
   const subtrees = maker === "sharp" ? [subtree, printerMib] : [subtree];
   const directory = await mkdtemp(join(tmpdir(), "quoin-copier-"));
-  const [file, settings, port] = [join(directory, "mib.json"), join(directory, "agent.conf"), await freePort()];
+  const file = join(directory, "mib.json");
+  const settings = join(directory, "agent.conf");
+  const port = await freePort();
   let counts: PlayedCounts = {
     copy: 12_000,
     "copy-color": 800,
@@ -75,7 +80,8 @@ export async function startCopier(maker: keyof typeof layouts, { isVersion1 = fa
     const asked = (tries: number): Promise<unknown> =>
       SnmpLine.to("127.0.0.1", deps, AbortSignal.timeout(10_000), async (line) => {
         const found = await line.rows(subtrees, 1);
-        if ([...found.values()].flat().filter((value) => value !== undefined).length < subtrees.length) throw new Error("no counters yet");
+        if ([...found.values()].flat().filter((value) => value !== undefined).length < subtrees.length)
+          throw new Error("no counters yet");
       }).catch((error) => (tries > 1 ? asked(tries - 1) : Promise.reject(error)));
     await asked(20);
     return end;

@@ -74,10 +74,14 @@ export async function startCupsServer(policy: readonly string[] = openPolicy): P
   ];
   await writeFile(at("etc/cupsd.conf"), `${server.join("\n")}\n`);
   const start = (variables = {}) => {
-    const child = spawn("/usr/sbin/cupsd", ["-f", "-c", at("etc/cupsd.conf"), "-s", at("etc/cups-files.conf")], {
-      stdio: "ignore",
-      env: { ...process.env, ...variables },
-    });
+    const child = spawn(
+      "/usr/sbin/cupsd",
+      ["-f", "-c", at("etc/cupsd.conf"), "-s", at("etc/cups-files.conf")],
+      {
+        stdio: "ignore",
+        env: { ...process.env, ...variables },
+      },
+    );
     return { child, ended: new Promise((resolve) => child.once("exit", resolve)) };
   };
   let running = start();
@@ -135,7 +139,18 @@ export async function startPrintServer(queues: readonly QueueToMake[]): Promise<
   try {
     await untilRuns("lpstat", ["-h", server.at("socket"), "-r"], /is running/);
     for (const { name, device, model = "raw", more = [] } of queues)
-      await promisify(execFile)("lpadmin", ["-h", server.at("socket"), "-p", name, "-E", "-v", device, "-m", model, ...more]);
+      await promisify(execFile)("lpadmin", [
+        "-h",
+        server.at("socket"),
+        "-p",
+        name,
+        "-E",
+        "-v",
+        device,
+        "-m",
+        model,
+        ...more,
+      ]);
     return server;
   } catch (error) {
     await server.close();

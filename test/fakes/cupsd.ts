@@ -28,7 +28,9 @@ export interface Cupsd {
 export async function startCupsd(behind?: string, model = "raw"): Promise<Cupsd> {
   const server = await startCupsServer();
   const parts: Buffer[] = [];
-  const device = createServer((socket) => void socket.on("data", (part) => parts.push(part)).on("error", () => undefined));
+  const device = createServer(
+    (socket) => void socket.on("data", (part) => parts.push(part)).on("error", () => undefined),
+  );
   await new Promise<void>((resolve) => device.listen(0, "127.0.0.1", resolve));
   const { at, port, pid } = server;
   const close = async (): Promise<void> => {
@@ -40,7 +42,8 @@ export async function startCupsd(behind?: string, model = "raw"): Promise<Cupsd>
   try {
     await untilRuns("lpadmin", ["-h", at("socket"), "-p", "queue", "-E", "-v", behind ?? sink, "-m", model]);
     // The printer is asked in the background, and until then there are no options.
-    if (model === "everywhere") await untilRuns("lpoptions", ["-h", `127.0.0.1:${port}`, "-p", "queue", "-l"], /PageSize/);
+    if (model === "everywhere")
+      await untilRuns("lpoptions", ["-h", `127.0.0.1:${port}`, "-p", "queue", "-l"], /PageSize/);
     return { uri: `ipp://127.0.0.1:${port}/printers/queue`, pid, paper: () => Buffer.concat(parts), close };
   } catch (error) {
     await close();

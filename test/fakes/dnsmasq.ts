@@ -13,8 +13,19 @@ export async function nameServer(
   ...records: readonly string[]
 ): Promise<string> {
   const port = await freePort();
-  const own = ["--no-daemon", "--conf-file=/dev/null", "--no-resolv", "--no-hosts", "--listen-address=127.0.0.1", "--bind-interfaces"];
-  const child = spawn(toolPath("dnsmasq") ?? "", [...own, `--port=${port}`, `--local=/${domain}/`, ...records], { stdio: "ignore" });
+  const own = [
+    "--no-daemon",
+    "--conf-file=/dev/null",
+    "--no-resolv",
+    "--no-hosts",
+    "--listen-address=127.0.0.1",
+    "--bind-interfaces",
+  ];
+  const child = spawn(
+    toolPath("dnsmasq") ?? "",
+    [...own, `--port=${port}`, `--local=/${domain}/`, ...records],
+    { stdio: "ignore" },
+  );
   const ended = once(child, "exit");
   t.after(async () => {
     child.kill("SIGTERM");

@@ -28,7 +28,8 @@ export async function startDovecot(): Promise<Dovecot> {
   const mails = join(directory, "mail");
   for (const folder of ["new", "cur", "tmp"]) await mkdir(join(mails, folder), { recursive: true });
   for (const folder of ["", "new", "cur", "tmp"]) await chown(join(mails, folder), nobody, nobody);
-  const [user, password] = ["documents", "correct-horse"];
+  const user = "documents";
+  const password = "correct-horse";
   // Its processes run as users of their own, who have to come here.
   await chmod(directory, 0o755);
   await writeFile(
@@ -68,11 +69,15 @@ service stats {
 }
 `,
   );
-  const server = spawn(toolPath("dovecot") ?? "dovecot", ["-F", "-c", join(directory, "dovecot.conf")], { stdio: "ignore" });
+  const server = spawn(toolPath("dovecot") ?? "dovecot", ["-F", "-c", join(directory, "dovecot.conf")], {
+    stdio: "ignore",
+  });
   await answers(port);
   let delivered = 0;
   return {
-    ...{ port, user, password },
+    port,
+    user,
+    password,
     deliver: async (mail) => {
       const file = join(mails, "tmp", `${++delivered}.test.here`);
       await writeFile(file, mail);

@@ -54,7 +54,10 @@ interface ScanJob {
   state: "Processing" | "Completed" | "Aborted" | "Canceled";
 }
 
-const caps = ([width, height]: Area): string => `<scan:MinWidth>16</scan:MinWidth><scan:MaxWidth>${width}</scan:MaxWidth>
+const caps = ([
+  width,
+  height,
+]: Area): string => `<scan:MinWidth>16</scan:MinWidth><scan:MaxWidth>${width}</scan:MaxWidth>
 <scan:MinHeight>16</scan:MinHeight><scan:MaxHeight>${height}</scan:MaxHeight><scan:MaxScanRegions>1</scan:MaxScanRegions>
 <scan:SettingProfiles><scan:SettingProfile>
 <scan:ColorModes><scan:ColorMode>Grayscale8</scan:ColorMode><scan:ColorMode>RGB24</scan:ColorMode></scan:ColorModes>
@@ -66,7 +69,8 @@ ${[75, 150, 300].map((dpi) => `<scan:DiscreteResolution><scan:XResolution>${dpi}
 <scan:SupportedIntents><scan:Intent>Document</scan:Intent></scan:SupportedIntents>
 <scan:MaxOpticalXResolution>300</scan:MaxOpticalXResolution><scan:MaxOpticalYResolution>300</scan:MaxOpticalYResolution>`;
 
-const names = 'xmlns:scan="http://schemas.hp.com/imaging/escl/2011/05/03" xmlns:pwg="http://www.pwg.org/schemas/2010/12/sm"';
+const names =
+  'xmlns:scan="http://schemas.hp.com/imaging/escl/2011/05/03" xmlns:pwg="http://www.pwg.org/schemas/2010/12/sm"';
 const centered = "<scan:Justification><pwg:XImagePosition>Center</pwg:XImagePosition></scan:Justification>";
 
 function writeCapabilities({
@@ -108,7 +112,8 @@ class SimulatedScanner {
     const path = request.url ?? "";
     const [, id = ""] = /^\/eSCL\/ScanJobs\/([\w-]+)/.exec(path) ?? [];
     const job = this.#jobs.get(id);
-    const xml = (body: string): void => void response.writeHead(200, { "content-type": "text/xml" }).end(body);
+    const xml = (body: string): void =>
+      void response.writeHead(200, { "content-type": "text/xml" }).end(body);
     if (path === "/eSCL/ScannerCapabilities") return xml(writeCapabilities(this.#model));
     if (path === "/eSCL/ScannerStatus") return xml(this.#writeStatus());
     if (path === "/eSCL/ScanJobs" && request.method === "POST") return this.#begin(request, response);
@@ -120,7 +125,9 @@ class SimulatedScanner {
 
   #writeStatus(): string {
     const { hidesLatePages, listsJobs, staysProcessing } = this.#model;
-    const running = hidesLatePages ? undefined : [...this.#jobs.values()].find(({ state }) => state === "Processing");
+    const running = hidesLatePages
+      ? undefined
+      : [...this.#jobs.values()].find(({ state }) => state === "Processing");
     const isStuck = staysProcessing && this.#jobs.size > 0;
     // The last sheet has left the tray while it is scanned.
     const tray = this.sheets > 0 || (running?.left ?? 0) > 1 ? "Loaded" : "Empty";
@@ -140,7 +147,8 @@ ${listsJobs ? `<scan:Jobs>${jobs.join("")}</scan:Jobs>` : ""}
     const order = await textOf(request);
     this.orders.push(order);
     const isFeeder = /InputSource>Feeder</.test(order);
-    if (this.#model.needsLocalhost && request.headers.host !== "localhost") return void response.writeHead(403).end();
+    if (this.#model.needsLocalhost && request.headers.host !== "localhost")
+      return void response.writeHead(403).end();
     if (this.trouble === "busy") return void response.writeHead(503).end();
     if (isFeeder && this.sheets === 0) return void response.writeHead(409).end();
     const sides = isFeeder ? this.sheets * (/Duplex>true</.test(order) ? 2 : 1) : 1;
@@ -171,7 +179,10 @@ export async function startEsclScanner(
   model: ScannerModel = { listsJobs: true },
 ): Promise<EsclScannerFake> {
   const scanner = new SimulatedScanner(page, model);
-  const server = createServer((request, response) => void scanner.answer(request, response)).listen(0, "127.0.0.1");
+  const server = createServer((request, response) => void scanner.answer(request, response)).listen(
+    0,
+    "127.0.0.1",
+  );
   await once(server, "listening");
   return Object.assign(scanner, {
     address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/eSCL`,

@@ -3,7 +3,12 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { StateStore } from "../../cluster/index.ts";
-import { type Membership, type Members, type MembershipOptions, openMembership } from "../../cluster/membership.ts";
+import {
+  type Membership,
+  type Members,
+  type MembershipOptions,
+  openMembership,
+} from "../../cluster/membership.ts";
 import type { EtcdMember } from "../../cluster/etcd-member.ts";
 import { type EtcdProcess, type EtcdProcessOptions, runEtcd } from "../../cluster/etcd-process.ts";
 import { openEtcdStore } from "../../cluster/etcd-store.ts";
@@ -26,7 +31,11 @@ export interface Etcd {
 
 export const killed = (pid: number): void => void process.kill(pid, "SIGKILL");
 
-const quiet: EtcdProcessOptions["log"] = { info: () => undefined, warn: () => undefined, error: () => undefined };
+const quiet: EtcdProcessOptions["log"] = {
+  info: () => undefined,
+  warn: () => undefined,
+  error: () => undefined,
+};
 
 /** One that decides alone, and elects itself soon. */
 export async function startEtcd(more: Partial<EtcdMember> = {}): Promise<Etcd> {
@@ -56,10 +65,12 @@ export async function freshMember(name: string): Promise<EtcdMember> {
 }
 
 /** Member for an existing cluster, to which it was added. */
-export const joining = (member: EtcdMember, members: Members): Etcd => runMember({ ...member, members, joins: true });
+export const joining = (member: EtcdMember, members: Members): Etcd =>
+  runMember({ ...member, members, joins: true });
 
 export function runMember(member: EtcdMember): Etcd {
-  const run = (): EtcdProcess => runEtcd({ binary: etcdBinary() ?? "etcd", member, kill: killed, clock: systemClock, log: quiet });
+  const run = (): EtcdProcess =>
+    runEtcd({ binary: etcdBinary() ?? "etcd", member, kill: killed, clock: systemClock, log: quiet });
   const address = new URL(member.client).host;
   const etcd: Etcd = {
     member,

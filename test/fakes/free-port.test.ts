@@ -16,7 +16,9 @@ test("where the port that is drawn is taken, another is", async (t) => {
   const taken = (await freePort(drawingFrom(14_000))) + 1;
   const server = createServer().listen(taken, "127.0.0.1");
   t.after(() => server.close());
-  await once(server, "listening").catch((error: NodeJS.ErrnoException) => assert.equal(error.code, "EADDRINUSE"));
+  await once(server, "listening").catch((error: NodeJS.ErrnoException) =>
+    assert.equal(error.code, "EADDRINUSE"),
+  );
   assert.ok((await freePort(drawingFrom(taken))) > taken);
 });
 

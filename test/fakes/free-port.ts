@@ -4,7 +4,8 @@ import { createServer, type ListenOptions, type Server } from "node:net";
 import { type Random, systemRandom } from "../../daemon/runtime/random.ts";
 
 /** Below those that the kernel gives to outgoing connections, one of which would sooner or later have it when its program starts again. */
-const [first, count] = [10_000, 20_000];
+const first = 10_000;
+const count = 20_000;
 
 /** No other test gets the same port while this process lives: its program may begin to listen much later, as the etcd of a third box does. */
 export async function freePort(random: Random = systemRandom): Promise<number> {

@@ -22,7 +22,11 @@ export class HidBus implements Hid {
   slow: Promise<void> | undefined;
 
   plug(path: string, found: Partial<FoundHidPort> = {}, features?: PcProx): void {
-    this.#plugged.set(path, { found: { path, vendorId: 0x09d8, productId: 0x0410, keyboard: true, ...found }, features, queued: [] });
+    this.#plugged.set(path, {
+      found: { path, vendorId: 0x09d8, productId: 0x0410, keyboard: true, ...found },
+      features,
+      queued: [],
+    });
   }
 
   unplug(path: string): void {
@@ -56,7 +60,11 @@ export class HidBus implements Hid {
     return [...this.#plugged.values()].map(({ found }) => found);
   }
 
-  async open(path: string, heard: (report: Uint8Array) => void, gone: (fault: DeviceFault) => void): Promise<HidDevice> {
+  async open(
+    path: string,
+    heard: (report: Uint8Array) => void,
+    gone: (fault: DeviceFault) => void,
+  ): Promise<HidDevice> {
     this.#opens++;
     await this.slow;
     if (this.fails) throw this.fails;

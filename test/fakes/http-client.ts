@@ -4,4 +4,9 @@ import { Guard } from "../../daemon/printing/printers/drivers/guard.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 
 export const testHttpClient = (parts: Partial<HttpClientParts> = {}, guard = new Guard()): HttpClient =>
-  createHttpClient({ clock: systemClock, settings: () => ({ withoutProxy: [] }), closedAt: (port) => guard.atWeb(port), ...parts });
+  createHttpClient({
+    clock: systemClock,
+    settings: () => ({ withoutProxy: [] }),
+    closedAt: (port) => guard.atWeb(port),
+    ...parts,
+  });

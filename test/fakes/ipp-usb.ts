@@ -26,8 +26,17 @@ export async function startIppUsb(printer: Pick<FakePrinter, "port">, name: stri
   await once(proxy, "listening");
   const { port } = proxy.address() as AddressInfo;
 
-  const [service, instance, host] = ["_ipp._tcp.local", `${name}._ipp._tcp.local`, "quoin-box.local"];
-  const txt = ["rp=ipp/print", `ty=${name.replace(/ \(USB\)$/, "")}`, "Color=T", "Duplex=T", "usb_MFG=Example", "usb_MDL=Desk 4"];
+  const service = "_ipp._tcp.local";
+  const instance = `${name}._ipp._tcp.local`;
+  const host = "quoin-box.local";
+  const txt = [
+    "rp=ipp/print",
+    `ty=${name.replace(/ \(USB\)$/, "")}`,
+    "Color=T",
+    "Duplex=T",
+    "usb_MFG=Example",
+    "usb_MDL=Desk 4",
+  ];
   const line = multicast({ interface: "127.0.0.1", bind: "0.0.0.0" });
   line.on("error", () => undefined);
   line.on("query", ({ questions = [] }) => {

@@ -13,7 +13,8 @@ export function noIppeveprinter(): string | false {
   const missing = ["ippeveprinter", "dbus-daemon", "avahi-daemon", "unshare"].filter(
     (program) => spawnSync("sh", ["-c", `command -v ${program}`]).status !== 0,
   );
-  if (missing.length > 0) return `${missing.join(", ")} missing: apt-get install cups-ipp-utils dbus avahi-daemon util-linux`;
+  if (missing.length > 0)
+    return `${missing.join(", ")} missing: apt-get install cups-ipp-utils dbus avahi-daemon util-linux`;
   return process.getuid?.() === 0 ? false : "a private Avahi needs root";
 }
 
@@ -24,7 +25,9 @@ export interface Ippeveprinter {
   close(): Promise<void>;
 }
 
-export const busConfig = (address: string): string => `<!DOCTYPE busconfig PUBLIC "-//freedesktop//DTD D-Bus Bus Configuration 1.0//EN"
+export const busConfig = (
+  address: string,
+): string => `<!DOCTYPE busconfig PUBLIC "-//freedesktop//DTD D-Bus Bus Configuration 1.0//EN"
  "http://www.freedesktop.org/standards/dbus/1.0/busconfig.dtd">
 <busconfig><type>system</type><listen>${address}</listen><auth>EXTERNAL</auth><policy context="default">
 <allow user="*"/><allow own="*"/><allow send_destination="*" eavesdrop="true"/><allow eavesdrop="true"/></policy></busconfig>`;
@@ -111,14 +114,20 @@ export async function startIppeveprinter(
     };
     await run(
       "dbus-daemon",
-      [`--config-file=${await file("bus.conf", busConfig(address))}`, "--nofork", "--nopidfile", "--print-address=1"],
+      [
+        `--config-file=${await file("bus.conf", busConfig(address))}`,
+        "--nofork",
+        "--nopidfile",
+        "--print-address=1",
+      ],
       "unix:",
     );
     const avahi = `mkdir -p /run/avahi-daemon && mount -t tmpfs none /run/avahi-daemon && exec avahi-daemon -f ${await file("avahi.conf", avahiConfig)} --no-drop-root --no-chroot --no-rlimits`;
     await run("unshare", ["-m", "sh", "-c", avahi], "Server startup complete");
     const spool = await mkdtemp(path.join(directory, "spool-"));
     const port = await freePort();
-    const command = options.command === undefined ? "/bin/true" : await file("command", `#!/bin/sh\n${options.command}\n`);
+    const command =
+      options.command === undefined ? "/bin/true" : await file("command", `#!/bin/sh\n${options.command}\n`);
     if (options.command !== undefined) await chmod(command, 0o755);
     const formats = (options.formats ?? ["application/pdf"]).join(",");
     const description =
@@ -128,12 +137,26 @@ export async function startIppeveprinter(
     // The name carries the port: two runs at once must not argue about it on the network.
     const started = run(
       "ippeveprinter",
-      ["-k", "-c", command, "-d", spool, "-K", directory, "-p", String(port), ...description, `Quoin test ${port}`],
+      [
+        "-k",
+        "-c",
+        command,
+        "-d",
+        spool,
+        "-K",
+        directory,
+        "-p",
+        String(port),
+        ...description,
+        `Quoin test ${port}`,
+      ],
       "",
     );
     await Promise.race([
       started.then(() => listening(port)),
-      new Promise((_, reject) => children.at(-1)?.once("exit", () => reject(new Error("ippeveprinter ended")))),
+      new Promise((_, reject) =>
+        children.at(-1)?.once("exit", () => reject(new Error("ippeveprinter ended"))),
+      ),
     ]);
     return { uri: `ipp://localhost:${port}/ipp/print`, spool, close };
   } catch (error) {

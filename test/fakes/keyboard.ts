@@ -2,8 +2,12 @@
 
 /** Usage, and whether shift is held: keys of an American keyboard. */
 const american: Readonly<Record<string, readonly [number, boolean]>> = {
-  ...Object.fromEntries([..."abcdefghijklmnopqrstuvwxyz"].map((letter, at) => [letter, [0x04 + at, false] as const])),
-  ...Object.fromEntries([..."ABCDEFGHIJKLMNOPQRSTUVWXYZ"].map((letter, at) => [letter, [0x04 + at, true] as const])),
+  ...Object.fromEntries(
+    [..."abcdefghijklmnopqrstuvwxyz"].map((letter, at) => [letter, [0x04 + at, false] as const]),
+  ),
+  ...Object.fromEntries(
+    [..."ABCDEFGHIJKLMNOPQRSTUVWXYZ"].map((letter, at) => [letter, [0x04 + at, true] as const]),
+  ),
   ...Object.fromEntries([..."1234567890"].map((digit, at) => [digit, [0x1e + at, false] as const])),
   "\n": [0x28, false],
   "\t": [0x2b, false],
@@ -48,7 +52,10 @@ export interface Typist {
   readonly idle?: (at: number) => readonly Uint8Array[];
 }
 
-export function typed(text: string, { keyboard = american, overlaps = () => false, idle = () => [] }: Typist = {}): Uint8Array[] {
+export function typed(
+  text: string,
+  { keyboard = american, overlaps = () => false, idle = () => [] }: Typist = {},
+): Uint8Array[] {
   const reports: Uint8Array[] = [];
   let held: number[] = [];
   for (const [at, character] of [...text].entries()) {

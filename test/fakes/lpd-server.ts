@@ -36,7 +36,8 @@ async function listen(answer: (socket: Socket) => void): Promise<{ port: number;
 }
 
 export async function startLpdServer(behaviour: Behaviour = {}): Promise<LpdServer> {
-  const [jobs, callers]: [LpdServer["jobs"][number][], number[]] = [[], []];
+  const jobs: LpdServer["jobs"][number][] = [];
+  const callers: number[] = [];
   const server = await listen((socket) => {
     callers.push(socket.remotePort ?? 0);
     void hear(socket, behaviour, jobs).catch(() => undefined);
@@ -94,7 +95,10 @@ async function hear(
 /** Starts it as inetd does, for the cupsd at this port. */
 export const startCupsLpd = (cupsd: number): Promise<{ port: number; close(): void }> =>
   listen((socket) => {
-    const server = spawn("/usr/lib/cups/daemon/cups-lpd", ["-n"], { stdio: "pipe", env: { CUPS_SERVER: `127.0.0.1:${cupsd}` } });
+    const server = spawn("/usr/lib/cups/daemon/cups-lpd", ["-n"], {
+      stdio: "pipe",
+      env: { CUPS_SERVER: `127.0.0.1:${cupsd}` },
+    });
     socket.pipe(server.stdin.on("error", () => undefined));
     server.stdout.pipe(socket);
   });

@@ -3,6 +3,10 @@ import { type Config, defaults } from "../../config/index.ts";
 
 export const mailSettings = (port: number, others: Partial<Config["mail"]> = {}): Config["mail"] => ({
   ...defaults.mail,
-  ...{ server: "127.0.0.1", port, encryption: "none", anomalies: [], sender: "print@school.example" },
+  server: "127.0.0.1",
+  port,
+  encryption: "none",
+  anomalies: [],
+  sender: "print@school.example",
   ...others,
 });

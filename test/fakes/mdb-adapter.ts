@@ -49,7 +49,11 @@ export interface ReaderProfile {
 
 export const readers = {
   "a bank-card reader": { isAmountFirst: true, showsFunds: false, awaitsEndOfDenial: false },
-  "a bank-card reader that begins with the card": { isAmountFirst: false, showsFunds: false, awaitsEndOfDenial: false },
+  "a bank-card reader that begins with the card": {
+    isAmountFirst: false,
+    showsFunds: false,
+    awaitsEndOfDenial: false,
+  },
   "a private purse": { isAmountFirst: false, showsFunds: true, awaitsEndOfDenial: true },
 } as const satisfies Record<string, ReaderProfile>;
 
@@ -108,7 +112,8 @@ export class CardOnReader extends MdbAdapter {
       if (this.state === "OFF") this.#resetReader();
       else this.say('D,ERR,"cashless master is on"');
     } else if (this.state === "OFF") this.say('D,ERR,"cashless master is off"');
-    else if (word === "STATUS") this.say(`d,STATUS,${this.state}${this.#details},#,3,${this.currency},1,2,30,8`);
+    else if (word === "STATUS")
+      this.say(`d,STATUS,${this.state}${this.#details},#,3,${this.currency},1,2,30,8`);
     else if (!this.#carryOut(word, argument)) this.say('d,ERR,"-1"');
   }
 
@@ -185,13 +190,18 @@ export class VendingMachine extends MdbAdapter {
   #isInService = true;
 
   choose(cents: number, item: number): void {
-    if (this.state === "ENABLED" || this.state === "IDLE") this.#enter("VEND", `,${formatAmount(cents)},${item}`);
+    if (this.state === "ENABLED" || this.state === "IDLE")
+      this.#enter("VEND", `,${formatAmount(cents)},${item}`);
   }
 
   finish(outcome: VendOutcome): void {
     if (outcome === "success" || (outcome === "reset" && this.state === "DISPENSING")) this.sold++;
     if (this.state === "OFF") return;
-    this.say({ success: "c,VEND,SUCCESS", failure: "c,ERR,VEND 3", cancel: "c,ERR,VEND 1", reset: "c,ERR,VEND 5" }[outcome]);
+    this.say(
+      { success: "c,VEND,SUCCESS", failure: "c,ERR,VEND 3", cancel: "c,ERR,VEND 1", reset: "c,ERR,VEND 5" }[
+        outcome
+      ],
+    );
     if (outcome === "reset") this.#initialize();
     else this.#endSession();
   }

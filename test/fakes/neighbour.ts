@@ -10,7 +10,8 @@ import { busConfig } from "./ippeveprinter.ts";
 
 const run = promisify(execFile);
 /** Addresses for documentation (RFC 5737). */
-const [address, neighbour] = ["192.0.2.77", "192.0.2.78"];
+const address = "192.0.2.77";
+const neighbour = "192.0.2.78";
 
 export interface Neighbour {
   readonly address: string;
@@ -65,13 +66,22 @@ export async function startNeighbour(t: TestContext): Promise<Neighbour> {
     `ip link set lo up && ip addr add ${at}/24 dev ${name} && ip link set ${name} up && ip route add default dev ${name}`;
   const there = await start("unshare", ["-n", "sh", "-c", "echo up && exec sleep infinity"], /up/);
   const cable = `ip link add quoin0 type veth peer name quoin1 netns ${there}`;
-  const here = await start("unshare", ["-n", "sh", "-c", `${cable} && ${up("quoin0", address)} && echo up && exec sleep infinity`], /up/);
+  const here = await start(
+    "unshare",
+    ["-n", "sh", "-c", `${cable} && ${up("quoin0", address)} && echo up && exec sleep infinity`],
+    /up/,
+  );
   const inside = (pid: number): string[] => ["nsenter", `--net=/proc/${pid}/ns/net`];
   const [enter = "", ...beside] = inside(there);
   await run(enter, [...beside, "sh", "-c", up("quoin1", neighbour)]);
   await start(
     "dbus-daemon",
-    [`--config-file=${await file("bus.conf", busConfig(bus))}`, "--nofork", "--nopidfile", "--print-address=1"],
+    [
+      `--config-file=${await file("bus.conf", busConfig(bus))}`,
+      "--nofork",
+      "--nopidfile",
+      "--print-address=1",
+    ],
     /unix:/,
   );
   const avahi = `mkdir -p /run/avahi-daemon && mount -t tmpfs none /run/avahi-daemon && exec avahi-daemon -f ${await file("avahi.conf", avahiConfig)} --no-drop-root --no-chroot --no-rlimits`;
@@ -81,9 +91,11 @@ export async function startNeighbour(t: TestContext): Promise<Neighbour> {
     under: inside(here),
     beside: inside(there),
     ask: async (program, ...args) => {
-      const { stdout } = await run(program, args, { env, timeout: 10_000 }).catch((error: { stdout?: string }) => ({
-        stdout: error.stdout ?? "",
-      }));
+      const { stdout } = await run(program, args, { env, timeout: 10_000 }).catch(
+        (error: { stdout?: string }) => ({
+          stdout: error.stdout ?? "",
+        }),
+      );
       return stdout;
     },
   };

@@ -26,7 +26,8 @@ export interface Nextcloud extends AsyncDisposable {
 }
 
 /** People sign in by mail address there, and have another name in addresses of files. */
-export const [cloudLogin, cloudAccount] = ["amelie@school.example", "amelie"];
+export const cloudLogin = "amelie@school.example";
+export const cloudAccount = "amelie";
 
 const modules = ["mpm_event", "authz_core", "alias", "mime", "dav", "dav_fs"];
 
@@ -34,21 +35,31 @@ async function startApache(directory: string): Promise<{ readonly port: number; 
   const port = await freePort();
   const lines = [
     ...modules.map((name) => `LoadModule ${name}_module /usr/lib/apache2/modules/mod_${name}.so`),
-    ...[
-      "ServerName localhost",
-      `Listen 127.0.0.1:${port}`,
-      `PidFile ${directory}/pid`,
-      `ErrorLog ${directory}/error`,
-      `DavLockDB ${directory}/lock`,
-    ],
-    ...["User www-data", "Group www-data", "TypesConfig /etc/mime.types", `DocumentRoot ${directory}/files`],
+
+    "ServerName localhost",
+    `Listen 127.0.0.1:${port}`,
+    `PidFile ${directory}/pid`,
+    `ErrorLog ${directory}/error`,
+    `DavLockDB ${directory}/lock`,
+    "User www-data",
+    "Group www-data",
+    "TypesConfig /etc/mime.types",
+    `DocumentRoot ${directory}/files`,
     `Alias /remote.php/dav/files ${directory}/files`,
-    ...[`<Directory ${directory}/files>`, "Dav On", "Require all granted", "</Directory>", ""],
+    `<Directory ${directory}/files>`,
+    "Dav On",
+    "Require all granted",
+    "</Directory>",
+    "",
   ];
   await writeFile(join(directory, "apache.conf"), lines.join("\n"));
-  const child = spawn(toolPath("apache2") ?? "", ["-DFOREGROUND", "-d", directory, "-f", join(directory, "apache.conf")], {
-    stdio: "inherit",
-  });
+  const child = spawn(
+    toolPath("apache2") ?? "",
+    ["-DFOREGROUND", "-d", directory, "-f", join(directory, "apache.conf")],
+    {
+      stdio: "inherit",
+    },
+  );
   const ended = once(child, "exit");
   for (let tries = 0; ; tries++) {
     const isUp = await fetch(`http://127.0.0.1:${port}/`).then(
@@ -74,7 +85,8 @@ export async function startNextcloud(): Promise<Nextcloud> {
   await mkdir(files, { recursive: true });
   await chmod(directory, 0o755);
   const apache = await startApache(directory);
-  const [passwords, flows] = [new Set<string>(), new Map<string, { allowed: boolean }>()];
+  const passwords = new Set<string>();
+  const flows = new Map<string, { allowed: boolean }>();
   const sent = { requests: 0, bytes: 0 };
   const secret = (): string => Buffer.from(systemRandom.bytes(24)).toString("base64url");
   const json = (response: ServerResponse, status: number, value: unknown): void =>
@@ -92,7 +104,10 @@ export async function startNextcloud(): Promise<Nextcloud> {
     if (route === "POST /index.php/login/v2") {
       const token = secret();
       flows.set(token, { allowed: false });
-      return json(response, 200, { poll: { token, endpoint: `${address}/login/v2/poll` }, login: `${address}/login/v2/flow/${token}` });
+      return json(response, 200, {
+        poll: { token, endpoint: `${address}/login/v2/poll` },
+        login: `${address}/login/v2/flow/${token}`,
+      });
     }
     if (route === "POST /login/v2/poll") {
       const token = new URLSearchParams(await text(asked)).get("token") ?? "";
@@ -104,22 +119,28 @@ export async function startNextcloud(): Promise<Nextcloud> {
     }
     if (route.startsWith("GET /login/v2/flow/")) {
       allow(pathname);
-      return void response.writeHead(200, { "content-type": "text/html" }).end("<!doctype html><title>Nextcloud</title>Account connected");
+      return void response
+        .writeHead(200, { "content-type": "text/html" })
+        .end("<!doctype html><title>Nextcloud</title>Account connected");
     }
     const password = mayCome(asked);
     if (password === undefined) return json(response, 401, {});
-    if (route === "GET /ocs/v2.php/cloud/user") return json(response, 200, { ocs: { meta: { status: "ok" }, data: { id: cloudAccount } } });
+    if (route === "GET /ocs/v2.php/cloud/user")
+      return json(response, 200, { ocs: { meta: { status: "ok" }, data: { id: cloudAccount } } });
     if (route === "DELETE /ocs/v2.php/core/apppassword") {
       passwords.delete(password);
       return json(response, 200, { ocs: { meta: { status: "ok" }, data: [] } });
     }
     sent.requests++;
     const { method, headers, url: path } = asked;
-    const passed = request({ host: "127.0.0.1", port: apache.port, path, method, headers, agent: false }, (file) => {
-      response.writeHead(file.statusCode ?? 500, file.headers);
-      file.on("data", (chunk: Buffer) => (sent.bytes += chunk.length)).pipe(response);
-      response.once("close", () => file.destroy());
-    });
+    const passed = request(
+      { host: "127.0.0.1", port: apache.port, path, method, headers, agent: false },
+      (file) => {
+        response.writeHead(file.statusCode ?? 500, file.headers);
+        file.on("data", (chunk: Buffer) => (sent.bytes += chunk.length)).pipe(response);
+        response.once("close", () => file.destroy());
+      },
+    );
     passed.on("error", () => response.destroy());
     asked.pipe(passed);
   };
@@ -131,7 +152,11 @@ export async function startNextcloud(): Promise<Nextcloud> {
     if (flow) flow.allowed = true;
   };
   return {
-    ...{ address, files, passwords, sent, allow },
+    address,
+    files,
+    passwords,
+    sent,
+    allow,
     [Symbol.asyncDispose]: async () => {
       server.closeAllConnections();
       server.close();

@@ -41,11 +41,20 @@ class Device extends EventEmitter {
   }
 }
 
-const reader = { vendorId: 0x0c27, productId: 0x3bfa, manufacturer: "RFIDeas", product: "USB Keyboard", usagePage: 1, usage: 6 };
+const reader = {
+  vendorId: 0x0c27,
+  productId: 0x3bfa,
+  manufacturer: "RFIDeas",
+  product: "USB Keyboard",
+  usagePage: 1,
+  usage: 6,
+};
 
 export const getHidapiVersion = (): string => "0.15.0";
 export const devicesAsync = async () =>
-  (await readdir(folder)).filter((name) => name.startsWith("hidraw")).map((name) => ({ ...reader, path: join(folder, name) }));
+  (await readdir(folder))
+    .filter((name) => name.startsWith("hidraw"))
+    .map((name) => ({ ...reader, path: join(folder, name) }));
 export const HIDAsync = {
   open: async (path: string): Promise<Device> => {
     const socket = connect(path);
@@ -54,4 +63,6 @@ export const HIDAsync = {
   },
 };
 
-registerHooks({ resolve: (name, context, next) => next(name === "node-hid" ? import.meta.url : name, context) });
+registerHooks({
+  resolve: (name, context, next) => next(name === "node-hid" ? import.meta.url : name, context),
+});

@@ -12,11 +12,25 @@ import {
 import { dateOf, systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
 
-export const tools: SigningTools = { now: systemClock.now, random: (length) => systemRandom.bytes(length), dateOf };
+export const tools: SigningTools = {
+  now: systemClock.now,
+  random: (length) => systemRandom.bytes(length),
+  dateOf,
+};
 
-export async function identityOf(ca: KeyAndCertificate, node: string, voter = false, at: SigningTools = tools): Promise<NodeIdentity> {
+export async function identityOf(
+  ca: KeyAndCertificate,
+  node: string,
+  voter = false,
+  at: SigningTools = tools,
+): Promise<NodeIdentity> {
   const { key, csr } = await makeRequest();
-  return { node, key, certificate: await sign(ca, csr, { node, addresses: ["127.0.0.1"], voter }, at), ca: ca.certificate };
+  return {
+    node,
+    key,
+    certificate: await sign(ca, csr, { node, addresses: ["127.0.0.1"], voter }, at),
+    ca: ca.certificate,
+  };
 }
 
 export interface Nodes extends AsyncDisposable {

@@ -27,14 +27,24 @@ interface Grant {
 const encoded = (value: object): string => Buffer.from(JSON.stringify(value)).toString("base64url");
 
 /** `people`: name typed at its page → claims. */
-export async function startOidcProvider(people: Readonly<Record<string, Readonly<Record<string, unknown>>>>): Promise<OidcProvider> {
-  const [own, foreign] = [generateKeyPairSync("rsa", { modulusLength: 2048 }), generateKeyPairSync("rsa", { modulusLength: 2048 })];
+export async function startOidcProvider(
+  people: Readonly<Record<string, Readonly<Record<string, unknown>>>>,
+): Promise<OidcProvider> {
+  const own = generateKeyPairSync("rsa", { modulusLength: 2048 });
+  const foreign = generateKeyPairSync("rsa", { modulusLength: 2048 });
   const codes = new Map<string, Grant>();
   const tokens = new Map<string, string>();
 
   const claimsOf = (sub: string) => {
     const now = Math.floor(Date.now() / 1000);
-    return { iss: provider.issuer, aud: provider.client, sub, iat: now, exp: now + 300, sid: `session-${sub}` };
+    return {
+      iss: provider.issuer,
+      aud: provider.client,
+      sub,
+      iat: now,
+      exp: now + 300,
+      sid: `session-${sub}`,
+    };
   };
 
   const idToken = ({ sub, nonce }: Grant): string => {
@@ -49,7 +59,11 @@ export async function startOidcProvider(people: Readonly<Record<string, Readonly
     return `${head}.${body}.${sign("sha256", Buffer.from(`${head}.${body}`), key).toString("base64url")}`;
   };
 
-  const authorize = async (request: IncomingMessage, response: ServerResponse, { searchParams }: URL): Promise<void> => {
+  const authorize = async (
+    request: IncomingMessage,
+    response: ServerResponse,
+    { searchParams }: URL,
+  ): Promise<void> => {
     if (request.method !== "POST") {
       response.setHeader("content-type", "text/html; charset=utf-8");
       return void response.end(
@@ -59,7 +73,12 @@ export async function startOidcProvider(people: Readonly<Record<string, Readonly
     const given = (name: string): string => searchParams.get(name) ?? "";
     const code = randomUUID();
     const sub = new URLSearchParams(await text(request)).get("user") ?? "";
-    codes.set(code, { sub, redirect: given("redirect_uri"), nonce: given("nonce"), challenge: given("code_challenge") });
+    codes.set(code, {
+      sub,
+      redirect: given("redirect_uri"),
+      nonce: given("nonce"),
+      challenge: given("code_challenge"),
+    });
     const back = new URL(given("redirect_uri"));
     back.searchParams.set("code", code);
     back.searchParams.set("state", given("state"));
@@ -75,10 +94,14 @@ export async function startOidcProvider(people: Readonly<Record<string, Readonly
       .update(form.get("code_verifier") ?? "")
       .digest("base64url");
     // RFC 6749, 2.3.1: both parts are encoded as in a form.
-    const shown = Buffer.from((request.headers.authorization ?? "").replace("Basic ", ""), "base64").toString();
+    const shown = Buffer.from(
+      (request.headers.authorization ?? "").replace("Basic ", ""),
+      "base64",
+    ).toString();
     const [client, secret] = shown.split(":").map((part) => decodeURIComponent(part.replaceAll("+", " ")));
     if (client !== provider.client || secret !== provider.secret) return [401, { error: "invalid_client" }];
-    if (!grant || grant.challenge !== challenge || grant.redirect !== form.get("redirect_uri")) return [400, { error: "invalid_grant" }];
+    if (!grant || grant.challenge !== challenge || grant.redirect !== form.get("redirect_uri"))
+      return [400, { error: "invalid_grant" }];
     const access = randomUUID();
     tokens.set(access, grant.sub);
     return [200, { access_token: access, token_type: "Bearer", expires_in: 300, id_token: idToken(grant) }];
@@ -103,7 +126,9 @@ export async function startOidcProvider(people: Readonly<Record<string, Readonly
           id_token_signing_alg_values_supported: ["RS256"],
         });
       case "/keys":
-        return tell(200, { keys: [{ ...own.publicKey.export({ format: "jwk" }), kid: "own", alg: "RS256", use: "sig" }] });
+        return tell(200, {
+          keys: [{ ...own.publicKey.export({ format: "jwk" }), kid: "own", alg: "RS256", use: "sig" }],
+        });
       case "/authorize":
         return authorize(request, response, url);
       case "/token":
@@ -126,7 +151,12 @@ export async function startOidcProvider(people: Readonly<Record<string, Readonly
     tamper: undefined,
     forge: false,
     logoutToken: (sub, changed = {}) =>
-      signed({ ...claimsOf(sub), jti: randomUUID(), events: { "http://schemas.openid.net/event/backchannel-logout": {} }, ...changed }),
+      signed({
+        ...claimsOf(sub),
+        jti: randomUUID(),
+        events: { "http://schemas.openid.net/event/backchannel-logout": {} },
+        ...changed,
+      }),
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve());

@@ -12,7 +12,10 @@ export interface ProxCard {
 export function h10301(facility: number, number: number): ProxCard {
   const data = (facility << 16) | number;
   const ones = (part: number): number => part.toString(2).replaceAll("0", "").length;
-  return { value: BigInt(((ones(data >> 12) % 2) << 25) | (data << 1) | (1 - (ones(data & 0xfff) % 2))), bits: 26 };
+  return {
+    value: BigInt(((ones(data >> 12) % 2) << 25) | (data << 1) | (1 - (ones(data & 0xfff) % 2))),
+    bits: 26,
+  };
 }
 
 const tickMs = 50;
@@ -76,10 +79,14 @@ export class PcProx {
   #cardData(): Uint8Array {
     this.polls++;
     this.#read();
-    const card = this.#lastRead && this.#now() - this.#lastRead.at < this.holdMs ? this.#lastRead.card : undefined;
+    const card =
+      this.#lastRead && this.#now() - this.#lastRead.at < this.holdMs ? this.#lastRead.card : undefined;
     this.#latchedBits = card ? card.bits - 2 * this.parityBits : 0;
     const data = Buffer.alloc(8);
-    if (card) data.writeBigUInt64LE(BigInt.asUintN(Math.min(64, this.#latchedBits), card.value >> BigInt(this.parityBits)));
+    if (card)
+      data.writeBigUInt64LE(
+        BigInt.asUintN(Math.min(64, this.#latchedBits), card.value >> BigInt(this.parityBits)),
+      );
     return data;
   }
 

@@ -22,7 +22,8 @@ function checked(atr: string): string {
   return atr + check.toString(16).toUpperCase().padStart(2, "0");
 }
 
-const storageAtr = (standard: string, name: string): string => checked(`3B8F8001804F0CA000000306${standard}${name}00000000`);
+const storageAtr = (standard: string, name: string): string =>
+  checked(`3B8F8001804F0CA000000306${standard}${name}00000000`);
 
 export const cards = {
   mifareClassic: (uid: string): VirtualCard => ({ atr: storageAtr("03", "0001"), getUid: `${uid}9000` }),
@@ -59,7 +60,8 @@ export interface PresentedCard {
 const driver = "/usr/lib/pcsc/drivers/serial/libifdvpcd.so";
 const portOf = (reader: number, slot = 0): number => 35_963 + 10 * reader + slot;
 
-export const needsPcscd = (): string | false => needs("root", "pcscd", "vpcd-config", "unshare", "ip", "socat");
+export const needsPcscd = (): string | false =>
+  needs("root", "pcscd", "vpcd-config", "unshare", "ip", "socat");
 
 /** Hides the machine's own readers and its own pcscd. */
 const confined = `ip link set lo up && mount -t tmpfs none /run && mkdir /run/pcscd && mount --bind "$0/run" /run/pcscd &&
@@ -73,12 +75,29 @@ export async function createPcscd(readers: readonly string[]): Promise<Pcscd> {
     // The driver keeps its sockets in global variables: each reader needs a copy.
     const copy = join(folder, `vpcd-${at}.so`);
     await copyFile(driver, copy);
-    await writeFile(join(folder, "readers", `${at}`), `FRIENDLYNAME "${name}"\nDEVICENAME /dev/null:${portOf(at)}\nLIBPATH ${copy}\n`);
+    await writeFile(
+      join(folder, "readers", `${at}`),
+      `FRIENDLYNAME "${name}"\nDEVICENAME /dev/null:${portOf(at)}\nLIBPATH ${copy}\n`,
+    );
   }
   const socket = join(folder, "run/pcscd.comm");
   const program = toolPath("pcscd") ?? "pcscd";
-  const polkit = execFileSync(program, ["--help"], { encoding: "utf8" }).includes("--disable-polkit") ? ["--disable-polkit"] : [];
-  const command = ["-m", "-n", "sh", "-c", confined, folder, program, "--foreground", "--config", join(folder, "readers"), ...polkit];
+  const polkit = execFileSync(program, ["--help"], { encoding: "utf8" }).includes("--disable-polkit")
+    ? ["--disable-polkit"]
+    : [];
+  const command = [
+    "-m",
+    "-n",
+    "sh",
+    "-c",
+    confined,
+    folder,
+    program,
+    "--foreground",
+    "--config",
+    join(folder, "readers"),
+    ...polkit,
+  ];
   const presented: PresentedCard[] = [];
   let running: { readonly child: ReturnType<typeof spawn>; readonly exited: Promise<unknown> } | undefined;
   const stop = async (): Promise<void> => {
@@ -118,7 +137,8 @@ function playCard(card: VirtualCard, pcscd: number, port: number): PresentedCard
   const commands: string[] = [];
   let looks = 0;
   let received = Buffer.alloc(0);
-  const respond = (hex: string): void => void child.stdin.write(Uint8Array.of(0, hex.length / 2, ...Buffer.from(hex, "hex")));
+  const respond = (hex: string): void =>
+    void child.stdin.write(Uint8Array.of(0, hex.length / 2, ...Buffer.from(hex, "hex")));
   child.stdin.on("error", () => undefined);
   child.stdout.on("data", (bytes: Buffer) => {
     received = Buffer.concat([received, bytes]);

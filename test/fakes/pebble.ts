@@ -22,10 +22,16 @@ const keyId = "school-1";
 const hmac = "zWNDZM6eQGHWpSRTPal5eIUYFTu7EajVIoguysqZ9wG44nMEtx3MUAsUDkMTQ12W";
 
 /** `httpPort`: where it looks for proofs, instead of port 80. */
-export async function startPebble(t: TestContext, { httpPort, validDays = 60 }: { httpPort: number; validDays?: number }): Promise<Pebble> {
+export async function startPebble(
+  t: TestContext,
+  { httpPort, validDays = 60 }: { httpPort: number; validDays?: number },
+): Promise<Pebble> {
   const directory = await mkdtemp(join(tmpdir(), "quoin-pebble-"));
   const file = (name: string): string => join(directory, name);
-  const [port, management, dns, dnsManagement] = [await freePort(), await freePort(), await freePort(), await freePort()];
+  const port = await freePort();
+  const management = await freePort();
+  const dns = await freePort();
+  const dnsManagement = await freePort();
   const subject = [
     "-subj",
     "/CN=localhost",
@@ -35,7 +41,16 @@ export async function startPebble(t: TestContext, { httpPort, validDays = 60 }: 
     "basicConstraints=critical,CA:true",
   ];
   const elliptic = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", "10"];
-  await promisify(execFile)("openssl", ["req", "-x509", ...elliptic, "-keyout", file("key.pem"), "-out", file("cert.pem"), ...subject]);
+  await promisify(execFile)("openssl", [
+    "req",
+    "-x509",
+    ...elliptic,
+    "-keyout",
+    file("key.pem"),
+    "-out",
+    file("cert.pem"),
+    ...subject,
+  ]);
   const settings = {
     listenAddress: `127.0.0.1:${port}`,
     managementListenAddress: `127.0.0.1:${management}`,
@@ -59,7 +74,18 @@ export async function startPebble(t: TestContext, { httpPort, validDays = 60 }: 
     await close();
     await rm(directory, { recursive: true, force: true });
   });
-  const challenges = ["-http01", "", "-https01", "", "-tlsalpn01", "", "-defaultIPv6", "", "-defaultIPv4", "127.0.0.1"];
+  const challenges = [
+    "-http01",
+    "",
+    "-https01",
+    "",
+    "-tlsalpn01",
+    "",
+    "-defaultIPv6",
+    "",
+    "-defaultIPv4",
+    "127.0.0.1",
+  ];
   await started(children, "pebble-challtestsrv", [
     ...challenges,
     "-dns01",
@@ -68,12 +94,21 @@ export async function startPebble(t: TestContext, { httpPort, validDays = 60 }: 
     `127.0.0.1:${dnsManagement}`,
   ]);
   await started(children, "pebble", ["-config", file("config.json"), "-dnsserver", `127.0.0.1:${dns}`]);
-  return { directory: `https://localhost:${port}/dir`, root: await readFile(file("cert.pem"), "utf8"), keyId, hmac, close };
+  return {
+    directory: `https://localhost:${port}/dir`,
+    root: await readFile(file("cert.pem"), "utf8"),
+    keyId,
+    hmac,
+    close,
+  };
 }
 
 /** Once it says where it listens. */
 async function started(children: ChildProcess[], program: string, args: readonly string[]): Promise<void> {
-  const child = spawn(program, args, { stdio: ["ignore", "pipe", "pipe"], env: { ...process.env, PEBBLE_VA_NOSLEEP: "1" } });
+  const child = spawn(program, args, {
+    stdio: ["ignore", "pipe", "pipe"],
+    env: { ...process.env, PEBBLE_VA_NOSLEEP: "1" },
+  });
   children.push(child);
   let said = "";
   await new Promise<void>((resolve, reject) => {

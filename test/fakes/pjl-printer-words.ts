@@ -5,7 +5,9 @@ const table = (...entries: readonly (readonly [head: string, ...options: readonl
   entries
     .map(([head, ...options]) => {
       const count =
-        options.length === 0 ? "" : ` [${options.length} ${head.startsWith("COPIES") || head.startsWith("QTY") ? "RANGE" : "ENUMERATED"}]`;
+        options.length === 0
+          ? ""
+          : ` [${options.length} ${head.startsWith("COPIES") || head.startsWith("QTY") ? "RANGE" : "ENUMERATED"}]`;
       return [`${head}${count}`, ...options.map((option) => `\t${option}`)].join("\r\n");
     })
     .join("\r\n");

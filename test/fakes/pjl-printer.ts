@@ -145,7 +145,8 @@ class Hall implements PjlPrinter {
     if (part.kind === "side") this.#print(1, part.page);
     else if (part.kind === "document") {
       this.documents.push(part.bytes);
-      if (this.#options.pageBytes === undefined && !this.#settings.isLocked) this.#print(this.#options.pages ?? countPages(part.bytes), 1);
+      if (this.#options.pageBytes === undefined && !this.#settings.isLocked)
+        this.#print(this.#options.pages ?? countPages(part.bytes), 1);
     } else this.#obey(part.command);
   }
 
@@ -188,7 +189,9 @@ class Hall implements PjlPrinter {
     else if (word === "EOJ") {
       const job = this.#settings;
       this.#settings = usual();
-      this.#tray = this.#tray.then(() => this.#tell("JOB", `END\r\nNAME="${nameIn(rest)}"${this.#pages(job)}\r\nRESULT=OK`));
+      this.#tray = this.#tray.then(() =>
+        this.#tell("JOB", `END\r\nNAME="${nameIn(rest)}"${this.#pages(job)}\r\nRESULT=OK`),
+      );
     }
   }
 
@@ -202,7 +205,9 @@ class Hall implements PjlPrinter {
   #pages(job: Settings): string {
     const { counts = "total" } = this.#options;
     const { out } = job;
-    return counts === "none" ? "" : `\r\nPAGES=${counts === "zero" ? 0 : counts === "copy" ? out / job.copies : out}`;
+    return counts === "none"
+      ? ""
+      : `\r\nPAGES=${counts === "zero" ? 0 : counts === "copy" ? out / job.copies : out}`;
   }
 
   #inform(about: string): void {
@@ -231,7 +236,8 @@ class Hall implements PjlPrinter {
   }
 
   jam(after: number, code = 42_022): void {
-    [this.#jamAfter, this.#code] = [after, code];
+    this.#jamAfter = after;
+    this.#code = code;
   }
 
   resume(): void {

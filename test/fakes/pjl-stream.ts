@@ -30,7 +30,9 @@ export class Stream {
         if (end < 0) return;
         yield { kind: "document", bytes: this.#rest.subarray(0, end) };
         this.#rest = this.#rest.subarray(end);
-        [this.#document, this.documentBytes, this.#sides] = [false, 0, 0];
+        this.#document = false;
+        this.documentBytes = 0;
+        this.#sides = 0;
       }
       while (this.#rest.indexOf(uel) === 0) this.#rest = this.#rest.subarray(uel.length);
       const head = this.#rest.subarray(0, 9).toString("latin1");

@@ -80,8 +80,11 @@ export interface FakePrinterOptions {
 
 /** Number of pages: of a raster all; else roughly those of a page tree without object streams, and at least one. */
 export function countPages(document: Buffer): number {
-  const decoder = { "image/pwg-raster": createPwgDecoder, "image/urf": createUrfDecoder }[sniff(document) as "image/urf"];
-  if (!decoder) return Math.max(1, (document.toString("latin1").match(/\/Type\s*\/Page(?![a-zA-Z])/g) ?? []).length);
+  const decoder = { "image/pwg-raster": createPwgDecoder, "image/urf": createUrfDecoder }[
+    sniff(document) as "image/urf"
+  ];
+  if (!decoder)
+    return Math.max(1, (document.toString("latin1").match(/\/Type\s*\/Page(?![a-zA-Z])/g) ?? []).length);
   const reader = decoder(inspectDefaults);
   reader.push(document);
   const found = reader.finish();
@@ -93,8 +96,12 @@ export function countPages(document: Buffer): number {
 export function maxCopiesMade(options: FakePrinterOptions, document: Buffer): number {
   const format = sniff(document) ?? "";
   if (options.ignoresCopies || format === "image/pwg-raster" || format === "application/PCLm") return 1;
-  if (format === "image/urf") return Number(options.urf?.find((value) => value.startsWith("CP"))?.slice(2) ?? 1);
-  return rangesOf(group(tags.printer, options.byFormat?.[format] ?? []), "copies-supported")[0]?.to ?? Number.POSITIVE_INFINITY;
+  if (format === "image/urf")
+    return Number(options.urf?.find((value) => value.startsWith("CP"))?.slice(2) ?? 1);
+  return (
+    rangesOf(group(tags.printer, options.byFormat?.[format] ?? []), "copies-supported")[0]?.to ??
+    Number.POSITIVE_INFINITY
+  );
 }
 
 export const reply = (to: Message, code: number, groups: readonly Group[] = []): Message => ({
@@ -124,7 +131,9 @@ export function jobGroupOf(job: FakeJob, quirks: Quirks): Group {
     nameValue("job-name", job.name),
     enumeration("job-state", jobStates[job.state]),
     keyword("job-state-reasons", first, ...more),
-    impressions === undefined ? outOfBand("job-impressions-completed", tags.noValue) : integer("job-impressions-completed", impressions),
+    impressions === undefined
+      ? outOfBand("job-impressions-completed", tags.noValue)
+      : integer("job-impressions-completed", impressions),
     quirks.counts === "none" ? undefined : integer("job-media-sheets-completed", job.sheets),
   ]);
 }
@@ -156,15 +165,22 @@ export function describe(options: FakePrinterOptions, engine: Engine, quirks: Qu
       operations.getJobs,
       operations.getPrinterAttributes,
     ),
-    mime("document-format-supported", ...(options.formats ?? ["application/pdf", "image/jpeg", "image/pwg-raster", "image/urf"])),
+    mime(
+      "document-format-supported",
+      ...(options.formats ?? ["application/pdf", "image/jpeg", "image/pwg-raster", "image/urf"]),
+    ),
     range("copies-supported", 1, options.mostCopies ?? 99),
     sides,
     boolean("color-supported", color),
-    color ? keyword("print-color-mode-supported", "auto", "monochrome", "color") : keyword("print-color-mode-supported", "monochrome"),
+    color
+      ? keyword("print-color-mode-supported", "auto", "monochrome", "color")
+      : keyword("print-color-mode-supported", "monochrome"),
     integer("number-up-supported", 1, 2, 4),
     boolean("page-ranges-supported", true),
     keyword("media-supported", ...(options.media ?? (["iso_a4_210x297mm", "na_letter_8.5x11in"] as const))),
-    ...(options.ready ? [keyword("media-ready", ...options.ready), keyword("media-default", options.ready[0])] : []),
+    ...(options.ready
+      ? [keyword("media-ready", ...options.ready), keyword("media-default", options.ready[0])]
+      : []),
     enumeration("print-quality-supported", 3, 4, 5),
     ...(options.finishings ? [enumeration("finishings-supported", ...options.finishings)] : []),
     keyword("pwg-raster-document-type-supported", "black_1", "cmyk_8", "sgray_8", "srgb_8", "srgb_16"),
@@ -183,6 +199,8 @@ export function describe(options: FakePrinterOptions, engine: Engine, quirks: Qu
     ...(options.supplies ?? blackAndWaste),
   ];
   const own = options.byFormat?.[format] ?? [];
-  const usual = told.filter(({ name }) => !options.omits?.includes(name) && !own.some((each) => each.name === name));
+  const usual = told.filter(
+    ({ name }) => !options.omits?.includes(name) && !own.some((each) => each.name === name),
+  );
   return group(tags.printer, [...usual, ...own]);
 }

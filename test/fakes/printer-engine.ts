@@ -69,10 +69,13 @@ const perCopy = (job: FakeJob): number => Math.ceil(chosen(job).length / job.tic
 function chosen(job: FakeJob): number[] {
   const all = Array.from({ length: job.pages }, (_, i) => i + 1);
   const { ranges } = job.ticket;
-  return ranges.length === 0 ? all : all.filter((page) => ranges.some(([from, to]) => page >= from && page <= to));
+  return ranges.length === 0
+    ? all
+    : all.filter((page) => ranges.some(([from, to]) => page >= from && page <= to));
 }
 
-export const isOver = (job: FakeJob): boolean => job.state === "completed" || job.state === "aborted" || job.state === "canceled";
+export const isOver = (job: FakeJob): boolean =>
+  job.state === "completed" || job.state === "aborted" || job.state === "canceled";
 
 /** Count that the printer reports, which may be a lie. */
 export function counterOf(job: FakeJob, quirks: Quirks, now: number): number | undefined {
@@ -103,7 +106,12 @@ export interface Engine {
   stop(): void;
 }
 
-export function createEngine(options: { pageMs: number; quirks: Quirks; paperFile?: string; busyForMs?: number }): Engine {
+export function createEngine(options: {
+  pageMs: number;
+  quirks: Quirks;
+  paperFile?: string;
+  busyForMs?: number;
+}): Engine {
   const waiting: FakeJob[] = [];
   let running = false;
   let stopped = false;
@@ -127,7 +135,11 @@ export function createEngine(options: { pageMs: number; quirks: Quirks; paperFil
   const jam = async (job: FakeJob): Promise<void> => {
     const tells = options.quirks.tellsJam ?? "job";
     engine.jammed = true;
-    if (tells === "job") Object.assign(job, { state: "processing-stopped", reasons: ["printer-stopped", "resources-are-not-ready"] });
+    if (tells === "job")
+      Object.assign(job, {
+        state: "processing-stopped",
+        reasons: ["printer-stopped", "resources-are-not-ready"],
+      });
     if (tells === "reasons") job.reasons = ["printer-stopped"];
     await new Promise<void>((resolve) => {
       wake = resolve;
@@ -139,12 +151,18 @@ export function createEngine(options: { pageMs: number; quirks: Quirks; paperFil
 
   const printOne = async (job: FakeJob): Promise<void> => {
     Object.assign(job, { state: "processing", reasons: ["job-printing"] });
-    const [pages, copy] = [chosen(job), perCopy(job)];
-    for (let i = 0; i < copy * Math.min(job.ticket.copies, job.maxCopies ?? job.ticket.copies) && !stopped; i++) {
+    const pages = chosen(job);
+    const copy = perCopy(job);
+    for (
+      let i = 0;
+      i < copy * Math.min(job.ticket.copies, job.maxCopies ?? job.ticket.copies) && !stopped;
+      i++
+    ) {
       if (engine.jamAfter !== undefined && job.out >= engine.jamAfter) await jam(job);
       if (options.pageMs > 0) await systemClock.sleep(options.pageMs);
       if (isOver(job) || stopped) return;
-      const [copyAt, side] = [Math.floor(i / copy), i % copy];
+      const copyAt = Math.floor(i / copy);
+      const side = i % copy;
       const back = job.ticket.duplex && side % 2 === 1;
       if (!back) job.sheets += 1;
       job.out += 1;
@@ -167,7 +185,8 @@ export function createEngine(options: { pageMs: number; quirks: Quirks; paperFil
   const run = async (): Promise<void> => {
     if (running) return;
     running = true;
-    for (let job = waiting.shift(); job !== undefined && !stopped; job = waiting.shift()) if (!isOver(job)) await printOne(job);
+    for (let job = waiting.shift(); job !== undefined && !stopped; job = waiting.shift())
+      if (!isOver(job)) await printOne(job);
     running = false;
   };
 

@@ -21,12 +21,18 @@ export const kindsOfNonsense = [
 ] as const;
 export type NonsenseKind = (typeof kindsOfNonsense)[number];
 
-export async function talkNonsense(kind: NonsenseKind, answer: Message, response: ServerResponse): Promise<void> {
+export async function talkNonsense(
+  kind: NonsenseKind,
+  answer: Message,
+  response: ServerResponse,
+): Promise<void> {
   const head = { "content-type": "application/ipp" };
   const good = encode(answer);
   switch (kind) {
     case "html":
-      return void response.writeHead(200, { "content-type": "text/html" }).end("<html>Welcome to your printer</html>");
+      return void response
+        .writeHead(200, { "content-type": "text/html" })
+        .end("<html>Welcome to your printer</html>");
     case "garbage":
       return void response.writeHead(200, head).end(Buffer.alloc(5000, 0xa5));
     case "wrong-request-id":
@@ -34,7 +40,9 @@ export async function talkNonsense(kind: NonsenseKind, answer: Message, response
     case "version-9":
       return void response.writeHead(200, head).end(encode({ ...answer, version: [9, 9] }));
     case "cut":
-      return void response.writeHead(200, { ...head, "content-length": good.length }).end(good.subarray(0, good.length - 3));
+      return void response
+        .writeHead(200, { ...head, "content-length": good.length })
+        .end(good.subarray(0, good.length - 3));
     case "redirect":
       return void response.writeHead(302, { location: "http://127.0.0.1:1/" }).end();
     case "no-attributes":
@@ -45,8 +53,12 @@ export async function talkNonsense(kind: NonsenseKind, answer: Message, response
       return void response.socket?.resetAndDestroy();
     case "endless": {
       response.writeHead(200, head).write(good.subarray(0, good.length - 1));
-      const filler = encode({ ...answer, groups: [group(tags.printer, [text("x", "y".repeat(60_000))])] }).subarray(8, -1);
-      for (let i = 0; i < 1000 && !response.destroyed; i++) await new Promise((resolve) => response.write(filler, resolve));
+      const filler = encode({
+        ...answer,
+        groups: [group(tags.printer, [text("x", "y".repeat(60_000))])],
+      }).subarray(8, -1);
+      for (let i = 0; i < 1000 && !response.destroyed; i++)
+        await new Promise((resolve) => response.write(filler, resolve));
       return;
     }
     case "drip": {

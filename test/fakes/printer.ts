@@ -7,7 +7,15 @@ import { group, groupOf, numberOf, textOf } from "../../daemon/ipp/protocol/buil
 import { encode, MessageReader } from "../../daemon/ipp/protocol/codec.ts";
 import { operations, statuses } from "../../daemon/ipp/protocol/codes.ts";
 import { type Attribute, type Group, type Message, tags } from "../../daemon/ipp/protocol/message.ts";
-import { countPages, describe, type FakePrinterOptions, jobGroupOf, maxCopiesMade, readTicket, reply } from "./printer-answers.ts";
+import {
+  countPages,
+  describe,
+  type FakePrinterOptions,
+  jobGroupOf,
+  maxCopiesMade,
+  readTicket,
+  reply,
+} from "./printer-answers.ts";
 import { createEngine, type FakeJob, isOver, type PaperEntry } from "./printer-engine.ts";
 import { type NonsenseKind, talkNonsense } from "./printer-nonsense.ts";
 
@@ -110,7 +118,11 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
       }
     },
     async comeBack() {
-      Object.assign(faults, { stallAfter: undefined, vanishAfterBytes: undefined, vanishAfterImpressions: undefined });
+      Object.assign(faults, {
+        stallAfter: undefined,
+        vanishAfterBytes: undefined,
+        vanishAfterImpressions: undefined,
+      });
       server = await listen();
     },
     forget: () => engine.jobs.clear(),
@@ -130,17 +142,25 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
   };
 
   engine.onImpression = (job) => {
-    if (faults.vanishAfterImpressions !== undefined && job.out >= faults.vanishAfterImpressions) printer.vanish();
+    if (faults.vanishAfterImpressions !== undefined && job.out >= faults.vanishAfterImpressions)
+      printer.vanish();
   };
 
   const handle = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     if (request.url?.startsWith("/control")) return control(printer, request, response);
-    const { message, document } = await receive(request, faults, printer, options.firstByte ?? (() => undefined));
+    const { message, document } = await receive(
+      request,
+      faults,
+      printer,
+      options.firstByte ?? (() => undefined),
+    );
     asked.push(message.code);
     if (faults.http.times-- > 0) return void response.writeHead(faults.http.status).end();
     const { speaks, toOthers = statuses.versionNotSupported } = options;
     if (speaks && message.version.join(".") !== speaks.join("."))
-      return void response.writeHead(200, { "content-type": "application/ipp" }).end(encode(reply(message, toOthers)));
+      return void response
+        .writeHead(200, { "content-type": "application/ipp" })
+        .end(encode(reply(message, toOthers)));
     const jobGroup = groupOf(message, tags.operation);
     const refusal = faults.refusals.get(message.code);
     const refused = refusal !== undefined && refusal.times > 0;
@@ -157,7 +177,9 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
     const job = engine.jobs.get(numberOf(operation, "job-id") ?? 0);
     switch (message.code) {
       case operations.getPrinterAttributes:
-        return reply(message, statuses.ok, [saying(describe(options, engine, quirks, textOf(operation, "document-format")), faults.says)]);
+        return reply(message, statuses.ok, [
+          saying(describe(options, engine, quirks, textOf(operation, "document-format")), faults.says),
+        ]);
       case operations.createJob:
       case operations.printJob: {
         const created: FakeJob = {
@@ -177,9 +199,14 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
         const code = textOf(groupOf(message, tags.job), "job-accounting-user-id") ?? "";
         if (options.accountingCodes?.includes(code) === false) engine.cancel(created);
         else if (message.code === operations.printJob) take(created, document);
-        const aside = (groupOf(message, tags.job)?.attributes ?? []).filter(({ name }) => options.leavesAside?.includes(name));
+        const aside = (groupOf(message, tags.job)?.attributes ?? []).filter(({ name }) =>
+          options.leavesAside?.includes(name),
+        );
         if (aside.length === 0) return reply(message, statuses.ok, [jobGroupOf(created, quirks)]);
-        return reply(message, statuses.okIgnoredOrSubstituted, [group(tags.unsupported, aside), jobGroupOf(created, quirks)]);
+        return reply(message, statuses.okIgnoredOrSubstituted, [
+          group(tags.unsupported, aside),
+          jobGroupOf(created, quirks),
+        ]);
       }
       case operations.sendDocument:
         if (job === undefined) return reply(message, statuses.notFound);
@@ -187,7 +214,9 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
         take(job, document);
         return reply(message, statuses.ok, [jobGroupOf(job, quirks)]);
       case operations.getJobAttributes:
-        return job === undefined ? reply(message, statuses.notFound) : reply(message, statuses.ok, [jobGroupOf(job, quirks)]);
+        return job === undefined
+          ? reply(message, statuses.notFound)
+          : reply(message, statuses.ok, [jobGroupOf(job, quirks)]);
       case operations.getJobs: {
         const over = textOf(operation, "which-jobs") === "completed";
         return reply(
@@ -228,7 +257,12 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
     });
     made.on("checkContinue", (request: IncomingMessage, response: ServerResponse) => {
       if (typeof options.expect === "number")
-        return void response.writeHead(options.expect, options.expect === 426 ? { upgrade: "TLS/1.2", connection: "Upgrade" } : {}).end();
+        return void response
+          .writeHead(
+            options.expect,
+            options.expect === 426 ? { upgrade: "TLS/1.2", connection: "Upgrade" } : {},
+          )
+          .end();
       if (options.expect !== "silence") response.writeContinue();
       each(request, response);
     });
@@ -255,7 +289,8 @@ async function receive(
     if (message === undefined) {
       const decoded = reader.push(part);
       if (decoded === undefined) continue;
-      [message, part] = [decoded.message, decoded.rest];
+      message = decoded.message;
+      part = decoded.rest;
     }
     if (bytes === 0 && part.length > 0) firstByte();
     parts.push(part);
@@ -264,18 +299,26 @@ async function receive(
       printer.vanish();
       throw new ConnectionGone();
     }
-    if (bytes > 0 && faults.stallAfter !== undefined && bytes >= faults.stallAfter) await new Promise(() => undefined);
+    if (bytes > 0 && faults.stallAfter !== undefined && bytes >= faults.stallAfter)
+      await new Promise(() => undefined);
   }
   if (message === undefined) throw new Error("no IPP message");
   return { message, document: Buffer.concat(parts) };
 }
 
 /** The same commands for a printer in another process: `POST /control {"do":"jam","with":[2]}`, `GET /control` for what there is. */
-async function control(printer: FakePrinter, request: IncomingMessage, response: ServerResponse): Promise<void> {
+async function control(
+  printer: FakePrinter,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
   if (request.method === "POST") {
     const parts: Uint8Array[] = [];
     for await (const part of request) parts.push(part as Uint8Array);
-    const { do: act, with: args = [] } = JSON.parse(Buffer.concat(parts).toString()) as { do: "jam"; with?: [number] };
+    const { do: act, with: args = [] } = JSON.parse(Buffer.concat(parts).toString()) as {
+      do: "jam";
+      with?: [number];
+    };
     await printer[act](...(args as [number]));
   }
   response

@@ -27,7 +27,11 @@ interface Registration {
 export const pushHost = "jmt17.google.com";
 
 /** Kinds of messages on the browser's connection, and its version. */
-const [heartbeatPing, heartbeatAck, loginRequest, loginResponse, dataMessage] = [0, 1, 2, 3, 8];
+const heartbeatPing = 0;
+const heartbeatAck = 1;
+const loginRequest = 2;
+const loginResponse = 3;
+const dataMessage = 8;
 const version = 41;
 
 function varint(value: number): Buffer {
@@ -67,7 +71,9 @@ function readPackets(socket: Socket, heard: (tag: number) => void): void {
       waiting = waiting.subarray(1);
     }
     for (;;) {
-      let [at, length, shift] = [1, 0, 0];
+      let at = 1;
+      let length = 0;
+      let shift = 0;
       while (at < waiting.length) {
         const byte = waiting[at++] ?? 0;
         length |= (byte & 127) << shift;
@@ -88,7 +94,10 @@ async function listening<S extends Server | NetServer>(server: S): Promise<numbe
 }
 
 /** `key`, `cert`: for {@link pushHost} and 127.0.0.1, from an authority that the browser and the box trust. */
-export async function startPushService(tls: { readonly key: string; readonly cert: string }): Promise<PushService> {
+export async function startPushService(tls: {
+  readonly key: string;
+  readonly cert: string;
+}): Promise<PushService> {
   const received: { readonly headers: IncomingHttpHeaders; readonly body: Buffer }[] = [];
   const registrations = new Map<string, Registration>();
   const browsers = new Set<Socket>();
@@ -97,10 +106,21 @@ export async function startPushService(tls: { readonly key: string; readonly cer
 
   const deliver = ({ category, subtype, sender }: Registration, body: Buffer): void => {
     const id = `message-${++sent}`;
-    const fact = (key: string, value: string): Buffer => field(7, Buffer.concat([field(1, key), field(2, value)]));
+    const fact = (key: string, value: string): Buffer =>
+      field(7, Buffer.concat([field(1, key), field(2, value)]));
     const facts = [fact("subtype", subtype), fact("content-encoding", "aes128gcm")];
     for (const browser of browsers)
-      browser.write(packet(dataMessage, field(2, id), field(3, sender), field(5, category), ...facts, field(9, id), field(21, body)));
+      browser.write(
+        packet(
+          dataMessage,
+          field(2, id),
+          field(3, sender),
+          field(5, category),
+          ...facts,
+          field(9, id),
+          field(21, body),
+        ),
+      );
   };
 
   const front = createServer(async (request, response) => {
@@ -140,7 +160,9 @@ export async function startPushService(tls: { readonly key: string; readonly cer
     });
     for (const one of [client, service]) one.on("error", () => undefined);
   });
-  const [frontPort, connectionPort, proxyPort] = [await listening(front), await listening(connections), await listening(proxy)];
+  const frontPort = await listening(front);
+  const connectionPort = await listening(connections);
+  const proxyPort = await listening(proxy);
   const servers = [front, messages, connections, proxy];
   for (const server of servers) server.on("connection", (socket: Socket) => sockets.add(socket));
   return {

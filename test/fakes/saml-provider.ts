@@ -27,7 +27,10 @@ export interface SamlProvider {
   answer(
     url: URL,
     user: string,
-  ): { readonly action: string; readonly form: { readonly SAMLResponse: string; readonly RelayState: string } };
+  ): {
+    readonly action: string;
+    readonly form: { readonly SAMLResponse: string; readonly RelayState: string };
+  };
   /** Signed request to end somebody's session. */
   logoutRequest(user: string): string;
   close(): Promise<void>;
@@ -40,7 +43,8 @@ const canonical = "http://www.w3.org/2001/10/xml-exc-c14n#";
 const signatures = 'xmlns:ds="http://www.w3.org/2000/09/xmldsig#"';
 
 const instant = (at: number): string => new Date(at).toISOString();
-const attributeOf = (document: string, name: string): string => new RegExp(`${name}="([^"]*)"`).exec(document)?.[1] ?? "";
+const attributeOf = (document: string, name: string): string =>
+  new RegExp(`${name}="([^"]*)"`).exec(document)?.[1] ?? "";
 
 /** Enveloped signature of an element that is written in canonical form. */
 function signatureOf(element: string, id: string, key: KeyObject): string {
@@ -53,9 +57,15 @@ function signatureOf(element: string, id: string, key: KeyObject): string {
 
 /** Key and certificate of the provider, made anew. */
 async function identity(): Promise<{ readonly key: KeyObject; readonly certificate: string }> {
-  const algorithm = { name: "RSASSA-PKCS1-v1_5", hash: "SHA-256", modulusLength: 2048, publicExponent: new Uint8Array([1, 0, 1]) };
+  const algorithm = {
+    name: "RSASSA-PKCS1-v1_5",
+    hash: "SHA-256",
+    modulusLength: 2048,
+    publicExponent: new Uint8Array([1, 0, 1]),
+  };
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
-  const [notBefore, notAfter] = [new Date(Date.now() - dayMs), new Date(Date.now() + dayMs)];
+  const notBefore = new Date(Date.now() - dayMs);
+  const notAfter = new Date(Date.now() + dayMs);
   const made = await X509CertificateGenerator.createSelfSigned({
     name: "CN=Identity provider",
     keys,
@@ -67,18 +77,24 @@ async function identity(): Promise<{ readonly key: KeyObject; readonly certifica
 }
 
 /** `people`: login → attributes. */
-export async function startSamlProvider(people: Readonly<Record<string, Readonly<Record<string, string>>>>): Promise<SamlProvider> {
+export async function startSamlProvider(
+  people: Readonly<Record<string, Readonly<Record<string, string>>>>,
+): Promise<SamlProvider> {
   const { key, certificate } = await identity();
   const answer: SamlProvider["answer"] = (url, user) => {
-    const request = inflateRawSync(Buffer.from(url.searchParams.get("SAMLRequest") ?? "", "base64")).toString();
+    const request = inflateRawSync(
+      Buffer.from(url.searchParams.get("SAMLRequest") ?? "", "base64"),
+    ).toString();
     const { age = 0, unsigned = false, renamed, ...flaws } = provider.flaws;
     const now = Date.now() - age;
     const inResponseTo = flaws.inResponseTo ?? attributeOf(request, " ID");
     const action = attributeOf(request, "AssertionConsumerServiceURL");
     const audience = flaws.audience ?? /<saml:Issuer[^>]*>([^<]*)/.exec(request)?.[1] ?? "";
-    const [id, until] = [`_a${now}`, instant(now + 5 * 60_000)];
+    const id = `_a${now}`;
+    const until = instant(now + 5 * 60_000);
     const attributes = Object.entries(people[user] ?? {}).map(
-      ([name, value]) => `<saml:Attribute Name="${name}"><saml:AttributeValue>${value}</saml:AttributeValue></saml:Attribute>`,
+      ([name, value]) =>
+        `<saml:Attribute Name="${name}"><saml:AttributeValue>${value}</saml:AttributeValue></saml:Attribute>`,
     );
     const head = `<saml:Assertion ${assertionNamespace} ID="${id}" IssueInstant="${instant(now)}" Version="2.0"><saml:Issuer>${provider.address}</saml:Issuer>`;
     const body = `<saml:Subject><saml:NameID>${user}</saml:NameID><saml:SubjectConfirmation Method="urn:oasis:names:tc:SAML:2.0:cm:bearer"><saml:SubjectConfirmationData InResponseTo="${inResponseTo}" NotOnOrAfter="${until}" Recipient="${action}"></saml:SubjectConfirmationData></saml:SubjectConfirmation></saml:Subject><saml:Conditions NotBefore="${instant(now - 1000)}" NotOnOrAfter="${until}"><saml:AudienceRestriction><saml:Audience>${audience}</saml:Audience></saml:AudienceRestriction></saml:Conditions><saml:AuthnStatement AuthnInstant="${instant(now)}" SessionIndex="s-${user}"><saml:AuthnContext><saml:AuthnContextClassRef>urn:oasis:names:tc:SAML:2.0:ac:classes:Password</saml:AuthnContextClassRef></saml:AuthnContext></saml:AuthnStatement>${attributes.length > 0 ? `<saml:AttributeStatement>${attributes.join("")}</saml:AttributeStatement>` : ""}</saml:Assertion>`;
@@ -87,7 +103,10 @@ export async function startSamlProvider(people: Readonly<Record<string, Readonly
     const response = `<samlp:Response xmlns:samlp="${protocol}" Destination="${action}" ID="_r${now}" InResponseTo="${inResponseTo}" IssueInstant="${instant(now)}" Version="2.0"><saml:Issuer ${assertionNamespace}>${provider.address}</saml:Issuer><samlp:Status><samlp:StatusCode Value="urn:oasis:names:tc:SAML:2.0:status:Success"></samlp:StatusCode></samlp:Status>${head}${signature}${said}</samlp:Response>`;
     return {
       action,
-      form: { SAMLResponse: Buffer.from(response).toString("base64"), RelayState: url.searchParams.get("RelayState") ?? "" },
+      form: {
+        SAMLResponse: Buffer.from(response).toString("base64"),
+        RelayState: url.searchParams.get("RelayState") ?? "",
+      },
     };
   };
 
@@ -99,7 +118,9 @@ export async function startSamlProvider(people: Readonly<Record<string, Readonly
         '<!doctype html><title>SAML</title><form method="post"><label>User <input name="user"></label><button>Log in</button></form>',
       );
     const { action, form } = answer(url, new URLSearchParams(await text(request)).get("user") ?? "");
-    const fields = Object.entries(form).map(([name, value]) => `<input type="hidden" name="${name}" value="${value}">`);
+    const fields = Object.entries(form).map(
+      ([name, value]) => `<input type="hidden" name="${name}" value="${value}">`,
+    );
     response.end(
       `<!doctype html><body onload="document.forms[0].submit()"><form method="post" action="${action}">${fields.join("")}</form>`,
     );

@@ -3,7 +3,8 @@ import jpeg from "jpeg-js";
 
 /** Upright A4 at 75 dpi unless `dpi` says more. `number`: how many bars stand on it. */
 export function scannedPage(number: number, dpi = 75): Buffer {
-  const [width, height] = [Math.round(8.27 * dpi), Math.round(11.69 * dpi)];
+  const width = Math.round(8.27 * dpi);
+  const height = Math.round(11.69 * dpi);
   const data = Buffer.alloc(width * height * 4, 255);
   const bar = Math.round(dpi / 10);
   for (let i = 0; i < number % 50; i++)

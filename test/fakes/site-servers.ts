@@ -61,7 +61,11 @@ export const startNameServer = (names: Readonly<Record<string, string>>): Promis
     head.writeUInt16BE(1, 4);
     if (address === undefined || !isA) return Buffer.concat([head, question]);
     head.writeUInt16BE(1, 6);
-    return Buffer.concat([head, question, Buffer.from([0xc0, 0x0c, 0, 1, 0, 1, 0, 0, 0, 60, 0, 4, ...address.split(".").map(Number)])]);
+    return Buffer.concat([
+      head,
+      question,
+      Buffer.from([0xc0, 0x0c, 0, 1, 0, 1, 0, 0, 0, 60, 0, 4, ...address.split(".").map(Number)]),
+    ]);
   });
 
 export interface Proxy extends SiteService {

@@ -4,15 +4,36 @@ import type { Clock } from "../../daemon/runtime/clock.ts";
 
 export const standingStill = (
   clock: Clock,
-): Pick<Deps, "discovery" | "network" | "time" | "firstRun" | "place" | "testDocument" | "updates" | "diskKey"> => ({
+): Pick<
+  Deps,
+  "discovery" | "network" | "time" | "firstRun" | "place" | "testDocument" | "updates" | "diskKey"
+> => ({
   place: { moneyMoved: () => false, change: async () => ({ restarts: false }) },
-  updates: { running: async () => undefined, state: async () => undefined, take: async () => ({ refused: "update-by-system" }) },
-  diskKey: { place: async () => undefined, recoveryKey: async () => undefined, forget: async () => undefined },
-  firstRun: { state: () => undefined, begin: async () => undefined, reached: async () => undefined, end: async () => undefined },
+  updates: {
+    running: async () => undefined,
+    state: async () => undefined,
+    take: async () => ({ refused: "update-by-system" }),
+  },
+  diskKey: {
+    place: async () => undefined,
+    recoveryKey: async () => undefined,
+    forget: async () => undefined,
+  },
+  firstRun: {
+    state: () => undefined,
+    begin: async () => undefined,
+    reached: async () => undefined,
+    end: async () => undefined,
+  },
   testDocument: async function* () {
     yield Buffer.from("%PDF-1.4");
   },
-  discovery: { pluggedIn: async () => [], announced: async () => [], around: async () => [], at: async () => [] },
+  discovery: {
+    pluggedIn: async () => [],
+    announced: async () => [],
+    around: async () => [],
+    at: async () => [],
+  },
   network: {
     mayChange: false,
     plan: async () => undefined,

@@ -81,18 +81,22 @@ const line = (name: string, value: string | undefined): string =>
 
 function ldifOf(realm: string, { people, groups = [], entities = {}, domain }: Realm): string {
   const base = baseOf(realm);
-  const dnOf = ({ uid, unit = "students" }: DirectoryPerson): string => `uid=${uid},ou=${unit},ou=people,${base}`;
+  const dnOf = ({ uid, unit = "students" }: DirectoryPerson): string =>
+    `uid=${uid},ou=${unit},ou=people,${base}`;
   const dns = new Map(people.map((person) => [person.uid, dnOf(person)]));
-  const entry = (dn: string, lines: string): string => `${line("dn", dn)}entryUUID: ${uuidOf(dn)}\n${lines}\n`;
+  const entry = (dn: string, lines: string): string =>
+    `${line("dn", dn)}entryUUID: ${uuidOf(dn)}\n${lines}\n`;
   const account = (cn: string): string =>
     entry(
       `cn=${cn},${base}`,
       `objectClass: organizationalRole\nobjectClass: simpleSecurityObject\ncn: ${cn}\nuserPassword: ${readerPassword}\n`,
     );
-  const unit = (ou: string, above: string): string => entry(`ou=${ou},${above}`, `objectClass: organizationalUnit\n${line("ou", ou)}`);
+  const unit = (ou: string, above: string): string =>
+    entry(`ou=${ou},${above}`, `objectClass: organizationalUnit\n${line("ou", ou)}`);
   return [
     entry(base, `objectClass: dcObject\nobjectClass: organization\ndc: ${realm}\no: ${realm}\n`),
-    ...[account("reader"), account("ordinary")],
+    account("reader"),
+    account("ordinary"),
     ...["people", "groups", "structures", "domain"].map((ou) => unit(ou, base)),
     ...Object.entries(entities).map(([code, name]) =>
       entry(
@@ -112,13 +116,18 @@ function ldifOf(realm: string, { people, groups = [], entities = {}, domain }: R
         line("userPassword", `${uid} secret`),
       ];
       const more = [line("mail", mail), line("departmentNumber", ou), line("schacExpiryDate", expires)];
-      const belongs = [line("eduPersonPrimaryAffiliation", affiliation), line("supannEntiteAffectationPrincipale", entity)];
+      const belongs = [
+        line("eduPersonPrimaryAffiliation", affiliation),
+        line("supannEntiteAffectationPrincipale", entity),
+      ];
       const kinds = [...belongs, ...cards.map((card) => line("supannCMSIdEtiquette", card))];
       return entry(dnOf(person), `${classes}${[...facts, ...more, ...kinds].join("")}`);
     }),
     ...groups.map(({ cn, members }) => {
       const dnOfMember = (member: string): string =>
-        member.startsWith("group:") ? `cn=${member.slice(6)},ou=groups,${base}` : (dns.get(member) ?? `uid=${member},${base}`);
+        member.startsWith("group:")
+          ? `cn=${member.slice(6)},ou=groups,${base}`
+          : (dns.get(member) ?? `uid=${member},${base}`);
       const listed = members.map((member) => line("member", dnOfMember(member))).join("");
       return entry(`cn=${cn},ou=groups,${base}`, `objectClass: groupOfNames\n${line("cn", cn)}${listed}`);
     }),
@@ -129,13 +138,23 @@ function ldifOf(realm: string, { people, groups = [], entities = {}, domain }: R
 const settingsOf = (directory: string, realms: readonly string[]): string =>
   [
     ...["core", "cosine", "inetorgperson"].map((name) => `include /etc/ldap/schema/${name}.schema`),
-    ...[`include ${directory}/school.schema`, `rootDSE ${directory}/root.ldif`, "modulepath /usr/lib/ldap", "moduleload back_mdb"],
-    ...[`TLSCertificateFile ${directory}/server.pem`, `TLSCertificateKeyFile ${directory}/server.key`, `pidfile ${directory}/pid`],
+    `include ${directory}/school.schema`,
+    `rootDSE ${directory}/root.ldif`,
+    "modulepath /usr/lib/ldap",
+    "moduleload back_mdb",
+    `TLSCertificateFile ${directory}/server.pem`,
+    `TLSCertificateKeyFile ${directory}/server.key`,
+    `pidfile ${directory}/pid`,
     ...realms.flatMap((realm) => [
-      ...["database mdb", `suffix "${baseOf(realm)}"`, `directory ${directory}/${realm}`, "maxsize 268435456", "dbnosync"],
-      ...["index objectClass,uid,entryUUID,member,modifyTimestamp eq"],
+      "database mdb",
+      `suffix "${baseOf(realm)}"`,
+      `directory ${directory}/${realm}`,
+      "maxsize 268435456",
+      "dbnosync",
+      "index objectClass,uid,entryUUID,member,modifyTimestamp eq",
       // Paging does not pass this limit.
-      ...[`limits dn.exact="${readerOf(realm)}" size=unlimited`, `limits dn.exact="${limitedReaderOf(realm)}" size=10`],
+      `limits dn.exact="${readerOf(realm)}" size=unlimited`,
+      `limits dn.exact="${limitedReaderOf(realm)}" size=10`,
       `access to attrs=userPassword by anonymous auth by * none`,
       `access to * by dn.exact="${readerOf(realm)}" read by dn.exact="${limitedReaderOf(realm)}" read by users read by * none`,
     ]),
@@ -156,16 +175,33 @@ const isThere = (port: number): Promise<boolean> =>
     socket.once("connect", () => end(true)).once("error", () => end(false));
   });
 
-const [patienceMs, lookEveryMs] = [60_000, 20];
+const patienceMs = 60_000;
+const lookEveryMs = 20;
 
 export async function startSlapd(realms: Readonly<Record<string, Realm>>): Promise<Slapd> {
   const directory = await mkdtemp(join(tmpdir(), "quoin-slapd-"));
-  const [port, securePort] = [await freePort(), await freePort()];
+  const port = await freePort();
+  const securePort = await freePort();
   await writeFile(join(directory, "school.schema"), `${schema}${domainSchema}`);
   await writeFile(join(directory, "root.ldif"), domainRoot);
-  const [key, certificate] = [join(directory, "server.key"), join(directory, "server.pem")];
+  const key = join(directory, "server.key");
+  const certificate = join(directory, "server.pem");
   const name = ["-subj", "/CN=localhost", "-addext", "subjectAltName=DNS:localhost"];
-  run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "3650", ...name, "-keyout", key, "-out", certificate);
+  run(
+    "openssl",
+    "req",
+    "-x509",
+    "-newkey",
+    "rsa:2048",
+    "-nodes",
+    "-days",
+    "3650",
+    ...name,
+    "-keyout",
+    key,
+    "-out",
+    certificate,
+  );
   let server: ChildProcess | undefined;
   const stop = async (): Promise<void> => {
     if (!server) return;
@@ -187,7 +223,9 @@ export async function startSlapd(realms: Readonly<Record<string, Realm>>): Promi
       run("slapadd", "-q", "-f", settings, "-b", baseOf(realm), "-l", join(directory, `${realm}.ldif`));
     }
     const places = `ldap://127.0.0.1:${port}/ ldaps://127.0.0.1:${securePort}/`;
-    server = spawn(toolPath("slapd") ?? "slapd", ["-f", settings, "-h", places, "-d", "0"], { stdio: "ignore" });
+    server = spawn(toolPath("slapd") ?? "slapd", ["-f", settings, "-h", places, "-d", "0"], {
+      stdio: "ignore",
+    });
     for (let waited = 0; !(await isThere(securePort)); waited += lookEveryMs) {
       if (waited > patienceMs || server.exitCode !== null) throw new Error("slapd does not start");
       await systemClock.sleep(lookEveryMs);

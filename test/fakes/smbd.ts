@@ -32,7 +32,10 @@ export async function startFileServer({
   readonly mostKiB?: number;
 }): Promise<FileServer> {
   const directory = await mkdtemp(join(tmpdir(), "quoin-smbd-"));
-  const [port, user, folder, config] = [await freePort(), "nobody", join(directory, "people"), join(directory, "smb.conf")];
+  const port = await freePort();
+  const user = "nobody";
+  const folder = join(directory, "people");
+  const config = join(directory, "smb.conf");
   await mkdir(folder);
   if (mostKiB !== undefined) must("mount", ["-t", "tmpfs", "-o", `size=${mostKiB}k`, "tmpfs", folder]);
   const places = ["pid", "lock", "state", "cache", "private", "ncalrpc"];
@@ -57,15 +60,20 @@ read only = no
 force user = root
 `,
   );
-  const setPassword = (text: string): void => must("smbpasswd", ["-c", config, "-s", "-a", user], `${text}\n${text}\n`);
+  const setPassword = (text: string): void =>
+    must("smbpasswd", ["-c", config, "-s", "-a", user], `${text}\n${text}\n`);
   setPassword(password);
   let running: ChildProcess | undefined;
   const start = async (): Promise<void> => {
     // A group of its own: each connection has a process.
-    running = spawn(toolPath("smbd") ?? "smbd", ["--foreground", "--no-process-group", `--configfile=${config}`], {
-      stdio: "ignore",
-      detached: true,
-    });
+    running = spawn(
+      toolPath("smbd") ?? "smbd",
+      ["--foreground", "--no-process-group", `--configfile=${config}`],
+      {
+        stdio: "ignore",
+        detached: true,
+      },
+    );
     const until = Date.now() + startMs;
     while (!(await answers(port))) {
       if (Date.now() > until) throw new Error("smbd does not answer");
@@ -82,7 +90,12 @@ force user = root
   };
   await start();
   return {
-    ...{ share: `//127.0.0.1:${port}/people`, folder, user, start, stop, setPassword },
+    share: `//127.0.0.1:${port}/people`,
+    folder,
+    user,
+    start,
+    stop,
+    setPassword,
     [Symbol.asyncDispose]: async () => {
       await stop();
       if (mostKiB !== undefined) must("umount", ["-l", folder]);
@@ -92,7 +105,10 @@ force user = root
 }
 
 function must(program: string, args: readonly string[], input = ""): void {
-  const { status, stderr, error } = spawnSync(toolPath(program) ?? program, args, { input, encoding: "utf8" });
+  const { status, stderr, error } = spawnSync(toolPath(program) ?? program, args, {
+    input,
+    encoding: "utf8",
+  });
   if (status !== 0) throw new Error(`${program} failed: ${error?.message ?? stderr}`);
 }
 

@@ -44,7 +44,11 @@ interface Letter {
 const encrypted = (socket: Socket, { key, chain }: NonNullable<SmtpOptions["tls"]>): TLSSocket =>
   new TLSSocket(socket, { isServer: true, secureContext: createSecureContext({ key, cert: chain }) });
 
-export async function startSmtpServer({ tls, isEncrypted = false, account }: SmtpOptions = {}): Promise<SmtpServer> {
+export async function startSmtpServer({
+  tls,
+  isEncrypted = false,
+  account,
+}: SmtpOptions = {}): Promise<SmtpServer> {
   const mails: ReceivedMail[] = [];
   const waiting = new Set<() => void>();
   const sockets = new Set<Socket>();
@@ -52,24 +56,35 @@ export async function startSmtpServer({ tls, isEncrypted = false, account }: Smt
 
   const serve = (socket: Socket, isSafe: boolean): void => {
     let letter: Letter = { from: "", to: [], text: undefined };
-    let [read, user]: [string, string | undefined] = ["", undefined];
+    let read: string = "";
+    let user: string | undefined;
     const say = (line: string): void => {
       if (state.delayMs === 0) socket.write(`${line}\r\n`);
       else void systemClock.sleep(state.delayMs).then(() => socket.writable && socket.write(`${line}\r\n`));
     };
     const keep = (): void => {
-      mails.push({ ...letter, text: letter.text ?? "", encrypted: isSafe, ...(user === undefined ? {} : { user }) });
+      mails.push({
+        ...letter,
+        text: letter.text ?? "",
+        encrypted: isSafe,
+        ...(user === undefined ? {} : { user }),
+      });
       letter = { from: "", to: [], text: undefined };
       if (state.dropsAnswers) socket.destroy();
       else say("250 kept");
       for (const tell of waiting) tell();
     };
     const line = (text: string): void => {
-      if (letter.text !== undefined) return text === "." ? keep() : void (letter.text += `${text.replace(/^\./, "")}\n`);
+      if (letter.text !== undefined)
+        return text === "." ? keep() : void (letter.text += `${text.replace(/^\./, "")}\n`);
       const [, verb = "", rest = ""] = /^(\w+) ?(.*)$/.exec(text) ?? [];
       switch (verb.toUpperCase()) {
         case "EHLO": {
-          const can = [...(tls && !isSafe ? ["STARTTLS"] : []), ...(account ? ["AUTH PLAIN"] : []), "8BITMIME"];
+          const can = [
+            ...(tls && !isSafe ? ["STARTTLS"] : []),
+            ...(account ? ["AUTH PLAIN"] : []),
+            "8BITMIME",
+          ];
           for (const [i, each] of can.entries()) say(`250${i === can.length - 1 ? " " : "-"}${each}`);
           return;
         }

@@ -17,7 +17,11 @@ import { toolPath } from "../setup/tools.ts";
 import { freePort } from "./free-port.ts";
 
 /** Values as pass_persist writes them. */
-export type MibValue = readonly [type: "integer" | "counter" | "string" | "octet", value: string | number, linesOf?: string];
+export type MibValue = readonly [
+  type: "integer" | "counter" | "string" | "octet",
+  value: string | number,
+  linesOf?: string,
+];
 
 export interface PlayedSupply {
   readonly name: string;
@@ -71,7 +75,8 @@ export interface SnmpAgent {
   close(): Promise<void>;
 }
 
-const [host, printer] = ["1.3.6.1.2.1.25.3", "1.3.6.1.2.1.43"];
+const host = "1.3.6.1.2.1.25.3";
+const printer = "1.3.6.1.2.1.43";
 
 const hp = "1.3.6.1.4.1.11.2.3.9";
 const brother = "1.3.6.1.4.1.2435";
@@ -94,7 +99,11 @@ export function mibOf(played: PlayedPrinter): Record<string, MibValue> {
     [`${host}.5.1.1.1`]: ["integer", status],
     [`${host}.5.1.2.1`]: ["octet", errors],
     [`${printer}.10.2.1.3.1.1`]: ["integer", unit],
-    [`${printer}.10.2.1.4.1.1`]: ["counter", count, ...(paperFile === undefined ? ([] as const) : ([paperFile] as const))],
+    [`${printer}.10.2.1.4.1.1`]: [
+      "counter",
+      count,
+      ...(paperFile === undefined ? ([] as const) : ([paperFile] as const)),
+    ],
   };
   supplies.forEach(({ name, level, most = 100, color, waste = false }, i) => {
     const row = (column: number): string => `${printer}.11.1.1.${column}.1.${i + 1}`;
@@ -111,28 +120,42 @@ export function mibOf(played: PlayedPrinter): Record<string, MibValue> {
     mib[row(7)] = ["integer", code];
     mib[row(8)] = ["string", description];
   });
-  if (played.brotherRecords !== undefined) mib[`${brother}.2.3.9.4.2.1.5.5.8.0`] = ["octet", played.brotherRecords];
+  if (played.brotherRecords !== undefined)
+    mib[`${brother}.2.3.9.4.2.1.5.5.8.0`] = ["octet", played.brotherRecords];
   return { ...mib, ...trayRows(played.trays ?? []) };
 }
 
 function trayRows(trays: readonly PlayedTray[]): Record<string, MibValue> {
   const mib: Record<string, MibValue> = {};
   trays.forEach(({ unit, capacity, level, name, description }, i) => {
-    for (const [column, value] of Object.entries({ 8: unit, 9: capacity, 10: level, 13: name, 18: description }))
-      if (value !== undefined) mib[`${printer}.8.2.1.${column}.1.${i + 1}`] = [typeof value === "number" ? "integer" : "string", value];
+    for (const [column, value] of Object.entries({
+      8: unit,
+      9: capacity,
+      10: level,
+      13: name,
+      18: description,
+    }))
+      if (value !== undefined)
+        mib[`${printer}.8.2.1.${column}.1.${i + 1}`] = [
+          typeof value === "number" ? "integer" : "string",
+          value,
+        ];
   });
   return mib;
 }
 
 export const sortedOids = (oids: readonly string[]): string[] =>
   oids.toSorted((a, b) => {
-    const [left, right] = [a.split(".").map(Number), b.split(".").map(Number)];
+    const left = a.split(".").map(Number);
+    const right = b.split(".").map(Number);
     const differs = left.findIndex((arc, i) => arc !== right[i]);
     return differs < 0 ? left.length - right.length : (left[differs] ?? 0) - (right[differs] ?? -1);
   });
 
 /** Names of the algorithms in snmpd.conf(5). */
-const authentications = { sha256: "SHA-256", sha1: "SHA", md5: "MD5" } as const satisfies Readonly<Record<SnmpAuthentication, string>>;
+const authentications = { sha256: "SHA-256", sha1: "SHA", md5: "MD5" } as const satisfies Readonly<
+  Record<SnmpAuthentication, string>
+>;
 
 /** Version 3 alone, for these; `blind`: one who may read nothing. */
 const usersIn = (users: readonly (SnmpPasswords & { readonly blind?: true })[]): string[] =>
@@ -147,7 +170,8 @@ export async function startSnmpAgent(
   who: string | Parameters<typeof usersIn>[0] = "public",
 ): Promise<SnmpAgent> {
   const directory = await mkdtemp(join(tmpdir(), "quoin-snmpd-"));
-  const [file, port] = [join(directory, "mib.json"), await freePort()];
+  const file = join(directory, "mib.json");
+  const port = await freePort();
   const play = async (played: PlayedPrinter): Promise<void> => {
     await writeFile(`${file}.new`, JSON.stringify(mibOf(played)));
     await rename(`${file}.new`, file);
@@ -157,19 +181,27 @@ export async function startSnmpAgent(
   // Not snmpd.conf: it keeps its own notes under that name.
   const settings = join(directory, "agent.conf");
   const lines = [`sysLocation ${first.place ?? ""}`, `pass_persist -p 1 .1.3.6.1.2.1 ${program}`];
-  if (first.color !== undefined) lines.push(`sysObjectID .${hp}.1`, `override .${hp}.4.2.1.4.1.2.7.0 counter ${first.color}`);
+  if (first.color !== undefined)
+    lines.push(`sysObjectID .${hp}.1`, `override .${hp}.4.2.1.4.1.2.7.0 counter ${first.color}`);
   if (first.brotherRecords !== undefined) lines.push(`pass_persist -p 1 .${brother} ${program}`);
   const admit = (readers: typeof who): Promise<void> =>
     writeFile(
       settings,
-      [...(typeof readers === "string" ? [`rocommunity ${readers} 127.0.0.1`] : usersIn(readers)), ...lines, ""].join("\n"),
+      [
+        ...(typeof readers === "string" ? [`rocommunity ${readers} 127.0.0.1`] : usersIn(readers)),
+        ...lines,
+        "",
+      ].join("\n"),
     );
   await admit(who);
   // The agent starts the program with the first question, which takes longer than an answer may; on a busy machine, longer than many do.
-  const session = typeof who === "string" || !who[0] ? {} : { session: new SnmpSession(snmpUser(who[0]), system) };
+  const session =
+    typeof who === "string" || !who[0] ? {} : { session: new SnmpSession(snmpUser(who[0]), system) };
   const deps = { ...system, access: { community: typeof who === "string" ? who : "", port }, ...session };
-  const asked = (): Promise<unknown> => SnmpLine.to("127.0.0.1", deps, AbortSignal.timeout(10_000), readCounters);
-  const heard = (tries: number): Promise<unknown> => asked().catch((error) => (tries > 1 ? heard(tries - 1) : Promise.reject(error)));
+  const asked = (): Promise<unknown> =>
+    SnmpLine.to("127.0.0.1", deps, AbortSignal.timeout(10_000), readCounters);
+  const heard = (tries: number): Promise<unknown> =>
+    asked().catch((error) => (tries > 1 ? heard(tries - 1) : Promise.reject(error)));
   const start = async (): Promise<() => Promise<void>> => {
     const end = await startSnmpd(["-C", "-c", settings, `udp:${port}`], directory);
     await heard(mostTries);
@@ -197,10 +229,14 @@ const system = { clock: systemClock, random: systemRandom };
 
 /** Answers what ends it. */
 export async function startSnmpd(args: readonly string[], directory: string): Promise<() => Promise<void>> {
-  const child = spawn(toolPath("snmpd") ?? "snmpd", ["-f", "-r", "-Lo", "-I", "-hr_device,hr_print", ...args], {
-    stdio: ["ignore", "pipe", "inherit"],
-    env: { ...process.env, SNMP_PERSISTENT_DIR: directory },
-  });
+  const child = spawn(
+    toolPath("snmpd") ?? "snmpd",
+    ["-f", "-r", "-Lo", "-I", "-hr_device,hr_print", ...args],
+    {
+      stdio: ["ignore", "pipe", "inherit"],
+      env: { ...process.env, SNMP_PERSISTENT_DIR: directory },
+    },
+  );
   // Ends the agent with a test that ends before its time.
   const kill = (): boolean => child.kill();
   process.once("exit", kill);

@@ -4,7 +4,8 @@ import { createInterface } from "node:readline";
 import { type MibValue, sortedOids } from "./snmp-agent.ts";
 
 const file = process.argv[2] ?? "";
-const linesIn = (path: string): number => (existsSync(path) ? readFileSync(path, "utf8").split("\n").length - 1 : 0);
+const linesIn = (path: string): number =>
+  existsSync(path) ? readFileSync(path, "utf8").split("\n").length - 1 : 0;
 const said = (oid: string | undefined, mib: Readonly<Record<string, MibValue>>): string => {
   const told = oid === undefined ? undefined : mib[oid];
   if (told === undefined) return "NONE";

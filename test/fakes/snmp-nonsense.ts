@@ -23,7 +23,10 @@ function questionIn(bytes: Uint8Array): Question {
     for (let at = 0; at < of.length; ) {
       const long = (of[at + 1] ?? 0) & 0x80 ? (of[at + 1] ?? 0) & 0x7f : 0;
       const start = at + 2 + long;
-      const length = long === 0 ? (of[at + 1] ?? 0) : [...of.subarray(at + 2, start)].reduce((sum, byte) => sum * 256 + byte, 0);
+      const length =
+        long === 0
+          ? (of[at + 1] ?? 0)
+          : [...of.subarray(at + 2, start)].reduce((sum, byte) => sum * 256 + byte, 0);
       found.push(of.subarray(start, start + length));
       at = start + length;
     }
@@ -43,7 +46,12 @@ export const pduOf = (id: Uint8Array, bindings: readonly Uint8Array[], error = 0
 export const agentEngine = Buffer.from("a printer's engine");
 
 /** Answers by version 3, signed and encrypted as this user wants it; without a user, neither. */
-export function securely(pdu: Uint8Array, id: number, { signs, encrypts }: Keys, at = { boots: 3, time: 700 }): Uint8Array {
+export function securely(
+  pdu: Uint8Array,
+  id: number,
+  { signs, encrypts }: Keys,
+  at = { boots: 3, time: 700 },
+): Uint8Array {
   const salt = Buffer.alloc(encrypts ? 8 : 0);
   const plain = element(0x30, element(4, agentEngine), element(4), pdu);
   const data = encrypts ? encrypt(plain, encrypts, { ...at, salt }) : plain;
@@ -62,7 +70,12 @@ export function securely(pdu: Uint8Array, id: number, { signs, encrypts }: Keys,
 
 /** usmStats, by the number of what is wrong: 2 the time, 4 the engine. */
 export const reportOf = (what: number): Uint8Array =>
-  pduOf(Uint8Array.of(0), [element(0x30, element(6, [0x2b, 6, 1, 6, 3, 15, 1, 1, what, 0]), element(0x41, [1]))], 0, 0xa8);
+  pduOf(
+    Uint8Array.of(0),
+    [element(0x30, element(6, [0x2b, 6, 1, 6, 3, 15, 1, 1, what, 0]), element(0x41, [1]))],
+    0,
+    0xa8,
+  );
 
 export interface Liar {
   readonly port: number;

@@ -12,7 +12,12 @@ export interface Twn4Tag {
   readonly id: string;
 }
 
-const errors = { unknownFunction: "01", missingParameter: "02", unusedParameters: "03", parser: "05" } as const;
+const errors = {
+  unknownFunction: "01",
+  missingParameter: "02",
+  unusedParameters: "03",
+  parser: "05",
+} as const;
 const byte = (value: number): string => value.toString(16).toUpperCase().padStart(2, "0");
 
 /** CCITT with the reversed polynomial, from 0xFFFF, low byte first. */
@@ -68,7 +73,8 @@ export class Twn4 {
     };
     const [length, run] = functions[command.slice(0, 4)] ?? [];
     if (length === undefined || !run) return errors.unknownFunction;
-    if (parameters.length !== length) return parameters.length < length ? errors.missingParameter : errors.unusedParameters;
+    if (parameters.length !== length)
+      return parameters.length < length ? errors.missingParameter : errors.unusedParameters;
     return `00${run()}`;
   }
 
@@ -85,7 +91,9 @@ export class Twn4 {
 
   #search(maxIdBytes: number): string {
     const masks = Buffer.from(this.enabled, "hex");
-    const searched = this.tags.filter(({ type }) => (masks.readUInt32LE(type < 0x80 ? 0 : 4) >>> (type & 0x1f)) & 1);
+    const searched = this.tags.filter(
+      ({ type }) => (masks.readUInt32LE(type < 0x80 ? 0 : 4) >>> (type & 0x1f)) & 1,
+    );
     const tag = searched[this.searches++ % searched.length];
     if (!tag || tag.id.length / 2 > maxIdBytes) return "00";
     return `01${byte(tag.type)}${byte(tag.bits)}${byte(tag.id.length / 2)}${tag.id}`;
@@ -99,14 +107,20 @@ export function twn4OnUsb(reader: Twn4): Serial & { send(text: string): void } {
   return {
     send,
     devices: async () => [
-      { path: "/dev/ttyACM0", vendorId: 0x09d8, productId: 0x0420, name: `OEM ${reader.version.replaceAll("/", " ")}` },
+      {
+        path: "/dev/ttyACM0",
+        vendorId: 0x09d8,
+        productId: 0x0420,
+        name: `OEM ${reader.version.replaceAll("/", " ")}`,
+      },
     ],
     open: async (_path, _settings, heard) => {
       toHost = heard;
       return {
         write: async (bytes) => {
           // USB hands an answer over in pieces.
-          for (const piece of reader.receive(bytes).match(/.{1,5}/gs) ?? []) queueMicrotask(() => send(piece));
+          for (const piece of reader.receive(bytes).match(/.{1,5}/gs) ?? [])
+            queueMicrotask(() => send(piece));
         },
         close: async () => undefined,
       };
@@ -116,7 +130,9 @@ export function twn4OnUsb(reader: Twn4): Serial & { send(text: string): void } {
 
 /** Puts the reader behind a pseudo-terminal that will stand at `path`. The answer pulls the plug. */
 export function twn4OnLine(reader: Twn4, path: string): () => Promise<void> {
-  const socat = spawn(toolPath("socat") ?? "socat", [`pty,raw,echo=0,link=${path}`, "stdio"], { stdio: ["pipe", "pipe", "ignore"] });
+  const socat = spawn(toolPath("socat") ?? "socat", [`pty,raw,echo=0,link=${path}`, "stdio"], {
+    stdio: ["pipe", "pipe", "ignore"],
+  });
   const exited = once(socat, "exit");
   socat.stdin.on("error", () => undefined);
   socat.stdout.on("data", (bytes: Buffer) => socat.stdin.write(reader.receive(bytes)));

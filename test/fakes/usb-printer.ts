@@ -7,10 +7,18 @@ import type { UsbPlaces } from "../../daemon/printing/printers/drivers/usb.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { toolPath } from "../setup/tools.ts";
 
-export const usbPlacesIn = (folder: string): UsbPlaces => ({ devices: join(folder, "dev"), classes: join(folder, "class") });
+export const usbPlacesIn = (folder: string): UsbPlaces => ({
+  devices: join(folder, "dev"),
+  classes: join(folder, "class"),
+});
 
 /** Writes the device id where the kernel would keep it. */
-export async function tellDeviceId({ classes }: UsbPlaces, name: string, id: string, serial?: string): Promise<void> {
+export async function tellDeviceId(
+  { classes }: UsbPlaces,
+  name: string,
+  id: string,
+  serial?: string,
+): Promise<void> {
   await mkdir(join(classes, name, "device"), { recursive: true });
   await writeFile(join(classes, name, "device/ieee1284_id"), id);
   if (serial !== undefined) await writeFile(join(classes, name, "serial"), `${serial}\n`);
@@ -19,10 +27,19 @@ export async function tellDeviceId({ classes }: UsbPlaces, name: string, id: str
 const plugMs = 5_000;
 
 /** Resolves once the device stands there; the answer pulls the cable. `port`: the fake PJL printer's. */
-export async function plugInPrinter(places: UsbPlaces, name: string, port: number, id: string): Promise<() => Promise<void>> {
+export async function plugInPrinter(
+  places: UsbPlaces,
+  name: string,
+  port: number,
+  id: string,
+): Promise<() => Promise<void>> {
   const device = join(places.devices, name);
   await mkdir(places.devices, { recursive: true });
-  const socat = spawn(toolPath("socat") ?? "socat", [`pty,raw,echo=0,link=${device}`, `TCP:127.0.0.1:${port}`], { stdio: "ignore" });
+  const socat = spawn(
+    toolPath("socat") ?? "socat",
+    [`pty,raw,echo=0,link=${device}`, `TCP:127.0.0.1:${port}`],
+    { stdio: "ignore" },
+  );
   const gone = once(socat, "exit");
   const until = systemClock.monotonic() + plugMs;
   while (

@@ -6,10 +6,21 @@ import { decode, BadMessage, encode } from "../../daemon/ipp/protocol/codec.ts";
 import type { Group, Message } from "../../daemon/ipp/protocol/message.ts";
 import { openLine } from "../../daemon/printing/printers/discovery/browse.ts";
 import { Announcements } from "../../daemon/printing/printers/discovery/records.ts";
-import { findJob, leftAside, readAnnounced, readStatus, readTheJob } from "../../daemon/printing/printers/drivers/ipp-messages.ts";
+import {
+  findJob,
+  leftAside,
+  readAnnounced,
+  readStatus,
+  readTheJob,
+} from "../../daemon/printing/printers/drivers/ipp-messages.ts";
 import type { Value } from "../../daemon/printing/printers/snmp/ber.ts";
 import { type Answer, decodeAnswer } from "../../daemon/printing/printers/snmp/codec.ts";
-import { readAlerts, readLifeCount, readState, readSupplies } from "../../daemon/printing/printers/snmp/mib.ts";
+import {
+  readAlerts,
+  readLifeCount,
+  readState,
+  readSupplies,
+} from "../../daemon/printing/printers/snmp/mib.ts";
 import { SnmpSession } from "../../daemon/printing/printers/snmp/session.ts";
 import { type Keys, keysAt, snmpUser } from "../../daemon/printing/printers/snmp/user.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
@@ -30,14 +41,17 @@ interface Language {
 
 const engine = createEngine({ pageMs: 0, quirks: {} });
 const job: FakeJob = {
-  ...{ id: 7, name: "Q0123456789abcdef Homework", user: "ann", state: "processing", reasons: ["job-printing"] },
-  ...{
-    bytes: 1000,
-    pages: 3,
-    out: 2,
-    sheets: 2,
-    ticket: { copies: 1, duplex: false, numberUp: 1, ranges: [], monochrome: false, finishings: [] },
-  },
+  id: 7,
+  name: "Q0123456789abcdef Homework",
+  user: "ann",
+  state: "processing",
+  reasons: ["job-printing"],
+
+  bytes: 1000,
+  pages: 3,
+  out: 2,
+  sheets: 2,
+  ticket: { copies: 1, duplex: false, numberUp: 1, ranges: [], monochrome: false, finishings: [] },
 };
 
 /** Attributes with values of any kind where a printer's own would be. */
@@ -48,7 +62,10 @@ const wild = ({ tag, attributes }: Group, chance: Chance): Group => ({
 
 /** To this very request, unless that is what is wrong. */
 export function ippAnswer(request: Pick<Message, "requestId">, chance: Chance): Uint8Array {
-  const whole = reply({ ...request, version: [2, 0], code: 0, groups: [] }, 0, [describe({}, engine, {}), jobGroupOf(job, {})]);
+  const whole = reply({ ...request, version: [2, 0], code: 0, groups: [] }, 0, [
+    describe({}, engine, {}),
+    jobGroupOf(job, {}),
+  ]);
   return spoilt(encode({ ...whole, groups: whole.groups.map((group) => wild(group, chance)) }), chance, 2);
 }
 
@@ -74,19 +91,28 @@ function snmpValue(chance: Chance): Uint8Array {
 
 /** `oids`: as they were asked; the answer lies one row further on. */
 export function snmpAnswer(id: Uint8Array, oids: readonly Uint8Array[], chance: Chance): Uint8Array {
-  const bindings = oids.map((oid) => element(0x30, element(6, oid, [1 + chance.below(3)]), snmpValue(chance)));
+  const bindings = oids.map((oid) =>
+    element(0x30, element(6, oid, [1 + chance.below(3)]), snmpValue(chance)),
+  );
   return spoilt(answerTo(id, bindings, chance.once(20) ? chance.below(9) : 0), chance, 2);
 }
 
 const column = Uint8Array.of(0x2b, 6, 1, 2, 1, 43, 11, 1, 1, 6);
 
-const keeper = snmpUser({ user: "quoin", authentication: "sha256", password: "correct horse", encryption: "battery staple" });
+const keeper = snmpUser({
+  user: "quoin",
+  authentication: "sha256",
+  password: "correct horse",
+  encryption: "battery staple",
+});
 const keys = keysAt(keeper, agentEngine);
 
 /** By version 3, spoilt before it was signed and encrypted, or after. */
 function secureAnswer(chance: Chance): Uint8Array {
   const bindings = [element(0x30, element(6, column, [1]), snmpValue(chance))];
-  const pdu = chance.once(3) ? reportOf(chance.below(8)) : pduOf(Uint8Array.of(1), bindings, chance.once(9) ? 16 : 0);
+  const pdu = chance.once(3)
+    ? reportOf(chance.below(8))
+    : pduOf(Uint8Array.of(1), bindings, chance.once(9) ? 16 : 0);
   const signed = chance.pick([keys, keys, { signs: keys.signs }, {}]);
   return spoilt(securely(spoilt(pdu, chance, 2), 1, signed as Keys), chance, 6);
 }
@@ -126,7 +152,11 @@ const nameOf = (domain: string, ...before: readonly string[]): Uint8Array =>
 
 function record(name: Uint8Array, type: number, ttl: number, ...data: readonly Uint8Array[]): Uint8Array {
   const body = Buffer.concat(data);
-  return Buffer.concat([name, Uint8Array.of(0, type, 0x80, 1, 0, 0, ttl >> 8, ttl & 0xff, body.length >> 8, body.length & 0xff), body]);
+  return Buffer.concat([
+    name,
+    Uint8Array.of(0, type, 0x80, 1, 0, 0, ttl >> 8, ttl & 0xff, body.length >> 8, body.length & 0xff),
+    body,
+  ]);
 }
 
 const services = ["_ipp._tcp.local", "_ipps._tcp.local"] as const;
@@ -136,10 +166,17 @@ const paths = ["ipp/print", "", "//", "%00", "a b"] as const;
 /** A pointer, a server, its facts and its address (RFC 6763), any but the first missing at times. */
 export function announcement(chance: Chance): Uint8Array {
   const service = chance.pick(services);
-  const [name, host] = [nameOf(service, chance.pick(words)), nameOf(`brw${chance.below(99)}.local`)];
+  const name = nameOf(service, chance.pick(words));
+  const host = nameOf(`brw${chance.below(99)}.local`);
   const facts = ["txtvers=1", `rp=${chance.pick(paths)}`, `ty=${chance.pick(words)}`, "Color=T", "=", "note"];
   const others = [
-    record(name, 33, 120, chance.pick([Uint8Array.of(0, 0, 0, 0, 2, 0x77), Uint8Array.of(0, 0, 0, 0, 0, 0)]), host),
+    record(
+      name,
+      33,
+      120,
+      chance.pick([Uint8Array.of(0, 0, 0, 0, 2, 0x77), Uint8Array.of(0, 0, 0, 0, 0, 0)]),
+      host,
+    ),
     record(name, 16, 4500, ...facts.map(label)),
     record(host, 1, 120, Uint8Array.of(192, 0, 2, 20)),
   ].filter(() => !chance.once(5));
@@ -181,6 +218,7 @@ export const takesAnswer =
   (seed: number, index: number): boolean => {
     const { answer, read } = languages[language];
     const told = read(answer(new Chance(seed, index)));
-    if (told !== undefined && JSON.stringify(told).length > mostRead) throw new Error("more is read than a record may hold");
+    if (told !== undefined && JSON.stringify(told).length > mostRead)
+      throw new Error("more is read than a record may hold");
     return told !== undefined;
   };

@@ -35,13 +35,24 @@ export async function startFuzzedBox(): Promise<FuzzedBox> {
   // Open to its networks, so that it announces itself there and hears others.
   const box = await startBoxProcess({ config, listen: { http: "0.0.0.0:0", ipp: "127.0.0.1:0" } });
   const { client } = box;
-  await client.call("PUT /api/v1/prices/{price}", { params: { price: "default" }, body: { mono: 500, color: 2000 } });
-  await client.call("PUT /api/v1/printers/{printer}", { params: { printer: "hall" }, body: { uri: `folder:${paper}` } });
+  await client.call("PUT /api/v1/prices/{price}", {
+    params: { price: "default" },
+    body: { mono: 500, color: 2000 },
+  });
+  await client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "hall" },
+    body: { uri: `folder:${paper}` },
+  });
   for (const [queue, mode] of [
     ["main", "pull"],
     ["direct", "direct"],
   ] as const) {
-    const body = { mode, least: "none" as const, printers: ["hall"], ...(queue === "main" ? { makeDefault: true } : {}) };
+    const body = {
+      mode,
+      least: "none" as const,
+      printers: ["hall"],
+      ...(queue === "main" ? { makeDefault: true } : {}),
+    };
     await client.call("PUT /api/v1/queues/{queue}", { params: { queue }, body });
   }
   await client.call("POST /api/v1/users", { body: { login: "ann", name: "Ann", limited: true } });
@@ -63,8 +74,11 @@ export async function startFuzzedBox(): Promise<FuzzedBox> {
       return held + unclaimed + (await box.rows()).filter(({ kind }) => kind === "job").length;
     },
     meet: async (printer, uri) =>
-      void (await client.call("PUT /api/v1/printers/{printer}", { params: { printer }, body: { uri } }).catch(() => undefined)),
-    lookAround: async () => void (await client.call("GET /api/v1/discovery/printers", {}).catch(() => undefined)),
+      void (await client
+        .call("PUT /api/v1/printers/{printer}", { params: { printer }, body: { uri } })
+        .catch(() => undefined)),
+    lookAround: async () =>
+      void (await client.call("GET /api/v1/discovery/printers", {}).catch(() => undefined)),
     stop: async () => {
       const code = await box.stop();
       await Promise.all([removeDirectory(box.data), removeDirectory(paper)]);

@@ -22,7 +22,10 @@ test("an input is the same for ever, and another seed makes others", () => {
       return 0;
     }
   });
-  assert.ok(whole.filter((groups) => groups > 0).length > 40, "a fair part is still IPP, so that operations are reached");
+  assert.ok(
+    whole.filter((groups) => groups > 0).length > 40,
+    "a fair part is still IPP, so that operations are reached",
+  );
   assert.ok(whole.filter((groups) => groups === 0).length > 200, "and the most is not");
 });
 
@@ -38,7 +41,13 @@ for (const kind of Object.keys(kinds) as Kind[]) {
 test("200 inputs over sockets in every framing: none stuck, no mistake of ours, the good client prints on", async (context) => {
   const service = new MemoryService();
   service.addQueue("main", { leastStrength: "none" });
-  const limits = { drain: { withinMs: 1_000, quietMs: 20 }, idleMs: 500, attributesMs: 500, headMs: 500, keepAliveMs: 300 };
+  const limits = {
+    drain: { withinMs: 1_000, quietMs: 20 },
+    idleMs: 500,
+    attributesMs: 500,
+    headMs: 500,
+    keepAliveMs: 300,
+  };
   const port = await door(service, { limits }, context);
   const stop = { asked: false };
   const printing = printMeanwhile(port, stop, systemClock);

@@ -16,23 +16,38 @@ export interface GoodClient {
 const last = boolean("last-document", true);
 
 /** Prints in one request and in two, looks at its jobs and gives them up, from an address of its own, until told to stop. */
-export async function printMeanwhile(port: number, stop: { readonly asked: boolean }, clock: Clock): Promise<GoodClient> {
+export async function printMeanwhile(
+  port: number,
+  stop: { readonly asked: boolean },
+  clock: Clock,
+): Promise<GoodClient> {
   const good: GoodClient = { tookMs: [], failed: [] };
   const timed = async (what: string, asking: IppRequest): Promise<IppAnswer | undefined> => {
     const started = clock.monotonic();
     const heard = await ask(port, { ...asking, from: "127.0.0.77" }).catch((error: unknown) => String(error));
     good.tookMs.push(clock.monotonic() - started);
     if (typeof heard !== "string" && heard.status === statuses.ok) return heard;
-    good.failed.push(`${what}: ${typeof heard === "string" ? heard : `HTTP ${heard.http}, status ${heard.status}`}`);
+    good.failed.push(
+      `${what}: ${typeof heard === "string" ? heard : `HTTP ${heard.http}, status ${heard.status}`}`,
+    );
     return undefined;
   };
   while (!stop.asked) {
     const printed = await timed("Print-Job", { code: operations.printJob, document: pdf });
     const created = await timed("Create-Job", { code: operations.createJob });
     const id = (heard: IppAnswer): Attribute => integer("job-id", jobId(heard));
-    if (created) await timed("Send-Document", { code: operations.sendDocument, operation: [id(created), last], document: pdf });
-    await timed("Get-Jobs", { code: operations.getJobs, operation: [boolean("my-jobs", true), integer("limit", 20)] });
-    for (const made of [printed, created]) if (made) await timed("Cancel-Job", { code: operations.cancelJob, operation: [id(made)] });
+    if (created)
+      await timed("Send-Document", {
+        code: operations.sendDocument,
+        operation: [id(created), last],
+        document: pdf,
+      });
+    await timed("Get-Jobs", {
+      code: operations.getJobs,
+      operation: [boolean("my-jobs", true), integer("limit", 20)],
+    });
+    for (const made of [printed, created])
+      if (made) await timed("Cancel-Job", { code: operations.cancelJob, operation: [id(made)] });
     await clock.sleep(5);
   }
   return good;

@@ -1,7 +1,13 @@
 // Generates requests as clients make them, from the grammar: the right groups, names and tags, with values of every kind, sane and odd.
 import { attribute, languageOf } from "../../daemon/ipp/protocol/build.ts";
 import { operations } from "../../daemon/ipp/protocol/codes.ts";
-import { type Attribute, type Group, type Message, tags, type Value } from "../../daemon/ipp/protocol/message.ts";
+import {
+  type Attribute,
+  type Group,
+  type Message,
+  tags,
+  type Value,
+} from "../../daemon/ipp/protocol/message.ts";
 import type { Chance } from "./chance.ts";
 
 const codes: readonly [number, ...number[]] = [0x0003, 0x0012, 0x4001, 0xffff, ...Object.values(operations)];
@@ -131,15 +137,26 @@ function value(chance: Chance, depth: number): Value {
     case 6:
       return { tag: tags.rangeOfInteger, value: { from: chance.pick(integers), to: chance.pick(integers) } };
     case 7:
-      return { tag: tags.resolution, value: { x: chance.pick(integers), y: chance.pick(integers), units: chance.below(5) } };
+      return {
+        tag: tags.resolution,
+        value: { x: chance.pick(integers), y: chance.pick(integers), units: chance.below(5) },
+      };
     case 8:
-      return { tag: chance.pick([tags.octetString, tags.noValue, tags.unknown, 0x7f, 0x38]), value: chance.bytes(chance.below(12)) };
+      return {
+        tag: chance.pick([tags.octetString, tags.noValue, tags.unknown, 0x7f, 0x38]),
+        value: chance.bytes(chance.below(12)),
+      };
     case 9:
-      return { tag: chance.pick([tags.textWithLanguage, tags.nameWithLanguage]), value: { language: "en", text: chance.pick(texts) } };
+      return {
+        tag: chance.pick([tags.textWithLanguage, tags.nameWithLanguage]),
+        value: { language: "en", text: chance.pick(texts) },
+      };
     default:
       return {
         tag: tags.begCollection,
-        value: Array.from({ length: chance.below(4) }, () => any(chance, chance.pick(memberNames), depth + 1)),
+        value: Array.from({ length: chance.below(4) }, () =>
+          any(chance, chance.pick(memberNames), depth + 1),
+        ),
       };
   }
 }
@@ -169,9 +186,18 @@ function likely(chance: Chance, name: string): Attribute {
     case "page-ranges":
       return attribute(name, tags.rangeOfInteger, { from: chance.below(9), to: chance.below(20) });
     case "media-col":
-      return { name, values: [{ tag: tags.begCollection, value: [any(chance, "media-size", 1), any(chance, "media-source", 1)] }] };
+      return {
+        name,
+        values: [
+          { tag: tags.begCollection, value: [any(chance, "media-size", 1), any(chance, "media-source", 1)] },
+        ],
+      };
     case "document-format":
-      return attribute(name, tags.mimeMediaType, chance.pick(["application/pdf", "application/octet-stream", "image/jpeg", "text/plain"]));
+      return attribute(
+        name,
+        tags.mimeMediaType,
+        chance.pick(["application/pdf", "application/octet-stream", "image/jpeg", "text/plain"]),
+      );
     case "compression":
       return attribute(name, tags.keyword, chance.pick(["none", "gzip", "deflate", "compress"]));
     case "job-name":
@@ -225,7 +251,11 @@ export function printing(chance: Chance): Message {
     ...languageOf("en"),
     attribute("printer-uri", tags.uri, `ipp://localhost/ipp/print/${chance.pick(["main", "direct"])}`),
     attribute("requesting-user-name", tags.name, chance.pick(["ann", "nobody"])),
-    attribute("document-format", tags.mimeMediaType, chance.pick(["application/pdf", "application/octet-stream", "image/jpeg"])),
+    attribute(
+      "document-format",
+      tags.mimeMediaType,
+      chance.pick(["application/pdf", "application/octet-stream", "image/jpeg"]),
+    ),
   ];
   const groups: Group[] = [
     { tag: tags.operation, attributes: operation },

@@ -7,7 +7,8 @@ import { DeviceFault } from "../../devices/faults.ts";
 import { Chance } from "./chance.ts";
 import { spoilt } from "./mutate.ts";
 
-const [inputs, bytes] = [2, 8];
+const inputs = 2;
+const bytes = 8;
 /** Bytes before the counters: transaction, protocol, length, unit, function and the number of bytes that follow. */
 const headLength = 9;
 
@@ -24,7 +25,11 @@ async function startedModule(): Promise<number> {
   const server = createServer((socket) => {
     socket.on("error", () => undefined);
     socket.on("data", (question) => {
-      const sound = Buffer.concat([question.subarray(0, 4), Uint8Array.of(0, 3 + bytes, 1, 4, bytes), played.counters]);
+      const sound = Buffer.concat([
+        question.subarray(0, 4),
+        Uint8Array.of(0, 3 + bytes, 1, 4, bytes),
+        played.counters,
+      ]);
       const { change } = played;
       played.change = undefined;
       if (change) socket.end(change(sound));
@@ -47,7 +52,8 @@ const countsIn = (counters: Uint8Array): string => {
 const answersIn = (sent: Uint8Array): number[] => {
   const head = Buffer.of(1, 4, bytes);
   const found = [headLength];
-  for (let at = Buffer.from(sent).indexOf(head); at >= 0; at = Buffer.from(sent).indexOf(head, at + 1)) found.push(at + head.length);
+  for (let at = Buffer.from(sent).indexOf(head); at >= 0; at = Buffer.from(sent).indexOf(head, at + 1))
+    found.push(at + head.length);
   return found;
 };
 

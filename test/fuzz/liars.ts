@@ -22,18 +22,30 @@ export interface LieCounts {
 /** Addresses of this machine alone, each with an agent of its own: a box leaves one that answered nonsense alone for minutes. */
 const hosts = Array.from({ length: 8 }, (_, i) => `127.0.77.${i + 1}`);
 
-export async function lieTo(box: FuzzedBox, seed: number, stop: { readonly asked: boolean }, clock: Clock): Promise<LieCounts> {
+export async function lieTo(
+  box: FuzzedBox,
+  seed: number,
+  stop: { readonly asked: boolean },
+  clock: Clock,
+): Promise<LieCounts> {
   const lies: LieCounts = { ipp: 0, snmp: 0, dnsSd: 0 };
   const server = createServer(async (request, response) => {
     const parts: Buffer[] = [];
     for await (const part of request) parts.push(part as Buffer);
     const requestId = Buffer.concat(parts).readInt32BE(4);
-    response.writeHead(200, { "content-type": "application/ipp" }).end(ippAnswer({ requestId }, new Chance(seed, lies.ipp++)));
+    response
+      .writeHead(200, { "content-type": "application/ipp" })
+      .end(ippAnswer({ requestId }, new Chance(seed, lies.ipp++)));
   }).listen(0);
   await once(server, "listening");
   const { port } = server.address() as AddressInfo;
   const agents = await Promise.all(
-    hosts.map((host) => startLiar(({ id, oids }) => snmpAnswer(id, oids, new Chance(seed ^ 0x161, lies.snmp++)), { host, port: 161 })),
+    hosts.map((host) =>
+      startLiar(({ id, oids }) => snmpAnswer(id, oids, new Chance(seed ^ 0x161, lies.snmp++)), {
+        host,
+        port: 161,
+      }),
+    ),
   );
   const asked = hosts.map(async (host, i) => {
     // Each time another address: what was heard at the last one counts no more.
@@ -49,8 +61,15 @@ export async function lieTo(box: FuzzedBox, seed: number, stop: { readonly asked
 }
 
 /** Some hundreds a second, on each network of this machine, and no further. */
-async function announce(seed: number, lies: LieCounts, stop: { readonly asked: boolean }, clock: Clock): Promise<void> {
-  const own = Object.values(networkInterfaces()).flatMap((all) => (all ?? []).filter(({ family }) => family === "IPv4"));
+async function announce(
+  seed: number,
+  lies: LieCounts,
+  stop: { readonly asked: boolean },
+  clock: Clock,
+): Promise<void> {
+  const own = Object.values(networkInterfaces()).flatMap((all) =>
+    (all ?? []).filter(({ family }) => family === "IPv4"),
+  );
   const sockets = await Promise.all(own.map(({ address }) => speaker(address)));
   while (!stop.asked) {
     for (const socket of sockets) {

@@ -39,20 +39,34 @@ export const kinds = {
 export type Kind = keyof typeof kinds;
 
 /** Kinds of which a tenth is run: printers' answers are long, and each answer of an I/O module takes connections. */
-const tenths: readonly Kind[] = ["answers by IPP", "answers by SNMP", "answers by DNS-SD", "answers of I/O modules"];
+const tenths: readonly Kind[] = [
+  "answers by IPP",
+  "answers by SNMP",
+  "answers by DNS-SD",
+  "answers of I/O modules",
+];
 
 /** Inputs of a kind in a run of `count`. */
-export const countOf = (kind: Kind, count: number): number => (tenths.includes(kind) ? Math.ceil(count / 10) : count);
+export const countOf = (kind: Kind, count: number): number =>
+  tenths.includes(kind) ? Math.ceil(count / 10) : count;
 
 /** Parts that can be run alone. A wrong bit in what devices and providers of payments say could be money. */
 export const parts = {
   requests: ["requests"],
   printers: ["answers by IPP", "answers by SNMP", "answers by DNS-SD"],
   money: [
-    ...(["coins by ccTalk", "hoppers by ccTalk", "lines by MDB", "notifications of payments"] as const),
-    ...(["answers of PayFiP", "notifications of PayFiP", "answers of I/O modules"] as const),
-    ...(["lines of card readers", "reports of keyboards"] as const),
-    ...(["responses by PC/SC", "responses of TWN4 readers", "reports of rf IDEAS readers"] as const),
+    "coins by ccTalk",
+    "hoppers by ccTalk",
+    "lines by MDB",
+    "notifications of payments",
+    "answers of PayFiP",
+    "notifications of PayFiP",
+    "answers of I/O modules",
+    "lines of card readers",
+    "reports of keyboards",
+    "responses by PC/SC",
+    "responses of TWN4 readers",
+    "reports of rf IDEAS readers",
   ],
 } as const satisfies Readonly<Record<string, readonly Kind[]>>;
 

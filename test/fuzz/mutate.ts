@@ -5,7 +5,9 @@ import { Chance } from "./chance.ts";
 import { flatTree, hiddenPages, pdfBytes, twoKids } from "../fixtures/pdf-bytes.ts";
 import { message, printing } from "./grammar.ts";
 
-const interesting = [0, 1, 2, 3, 4, 5, 0x0f, 0x10, 0x13, 0x21, 0x34, 0x37, 0x4a, 0x47, 0x7f, 0x80, 0xfe, 0xff] as const;
+const interesting = [
+  0, 1, 2, 3, 4, 5, 0x0f, 0x10, 0x13, 0x21, 0x34, 0x37, 0x4a, 0x47, 0x7f, 0x80, 0xfe, 0xff,
+] as const;
 const lengths = [0, 1, 2, 4, 8, 255, 256, 1023, 1024, 0x7fff, 0x8000, 0x8001, 0xfffe, 0xffff] as const;
 
 type Mutation = (bytes: Uint8Array, chance: Chance) => Uint8Array;
@@ -79,7 +81,12 @@ const mutations: readonly [Mutation, ...Mutation[]] = [
     // Collections without an end, as deep as the bytes go.
     const open = Uint8Array.of(tags.begCollection, 0, 1, 0x63, 0, 0);
     const inner = Uint8Array.of(tags.memberName, 0, 0, 0, 1, 0x6d, tags.begCollection, 0, 0, 0, 0);
-    return joined(bytes.subarray(0, 9), open, ...Array.from({ length: chance.below(60) }, () => inner), bytes.subarray(9));
+    return joined(
+      bytes.subarray(0, 9),
+      open,
+      ...Array.from({ length: chance.below(60) }, () => inner),
+      bytes.subarray(9),
+    );
   },
 ];
 
@@ -90,11 +97,17 @@ export function input(seed: number, index: number): Uint8Array {
 }
 
 /** A job that has a chance to be taken, with a document that has one to be read: half of either are whole. */
-export function job(seed: number, index: number): { readonly request: Uint8Array; readonly document: Uint8Array } {
+export function job(
+  seed: number,
+  index: number,
+): { readonly request: Uint8Array; readonly document: Uint8Array } {
   const chance = new Chance(seed ^ 0x10b, index);
   const request = encode(printing(chance));
   const document = chance.pick(documents);
-  return { request: chance.once(2) ? request : chance.pick(mutations)(request, chance), document: spoilt(document, chance, 2) };
+  return {
+    request: chance.once(2) ? request : chance.pick(mutations)(request, chance),
+    document: spoilt(document, chance, 2),
+  };
 }
 
 const documents: readonly [Uint8Array, ...Uint8Array[]] = [

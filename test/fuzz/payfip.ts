@@ -11,7 +11,8 @@ import { spoilt } from "./mutate.ts";
 const account = { numcli: payfipClient, saisie: "W", mel: "regie@ada.example" };
 const reference = "4f1c1f2e-8a52-4c1b-9a3e-0d6c5a7b8e90";
 
-const change = (text: string, chance: Chance, whole: number): string => Buffer.from(spoilt(Buffer.from(text), chance, whole)).toString();
+const change = (text: string, chance: Chance, whole: number): string =>
+  Buffer.from(spoilt(Buffer.from(text), chance, whole)).toString();
 
 /** Says whether an element with this very text stands in a document. */
 const says = (document: string, [name, text]: readonly [string, string]): boolean =>
@@ -22,9 +23,19 @@ export async function takesPayfipAnswers(seed: number, index: number): Promise<b
   const id = paymentId(String(index).padStart(26, "0"));
   const cents = 100 + chance.below(9_900);
   const paid = { montant: String(cents), numcli: payfipClient, refdet: id, resultrans: "P", saisie: "W" };
-  const other = chance.pick([{}, {}, {}, { resultrans: "R" }, { montant: String(cents + 100) }, { saisie: "T" }, { numcli: "000000" }]);
+  const other = chance.pick([
+    {},
+    {},
+    {},
+    { resultrans: "R" },
+    { montant: String(cents + 100) },
+    { saisie: "T" },
+    { numcli: "000000" },
+  ]);
   const told = { dattrans: "05112026", exer: "2026", heurtrans: "1432", idOp: reference, ...paid, ...other };
-  const { body } = chance.once(8) ? fault("P5", "Résultat inconnu") : answerWith("recupererDetailPaiementSecurise", told);
+  const { body } = chance.once(8)
+    ? fault("P5", "Résultat inconnu")
+    : answerWith("recupererDetailPaiementSecurise", told);
   const text = change(body, chance, 4);
   const http = async () => ({ status: 200, text });
   try {
@@ -32,7 +43,8 @@ export async function takesPayfipAnswers(seed: number, index: number): Promise<b
     const payment = { id, amount: fromMinorUnits(cents, 2), mode: "live" } as const;
     // V is a payment by direct debit.
     const isProven = Object.entries({ ...paid, resultrans: "[PV]" }).every((field) => says(text, field));
-    if (judgePayment(payment, report, "EUR").state === "paid" && !isProven) throw new Error(`credited by ${text}`);
+    if (judgePayment(payment, report, "EUR").state === "paid" && !isProven)
+      throw new Error(`credited by ${text}`);
     return true;
   } catch (error) {
     if (error instanceof ProviderRefused) return false;

@@ -21,7 +21,13 @@ import { spoilt } from "./mutate.ts";
 /** Data of an answer, as the box reads it; undefined: it is asked for again. */
 function dataIn(frame: Uint8Array, check: Check): Uint8Array | undefined {
   const answer = decode(frame, check);
-  if (answer === undefined || answer === "damaged" || answer.length !== frame.length || answer.to !== 1 || answer.header !== 0)
+  if (
+    answer === undefined ||
+    answer === "damaged" ||
+    answer.length !== frame.length ||
+    answer.to !== 1 ||
+    answer.header !== 0
+  )
     return undefined;
   return answer.data;
 }
@@ -40,7 +46,8 @@ export function takesCoinEvents(seed: number, index: number): boolean {
   const counter = fresh === 0 ? last : ((last + fresh - 1) % 255) + 1;
   const events = Array.from({ length: 5 }, (): MoneyEvent => [chance.below(17), chance.below(3)]);
   const frame = encode({ to: 1, header: 0, data: Uint8Array.from([counter, ...events.flat()]) }, check, 2);
-  const [first, second] = [heard(spoilt(frame, chance, 2), check), heard(spoilt(frame, chance, 2), check)];
+  const first = heard(spoilt(frame, chance, 2), check);
+  const second = heard(spoilt(frame, chance, 2), check);
   if (!first || JSON.stringify(first) !== JSON.stringify(second)) return false;
   const credited = JSON.stringify(eventsSince(last, first) ?? []);
   const paid = JSON.stringify(eventsSince(last, { counter, events }) ?? []);
@@ -67,12 +74,20 @@ export function takesMdbLines(seed: number, index: number): boolean {
   const chance = new Chance(seed, index);
   const cents = 1 + chance.below(9_999);
   const other = chance.once(2) ? `d,STATUS,RESULT,1,${written(1 + chance.below(9_999))}` : chance.pick(lines);
-  const bytes = spoilt(Uint8Array.from(Buffer.from(`${other}\r\nc,STATUS,VEND,${written(cents)},5\r\n`)), chance, 2);
+  const bytes = spoilt(
+    Uint8Array.from(Buffer.from(`${other}\r\nc,STATUS,VEND,${written(cents)},5\r\n`)),
+    chance,
+    2,
+  );
   const read = hear(noLine, bytes)
     .lines.flatMap((line) => [readerLine(line), machineLine(line)])
     .filter((line) => line !== undefined);
   for (const line of read)
-    if ("cents" in line && line.cents !== undefined && !(Number.isSafeInteger(line.cents) && line.cents >= 0 && line.cents < 10_000_000))
+    if (
+      "cents" in line &&
+      line.cents !== undefined &&
+      !(Number.isSafeInteger(line.cents) && line.cents >= 0 && line.cents < 10_000_000)
+    )
       throw new Error(`an amount of ${line.cents}`);
   return read.length > 0;
 }
@@ -84,9 +99,11 @@ export function takesHopperAnswers(seed: number, index: number): boolean {
   const isName = chance.once(2);
   const data = isName ? Uint8Array.from(Buffer.from(name)) : chance.bytes(3);
   const frame = encode({ to: 1, header: 0, data }, "sum", 3);
-  const [first, second] = [dataIn(spoilt(frame, chance, 2), "sum"), dataIn(spoilt(frame, chance, 2), "sum")];
+  const first = dataIn(spoilt(frame, chance, 2), "sum");
+  const second = dataIn(spoilt(frame, chance, 2), "sum");
   if (!first || String(first) !== String(second)) return false;
-  const read = (bytes: Uint8Array): number | undefined => (isName ? parseMoneyName(bytes)?.value : numberIn(bytes));
+  const read = (bytes: Uint8Array): number | undefined =>
+    isName ? parseMoneyName(bytes)?.value : numberIn(bytes);
   const value = read(first);
   if (value !== undefined && value !== read(data)) throw new Error(`read ${value} instead of ${read(data)}`);
   return value !== undefined;
@@ -99,13 +116,24 @@ const signed = (text: string, key: string): string => createHmac("sha256", key).
 
 /** Notification that a provider signed, with header and body apart. */
 function stripeEvent(payment: string, cents: number): readonly [signature: string, body: string] {
-  const session = { amount_total: cents, client_reference_id: payment, currency: "eur", livemode: true, payment_status: "paid" };
+  const session = {
+    amount_total: cents,
+    client_reference_id: payment,
+    currency: "eur",
+    livemode: true,
+    payment_status: "paid",
+  };
   const body = JSON.stringify({ type: "checkout.session.completed", data: { object: session } });
   return [`t=${now / 1000},v1=${signed(`${now / 1000}.${body}`, endpoint)},v0=00`, body];
 }
 
 function payzenForm(payment: string, cents: number): readonly [signature: string, body: string] {
-  const orderDetails = { orderTotalAmount: cents, orderCurrency: "EUR", mode: "PRODUCTION", orderId: payment };
+  const orderDetails = {
+    orderTotalAmount: cents,
+    orderCurrency: "EUR",
+    mode: "PRODUCTION",
+    orderId: payment,
+  };
   const answer = JSON.stringify({ orderStatus: "PAID", orderDetails, transactions: [] });
   return ["", String(new URLSearchParams({ "kr-hash": signed(answer, password), "kr-answer": answer }))];
 }
@@ -121,6 +149,7 @@ export function takesNotifications(seed: number, index: number): boolean {
   const result = hear(change(signature), change(body));
   if (typeof result === "string") return false;
   const right = hear(signature, body);
-  if (!isDeepStrictEqual(result, right)) throw new Error(`believed ${JSON.stringify(result)} instead of ${JSON.stringify(right)}`);
+  if (!isDeepStrictEqual(result, right))
+    throw new Error(`believed ${JSON.stringify(result)} instead of ${JSON.stringify(right)}`);
   return true;
 }

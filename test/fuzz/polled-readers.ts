@@ -13,7 +13,8 @@ const uidOf = (chance: Chance): string => `04${hex(chance.bytes(chance.pick([3, 
 
 function idOf(sighting: Sighting | undefined): string | undefined {
   const id = sighting && "id" in sighting ? sighting.id : undefined;
-  if (id !== undefined && !/^([0-9A-F]{2}){1,64}$/.test(id)) throw new Error(`no card: ${JSON.stringify(id)}`);
+  if (id !== undefined && !/^([0-9A-F]{2}){1,64}$/.test(id))
+    throw new Error(`no card: ${JSON.stringify(id)}`);
   return id;
 }
 
@@ -45,7 +46,8 @@ export function takesTwn4Responses(seed: number, index: number): boolean {
   const whole = Buffer.from(`000180${hex(Uint8Array.of(4 * uid.length, uid.length / 2))}${uid}\r`);
   const [line] = hear(emptyLine, isWhole ? whole : spoilt(whole, chance, 4), 0).lines;
   const id = idOf(decodeSearch(decodeResponse(line) ?? "")?.[0]);
-  if (id !== undefined && /^000180/.test(line ?? "") && line?.toUpperCase().slice(10) !== id) throw new Error(`took ${id} from ${line}`);
+  if (id !== undefined && /^000180/.test(line ?? "") && line?.toUpperCase().slice(10) !== id)
+    throw new Error(`took ${id} from ${line}`);
   return isCard(id, uid, isWhole);
 }
 
@@ -59,6 +61,11 @@ export function takesPcProxReports(seed: number, index: number): boolean {
     return isWhole ? report : spoilt(report, chance, 4);
   };
   const { pauseMs, awayMs } = decodeTimes(sent(Uint8Array.of(0, 25, 20, 20)));
-  if (!(pauseMs >= 50 && pauseMs <= 250 && awayMs > pauseMs)) throw new Error(`polls every ${pauseMs} ms, and forgets after ${awayMs} ms`);
-  return isCard(idOf(decodeCard(sent(Buffer.from(uid, "hex").reverse()), sent(Uint8Array.of(4 * uid.length)))), uid, isWhole);
+  if (!(pauseMs >= 50 && pauseMs <= 250 && awayMs > pauseMs))
+    throw new Error(`polls every ${pauseMs} ms, and forgets after ${awayMs} ms`);
+  return isCard(
+    idOf(decodeCard(sent(Buffer.from(uid, "hex").reverse()), sent(Uint8Array.of(4 * uid.length)))),
+    uid,
+    isWhole,
+  );
 }

@@ -22,7 +22,11 @@ function takeInPieces(bytes: Uint8Array, chance: Chance): DecodedRequest | undef
     while (at < bytes.length) {
       const end = at + 1 + chance.below(30);
       const decoded = reader.push(bytes.slice(at, end));
-      if (decoded) return { message: decoded.message, rest: bytes.slice(Math.min(end, bytes.length) - decoded.rest.length) };
+      if (decoded)
+        return {
+          message: decoded.message,
+          rest: bytes.slice(Math.min(end, bytes.length) - decoded.rest.length),
+        };
       at = end;
     }
     return undefined;
@@ -40,13 +44,21 @@ export function takesRequest(seed: number, index: number): boolean {
   const whole = take(bytes);
   if (whole) {
     const written = encode(whole.message);
-    if (!same(written, bytes.subarray(0, written.length)) || written.length + whole.rest.length !== bytes.length)
+    if (
+      !same(written, bytes.subarray(0, written.length)) ||
+      written.length + whole.rest.length !== bytes.length
+    )
       throw new Error("written again, it is not what was read");
   }
   if (index % 8 !== 0) return whole !== undefined;
   const pieces = takeInPieces(bytes, new Chance(seed, -index - 1));
-  if ((pieces === undefined) !== (whole === undefined)) throw new Error("whole it is taken otherwise than in pieces");
-  if (pieces && whole && !(same(encode(pieces.message), encode(whole.message)) && same(pieces.rest, whole.rest)))
+  if ((pieces === undefined) !== (whole === undefined))
+    throw new Error("whole it is taken otherwise than in pieces");
+  if (
+    pieces &&
+    whole &&
+    !(same(encode(pieces.message), encode(whole.message)) && same(pieces.rest, whole.rest))
+  )
     throw new Error("in pieces it reads otherwise");
   return whole !== undefined;
 }

@@ -27,13 +27,23 @@ const mostGoodMs = 2_000;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { count: { type: "string", default: "1000000" }, seed: { type: "string" }, confined: { type: "boolean" } },
+  options: {
+    count: { type: "string", default: "1000000" },
+    seed: { type: "string" },
+    confined: { type: "boolean" },
+  },
 });
 const count = Number(values.count);
-const seed = values.seed === undefined ? Buffer.from(systemRandom.bytes(4)).readUInt32BE() : Number(values.seed);
+const seed =
+  values.seed === undefined ? Buffer.from(systemRandom.bytes(4)).readUInt32BE() : Number(values.seed);
 const partNames = [...Object.keys(parts), "box"];
 const isAsked = (part: string): boolean => positionals.length === 0 || positionals.includes(part);
-if (!Number.isSafeInteger(count) || count < 1 || !Number.isSafeInteger(seed) || positionals.some((name) => !partNames.includes(name))) {
+if (
+  !Number.isSafeInteger(count) ||
+  count < 1 ||
+  !Number.isSafeInteger(seed) ||
+  positionals.some((name) => !partNames.includes(name))
+) {
   console.error(`usage: npm run fuzz -- [${partNames.join("|")}]… [--count N] [--seed S]`);
   process.exit(2);
 }
@@ -57,7 +67,9 @@ const perSecond = (n: number, ms: number): string => `${Math.round(n / (ms / 100
 /** All of one kind, in a process that is watched: what it last said, and how it ended. Answers what went wrong. */
 async function mass(kind: Kind, most: number): Promise<string[]> {
   const started = systemClock.monotonic();
-  const child = fork(join(import.meta.dirname, "mass-child.ts"), [kind, String(seed), String(most)], { serialization: "advanced" });
+  const child = fork(join(import.meta.dirname, "mass-child.ts"), [kind, String(seed), String(most)], {
+    serialization: "advanced",
+  });
   let last: MassReport = { inputs: 0, taken: 0, wrong: [], resident: 0, done: false };
   /** Once it has seen thousands. */
   let before = 0;
@@ -77,9 +89,12 @@ async function mass(kind: Kind, most: number): Promise<string[]> {
   await once(child, "exit");
   cancel();
   const { inputs, taken, wrong, resident, done } = last;
-  const [fate, grew] = [hung ? "hung" : done ? "done" : "crashed", resident - before];
+  const fate = hung ? "hung" : done ? "done" : "crashed";
+  const grew = resident - before;
   const rate = perSecond(inputs, systemClock.monotonic() - started);
-  console.log(`${inputs} ${kind} · ${taken} taken · wrong ${wrong.length} · ${fate} · memory grew by ${mib(grew)} · ${rate}`);
+  console.log(
+    `${inputs} ${kind} · ${taken} taken · wrong ${wrong.length} · ${fate} · memory grew by ${mib(grew)} · ${rate}`,
+  );
   for (const { index, what } of wrong) console.log(`         input ${index}: ${what}`);
   return [fate !== "done" || wrong.length > 0 ? kind : "", grew > mostGrowth ? `memory of ${kind}` : ""];
 }
@@ -107,7 +122,9 @@ async function box(): Promise<FuzzTarget> {
   await runSockets(fuzzed.port, seed, warm, systemClock);
   const before = (await fuzzed.memory()) ?? 0;
   const started = systemClock.monotonic();
-  const client = fork(join(import.meta.dirname, "good-client.ts"), [String(fuzzed.port)], { serialization: "advanced" });
+  const client = fork(join(import.meta.dirname, "good-client.ts"), [String(fuzzed.port)], {
+    serialization: "advanced",
+  });
   const stop = { asked: false };
   const lying = lieTo(fuzzed, seed, stop, systemClock);
   const { sockets, peak } = await throughSockets(fuzzed, indexes);
@@ -128,10 +145,17 @@ async function box(): Promise<FuzzTarget> {
 /** A part at a time, looking at the box's memory between. */
 const partSize = 500;
 
-async function throughSockets(fuzzed: FuzzedBox, indexes: number[]): Promise<{ sockets: SocketCounts; peak: number }> {
+async function throughSockets(
+  fuzzed: FuzzedBox,
+  indexes: number[],
+): Promise<{ sockets: SocketCounts; peak: number }> {
   const sockets: SocketCounts = { sent: 0, ipp: 0, http: 0, closed: 0, internal: 0, stuck: [] };
   let peak = 0;
-  for (let memory: number | undefined = 0; indexes.length > 0 && memory !== undefined; memory = await fuzzed.memory()) {
+  for (
+    let memory: number | undefined = 0;
+    indexes.length > 0 && memory !== undefined;
+    memory = await fuzzed.memory()
+  ) {
     const part = await runSockets(fuzzed.port, seed, indexes.splice(0, partSize), systemClock);
     for (const name of ["sent", "ipp", "http", "closed", "internal"] as const) sockets[name] += part[name];
     sockets.stuck.push(...part.stuck);
@@ -141,8 +165,23 @@ async function throughSockets(fuzzed: FuzzedBox, indexes: number[]): Promise<{ s
 }
 
 /** Tells how the box fared; answers what went wrong. */
-function judge({ sockets, lies, good, mistakes, jobs, longestMs, memory, lived, exit, ms }: FuzzTarget): string[] {
-  const [p50, p99, worst] = [0.5, 0.99, 1].map((share) => quantile(good.tookMs, share)) as [number, number, number];
+function judge({
+  sockets,
+  lies,
+  good,
+  mistakes,
+  jobs,
+  longestMs,
+  memory,
+  lived,
+  exit,
+  ms,
+}: FuzzTarget): string[] {
+  const [p50, p99, worst] = [0.5, 0.99, 1].map((share) => quantile(good.tookMs, share)) as [
+    number,
+    number,
+    number,
+  ];
   const answered = `${sockets.ipp} answered in IPP · ${sockets.http} by HTTP · ${sockets.closed} closed`;
   console.log(
     `sockets  ${sockets.sent} requests · ${answered} · stuck ${sockets.stuck.length} · internal errors ${sockets.internal} · ${perSecond(sockets.sent, ms)}`,
@@ -168,7 +207,9 @@ function judge({ sockets, lies, good, mistakes, jobs, longestMs, memory, lived, 
   ];
 }
 
-console.log(`seed ${seed} · ${count} inputs${isAsked("box") ? `, 1 request in ${socketShare} over sockets too` : ""}`);
+console.log(
+  `seed ${seed} · ${count} inputs${isAsked("box") ? `, 1 request in ${socketShare} over sockets too` : ""}`,
+);
 const failures: string[] = [];
 for (const [part, kinds] of Object.entries(parts)) {
   if (!isAsked(part)) continue;
@@ -178,6 +219,8 @@ if (isAsked("box")) failures.push(...judge(await box()));
 const failed = failures.filter((each) => each !== "");
 const again = [...positionals, `--seed ${seed} --count ${count}`].join(" ");
 console.log(
-  failed.length === 0 ? `PASS fuzz · ${count} inputs · crashes 0 · seed ${seed}` : `FAIL fuzz: ${failed.join(", ")} · again with ${again}`,
+  failed.length === 0
+    ? `PASS fuzz · ${count} inputs · crashes 0 · seed ${seed}`
+    : `FAIL fuzz: ${failed.join(", ")} · again with ${again}`,
 );
 process.exit(failed.length === 0 ? 0 : 1);

@@ -24,7 +24,15 @@ const stuckAfterMs = 45_000;
 const patienceMs = 500;
 
 type Framing = "length" | "chunked" | "too-long" | "too-short" | "cut" | "head-broken";
-const framings: readonly [Framing, ...Framing[]] = ["length", "length", "chunked", "too-long", "too-short", "cut", "head-broken"];
+const framings: readonly [Framing, ...Framing[]] = [
+  "length",
+  "length",
+  "chunked",
+  "too-long",
+  "too-short",
+  "cut",
+  "head-broken",
+];
 
 /** The bytes of one HTTP request around an input. */
 function framed(whole: Uint8Array, chance: Chance): { readonly bytes: Uint8Array; readonly cut: boolean } {
@@ -40,9 +48,15 @@ function framed(whole: Uint8Array, chance: Chance): { readonly bytes: Uint8Array
     `POST /ipp/print HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/ipp\r\nConnection: close\r\n${sizing}\r\n\r\n`,
   );
   if (framing === "head-broken") head[chance.below(head.length)] = chance.below(256);
-  const chunk = Buffer.concat([Buffer.from(`${whole.length.toString(16)}\r\n`), whole, Buffer.from("\r\n0\r\n\r\n")]);
+  const chunk = Buffer.concat([
+    Buffer.from(`${whole.length.toString(16)}\r\n`),
+    whole,
+    Buffer.from("\r\n0\r\n\r\n"),
+  ]);
   const bytes = Buffer.concat([head, framing === "chunked" && whole.length > 0 ? chunk : whole]);
-  return framing === "cut" ? { bytes: bytes.subarray(0, chance.below(bytes.length)), cut: true } : { bytes, cut: false };
+  return framing === "cut"
+    ? { bytes: bytes.subarray(0, chance.below(bytes.length)), cut: true }
+    : { bytes, cut: false };
 }
 
 /** Any message before any document, or, every second time, a job that may well be taken. */
@@ -51,7 +65,11 @@ function bodyOf(seed: number, index: number, chance: Chance): Uint8Array {
     const { request, document } = job(seed, index);
     return Buffer.concat([request, document]);
   }
-  const document = chance.once(3) ? pdf : chance.once(3) ? chance.bytes(chance.below(3000)) : new Uint8Array(0);
+  const document = chance.once(3)
+    ? pdf
+    : chance.once(3)
+      ? chance.bytes(chance.below(3000))
+      : new Uint8Array(0);
   return Buffer.concat([input(seed, index), document]);
 }
 
@@ -89,14 +107,20 @@ function count(counts: SocketCounts, index: number, said: string | undefined): v
   else {
     counts.ipp++;
     const body = said.indexOf("\r\n\r\n") + 4;
-    if (((said.charCodeAt(body + 2) << 8) | said.charCodeAt(body + 3)) === statuses.internalError) counts.internal++;
+    if (((said.charCodeAt(body + 2) << 8) | said.charCodeAt(body + 3)) === statuses.internalError)
+      counts.internal++;
   }
 }
 
 /** Below the listener's own limit for one address. */
 const together = 48;
 
-export async function runSockets(port: number, seed: number, indexes: readonly number[], clock: Clock): Promise<SocketCounts> {
+export async function runSockets(
+  port: number,
+  seed: number,
+  indexes: readonly number[],
+  clock: Clock,
+): Promise<SocketCounts> {
   const counts: SocketCounts = { sent: 0, ipp: 0, http: 0, closed: 0, internal: 0, stuck: [] };
   const waiting = indexes.values();
   const worker = async (): Promise<void> => {

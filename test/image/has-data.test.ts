@@ -21,16 +21,34 @@ test("a partition is formatted only where it was read and holds no finished data
   t.after(() => rm(folder, { recursive: true }));
   const file = join(folder, "partition");
   const verdict = (): string | undefined =>
-    ["data", "new", "unreadable"][spawnSync(program, [file], { env: { ...process.env, TMPDIR: folder } }).status ?? -1];
+    ["data", "new", "unreadable"][
+      spawnSync(program, [file], { env: { ...process.env, TMPDIR: folder } }).status ?? -1
+    ];
   const verdictOn = async (...parts: readonly Buffer[]): Promise<string | undefined> => {
     await writeFile(file, Buffer.concat(parts));
     return verdict();
   };
   assert.equal(verdict(), "unreadable", "not there yet");
-  assert.equal(await verdictOn(header("LUKS", "quoin-data").subarray(0, 512)), "unreadable", "a read that ends early");
+  assert.equal(
+    await verdictOn(header("LUKS", "quoin-data").subarray(0, 512)),
+    "unreadable",
+    "a read that ends early",
+  );
   assert.equal(await verdictOn(header("LUKS", "quoin-data"), header("SKUL", "quoin-data")), "data");
-  assert.equal(await verdictOn(Buffer.alloc(16_384, 0xff), header("SKUL", "quoin-data")), "data", "the first header is damaged");
+  assert.equal(
+    await verdictOn(Buffer.alloc(16_384, 0xff), header("SKUL", "quoin-data")),
+    "data",
+    "the first header is damaged",
+  );
   assert.equal(await verdictOn(Buffer.alloc(32_768)), "new");
-  assert.equal(await verdictOn(header("LUKS", "unfinished"), header("SKUL", "unfinished")), "new", "a first start was cut");
-  assert.equal(await verdictOn(header("\0\0\0\0", "quoin-data"), header("\0\0\0\0", "quoin-data")), "new", "flashed anew");
+  assert.equal(
+    await verdictOn(header("LUKS", "unfinished"), header("SKUL", "unfinished")),
+    "new",
+    "a first start was cut",
+  );
+  assert.equal(
+    await verdictOn(header("\0\0\0\0", "quoin-data"), header("\0\0\0\0", "quoin-data")),
+    "new",
+    "flashed anew",
+  );
 });

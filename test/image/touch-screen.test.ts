@@ -10,13 +10,16 @@ import { systemClock } from "../../daemon/runtime/clock.ts";
 import { until } from "../e2e/box-process.ts";
 
 const program = join(import.meta.dirname, "../../image/disk/touch/usr/lib/quoin-system/show-touch");
-const heading = "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode\n";
+const heading =
+  "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode\n";
 const connection = (state: string, user: number): string =>
   `   0: 0100007F:A2C4 0100007F:0050 ${state} 00000000:00000000 00:00000000 00000000  ${user}        0 51515 1 0000000000000000 20 4 30 10 -1\n`;
 
 test("a page without a connection to the box is not told to be alive", async (t) => {
   const folder = await mkdtemp(join(tmpdir(), "quoin-touch-"));
-  const [table, told, shown] = [join(folder, "tcp"), join(folder, "told"), join(folder, "shown")];
+  const table = join(folder, "tcp");
+  const told = join(folder, "told");
+  const shown = join(folder, "shown");
   await writeFile(join(folder, "cage"), `#!/bin/sh\necho "$@" > ${shown}\nexec sleep 60\n`, { mode: 0o755 });
   await writeFile(join(folder, "systemd-notify"), `#!/bin/sh\necho "$@" >> ${told}\n`, { mode: 0o755 });
   const others = heading + connection("01", 4_000) + connection("06", process.getuid?.() ?? 0);
@@ -28,7 +31,8 @@ test("a page without a connection to the box is not told to be alive", async (t)
     await once(screen, "exit");
     await rm(folder, { recursive: true });
   });
-  const words = async (): Promise<number> => (await readFile(told, "utf8").catch(() => "")).split("WATCHDOG=1").length - 1;
+  const words = async (): Promise<number> =>
+    (await readFile(told, "utf8").catch(() => "")).split("WATCHDOG=1").length - 1;
   await until("two words", async () => ((await words()) > 1 ? true : undefined));
   assert.match(await readFile(shown, "utf8"), /chromium --kiosk .*--app=http:\/\/localhost\/kiosk#token$/m);
 

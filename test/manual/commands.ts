@@ -29,7 +29,8 @@ export async function commandReference(language: Language): Promise<string> {
     for (const verb of [...alone, ...commands]) {
       lines.push(`- \`${verb.name}\`${colon} ${verb.text}`);
       const { options } = await helpPage(language, wordsOf(verb.name));
-      for (const option of options) if (!everywhere.has(option.name)) lines.push(`  - \`${option.name}\`${colon} ${option.text}`);
+      for (const option of options)
+        if (!everywhere.has(option.name)) lines.push(`  - \`${option.name}\`${colon} ${option.text}`);
     }
     parts.push(lines.join("\n"));
   }
@@ -48,7 +49,12 @@ export async function helpPage(language: Language, words: readonly string[]): Pr
   const page = { commands: [] as Entry[], options: [] as Entry[] };
   let entries: Entry[] | undefined;
   for (const line of lines) {
-    if (/^\S/.test(line)) entries = line.startsWith("Comm") ? page.commands : line.startsWith("Option") ? page.options : undefined;
+    if (/^\S/.test(line))
+      entries = line.startsWith("Comm")
+        ? page.commands
+        : line.startsWith("Option")
+          ? page.options
+          : undefined;
     else if (entries && line.trim() !== "") add(entries, line);
   }
   return page;

@@ -60,7 +60,9 @@ export const consoleShots: readonly Shot[] = [
     as: "administrator",
     see: async ({ page, say }) => {
       await page.keyboard.press("Control+k");
-      await page.getByPlaceholder(say("admin.find")).fill(`${say("admin.find.top-up").split(",")[0]} amelie 5`);
+      await page
+        .getByPlaceholder(say("admin.find"))
+        .fill(`${say("admin.find.top-up").split(",")[0]} amelie 5`);
       await page.getByRole("option").first().waitFor();
     },
     last: ({ page }) => page.keyboard.press("Escape").then(() => page.keyboard.press("Escape")),
@@ -70,9 +72,13 @@ export const consoleShots: readonly Shot[] = [
     page.getByRole("dialog").getByText(say("admin.printer.counts")).waitFor(),
   ),
   listed("console-queues", "/admin/queues", "admin.page.queues", "lycee"),
-  beside("console-queue", "/admin/queues?open=lycee", ({ page, say }) => page.getByRole("dialog").getByText(say("queue.who")).waitFor()),
+  beside("console-queue", "/admin/queues?open=lycee", ({ page, say }) =>
+    page.getByRole("dialog").getByText(say("queue.who")).waitFor(),
+  ),
   listed("console-prices", "/admin/prices", "admin.page.prices", "noir"),
-  beside("console-price", "/admin/prices?open=default", ({ page, say }) => page.getByText(say("admin.price.example")).first().waitFor()),
+  beside("console-price", "/admin/prices?open=default", ({ page, say }) =>
+    page.getByText(say("admin.price.example")).first().waitFor(),
+  ),
   listed("console-accounts", "/admin/accounts", "admin.page.accounts", "Inès Morel"),
   {
     name: "console-account",
@@ -116,7 +122,8 @@ export const consoleShots: readonly Shot[] = [
     name: "console-settings",
     as: "administrator",
     at: "/admin/settings",
-    see: ({ page, say }) => page.getByRole("heading", { level: 1, name: say("admin.page.settings") }).waitFor(),
+    see: ({ page, say }) =>
+      page.getByRole("heading", { level: 1, name: say("admin.page.settings") }).waitFor(),
   },
   {
     name: "console-restore",
@@ -128,7 +135,8 @@ export const consoleShots: readonly Shot[] = [
       // A picture begins at the top of its page: what stands above gives way.
       await page.evaluate("document.querySelector('main section').parentElement.style.display = 'none'");
     },
-    last: ({ page }) => page.evaluate("document.querySelector('main section').parentElement.style.display = ''"),
+    last: ({ page }) =>
+      page.evaluate("document.querySelector('main section').parentElement.style.display = ''"),
     // Sums and sizes are another day's.
     says: (page) => page.locator("form").last(),
   },

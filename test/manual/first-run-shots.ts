@@ -3,8 +3,10 @@
 import type { PageView, Shot } from "./shot.ts";
 import { newBoxOf } from "./walk.ts";
 
-const next = ({ page, say }: PageView): Promise<void> => page.getByRole("button", { name: say("first-run.next") }).click();
-const heading = ({ page }: PageView, name: string): Promise<void> => page.getByRole("heading", { level: 1, name }).waitFor();
+const next = ({ page, say }: PageView): Promise<void> =>
+  page.getByRole("button", { name: say("first-run.next") }).click();
+const heading = ({ page }: PageView, name: string): Promise<void> =>
+  page.getByRole("heading", { level: 1, name }).waitFor();
 
 export const firstRunShots: readonly Shot[] = [
   {
@@ -58,7 +60,12 @@ export const firstRunShots: readonly Shot[] = [
     },
     last: next,
   },
-  { name: "first-run-prices", as: "new-box", see: (seen) => heading(seen, seen.say("first-run.prices")), last: next },
+  {
+    name: "first-run-prices",
+    as: "new-box",
+    see: (seen) => heading(seen, seen.say("first-run.prices")),
+    last: next,
+  },
   {
     name: "first-run-person",
     as: "new-box",

@@ -8,7 +8,11 @@ const card = ({ box }: School): Promise<unknown> =>
   box.client.call("POST /api/v1/terminals/{terminal}/card", { params, body: { number: cardOf("amelie") } });
 
 export const kioskShots: readonly Shot[] = [
-  { name: "kiosk-idle", as: "kiosk", see: ({ page, say }) => page.getByRole("heading", { name: say("kiosk.card") }).waitFor() },
+  {
+    name: "kiosk-idle",
+    as: "kiosk",
+    see: ({ page, say }) => page.getByRole("heading", { name: say("kiosk.card") }).waitFor(),
+  },
   {
     name: "kiosk-help",
     as: "kiosk",
@@ -49,7 +53,9 @@ export const kioskShots: readonly Shot[] = [
     first: ({ hinder }) => hinder("hall"),
     see: async ({ page, say }) => {
       await page.getByRole("heading", { name: say("kiosk.result") }).waitFor();
-      await page.getByText(say("kiosk.printer.state", { printer: "hall", state: say("printer.idle") })).waitFor();
+      await page
+        .getByText(say("kiosk.printer.state", { printer: "hall", state: say("printer.idle") }))
+        .waitFor();
     },
   },
 ];

@@ -13,7 +13,11 @@ export const made: Readonly<Partial<Record<ChapterId, (language: Language) => Pr
 const place = /^## .*\{#reference\}$/m;
 
 /** The chapter with its reference made anew; as it is where it has no place for one. */
-export async function withReference(text: string, language: Language, make: (language: Language) => Promise<string>): Promise<string> {
+export async function withReference(
+  text: string,
+  language: Language,
+  make: (language: Language) => Promise<string>,
+): Promise<string> {
   const found = place.exec(text);
   return found ? `${text.slice(0, found.index)}${found[0]}\n\n${await make(language)}` : text;
 }
@@ -47,6 +51,7 @@ function row(setting: Setting, language: Language): string {
 function textOf(setting: Setting, language: Language): ReturnType<typeof settingText> {
   const { entry } = setting;
   const bound = (n: number): string => valueText(language, entry.kind, writtenText(n, entry));
-  const bounds = "least" in entry ? { least: bound(entry.least), most: bound(entry.most) } : { least: "", most: "" };
+  const bounds =
+    "least" in entry ? { least: bound(entry.least), most: bound(entry.most) } : { least: "", most: "" };
   return settingText(language, setting, bounds);
 }

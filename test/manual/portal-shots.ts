@@ -29,7 +29,17 @@ export const portalShots: readonly Shot[] = [
       await page.getByLabel(say("portal.copies")).first().waitFor();
     },
   },
-  { name: "portal-history", as: "amelie", at: "/my/history", see: ({ page }) => page.getByText(/pdf/).first().waitFor() },
-  { name: "portal-printers", as: "amelie", at: "/my/printers", see: ({ page, say }) => page.getByText(say("portal.addresses")).waitFor() },
+  {
+    name: "portal-history",
+    as: "amelie",
+    at: "/my/history",
+    see: ({ page }) => page.getByText(/pdf/).first().waitFor(),
+  },
+  {
+    name: "portal-printers",
+    as: "amelie",
+    at: "/my/printers",
+    see: ({ page, say }) => page.getByText(say("portal.addresses")).waitFor(),
+  },
   { name: "portal-account", as: "amelie", at: "/my/account", see: heading("portal.secrets") },
 ];

@@ -24,7 +24,10 @@ const volatile: readonly (readonly [RegExp, string])[] = [
   [/\b[A-Z0-9]{5}-[A-Z0-9]{5}\b/g, "CODE"],
   [/\bquoin-[0-9a-f]{4}\.local\b.*/gi, "NAMES"],
   [/\bquoin[- ][0-9a-f]{4}\b/gi, "BOX"],
-  [/\b(lundi|mardi|mercredi|jeudi|vendredi|samedi|dimanche|(Mon|Tues|Wednes|Thurs|Fri|Satur|Sun)day)\b(?=, TIME)/gi, "DAY"],
+  [
+    /\b(lundi|mardi|mercredi|jeudi|vendredi|samedi|dimanche|(Mon|Tues|Wednes|Thurs|Fri|Satur|Sun)day)\b(?=, TIME)/gi,
+    "DAY",
+  ],
   // A month's quota is used up by its days.
   [/\b(Reste )?[\d .,]+(?= (sur|of) [\d .,]+( left)?$)/gm, "USED"],
   [/[\d.,]+ (octets|bytes|[kMGT]?[oB])\b/g, "SIZE"],

@@ -7,7 +7,14 @@ import { openPast } from "../../daemon/demo/past-box.ts";
 import { members, type SchoolPrinter, settings, waiting } from "../../daemon/demo/school.ts";
 import { dateOf, systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
-import { type BoxProcess, newDirectory, printJob, removeDirectory, startBoxProcess, until } from "../e2e/box-process.ts";
+import {
+  type BoxProcess,
+  newDirectory,
+  printJob,
+  removeDirectory,
+  startBoxProcess,
+  until,
+} from "../e2e/box-process.ts";
 import type { Ending } from "../e2e/browser.ts";
 import { pricedJobs } from "../e2e/hall.ts";
 
@@ -36,15 +43,23 @@ export async function openSchool(t: Ending): Promise<School> {
   const network = join(data, "network");
   await mkdir(network);
   const config = `${settings}network:\n  directory: ${JSON.stringify(network)}\n`;
-  const box = await startBoxProcess({ data, config, args: ["--https", "127.0.0.1:0", "--ipps", "127.0.0.1:0"] });
+  const box = await startBoxProcess({
+    data,
+    config,
+    args: ["--https", "127.0.0.1:0", "--ipps", "127.0.0.1:0"],
+  });
   t.after(() => box.kill());
   // The reader has chosen no language: the secretary has, and reads French on every device.
-  await box.client.call("PATCH /api/v1/users/{login}", { params: { login: reader.en }, body: { roles: ["administrator"] } });
+  await box.client.call("PATCH /api/v1/users/{login}", {
+    params: { login: reader.en },
+    body: { roles: ["administrator"] },
+  });
   // The school's clock is confirmed, whatever keeps this machine's.
   await box.client.call("POST /api/v1/clock/confirmation", { body: { now: systemClock.now() } });
   const hinder = await handsOn(box);
   await hinder("profs", "jam");
-  for (const { login, title, leaves } of waiting) await printJob(box.ready.ipp, documentOf(leaves), login, title);
+  for (const { login, title, leaves } of waiting)
+    await printJob(box.ready.ipp, documentOf(leaves), login, title);
   await printJob(box.ready.ipp, documentOf([{ heading: "?", lines: [] }]), "poste-12", "Sans titre");
   await pricedJobs(box, waiting.length);
   return { box, hinder };
@@ -55,20 +70,33 @@ async function thirtyDays(data: string, paper: string): Promise<void> {
   const now = dateOf(systemClock.now()).setHours(0, 0, 0, 0);
   const midnight = now + 24 * 60 * 60_000;
   const uriOf = ({ name, query }: SchoolPrinter): string => `simulated:${join(paper, name)}${query}`;
-  await using past = await openPast(data, begunBefore(midnight), { clock: systemClock, random: systemRandom });
+  await using past = await openPast(data, begunBefore(midnight), {
+    clock: systemClock,
+    random: systemRandom,
+  });
   await live({ past, random: systemRandom, now, midnight, weekday: saturday, holidaysOf, password, uriOf });
 }
 
 /** The printers are moved as the demonstration's strip moves them: by a screen. */
 async function handsOn({ client, ready }: BoxProcess): Promise<School["hinder"]> {
-  const { token } = await client.call("POST /api/v1/terminals/{terminal}/screens", { params: { terminal: "hall" as never } });
+  const { token } = await client.call("POST /api/v1/terminals/{terminal}/screens", {
+    params: { terminal: "hall" as never },
+  });
   const json = { "content-type": "application/json" };
-  const bound = await fetch(`${ready.http}/api/v1/kiosk`, { method: "POST", headers: json, body: JSON.stringify({ token }) });
+  const bound = await fetch(`${ready.http}/api/v1/kiosk`, {
+    method: "POST",
+    headers: json,
+    body: JSON.stringify({ token }),
+  });
   const cookie = bound.headers.get("set-cookie")?.split(";")[0] ?? "";
   return async (printer, trouble) => {
     const body = JSON.stringify(trouble === undefined ? {} : { trouble });
     const url = `${ready.http}/api/v1/kiosk/simulation/printers/${printer}`;
-    const answer = await fetch(url, { method: "PUT", headers: { ...json, cookie, "quoin-csrf": "kiosk" }, body });
+    const answer = await fetch(url, {
+      method: "PUT",
+      headers: { ...json, cookie, "quoin-csrf": "kiosk" },
+      body,
+    });
     if (!answer.ok) throw new Error(`no hand on ${printer}: ${await answer.text()}`);
     await until(`${printer} to be seen so`, async () => {
       const { state } = await client.call("GET /api/v1/printers/{printer}", { params: { printer } });

@@ -18,7 +18,8 @@ let taken = 0;
 for (const language of languages) {
   await mkdir(picturesOf(language), { recursive: true });
   for (const file of await readdir(picturesOf(language)))
-    if (!shots.some(({ name }) => file === `${name}.webp` || file === `${name}.txt`)) await rm(join(picturesOf(language), file));
+    if (!shots.some(({ name }) => file === `${name}.webp` || file === `${name}.txt`))
+      await rm(join(picturesOf(language), file));
 }
 for (const language of languages)
   for (const [chapter, make] of Object.entries(made)) {
@@ -30,7 +31,9 @@ try {
     { after: (end) => void ends.push(end as () => unknown) },
     shots,
     async ({ shot, language, settled, read, picture }) => {
-      const [file, said] = ["webp", "txt"].map((kind) => join(picturesOf(language), `${shot.name}.${kind}`)) as [string, string];
+      const [file, said] = ["webp", "txt"].map((kind) =>
+        join(picturesOf(language), `${shot.name}.${kind}`),
+      ) as [string, string];
       await settled();
       const now = await read();
       if (!values.all && (await readFile(said, "utf8").catch(() => "")) === now) return;
@@ -46,4 +49,6 @@ try {
 } finally {
   for (const end of ends.reverse()) await end();
 }
-console.log(`${taken} pictures taken; ${shots.length * languages.length - taken} are as their pages still are`);
+console.log(
+  `${taken} pictures taken; ${shots.length * languages.length - taken} are as their pages still are`,
+);

@@ -33,7 +33,11 @@ const fineness = (as: Viewer): number => (as === "administrator" || as === "new-
 const quality = 76;
 
 /** Answers what went wrong on the way, a sentence for each picture: the others are walked all the same. */
-export async function walk(t: Ending, shots: readonly Shot[], each: (taken: TakenPicture) => Promise<void>): Promise<readonly string[]> {
+export async function walk(
+  t: Ending,
+  shots: readonly Shot[],
+  each: (taken: TakenPicture) => Promise<void>,
+): Promise<readonly string[]> {
   const [browser, school] = await Promise.all([openBrowser(t), openSchool(t)]);
   const windows = new Map<string, PageView>();
   const wrong: string[] = [];
@@ -42,7 +46,12 @@ export async function walk(t: Ending, shots: readonly Shot[], each: (taken: Take
     const known = windows.get(key);
     if (known) return known;
     const size = sizes[viewer];
-    const { page } = await openWindow(t, browser, { language, zone: "Europe/Paris", ignoreCertificate: true, ...(size ? { size } : {}) });
+    const { page } = await openWindow(t, browser, {
+      language,
+      zone: "Europe/Paris",
+      ignoreCertificate: true,
+      ...(size ? { size } : {}),
+    });
     const seen: PageView = { page, language, say: sayIn(language) };
     await arrive(t, school, viewer, seen);
     windows.set(key, seen);
@@ -62,16 +71,25 @@ export async function walk(t: Ending, shots: readonly Shot[], each: (taken: Take
       wrong.push(`${shot.name}: ${String(error)}`);
       continue;
     }
-    for (const [at, end] of (await Promise.allSettled(languages.map((language) => look(shot, language)))).entries())
+    for (const [at, end] of (
+      await Promise.allSettled(languages.map((language) => look(shot, language)))
+    ).entries())
       if (end.status === "rejected") wrong.push(`${languages[at]}/${shot.name}: ${String(end.reason)}`);
   }
   return wrong;
 }
 
 /** To where this viewer begins. */
-async function arrive(t: Ending, { box }: School, viewer: Viewer, { page, say, language }: PageView): Promise<void> {
+async function arrive(
+  t: Ending,
+  { box }: School,
+  viewer: Viewer,
+  { page, say, language }: PageView,
+): Promise<void> {
   if (viewer === "kiosk") {
-    const { address } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", { params: { terminal: "hall" as never } });
+    const { address } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", {
+      params: { terminal: "hall" as never },
+    });
     await page.goto(address);
   } else if (viewer === "new-box") await page.goto(`${await newBox(t, page)}/admin`);
   else {
@@ -117,7 +135,9 @@ async function newBox(t: Ending, page: Page): Promise<string> {
 
 /** Within the page, as its own links do. */
 const go = (page: Page, address: string): Promise<void> =>
-  page.evaluate(`history.pushState(null, "", ${JSON.stringify(address)}); dispatchEvent(new PopStateEvent("popstate"));`);
+  page.evaluate(
+    `history.pushState(null, "", ${JSON.stringify(address)}); dispatchEvent(new PopStateEvent("popstate"));`,
+  );
 
 /** Time that a page may take to show its text. */
 export const settleMs = 8_000;

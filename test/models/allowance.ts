@@ -20,7 +20,9 @@ interface State {
   readonly cuts: number;
 }
 
-export type Weakness = "what was returned is believed to the projection" | "a recall takes what was seen unspent";
+export type Weakness =
+  | "what was returned is believed to the projection"
+  | "a recall takes what was seen unspent";
 
 const units = 3;
 const most = { cuts: 2, reports: 2 } as const;
@@ -50,19 +52,29 @@ export const allowance = (weakness?: Weakness): Model<State> => ({
   },
 });
 
-const outstanding = ({ granted, knownSpent, knownReturned }: State): number => granted - knownSpent - knownReturned;
+const outstanding = ({ granted, knownSpent, knownReturned }: State): number =>
+  granted - knownSpent - knownReturned;
 const free = (state: State): number => state.posted - outstanding(state);
 
 function* cluster(state: State, weakness: Weakness | undefined): Generator<readonly [string, State]> {
   const { granted, knownSpent, knownReturned, posted, reports, linked } = state;
   if (linked && free(state) > 0 && granted < units)
     yield ["one unit is granted", { ...state, granted: granted + 1, feed: [...state.feed, granted + 1] }];
-  if (free(state) > 0) yield ["one unit is spent elsewhere", { ...state, posted: posted - 1, spentElsewhere: state.spentElsewhere + 1 }];
+  if (free(state) > 0)
+    yield [
+      "one unit is spent elsewhere",
+      { ...state, posted: posted - 1, spentElsewhere: state.spentElsewhere + 1 },
+    ];
   if (weakness === "a recall takes what was seen unspent" && outstanding(state) > 0)
     yield ["the cluster takes a unit back by itself", { ...state, knownReturned: knownReturned + 1 }];
   for (const [i, [spent, returned]] of reports.entries()) {
     const more = Math.max(0, spent - knownSpent);
-    const after = { ...state, posted: posted - more, knownSpent: knownSpent + more, knownReturned: Math.max(knownReturned, returned) };
+    const after = {
+      ...state,
+      posted: posted - more,
+      knownSpent: knownSpent + more,
+      knownReturned: Math.max(knownReturned, returned),
+    };
     yield ["a report is booked", after];
     yield ["a report is lost", { ...state, reports: reports.filter((_, at) => at !== i) }];
   }
@@ -73,14 +85,19 @@ function* box(state: State, weakness: Weakness | undefined): Generator<readonly 
   // Out of order on purpose: a projection may be read anew from an older state.
   if (linked)
     for (const [i, grant] of feed.entries())
-      yield [`the box sees ${grant} granted`, { ...state, seen: grant, feed: feed.filter((_, at) => at !== i) }];
+      yield [
+        `the box sees ${grant} granted`,
+        { ...state, seen: grant, feed: feed.filter((_, at) => at !== i) },
+      ];
   if (linked && cuts < most.cuts) yield ["the link is cut", { ...state, linked: false, cuts: cuts + 1 }];
   if (!linked) yield ["the link heals", { ...state, linked: true }];
-  const given = weakness === "what was returned is believed to the projection" ? state.knownReturned : returned;
+  const given =
+    weakness === "what was returned is believed to the projection" ? state.knownReturned : returned;
   // Also while it is linked: safety does not rest on knowing that it is not.
   if (seen - spent - given > 0) {
     yield ["the box spends a unit", { ...state, spent: spent + 1 }];
     yield ["the box returns a unit", { ...state, returned: returned + 1 }];
   }
-  if (linked && reports.length < most.reports) yield ["the box reports", { ...state, reports: [...reports, [spent, returned]] }];
+  if (linked && reports.length < most.reports)
+    yield ["the box reports", { ...state, reports: [...reports, [spent, returned]] }];
 }

@@ -65,10 +65,14 @@ export const drain = (entries: number, weakness?: Weakness): Model<State> => ({
   wrong: ({ cluster: { booked } }) => {
     const ids = booked.map(({ id }) => id);
     if (new Set(ids).size !== ids.length) return "an entry was booked twice";
-    return booked.some(({ after }, i) => after !== (ids[i - 1] ?? "")) ? "entries of two histories were booked as one" : undefined;
+    return booked.some(({ after }, i) => after !== (ids[i - 1] ?? ""))
+      ? "entries of two histories were booked as one"
+      : undefined;
   },
   unfinished: ({ cluster, box, quarantined }) =>
-    quarantined || box.journal.every(({ id }) => cluster.booked.some((entry) => entry.id === id)) ? undefined : "an entry was never booked",
+    quarantined || box.journal.every(({ id }) => cluster.booked.some((entry) => entry.id === id))
+      ? undefined
+      : "an entry was never booked",
 });
 
 /** Messages overtake each other: their order makes no other state. */
@@ -79,7 +83,11 @@ interface Limits {
   readonly weakness: Weakness | undefined;
 }
 
-function* boxMoves(state: State, name: "box" | "copy", { entries, weakness }: Limits): Generator<readonly [string, State]> {
+function* boxMoves(
+  state: State,
+  name: "box" | "copy",
+  { entries, weakness }: Limits,
+): Generator<readonly [string, State]> {
   const box = state[name] as Box;
   const { journal, kept, believes } = box;
   if (state.quarantined) return;
@@ -89,11 +97,17 @@ function* boxMoves(state: State, name: "box" | "copy", { entries, weakness }: Li
     yield [`${name} writes ${entry.id}`, { ...state, [name]: { ...box, journal: [...journal, entry] } }];
   }
   const next = journal[believes];
-  if (next && next.sequence >= kept && !state.underWay.some(({ id }) => id === next.id) && state.underWay.length < 2)
+  if (
+    next &&
+    next.sequence >= kept &&
+    !state.underWay.some(({ id }) => id === next.id) &&
+    state.underWay.length < 2
+  )
     yield [`${name} sends ${next.id}`, { ...state, underWay: [...state.underWay, next].toSorted(byId) }];
   if (believes !== state.cluster.drained || box.head !== state.cluster.head)
     yield [`${name} hears how far it is`, heard(state, name, weakness)];
-  const safe = weakness === "entries are forgotten once drained" ? state.cluster.drained : state.backup.drained;
+  const safe =
+    weakness === "entries are forgotten once drained" ? state.cluster.drained : state.backup.drained;
   if (kept <= safe) yield [`${name} forgets what is safe`, { ...state, [name]: { ...box, kept: safe + 1 } }];
   const { crashes } = state.left;
   if (crashes > 0 && believes > 0)
@@ -128,7 +142,10 @@ function received(state: State, entry: Entry, weakness: Weakness | undefined): S
   if (!isNext && weakness !== "the sequence is not compared") return known(state, entry);
   const isBlind = weakness === "the chain is not compared" || weakness === "the sequence is not compared";
   if (entry.after !== cluster.head && !isBlind) return { ...state, quarantined: true };
-  return { ...state, cluster: { ...cluster, drained: entry.sequence, head: entry.id, booked: [...cluster.booked, entry] } };
+  return {
+    ...state,
+    cluster: { ...cluster, drained: entry.sequence, head: entry.id, booked: [...cluster.booked, entry] },
+  };
 }
 
 /** An entry that is booked already is answered, unless another history stands in its place. */

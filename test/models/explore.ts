@@ -36,13 +36,17 @@ export function explore<State>(model: Model<State>): Exploration {
       queue.push(reached);
     }
     const unfinished = count === 0 ? model.unfinished?.(state) : undefined;
-    if (unfinished !== undefined) return { states: seen.size, violation: { what: unfinished, way: wayTo(key, seen) } };
+    if (unfinished !== undefined)
+      return { states: seen.size, violation: { what: unfinished, way: wayTo(key, seen) } };
     if (seen.size > mostStates) throw new Error(`more than ${mostStates} states: not exhaustive`);
   }
   return { states: seen.size };
 }
 
-function wayTo(key: string, seen: ReadonlyMap<string, { readonly from: string; readonly by: string } | undefined>): string[] {
+function wayTo(
+  key: string,
+  seen: ReadonlyMap<string, { readonly from: string; readonly by: string } | undefined>,
+): string[] {
   const way: string[] = [];
   for (let at = seen.get(key); at; at = seen.get(at.from)) way.unshift(at.by);
   return way;

@@ -58,7 +58,15 @@ export interface ModelOptions {
 }
 
 const most = { attempts: 2, cuts: 2, crashes: 1, deaths: 1 } as const;
-const idle: OtherBoxState = { wants: 0, hasBytes: false, stage: "before", linked: true, dead: false, waited: false, alone: "nothing" };
+const idle: OtherBoxState = {
+  wants: 0,
+  hasBytes: false,
+  stage: "before",
+  linked: true,
+  dead: false,
+  waited: false,
+  alone: "nothing",
+};
 
 export const handOver = (place: ModelOptions = {}): Model<State> => ({
   start: {
@@ -93,21 +101,27 @@ export const handOver = (place: ModelOptions = {}): Model<State> => ({
     if (prints > 1 + deaths + blind) return `one job came out ${prints} times`;
     return charged + suspense > prints ? "what did not come out was charged" : undefined;
   },
-  unfinished: ({ prints, charged, suspense }) => (charged + suspense < prints ? "what came out was never told" : undefined),
+  unfinished: ({ prints, charged, suspense }) =>
+    charged + suspense < prints ? "what came out was never told" : undefined,
 });
 
-const resolve = (resolved: State["resolved"], attempt: number, how: "settled" | "voided"): State["resolved"] =>
-  Object.assign([...resolved], { [attempt - 1]: how });
+const resolve = (
+  resolved: State["resolved"],
+  attempt: number,
+  how: "settled" | "voided",
+): State["resolved"] => Object.assign([...resolved], { [attempt - 1]: how });
 
 /** Says whether the document is free, as far as the spool box knows. */
-const isFree = ({ handed, seen }: State): boolean => handed === null || (seen.resolved[handed.attempt - 1] ?? null) !== null;
+const isFree = ({ handed, seen }: State): boolean =>
+  handed === null || (seen.resolved[handed.attempt - 1] ?? null) !== null;
 
 function* spoolBox(state: State, place: ModelOptions): Generator<readonly [string, State]> {
   const { linked, alone, seen, cuts, crashes, handed, resolved, ended } = state;
   const { weakness } = place;
   if (linked && JSON.stringify(seen) !== JSON.stringify({ resolved, ended }))
     yield ["the spool box sees the truth", { ...state, seen: { resolved, ended } }];
-  if (linked && cuts < most.cuts) yield ["the spool box is cut off", { ...state, linked: false, cuts: cuts + 1 }];
+  if (linked && cuts < most.cuts)
+    yield ["the spool box is cut off", { ...state, linked: false, cuts: cuts + 1 }];
   if (!linked) yield ["the spool box is back", { ...state, linked: true }];
   if (crashes < most.crashes && handed !== null) {
     const kept = weakness === "hand-over not fsynced" ? null : handed;
@@ -115,14 +129,21 @@ function* spoolBox(state: State, place: ModelOptions): Generator<readonly [strin
   }
   const may = isFree(state) || weakness === "spool box releases what it handed over";
   if (!linked && alone === "nothing" && !seen.ended && may)
-    yield ["somebody releases it at the spool box, cut off", { ...state, alone: "printed", prints: state.prints + 1 }];
-  if (linked && alone === "printed") yield ["its journal is drained", { ...drained(state, place), alone: "drained" }];
+    yield [
+      "somebody releases it at the spool box, cut off",
+      { ...state, alone: "printed", prints: state.prints + 1 },
+    ];
+  if (linked && alone === "printed")
+    yield ["its journal is drained", { ...drained(state, place), alone: "drained" }];
 }
 
 /** A copy may be printed elsewhere on a box that goes on, and ends the job itself. */
 function drained(state: State, { weakness, copied = false }: ModelOptions): State {
   const { reserved } = state;
-  const after = weakness === "what is drained undoes what is printed elsewhere" && reserved ? voided(state, reserved.attempt) : state;
+  const after =
+    weakness === "what is drained undoes what is printed elsewhere" && reserved
+      ? voided(state, reserved.attempt)
+      : state;
   return { ...after, ended: state.ended || !copied || after.reserved === null, charged: state.charged + 1 };
 }
 
@@ -134,36 +155,76 @@ function* copy(state: State, place: ModelOptions): Generator<readonly [string, S
   for (const name of ["b", "c"] as const) {
     const box = state[name];
     if (box.wants === 0 || box.hasBytes || !box.linked || !c.linked || !(silent || unasked)) continue;
-    yield [`${name} has it from the copy`, { ...state, blind: blind + (silent ? 1 : 0), [name]: { ...box, hasBytes: true } }];
+    yield [
+      `${name} has it from the copy`,
+      { ...state, blind: blind + (silent ? 1 : 0), [name]: { ...box, hasBytes: true } },
+    ];
   }
   const waits = !state.ended && state.reserved === null;
   if (c.linked && !c.dead && c.wants === 0 && cuts < most.cuts)
-    yield ["c is cut off with its copy", { ...state, cuts: cuts + 1, c: { ...c, linked: false, waited: waits } }];
+    yield [
+      "c is cut off with its copy",
+      { ...state, cuts: cuts + 1, c: { ...c, linked: false, waited: waits } },
+    ];
   if (!c.linked && c.waited && c.alone === "nothing")
     yield [
       "somebody releases the copy at c, cut off",
       { ...state, blind: blind + 1, prints: state.prints + 1, c: { ...c, alone: "printed" } },
     ];
-  if (c.linked && c.alone === "printed") yield ["the journal of c is drained", { ...drained(state, place), c: { ...c, alone: "drained" } }];
+  if (c.linked && c.alone === "printed")
+    yield ["the journal of c is drained", { ...drained(state, place), c: { ...c, alone: "drained" } }];
 }
 
-function* reserving(state: State, name: OtherBox, { weakness }: ModelOptions): Generator<readonly [string, State]> {
+function* reserving(
+  state: State,
+  name: OtherBox,
+  { weakness }: ModelOptions,
+): Generator<readonly [string, State]> {
   const box = state[name];
   const { reserved, attempt, handed } = state;
-  if (box.linked && !box.dead && !state.ended && reserved === null && attempt < most.attempts && box.wants === 0 && box.stage === "before")
+  if (
+    box.linked &&
+    !box.dead &&
+    !state.ended &&
+    reserved === null &&
+    attempt < most.attempts &&
+    box.wants === 0 &&
+    box.stage === "before"
+  )
     yield [
       `somebody releases it at ${name}`,
-      { ...state, attempt: attempt + 1, reserved: { by: name, attempt: attempt + 1 }, [name]: { ...box, wants: attempt + 1 } },
+      {
+        ...state,
+        attempt: attempt + 1,
+        reserved: { by: name, attempt: attempt + 1 },
+        [name]: { ...box, wants: attempt + 1 },
+      },
     ];
   const mine = handed?.to === name && handed.attempt === box.wants;
-  if (box.wants > 0 && !box.hasBytes && box.linked && state.linked && state.alone === "nothing" && (mine || isFree(state)))
-    yield [`the spool box hands it to ${name}`, { ...state, handed: { to: name, attempt: box.wants }, [name]: { ...box, hasBytes: true } }];
+  if (
+    box.wants > 0 &&
+    !box.hasBytes &&
+    box.linked &&
+    state.linked &&
+    state.alone === "nothing" &&
+    (mine || isFree(state))
+  )
+    yield [
+      `the spool box hands it to ${name}`,
+      { ...state, handed: { to: name, attempt: box.wants }, [name]: { ...box, hasBytes: true } },
+    ];
   if (reserved?.by === name && box.linked && !box.dead && box.stage === "before")
-    yield [`${name} voids its reservation`, { ...voided(state, reserved.attempt), [name]: { ...box, wants: 0, hasBytes: false } }];
+    yield [
+      `${name} voids its reservation`,
+      { ...voided(state, reserved.attempt), [name]: { ...box, wants: 0, hasBytes: false } },
+    ];
   if (weakness === "anybody voids" && reserved !== null && reserved.by !== name)
     yield [`${name} voids what is not its own`, voided(state, reserved.attempt)];
   if (reserved?.by === name && state.deaths < most.deaths)
-    yield [`${name} is declared dead`, { ...voided(state, reserved.attempt), deaths: state.deaths + 1, [name]: { ...box, dead: true } }];
+    yield [
+      `${name} is declared dead`,
+      { ...voided(state, reserved.attempt), deaths: state.deaths + 1, [name]: { ...box, dead: true } },
+    ];
 }
 
 const voided = (state: State, attempt: number): State => ({
@@ -179,12 +240,15 @@ function* printing(state: State, name: OtherBox): Generator<readonly [string, St
   if (!box.linked) yield [`${name} is back`, { ...state, [name]: { ...box, linked: true } }];
   if (box.wants > 0 && box.hasBytes && box.stage === "before")
     yield [`${name} begins to send`, { ...state, [name]: { ...box, stage: "sending" } }];
-  if (box.stage === "sending") yield [`${name} prints it`, { ...state, prints: state.prints + 1, [name]: { ...box, stage: "printed" } }];
+  if (box.stage === "sending")
+    yield [`${name} prints it`, { ...state, prints: state.prints + 1, [name]: { ...box, stage: "printed" } }];
   if (box.stage !== "printed" || !box.linked) return;
   const told: OtherBoxState = { ...box, stage: "told", wants: 0 };
   // Another box ended it: it is refused, and the paper stays unknown.
-  if (!box.dead && state.reserved?.attempt !== box.wants) yield [`${name} is not heard`, { ...state, [name]: told }];
-  else if (box.dead) yield [`what ${name} printed goes to suspense`, { ...state, suspense: state.suspense + 1, [name]: told }];
+  if (!box.dead && state.reserved?.attempt !== box.wants)
+    yield [`${name} is not heard`, { ...state, [name]: told }];
+  else if (box.dead)
+    yield [`what ${name} printed goes to suspense`, { ...state, suspense: state.suspense + 1, [name]: told }];
   else
     yield [
       `${name} settles it`,

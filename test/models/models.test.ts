@@ -58,7 +58,10 @@ test("what is set aside for a box that is cut off is never spent twice", (t) => 
   t.diagnostic(`${states} states`);
 });
 
-for (const weakness of ["what was returned is believed to the projection", "a recall takes what was seen unspent"] as const)
+for (const weakness of [
+  "what was returned is believed to the projection",
+  "a recall takes what was seen unspent",
+] as const)
   test(`allowance: ${weakness} is found`, (t) => {
     const { violation } = explore(allowance(weakness));
     assert.match(violation?.what ?? "nothing", /more was spent/);
@@ -84,5 +87,8 @@ for (const [weakness, what] of [
 
 test("granted money stays granted: a refund of it is never one's own", () => {
   assert.equal(explore(pockets()).violation, undefined);
-  assert.match(explore(pockets("a refund is one's own money")).violation?.what ?? "nothing", /became one's own/);
+  assert.match(
+    explore(pockets("a refund is one's own money")).violation?.what ?? "nothing",
+    /became one's own/,
+  );
 });

@@ -29,20 +29,34 @@ interface Pockets {
   readonly refunds: number;
 }
 
-export type Weakness = "the three are debited one by one" | "a new period takes back what is lent" | "a print counts where it ends";
+export type Weakness =
+  | "the three are debited one by one"
+  | "a new period takes back what is lent"
+  | "a print counts where it ends";
 
 const limits: Three = [2, 3, 2];
 const none: Three = [0, 0, 0];
 const one: Three = [1, 1, 1];
 
-const plus = (a: Three, b: Three, sign: 1 | -1 = 1): Three => [a[0] + sign * b[0], a[1] + sign * b[1], a[2] + sign * b[2]];
+const plus = (a: Three, b: Three, sign: 1 | -1 = 1): Three => [
+  a[0] + sign * b[0],
+  a[1] + sign * b[1],
+  a[2] + sign * b[2],
+];
 const has = (rest: Three): boolean => rest.every((n) => n > 0);
-const at = <T>(pair: readonly [T, T], period: number, value: T): readonly [T, T] => (period === 0 ? [value, pair[1]] : [pair[0], value]);
+const at = <T>(pair: readonly [T, T], period: number, value: T): readonly [T, T] =>
+  period === 0 ? [value, pair[1]] : [pair[0], value];
 
 export const quota = (weakness?: Weakness): Model<State> => ({
   start: {
-    ...{ left: [limits, limits], lent: [none, none], spent: [none, none], prints: [0, 0], half: 0 },
-    ...{ period: 0, linked: true, cuts: 0 },
+    left: [limits, limits],
+    lent: [none, none],
+    spent: [none, none],
+    prints: [0, 0],
+    half: 0,
+    period: 0,
+    linked: true,
+    cuts: 0,
   },
   *moves(state) {
     yield* cluster(state, weakness);
@@ -50,9 +64,11 @@ export const quota = (weakness?: Weakness): Model<State> => ({
   },
   wrong({ prints, left, lent, half }) {
     for (const period of [0, 1] as const) {
-      if (limits.some((limit) => (prints[period] ?? 0) > limit)) return "more was printed than a limit allows";
+      if (limits.some((limit) => (prints[period] ?? 0) > limit))
+        return "more was printed than a limit allows";
       const used = plus(limits, plus(left[period], lent[period]), -1);
-      if (half === 0 && (used[0] !== used[1] || used[1] !== used[2])) return "the three quotas say different things";
+      if (half === 0 && (used[0] !== used[1] || used[1] !== used[2]))
+        return "the three quotas say different things";
     }
     return undefined;
   },
@@ -63,23 +79,40 @@ function* cluster(state: State, weakness: Weakness | undefined): Generator<reado
   const here = left[period];
   if (weakness === "the three are debited one by one") {
     if (half === 0 && has(here))
-      yield ["a print takes from the first quota", { ...state, half: 1, left: at(left, period, plus(here, [1, 0, 0], -1)) }];
+      yield [
+        "a print takes from the first quota",
+        { ...state, half: 1, left: at(left, period, plus(here, [1, 0, 0], -1)) },
+      ];
     if (half === 1) {
-      const done = { ...state, half: 0, left: at(left, period, plus(here, [0, 1, 1], -1)), prints: at(prints, period, prints[period] + 1) };
+      const done = {
+        ...state,
+        half: 0,
+        left: at(left, period, plus(here, [0, 1, 1], -1)),
+        prints: at(prints, period, prints[period] + 1),
+      };
       yield ["and from the others", done];
       yield ["the box dies between them", { ...state, half: 0 }];
     }
   } else if (has(here))
     yield [
       "a print takes from all three",
-      { ...state, left: at(left, period, plus(here, one, -1)), prints: at(prints, period, prints[period] + 1) },
+      {
+        ...state,
+        left: at(left, period, plus(here, one, -1)),
+        prints: at(prints, period, prints[period] + 1),
+      },
     ];
   if (linked && has(here) && lent[period].every((n) => n === 0))
-    yield ["a page of each is lent", { ...state, left: at(left, period, plus(here, one, -1)), lent: at(lent, period, one) }];
+    yield [
+      "a page of each is lent",
+      { ...state, left: at(left, period, plus(here, one, -1)), lent: at(lent, period, one) },
+    ];
   if (period === 0) {
     // Lent pages count to the period it was taken from.
     const free =
-      weakness === "a new period takes back what is lent" ? { left: at(left, 1, plus(left[1], plus(lent[0], spent[0], -1))) } : {};
+      weakness === "a new period takes back what is lent"
+        ? { left: at(left, 1, plus(left[1], plus(lent[0], spent[0], -1))) }
+        : {};
     yield ["a new period begins", { ...state, ...free, period: 1 }];
   }
 }
@@ -92,15 +125,26 @@ function* box(state: State, weakness: Weakness | undefined): Generator<readonly 
   for (const from of [0, 1] as const) {
     if (has(plus(lent[from], spent[from], -1))) {
       const counts = weakness === "a print counts where it ends" ? period : from;
-      const after = { ...state, spent: at(spent, from, plus(spent[from], one)), prints: at(prints, counts, prints[counts] + 1) };
+      const after = {
+        ...state,
+        spent: at(spent, from, plus(spent[from], one)),
+        prints: at(prints, counts, prints[counts] + 1),
+      };
       yield ["the box prints a page", after];
     }
     if (linked && spent[from].some((n) => n > 0)) {
-      const told = { ...state, lent: at(lent, from, plus(lent[from], spent[from], -1)), spent: at(spent, from, none) };
+      const told = {
+        ...state,
+        lent: at(lent, from, plus(lent[from], spent[from], -1)),
+        spent: at(spent, from, none),
+      };
       yield ["the box tells what it printed", told];
     }
     if (linked && has(lent[from]) && spent[from].every((n) => n === 0))
-      yield ["the box gives it back", { ...state, left: at(left, from, plus(left[from], lent[from])), lent: at(lent, from, none) }];
+      yield [
+        "the box gives it back",
+        { ...state, left: at(left, from, plus(left[from], lent[from])), lent: at(lent, from, none) },
+      ];
   }
 }
 
@@ -112,7 +156,11 @@ export const pockets = (weakness?: "a refund is one's own money"): Model<Pockets
     if (own + granted > 0 && taken[0] + taken[1] === 0)
       for (const price of [1, 3].filter((each) => each <= own + granted)) {
         const first = Math.min(granted, price);
-        const after = { own: own - (price - first), granted: granted - first, taken: [price - first, first] as const };
+        const after = {
+          own: own - (price - first),
+          granted: granted - first,
+          taken: [price - first, first] as const,
+        };
         yield [`a print is paid with ${price}`, { ...state, ...after }];
       }
     if (!ended) yield ["the grant ends", { ...state, granted: 0, ended: true }];
@@ -120,7 +168,8 @@ export const pockets = (weakness?: "a refund is one's own money"): Model<Pockets
     yield ["the print is over", { ...state, taken: [0, 0] }];
     const all = weakness === "a refund is one's own money" ? { own: own + taken[0] + taken[1] } : {};
     const back = { own: own + taken[0], granted: ended ? 0 : granted + taken[1], ...all };
-    if (refunds < 1) yield ["the print is refunded", { ...state, ...back, taken: [0, 0], refunds: refunds + 1 }];
+    if (refunds < 1)
+      yield ["the print is refunded", { ...state, ...back, taken: [0, 0], refunds: refunds + 1 }];
   },
   wrong: ({ own, granted, ended }) => {
     if (own > 2) return "granted money became one's own";

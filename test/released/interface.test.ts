@@ -10,7 +10,9 @@ import { takenAway } from "./taken-away.ts";
 
 for (const file of globSync("interface-*.json.gz", { cwd: import.meta.dirname }))
   test(`${file}: every route, field, command, option and setting is there`, async () => {
-    const released = JSON.parse(gunzipSync(readFileSync(join(import.meta.dirname, file))).toString()) as Interface;
+    const released = JSON.parse(
+      gunzipSync(readFileSync(join(import.meta.dirname, file))).toString(),
+    ) as Interface;
     assert.ok(Object.keys(released.api.paths).length > 100 && Object.keys(released.commands).length > 50);
     assert.deepEqual(takenAway(released, await currentInterface()), []);
   });
@@ -22,7 +24,11 @@ const user: Schema = {
 };
 const body: Schema = {
   type: "object",
-  properties: { amount: { type: "integer", maximum: 100 }, way: { type: "string", enum: ["cash", "card"] }, note: { type: "string" } },
+  properties: {
+    amount: { type: "integer", maximum: 100 },
+    way: { type: "string", enum: ["cash", "card"] },
+    note: { type: "string" },
+  },
   required: ["amount"],
   additionalProperties: false,
 };
@@ -52,9 +58,16 @@ function sample({
     ...operation,
   } as unknown as Operation;
   return {
-    api: { paths: { "/users": { post: route } }, components: { securitySchemes: {}, schemas: { User: answer } } },
+    api: {
+      paths: { "/users": { post: route } },
+      components: { securitySchemes: {}, schemas: { User: answer } },
+    },
     commands,
-    settings: settings ?? { type: "object", properties: { name: { type: "string", maxLength: 63 } }, additionalProperties: false },
+    settings: settings ?? {
+      type: "object",
+      properties: { name: { type: "string", maxLength: 63 } },
+      additionalProperties: false,
+    },
   };
 }
 
@@ -84,7 +97,10 @@ test("whatever only grows is no loss", () => {
 const losses: readonly (readonly [string, PlantedChange])[] = [
   ["POST /users answer.login is gone", { answer: without(user, "login") }],
   ["POST /users answer.login may be absent", { answer: { ...user, required: [] } }],
-  ["POST /users answer.login was string and is integer", { answer: changed(user, "login", { type: "integer" }) }],
+  [
+    "POST /users answer.login was string and is integer",
+    { answer: changed(user, "login", { type: "integer" }) },
+  ],
   [
     "POST /users answer.login is another choice of shapes",
     { answer: changed(user, "login", { anyOf: [{ type: "string" }, { type: "null" }] }) },
@@ -92,15 +108,28 @@ const losses: readonly (readonly [string, PlantedChange])[] = [
   ["POST /users body.note is gone", { asked: without(body, "note") }],
   ["POST /users body.note is required", { asked: { ...body, required: ["amount", "note"] } }],
   ["POST /users body.way takes no card", { asked: changed(body, "way", { type: "string", enum: ["cash"] }) }],
-  ["POST /users body.note takes only none", { asked: changed(body, "note", { type: "string", enum: ["none"] }) }],
-  ["POST /users body.amount has a lower maximum", { asked: changed(body, "amount", { type: "integer", maximum: 50 }) }],
-  ["POST /users body.note has a higher minLength", { asked: changed(body, "note", { type: "string", minLength: 1 }) }],
+  [
+    "POST /users body.note takes only none",
+    { asked: changed(body, "note", { type: "string", enum: ["none"] }) },
+  ],
+  [
+    "POST /users body.amount has a lower maximum",
+    { asked: changed(body, "amount", { type: "integer", maximum: 50 }) },
+  ],
+  [
+    "POST /users body.note has a higher minLength",
+    { asked: changed(body, "note", { type: "string", minLength: 1 }) },
+  ],
   ["POST /users was for person and is for operator", { operation: { "x-quoin-who": "operator" } }],
   ["POST /users takes no limit", { operation: { parameters: [] } }],
   ["quoin user add is gone", { commands: {} }],
   ["quoin user add has no --name", { commands: { "user add": [] } }],
-  ["settings.name has a lower maxLength", { settings: { type: "object", properties: { name: { type: "string", maxLength: 20 } } } }],
+  [
+    "settings.name has a lower maxLength",
+    { settings: { type: "object", properties: { name: { type: "string", maxLength: 20 } } } },
+  ],
   ["settings.name is gone", { settings: { type: "object", properties: {}, additionalProperties: false } }],
 ];
 
-for (const [loss, planted] of losses) test(`found: ${loss}`, () => assert.deepEqual(takenAway(sample(), sample(planted)), [loss]));
+for (const [loss, planted] of losses)
+  test(`found: ${loss}`, () => assert.deepEqual(takenAway(sample(), sample(planted)), [loss]));

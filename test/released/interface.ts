@@ -17,8 +17,15 @@ export interface Interface {
 export async function currentInterface(): Promise<Interface> {
   const { paths, components } = openapi("");
   // A section that is left out has its defaults, and is listed as required all the same.
-  const { required: _sections, ...settings } = z.toJSONSchema(configSchema, { io: "input", unrepresentable: "any" }) as Schema;
-  return withoutText({ api: { paths, components }, commands: { run: runOptions(), ...(await commandsBelow([])) }, settings });
+  const { required: _sections, ...settings } = z.toJSONSchema(configSchema, {
+    io: "input",
+    unrepresentable: "any",
+  }) as Schema;
+  return withoutText({
+    api: { paths, components },
+    commands: { run: runOptions(), ...(await commandsBelow([])) },
+    settings,
+  });
 }
 
 /** Sentences may change. */
@@ -36,7 +43,9 @@ const texts = new Set([
 ]);
 
 const withoutText = (whole: Interface): Interface =>
-  JSON.parse(JSON.stringify(whole, (name, value) => (texts.has(name) && !isSchema(value) ? undefined : value)));
+  JSON.parse(
+    JSON.stringify(whole, (name, value) => (texts.has(name) && !isSchema(value) ? undefined : value)),
+  );
 
 /** A field of that name, and no text beside a field. */
 const isSchema = (value: unknown): boolean =>
@@ -44,13 +53,19 @@ const isSchema = (value: unknown): boolean =>
 
 /** `run` is no command of the command line's own parser. */
 function runOptions(): string[] {
-  const usage = execFileSync(process.execPath, [join(import.meta.dirname, "../../daemon/main.ts"), "run", "--help"], { encoding: "utf8" });
+  const usage = execFileSync(
+    process.execPath,
+    [join(import.meta.dirname, "../../daemon/main.ts"), "run", "--help"],
+    { encoding: "utf8" },
+  );
   return usage.match(/--[a-z-]+/g) ?? [];
 }
 
 async function commandsBelow(words: readonly string[]): Promise<Record<string, readonly string[]>> {
   const { commands, options } = await helpPage("en", words);
-  const below = commands.map(({ name }) => wordsOf(name)).filter((name) => name.length > words.length && name[0] !== "run");
+  const below = commands
+    .map(({ name }) => wordsOf(name))
+    .filter((name) => name.length > words.length && name[0] !== "run");
   const found: Record<string, readonly string[]> = {};
   if (below.length === 0) found[words.join(" ")] = options.map(({ name }) => name);
   for (const name of below) Object.assign(found, await commandsBelow(name));

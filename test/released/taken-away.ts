@@ -47,22 +47,30 @@ class Comparison {
   }
 
   *operations(former: Operation, present: Operation, name: string): Iterable<string> {
-    const [who, whoNow] = [former["x-quoin-who"], present["x-quoin-who"]];
+    const who = former["x-quoin-who"];
+    const whoNow = present["x-quoin-who"];
     if (whoNow !== who && whoNow !== "anyone") yield `${name} was for ${who} and is for ${whoNow}`;
     yield* this.#parameters(former.parameters, present.parameters, name);
     if (former.requestBody === undefined && present.requestBody?.required) yield `${name} needs a body`;
-    yield* this.#contents(former.requestBody?.content ?? {}, present.requestBody?.content ?? {}, `${name} body`, "taken");
+    yield* this.#contents(
+      former.requestBody?.content ?? {},
+      present.requestBody?.content ?? {},
+      `${name} body`,
+      "taken",
+    );
     yield* this.#contents(answerOf(former), answerOf(present), `${name} answer`, "given");
   }
 
   *#parameters(former: readonly Parameter[], present: readonly Parameter[], name: string): Iterable<string> {
-    const named = (all: readonly Parameter[], one: Parameter) => all.find((other) => other.name === one.name && other.in === one.in);
+    const named = (all: readonly Parameter[], one: Parameter) =>
+      all.find((other) => other.name === one.name && other.in === one.in);
     for (const one of former) {
       const now = named(present, one);
       if (now === undefined) yield `${name} takes no ${one.name}`;
       else yield* this.schemas(one.schema, now.schema, `${name} ${one.name}`, "taken");
     }
-    for (const one of present) if (one.required && !named(former, one)?.required) yield `${name} needs ${one.name}`;
+    for (const one of present)
+      if (one.required && !named(former, one)?.required) yield `${name} needs ${one.name}`;
   }
 
   *#contents(former: Content, present: Content, name: string, way: Way): Iterable<string> {
@@ -74,33 +82,58 @@ class Comparison {
   }
 
   /** `inside`: the shapes around this one, which may hold themselves. */
-  *schemas(former: Schema, present: Schema, name: string, way: Way, inside: readonly Schema[] = []): Iterable<string> {
+  *schemas(
+    former: Schema,
+    present: Schema,
+    name: string,
+    way: Way,
+    inside: readonly Schema[] = [],
+  ): Iterable<string> {
     const before = resolved(former, this.#former);
     const now = resolved(present, this.#present);
     if (before === undefined || now === undefined || inside.includes(before)) return;
-    const [choices, choicesNow] = [choicesOf(before), choicesOf(now)];
-    if (choices.length === 1 && choicesNow.length === 1) return yield* this.#one(before, now, name, way, [...inside, before]);
+    const choices = choicesOf(before);
+    const choicesNow = choicesOf(now);
+    if (choices.length === 1 && choicesNow.length === 1)
+      return yield* this.#one(before, now, name, way, [...inside, before]);
     const around = choices[0] === before ? inside : [...inside, before];
-    const fits = (one: Schema, other: Schema): boolean => [...this.schemas(one, other, name, way, around)].length === 0;
+    const fits = (one: Schema, other: Schema): boolean =>
+      [...this.schemas(one, other, name, way, around)].length === 0;
     const isGone = choices.some((choice) => !choicesNow.some((other) => fits(choice, other)));
-    const isUnknown = way === "given" && choices.length === 1 && !choicesNow.every((other) => fits(before, other));
+    const isUnknown =
+      way === "given" && choices.length === 1 && !choicesNow.every((other) => fits(before, other));
     if (isGone || isUnknown) yield `${name} is another choice of shapes`;
   }
 
-  *#one(former: Schema, present: Schema, name: string, way: Way, inside: readonly Schema[]): Iterable<string> {
+  *#one(
+    former: Schema,
+    present: Schema,
+    name: string,
+    way: Way,
+    inside: readonly Schema[],
+  ): Iterable<string> {
     const isWhole = way === "given" && former.type === "number" && present.type === "integer";
     const isWider = way === "taken" && former.type === "integer" && present.type === "number";
-    if (former.type !== undefined && present.type !== undefined && former.type !== present.type && !isWhole && !isWider)
+    if (
+      former.type !== undefined &&
+      present.type !== undefined &&
+      former.type !== present.type &&
+      !isWhole &&
+      !isWider
+    )
       return yield `${name} was ${former.type} and is ${present.type}`;
     for (const [field, schema] of Object.entries(former.properties ?? {})) {
       const now = present.properties?.[field];
       if (now !== undefined) yield* this.schemas(schema, now, `${name}.${field}`, way, inside);
       else if (way === "given" || present.additionalProperties === false) yield `${name}.${field} is gone`;
     }
-    const [asked, surely] = [former.required ?? [], present.required ?? []];
+    const asked = former.required ?? [];
+    const surely = present.required ?? [];
     if (way === "given")
-      for (const field of asked) if (present.properties?.[field] && !surely.includes(field)) yield `${name}.${field} may be absent`;
-    if (way === "taken") for (const field of surely) if (!asked.includes(field)) yield `${name}.${field} is required`;
+      for (const field of asked)
+        if (present.properties?.[field] && !surely.includes(field)) yield `${name}.${field} may be absent`;
+    if (way === "taken")
+      for (const field of surely) if (!asked.includes(field)) yield `${name}.${field} is required`;
     if (way === "taken") yield* narrower(former, present, name);
     if (former.items !== undefined && present.items !== undefined)
       yield* this.schemas(former.items, present.items, `${name}[]`, way, inside);
@@ -122,16 +155,20 @@ function resolved(schema: Schema, schemas: Schemas): Schema | undefined {
   return found;
 }
 
-const valuesOf = ({ const: only, enum: several }: Schema): readonly unknown[] | undefined => (only === undefined ? several : [only]);
+const valuesOf = ({ const: only, enum: several }: Schema): readonly unknown[] | undefined =>
+  only === undefined ? several : [only];
 
 /** Values that were accepted and are refused now. */
 function* narrower(former: Schema, present: Schema, name: string): Iterable<string> {
-  const [before, now] = [valuesOf(former), valuesOf(present)];
+  const before = valuesOf(former);
+  const now = valuesOf(present);
   const refused = now === undefined ? [] : (before ?? []).filter((value) => !now.includes(value));
   if (refused.length > 0) yield `${name} takes no ${refused.join(", ")}`;
   if (before === undefined && now !== undefined) yield `${name} takes only ${now.join(", ")}`;
   for (const limit of ["maxLength", "maximum", "maxItems"] as const)
-    if ((present[limit] ?? Number.POSITIVE_INFINITY) < (former[limit] ?? Number.POSITIVE_INFINITY)) yield `${name} has a lower ${limit}`;
+    if ((present[limit] ?? Number.POSITIVE_INFINITY) < (former[limit] ?? Number.POSITIVE_INFINITY))
+      yield `${name} has a lower ${limit}`;
   for (const limit of ["minLength", "minimum", "minItems"] as const)
-    if ((present[limit] ?? Number.NEGATIVE_INFINITY) > (former[limit] ?? Number.NEGATIVE_INFINITY)) yield `${name} has a higher ${limit}`;
+    if ((present[limit] ?? Number.NEGATIVE_INFINITY) > (former[limit] ?? Number.NEGATIVE_INFINITY))
+      yield `${name} has a higher ${limit}`;
 }

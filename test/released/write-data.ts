@@ -5,7 +5,15 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { money } from "../../daemon/domain/money.ts";
-import { endedJobs, furnish, newDirectory, printJob, removeDirectory, startBoxProcess, until } from "../e2e/box-process.ts";
+import {
+  endedJobs,
+  furnish,
+  newDirectory,
+  printJob,
+  removeDirectory,
+  startBoxProcess,
+  until,
+} from "../e2e/box-process.ts";
 import { heldJobs, pricedJobs } from "../e2e/hall.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { type ReleasedData, releasedConfig } from "./held.ts";
@@ -23,7 +31,9 @@ const printer = await startFakePrinter();
 let box = await startBoxProcess({ data, config: releasedConfig });
 const { client } = box;
 await furnish(box, printer.uri);
-await client.call("POST /api/v1/users", { body: { login: "bruno", name: "Bruno Échard", limited: false, department: "Sciences" } });
+await client.call("POST /api/v1/users", {
+  body: { login: "bruno", name: "Bruno Échard", limited: false, department: "Sciences" },
+});
 await client.call("POST /api/v1/users/{login}/adjustments", {
   params: { login: "bruno" },
   once: "correction-of-bruno",
@@ -36,12 +46,20 @@ for (const { login, card, pin, code, password } of people) {
   await client.call("PUT /api/v1/users/{login}/code", { params, body: { code } });
   await client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
 }
-await client.call("PATCH /api/v1/users/{login}", { params: { login: "bruno" }, body: { roles: ["administrator"] } });
+await client.call("PATCH /api/v1/users/{login}", {
+  params: { login: "bruno" },
+  body: { roles: ["administrator"] },
+});
 
-const send = async (login: string, title: string): Promise<void> => void (await printJob(box.ready.ipp, testDocument(title), login, title));
+const send = async (login: string, title: string): Promise<void> =>
+  void (await printJob(box.ready.ipp, testDocument(title), login, title));
 await send("amelie", "Printed");
 const [first] = await pricedJobs(box, 1);
-await client.call("POST /api/v1/jobs/{job}/release", { params: { job: first?.id ?? "" }, once: "release-1", body: { printer: "hall" } });
+await client.call("POST /api/v1/jobs/{job}/release", {
+  params: { job: first?.id ?? "" },
+  once: "release-1",
+  body: { printer: "hall" },
+});
 await until("the end of the first job", async () => (await endedJobs(box)).length > 0 || undefined);
 await send("amelie", "Waits for Amélie");
 await send("bruno", "Waits for Bruno");
@@ -58,7 +76,9 @@ const balance = async (login: string): Promise<number> =>
   (await box.client.call("GET /api/v1/users/{login}", { params: { login } })).balance;
 const held: ReleasedData = {
   madeAt: rows.at(-1)?.at ?? 0,
-  people: await Promise.all(people.map(async (person) => ({ ...person, balance: await balance(person.login) }))),
+  people: await Promise.all(
+    people.map(async (person) => ({ ...person, balance: await balance(person.login) })),
+  ),
   ended: (await endedJobs(box)).map(({ number, ended, charged }) => ({ number, ended, charged })),
   waiting: (await heldJobs(box)).map(({ number, login = "", title, impressions = 0, price = 0 }) => ({
     number,

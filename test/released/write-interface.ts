@@ -3,4 +3,7 @@ import { writeFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { currentInterface } from "./interface.ts";
 
-writeFileSync(process.argv[2] ?? "interface.json.gz", gzipSync(JSON.stringify(await currentInterface()), { level: 9 }));
+writeFileSync(
+  process.argv[2] ?? "interface.json.gz",
+  gzipSync(JSON.stringify(await currentInterface()), { level: 9 }),
+);

@@ -32,19 +32,34 @@ const notReached: ReadonlySet<string> = new Set(["ECONNREFUSED", "ENOENT"]);
 /** The box says that nothing was written. */
 const nothingWritten: ReadonlySet<string> = new Set(["store-unavailable", "overloaded"]);
 
-export function ask({ socket, method, path, body, once, timeoutMs = patienceMs }: RigRequest): Promise<Answer> {
+export function ask({
+  socket,
+  method,
+  path,
+  body,
+  once,
+  timeoutMs = patienceMs,
+}: RigRequest): Promise<Answer> {
   const text = body === undefined ? undefined : JSON.stringify(body);
   const headers: Record<string, string> = {
     "accept-language": "en",
-    ...(text === undefined ? {} : { "content-type": "application/json", "content-length": String(Buffer.byteLength(text)) }),
+    ...(text === undefined
+      ? {}
+      : { "content-type": "application/json", "content-length": String(Buffer.byteLength(text)) }),
     ...defined({ "idempotency-key": once }),
   };
   return new Promise((resolve) => {
     const lost = (error: NodeJS.ErrnoException): void =>
-      resolve({ fate: notReached.has(error.code ?? "") ? "refused" : "unknown", code: error.code ?? error.message });
-    const sent = request({ socketPath: socket, method, path, headers, agent: false, timeout: timeoutMs }, (response) => {
-      textOf(response).then((answer) => resolve(judged(response.statusCode ?? 500, answer)), lost);
-    });
+      resolve({
+        fate: notReached.has(error.code ?? "") ? "refused" : "unknown",
+        code: error.code ?? error.message,
+      });
+    const sent = request(
+      { socketPath: socket, method, path, headers, agent: false, timeout: timeoutMs },
+      (response) => {
+        textOf(response).then((answer) => resolve(judged(response.statusCode ?? 500, answer)), lost);
+      },
+    );
     sent.on("timeout", () => sent.destroy(new Error("timeout")));
     sent.on("error", lost);
     sent.end(text);

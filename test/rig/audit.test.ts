@@ -46,12 +46,31 @@ const end: AnyRow = {
 /** 20.00 paid in, 5.00 taken, a document of two sides printed for 10.00. */
 class Truth {
   readonly history = new History();
-  rows: AnyRow[] = [moved("act-1-of-rig", 1, 2_000, 2_000), moved("act-2-of-rig", 2, -500, 1_500), charge, end];
+  rows: AnyRow[] = [
+    moved("act-1-of-rig", 1, 2_000, 2_000),
+    moved("act-2-of-rig", 2, -500, 1_500),
+    charge,
+    end,
+  ];
   paper = [1, 2].map((impression) => ({ job: 1, name: "f00d act-3-of-rig", impression }));
-  boxes: { name: string; rows?: AnyRow[]; balance?: number; reserved?: number; jobs?: BoxFacts["jobs"]; ok?: boolean; counted?: number }[] =
-    [{ name: "box1" }, { name: "box2" }];
+  boxes: {
+    name: string;
+    rows?: AnyRow[];
+    balance?: number;
+    reserved?: number;
+    jobs?: BoxFacts["jobs"];
+    ok?: boolean;
+    counted?: number;
+  }[] = [{ name: "box1" }, { name: "box2" }];
   readonly movements: [Movement, Movement] = [
-    { ...this.#deed(0), kind: "top-up", id: "act-1-of-rig", login: "ann", amount: 2_000, told: [{ box: "box1", balance: 2_000, at: 10 }] },
+    {
+      ...this.#deed(0),
+      kind: "top-up",
+      id: "act-1-of-rig",
+      login: "ann",
+      amount: 2_000,
+      told: [{ box: "box1", balance: 2_000, at: 10 }],
+    },
     {
       ...this.#deed(20),
       kind: "adjustment",
@@ -61,7 +80,14 @@ class Truth {
       told: [{ box: "box1", balance: 1_500, at: 30 }],
     },
   ];
-  readonly submission: Submission = { ...this.#deed(40), kind: "submission", id: "act-3-of-rig", login: "ann", pages: 2, number: 1 };
+  readonly submission: Submission = {
+    ...this.#deed(40),
+    kind: "submission",
+    id: "act-3-of-rig",
+    login: "ann",
+    pages: 2,
+    number: 1,
+  };
 
   constructor() {
     this.history.movements.push(...this.movements);
@@ -74,10 +100,28 @@ class Truth {
   }
 
   get found(): SiteFacts {
-    const boxes = this.boxes.map(({ name, rows = this.rows, balance = 500, reserved = 0, jobs = [], ok = true, counted = 0 }): BoxFacts => {
-      const dump = rows.map((row) => JSON.stringify(row)).join("\n");
-      return { name, id: `id-${name.at(-1)}`, dump, credits: [{ login: "ann", balance, reserved }], jobs, counted, verification: { ok } };
-    });
+    const boxes = this.boxes.map(
+      ({
+        name,
+        rows = this.rows,
+        balance = 500,
+        reserved = 0,
+        jobs = [],
+        ok = true,
+        counted = 0,
+      }): BoxFacts => {
+        const dump = rows.map((row) => JSON.stringify(row)).join("\n");
+        return {
+          name,
+          id: `id-${name.at(-1)}`,
+          dump,
+          credits: [{ login: "ann", balance, reserved }],
+          jobs,
+          counted,
+          verification: { ok },
+        };
+      },
+    );
     return { boxes, paper: this.paper as never };
   }
 
@@ -95,16 +139,32 @@ function charging(shownAt: string): string[] {
   const truth = new Truth();
   truth.rows = truth.rows.map((row) => (row["reason"] === "act-2-of-rig" ? { ...row, box: "id-2" } : row));
   truth.movements[1].told.splice(0, 1, { box: "box2", balance: 1_500, at: 30 });
-  truth.history.looks.push({ kind: "look", login: "ann", balance: 1_000, boxes: [shownAt], beganAt: 65, endedAt: 66, fate: "done" });
+  truth.history.looks.push({
+    kind: "look",
+    login: "ann",
+    balance: 1_000,
+    boxes: [shownAt],
+    beganAt: 65,
+    endedAt: 66,
+    fate: "done",
+  });
   return truth.audit();
 }
 
-test("a box shows what it charges itself before that is booked behind what others did", () => assert.deepEqual(charging("box1"), []));
-test("found: another box shows a charge before it is booked", () => assert.match(charging("box2").join(), /ann was shown 1000 at box2/));
+test("a box shows what it charges itself before that is booked behind what others did", () =>
+  assert.deepEqual(charging("box1"), []));
+test("found: another box shows a charge before it is booked", () =>
+  assert.match(charging("box2").join(), /ann was shown 1000 at box2/));
 
 const wrong: Readonly<Record<string, { readonly make: (truth: Truth) => void; readonly says: RegExp }>> = {
   "an acknowledged payment is lost": {
-    make: (truth) => void truth.history.movements.push({ ...truth.movements[0], id: "act-9-of-rig", beganAt: 100, endedAt: 110 }),
+    make: (truth) =>
+      void truth.history.movements.push({
+        ...truth.movements[0],
+        id: "act-9-of-rig",
+        beganAt: 100,
+        endedAt: 110,
+      }),
     says: /act-9-of-rig .*should stand in the books once; it stands there 0 times/,
   },
   "a payment is booked twice": {
@@ -135,12 +195,19 @@ const wrong: Readonly<Record<string, { readonly make: (truth: Truth) => void; re
     says: /should sum to 0 in money; it sums to 1/,
   },
   "an account's numbers have a hole": {
-    make: (truth) => void (truth.rows[2] = { ...charge, legs: charge.legs?.map((leg) => (leg.n ? { ...leg, n: 4 } : leg)) as Leg[] }),
+    make: (truth) =>
+      void (truth.rows[2] = {
+        ...charge,
+        legs: charge.legs?.map((leg) => (leg.n ? { ...leg, n: 4 } : leg)) as Leg[],
+      }),
     says: /should have number 3; it has 4/,
   },
   "a balance is not the sum of its rows": {
     make: (truth) =>
-      void (truth.rows[2] = { ...charge, legs: charge.legs?.map((leg) => (leg.n ? { ...leg, balance: 501 } : leg)) as Leg[] }),
+      void (truth.rows[2] = {
+        ...charge,
+        legs: charge.legs?.map((leg) => (leg.n ? { ...leg, balance: 501 } : leg)) as Leg[],
+      }),
     says: /should leave 500; it says 501/,
   },
   "somebody is below nothing": {
@@ -183,7 +250,8 @@ const wrong: Readonly<Record<string, { readonly make: (truth: Truth) => void; re
     says: /job act-4-of-rig should wait or have ended; it is processing/,
   },
   "an acknowledged document is lost": {
-    make: (truth) => void truth.history.submissions.push({ ...truth.submission, id: "act-5-of-rig", number: 5 }),
+    make: (truth) =>
+      void truth.history.submissions.push({ ...truth.submission, id: "act-5-of-rig", number: 5 }),
     says: /document act-5-of-rig .*should wait or have ended; nobody knows it/,
   },
   "a job that ended waits again": {
@@ -208,7 +276,8 @@ const wrong: Readonly<Record<string, { readonly make: (truth: Truth) => void; re
   "nothing is ever printed": {
     make: (truth) => {
       truth.paper = [];
-      for (let i = 0; i < 50; i++) truth.history.submissions.push({ ...truth.submission, id: `act-${100 + i}-of-rig`, number: 100 + i });
+      for (let i = 0; i < 50; i++)
+        truth.history.submissions.push({ ...truth.submission, id: `act-${100 + i}-of-rig`, number: 100 + i });
     },
     says: /of 51 documents some should have been printed; there is no paper/,
   },

@@ -35,21 +35,25 @@ function* sameEverywhere([first, ...others]: readonly BoxFacts[]): Generator<str
     const { ok, sentence } = box.verification;
     if (!ok) yield `${box.name}: its own verification should hold; it says: ${sentence}`;
     for (const { login, reserved } of box.credits)
-      if (reserved !== 0) yield `${box.name}: nothing of ${login} should be reserved once all has ended; ${reserved} is`;
+      if (reserved !== 0)
+        yield `${box.name}: nothing of ${login} should be reserved once all has ended; ${reserved} is`;
     for (const { title, state } of box.jobs)
-      if (state !== "pending-held") yield `${box.name}: job ${title} should wait or have ended; it is ${state}`;
+      if (state !== "pending-held")
+        yield `${box.name}: job ${title} should wait or have ended; it is ${state}`;
   }
   for (const box of others) {
     if (box.dump !== first.dump)
       yield `${box.name}: its books should be those of ${first.name} to the byte; ${firstDifference(first.dump, box.dump)}`;
     if (JSON.stringify(box.credits) !== JSON.stringify(first.credits))
       yield `${box.name}: everybody's credit should be as at ${first.name}; ${JSON.stringify(first.credits)} there, ${JSON.stringify(box.credits)} here`;
-    if (JSON.stringify(box.jobs) !== JSON.stringify(first.jobs)) yield `${box.name}: the waiting jobs should be those of ${first.name}`;
+    if (JSON.stringify(box.jobs) !== JSON.stringify(first.jobs))
+      yield `${box.name}: the waiting jobs should be those of ${first.name}`;
   }
 }
 
 function firstDifference(a: string, b: string): string {
-  const [left, right] = [a.split("\n"), b.split("\n")];
+  const left = a.split("\n");
+  const right = b.split("\n");
   const at = left.findIndex((line, i) => line !== right[i]);
   const row = at < 0 ? left.length : at;
   return `${left.length} and ${right.length} rows, row ${row + 1} is ${left[row] ?? "missing"} there and ${right[row] ?? "missing"} here`;
@@ -60,7 +64,8 @@ function* sums(box: BoxFacts): Generator<string> {
   const places = new Map<string, { n: number; balance: number; login: string }>();
   const ids = new Set<string>();
   for (const row of rowsOf(box)) {
-    if (ids.has(row.id)) yield `${box.name}: row ${row.id} should stand in the books once; it stands there again`;
+    if (ids.has(row.id))
+      yield `${box.name}: row ${row.id} should stand in the books once; it stands there again`;
     ids.add(row.id);
     if (!isMoneyRow(row)) continue;
     yield* balanced(box, row);
@@ -74,7 +79,8 @@ function* sums(box: BoxFacts): Generator<string> {
   const balances = new Map([...places.values()].map(({ login, balance }) => [login, balance]));
   for (const { login, balance } of box.credits) {
     const rows = balances.get(login) ?? 0;
-    if (balance !== rows) yield `${box.name}: ${login} should stand at the sum of their rows, ${rows}; shown is ${balance}`;
+    if (balance !== rows)
+      yield `${box.name}: ${login} should stand at the sum of their rows, ${rows}; shown is ${balance}`;
   }
 }
 
@@ -85,7 +91,12 @@ function* balanced(box: BoxFacts, row: MoneyRow): Generator<string> {
     if (total !== 0) yield `${box.name}: row ${row.id} should sum to 0 in ${currency}; it sums to ${total}`;
 }
 
-function* follows(box: BoxFacts, row: MoneyRow, leg: Leg, before: { readonly n: number; readonly balance: number }): Generator<string> {
+function* follows(
+  box: BoxFacts,
+  row: MoneyRow,
+  leg: Leg,
+  before: { readonly n: number; readonly balance: number },
+): Generator<string> {
   const where = `${box.name}: row ${row.id} of ${row.login}`;
   if (leg.n !== before.n + 1) yield `${where} should have number ${before.n + 1}; it has ${leg.n}`;
   const balance = before.balance + leg.amount;
@@ -102,8 +113,14 @@ export interface MoneyAudit {
 
 export function standing({ movements }: History, { boxes: [first] }: SiteFacts): MoneyAudit {
   const byReason = reasonsIn(first ? rowsOf(first) : []);
-  const times = movements.filter(({ fate }) => fate === "done").map(({ id }) => byReason.get(id)?.length ?? 0);
-  return { acknowledged: times.length, lost: times.filter((n) => n === 0).length, twice: times.filter((n) => n > 1).length };
+  const times = movements
+    .filter(({ fate }) => fate === "done")
+    .map(({ id }) => byReason.get(id)?.length ?? 0);
+  return {
+    acknowledged: times.length,
+    lost: times.filter((n) => n === 0).length,
+    twice: times.filter((n) => n > 1).length,
+  };
 }
 
 function reasonsIn(rows: readonly Row[]): Map<string, MoneyRow[]> {
@@ -123,16 +140,21 @@ function* fates(movements: readonly Movement[], rows: readonly Row[]): Generator
     const found = byReason.get(id) ?? [];
     byReason.delete(id);
     const expected = { done: "once", refused: "never", unknown: "at most once" }[fate];
-    const isRight = { done: found.length === 1, refused: found.length === 0, unknown: found.length <= 1 }[fate];
+    const isRight = { done: found.length === 1, refused: found.length === 0, unknown: found.length <= 1 }[
+      fate
+    ];
     const what = `${id} (${kind} of ${amount} for ${login}, ${fate}, asked at ${movement.boxes.join(", ")})`;
-    if (!isRight) yield `${what} should stand in the books ${expected}; it stands there ${found.length} times`;
+    if (!isRight)
+      yield `${what} should stand in the books ${expected}; it stands there ${found.length} times`;
     const [row] = found;
     const leg = row?.legs.find(({ n }) => n !== undefined);
     if (!row || !leg) continue;
     if (row.kind !== kind || row.login !== login || leg.amount !== amount)
       yield `${what} should stand there as asked; it is a ${row.kind} of ${leg.amount} for ${row.login}`;
     for (const { box, balance, alone } of told)
-      if (!alone && balance !== leg.balance) yield `${what} should have been told to leave ${leg.balance}; ${box} told ${balance}`;
+      if (!alone && balance !== leg.balance)
+        yield `${what} should have been told to leave ${leg.balance}; ${box} told ${balance}`;
   }
-  for (const [reason, [row]] of byReason) yield `row ${row?.id} (${reason}) should be something that was asked for; it was not`;
+  for (const [reason, [row]] of byReason)
+    yield `row ${row?.id} (${reason}) should be something that was asked for; it was not`;
 }

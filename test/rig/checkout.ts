@@ -33,5 +33,8 @@ export async function checkoutWith(replaced: readonly Replacement[]): Promise<Ch
       text.replace(from, () => to),
     );
   }
-  return { program: join(into, "daemon/main.ts"), [Symbol.asyncDispose]: () => rm(into, { recursive: true, force: true }) };
+  return {
+    program: join(into, "daemon/main.ts"),
+    [Symbol.asyncDispose]: () => rm(into, { recursive: true, force: true }),
+  };
 }

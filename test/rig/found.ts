@@ -55,9 +55,16 @@ export async function settled(site: Site): Promise<SiteFacts> {
     // The books of a long run are large: they are read once all else is quiet.
     if (isLate || boxes.every(isQuiet)) {
       const dumps = await Promise.all(site.stations.map((_, i) => books(site, i)));
-      const now = JSON.stringify([boxes, dumps.map((dump) => createHash("sha256").update(dump).digest("hex"))]);
+      const now = JSON.stringify([
+        boxes,
+        dumps.map((dump) => createHash("sha256").update(dump).digest("hex")),
+      ]);
       if (isLate || (new Set(dumps).size === 1 && now === before)) {
-        const shown = boxes.map(async (box, i) => ({ ...box, dump: dumps[i] ?? "", verification: await verification(site, i) }));
+        const shown = boxes.map(async (box, i) => ({
+          ...box,
+          dump: dumps[i] ?? "",
+          verification: await verification(site, i),
+        }));
         return { boxes: await Promise.all(shown), paper: [...site.printer.paper] };
       }
       before = now;
@@ -102,11 +109,21 @@ const verification = async (site: Site, i: number): Promise<BoxFacts["verificati
 const mostAtOnce = 1_000;
 
 /** A list to its last page, of each entry only what is named. */
-async function all<T>(site: Site, i: number, list: string, names: readonly (keyof T & string)[]): Promise<T[]> {
+async function all<T>(
+  site: Site,
+  i: number,
+  list: string,
+  names: readonly (keyof T & string)[],
+): Promise<T[]> {
   const found: T[] = [];
   for (let after = ""; ; ) {
-    const page = await site.surely(i, "GET", `${list}?limit=${mostAtOnce}${after && `&after=${encodeURIComponent(after)}`}`);
-    for (const entry of page[list] as T[]) found.push(Object.fromEntries(names.map((name) => [name, entry[name]])) as T);
+    const page = await site.surely(
+      i,
+      "GET",
+      `${list}?limit=${mostAtOnce}${after && `&after=${encodeURIComponent(after)}`}`,
+    );
+    for (const entry of page[list] as T[])
+      found.push(Object.fromEntries(names.map((name) => [name, entry[name]])) as T);
     if (page["next"] === undefined) return found;
     after = String(page["next"]);
   }

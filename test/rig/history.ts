@@ -17,7 +17,12 @@ export interface Movement extends HistoryAct {
   readonly login: string;
   readonly amount: number;
   /** The balances that were answered, by whom and when. `alone`: by a box that was cut off, as far as it knew. */
-  readonly told: { readonly box: string; readonly balance: number; readonly at: number; readonly alone?: boolean }[];
+  readonly told: {
+    readonly box: string;
+    readonly balance: number;
+    readonly at: number;
+    readonly alone?: boolean;
+  }[];
 }
 
 /** A document sent to a box. Its id stands on the paper as the title. */
@@ -63,7 +68,8 @@ export class History {
   /** Acts on money or jobs, by what became of them. */
   fates(): Readonly<Record<Fate, number>> {
     const counted = { done: 0, refused: 0, unknown: 0 };
-    for (const deeds of [this.movements, this.submissions, this.releases]) for (const { fate } of deeds) counted[fate]++;
+    for (const deeds of [this.movements, this.submissions, this.releases])
+      for (const { fate } of deeds) counted[fate]++;
     return counted;
   }
 }

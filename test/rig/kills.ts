@@ -10,7 +10,11 @@ import { move, people } from "./workload.ts";
 const between = [1_000, 2_000] as const;
 
 /** Time from the kill to the first answer of another box to a request from after it. Acts of a box that is cut off do not count. */
-export function movesAgainAfter(movements: readonly Movement[], killed: string, killedAt: number): number | undefined {
+export function movesAgainAfter(
+  movements: readonly Movement[],
+  killed: string,
+  killedAt: number,
+): number | undefined {
   const answers = movements
     .filter(({ beganAt }) => beganAt >= killedAt)
     .flatMap(({ told }) => told)
@@ -27,7 +31,8 @@ export const killing =
       const { decides } = await until(async () => agreed(site), "all boxes name the same one that decides");
       const others = [...site.stations.keys()].filter((i) => i !== decides);
       const { name } = site.at(decides);
-      const [before, killedAt] = [history.movements.length, systemClock.monotonic()];
+      const before = history.movements.length;
+      const killedAt = systemClock.monotonic();
       happened("the box that decides is killed, its daemon and its etcd");
       const gone = site.kill(decides, "etcd");
       const asked: Promise<Movement>[] = [];
@@ -35,7 +40,14 @@ export const killing =
         // Users come to each box with every look, whether or not those before were answered.
         const login = chance.pick(people);
         for (const i of others)
-          asked.push(move(site, history, { kind: "top-up", login, amount: 100, id: `kill-${n}-${asked.length + 1}-of-rig` }, [[i]]));
+          asked.push(
+            move(
+              site,
+              history,
+              { kind: "top-up", login, amount: 100, id: `kill-${n}-${asked.length + 1}-of-rig` },
+              [[i]],
+            ),
+          );
         return movesAgainAfter(history.movements.slice(before), name, killedAt);
       };
       took(await until(moves, "money moves again"), name);

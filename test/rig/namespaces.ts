@@ -50,7 +50,10 @@ class NamespaceLinks implements Links {
   }
 
   async place(i: number): ReturnType<Links["place"]> {
-    const [name, host, here, there] = [this.#name(i), this.#host(i), `${this.#tag}h${i}`, `${this.#tag}b${i}`];
+    const name = this.#name(i);
+    const host = this.#host(i);
+    const here = `${this.#tag}h${i}`;
+    const there = `${this.#tag}b${i}`;
     this.#placed.add(i);
     await ip("netns", "add", name);
     await ip("link", "add", here, "type", "veth", "peer", "name", there);

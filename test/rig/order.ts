@@ -15,7 +15,11 @@ interface OrderedRow {
   readonly movement: Movement | undefined;
 }
 
-export function* orderViolations(history: History, { boxes }: SiteFacts, rows: readonly Row[]): Generator<string> {
+export function* orderViolations(
+  history: History,
+  { boxes }: SiteFacts,
+  rows: readonly Row[],
+): Generator<string> {
   const accounts = accountsOf(history, new Map(boxes.map(({ id, name }) => [id, name])), rows);
   for (const placed of accounts.values()) yield* inOrder(placed);
   for (const [login, looks] of Map.groupBy(history.looks, (look) => look.login)) {
@@ -33,7 +37,9 @@ function accountsOf(
 ): ReadonlyMap<string, readonly OrderedRow[]> {
   const byId = new Map(history.movements.map((movement) => [movement.id, movement]));
   const releasedAt = new Map(history.releases.toReversed().map(({ id, beganAt }) => [id, beganAt]));
-  const titles = new Map(rows.flatMap((row) => (row.kind === "job" ? [[row.job as string, row.title] as const] : [])));
+  const titles = new Map(
+    rows.flatMap((row) => (row.kind === "job" ? [[row.job as string, row.title] as const] : [])),
+  );
   const accounts = new Map<string, OrderedRow[]>();
   for (const row of rows) {
     if (!isMoneyRow(row)) continue;
@@ -47,7 +53,8 @@ function accountsOf(
       amount: leg.amount,
       balance: leg.balance ?? Number.NaN,
       box: nameOf.get(row.box),
-      beganAt: movement?.beganAt ?? releasedAt.get(titles.get(row.job ?? "") ?? "") ?? Number.NEGATIVE_INFINITY,
+      beganAt:
+        movement?.beganAt ?? releasedAt.get(titles.get(row.job ?? "") ?? "") ?? Number.NEGATIVE_INFINITY,
       movement,
     });
   }
@@ -63,7 +70,8 @@ function* inOrder(placed: readonly OrderedRow[]): Generator<string> {
       yield `${movement.id} began ${ms(movement.beganAt - earliestEnd.endedAt)} after ${earliestEnd.id} was answered and should come after it in ${movement.login}'s account; it comes before`;
     // Acts of a box alone are booked when it is back.
     const isLate = movement.told.length > 0 && movement.told.every(({ alone }) => alone);
-    if (!isLate && movement.endedAt < (earliestEnd?.endedAt ?? Number.POSITIVE_INFINITY)) earliestEnd = movement;
+    if (!isLate && movement.endedAt < (earliestEnd?.endedAt ?? Number.POSITIVE_INFINITY))
+      earliestEnd = movement;
   }
 }
 
@@ -75,7 +83,9 @@ function* current(
   if (alone) return;
   const at = boxes[0] ?? "";
   const least = answered.before(at, beganAt);
-  const begun = placed.slice(Math.max(0, least - 1)).filter((one) => one.n >= least && one.beganAt <= endedAt);
+  const begun = placed
+    .slice(Math.max(0, least - 1))
+    .filter((one) => one.n >= least && one.beganAt <= endedAt);
   const seen = [...(least === 0 ? [0] : []), ...begun.map((one) => one.balance)];
   if (seen.includes(balance) || withItsOwn(at, seen, begun).has(balance)) return;
   yield `${login} was shown ${balance} at ${at}; after row ${least} of the account, answered there before, it should be one of ${seen.slice(-5).join(", ")}`;
@@ -92,7 +102,8 @@ function withItsOwn(box: string, seen: readonly number[], begun: readonly Ordere
     let sums = new Set([balance]);
     const isItsOwn = (one: OrderedRow): boolean =>
       one.movement ? one.movement.told.some((answer) => answer.alone && answer.box === box) : one.box === box;
-    for (const { amount } of behind.filter(isItsOwn)) sums = new Set([...sums, ...[...sums].map((sum) => sum + amount)]);
+    for (const { amount } of behind.filter(isItsOwn))
+      sums = new Set([...sums, ...[...sums].map((sum) => sum + amount)]);
     for (const sum of sums) shown.add(sum);
   }
   return shown;
@@ -110,7 +121,9 @@ class AnsweredRows {
     for (const { n, movement } of inTime) {
       if (!movement) continue;
       const { beganAt, endedAt, told } = movement;
-      for (const box of new Set(told.filter(({ at, alone }) => !alone && at - beganAt < copyLagsMs).map((answer) => answer.box))) {
+      for (const box of new Set(
+        told.filter(({ at, alone }) => !alone && at - beganAt < copyLagsMs).map((answer) => answer.box),
+      )) {
         const answers = this.#byBox.get(box) ?? [];
         this.#byBox.set(box, answers);
         answers.push({ endedAt, n: Math.max(n, answers.at(-1)?.n ?? 0) });
@@ -121,7 +134,8 @@ class AnsweredRows {
   /** 0: none. */
   before(box: string, time: number): number {
     const answers = this.#byBox.get(box) ?? [];
-    let [from, to] = [0, answers.length];
+    let from = 0;
+    let to = answers.length;
     while (from < to) {
       const middle = (from + to) >> 1;
       if ((answers[middle]?.endedAt ?? 0) < time) from = middle + 1;

@@ -53,7 +53,11 @@ const lasting: Readonly<Record<FaultKind, readonly [number, number]>> = {
 const between = [500, 3_000] as const;
 
 /** Endless faults: take as many as there is time for. Among as many in a row as there are kinds, each comes once. */
-export function* planned(chance: Chance, boxes: number, kinds: readonly FaultKind[] = faultKinds): Generator<PlannedFault> {
+export function* planned(
+  chance: Chance,
+  boxes: number,
+  kinds: readonly FaultKind[] = faultKinds,
+): Generator<PlannedFault> {
   for (;;) {
     for (const kind of shuffled(chance, kinds)) {
       const box = chance.below(boxes);

@@ -22,9 +22,17 @@ export interface PlantedOptions {
 }
 
 /** Answers the names of those that were not found. */
-export async function findPlanted({ seed, boxes, links, say, only = "" }: PlantedOptions): Promise<readonly string[]> {
+export async function findPlanted({
+  seed,
+  boxes,
+  links,
+  say,
+  only = "",
+}: PlantedOptions): Promise<readonly string[]> {
   const missed: string[] = [];
-  for (const [name, { file, line, instead, by }] of Object.entries(plants).filter(([name]) => name.includes(only))) {
+  for (const [name, { file, line, instead, by }] of Object.entries(plants).filter(([name]) =>
+    name.includes(only),
+  )) {
     await using checkout = await checkoutWith([[file, line, instead]]);
     const { program } = checkout;
     const beganAt = systemClock.monotonic();

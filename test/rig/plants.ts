@@ -10,7 +10,11 @@ export interface Plant {
   readonly by?: readonly FaultKind[];
 }
 
-const crashes: readonly FaultKind[] = ["a daemon is killed", "the daemon of the box that decides is killed", "a box loses power"];
+const crashes: readonly FaultKind[] = [
+  "a daemon is killed",
+  "the daemon of the box that decides is killed",
+  "a box loses power",
+];
 const cuts: readonly FaultKind[] = ["a box is cut off", "every line is cut", "what a box sends is lost"];
 
 export const plants: Readonly<Record<string, Plant>> = {
@@ -33,7 +37,8 @@ export const plants: Readonly<Record<string, Plant>> = {
   "what went to a printer before a crash counts as never sent": {
     file: "daemon/printing/jobs/recovery.ts",
     line: "else if (record?.reservation === reservation.id) await this.#settle(reservation, record);",
-    instead: "else if (record?.reservation === reservation.id && record.handle === '') await this.#settle(reservation, record);",
+    instead:
+      "else if (record?.reservation === reservation.id && record.handle === '') await this.#settle(reservation, record);",
     by: crashes,
   },
   "what is given back of an allowance stays there, too": {

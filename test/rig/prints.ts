@@ -9,9 +9,14 @@ import { sidePrice } from "./workload.ts";
 /** Number of documents of which some must have been released; otherwise the run taught nothing about prints. */
 const manyDocuments = 50;
 
-export function* printViolations(history: History, found: SiteFacts, rows: readonly Row[]): Generator<string> {
+export function* printViolations(
+  history: History,
+  found: SiteFacts,
+  rows: readonly Row[],
+): Generator<string> {
   const ends = rows.filter((row): row is JobRow => row.kind === "job");
-  const [byTitle, byNumber] = [Map.groupBy(ends, ({ title }) => title), Map.groupBy(ends, numbered)];
+  const byTitle = Map.groupBy(ends, ({ title }) => title);
+  const byNumber = Map.groupBy(ends, numbered);
   const paidFor = Map.groupBy(rows.filter(isMoneyRow), ({ job }) => job ?? "");
   const asked = Map.groupBy(
     history.releases.filter(({ fate }) => fate !== "refused"),
@@ -22,7 +27,8 @@ export function* printViolations(history: History, found: SiteFacts, rows: reado
   const sides = bySubmission(found.paper);
   for (const submission of history.submissions) {
     const { id, boxes, number } = submission;
-    const here = byNumber.get(numbered({ box: idOfBox.get(boxes[0] ?? "") ?? "", number: number ?? 0 })) ?? [];
+    const here =
+      byNumber.get(numbered({ box: idOfBox.get(boxes[0] ?? "") ?? "", number: number ?? 0 })) ?? [];
     const ended = [...new Set([...(byTitle.get(id) ?? []), ...here])];
     const paper = sides.get(id) ?? [];
     sides.delete(id);
@@ -37,29 +43,43 @@ export function* printViolations(history: History, found: SiteFacts, rows: reado
     );
   }
   const taken = history.submissions.filter(({ fate }) => fate === "done").length;
-  if (taken >= manyDocuments && found.paper.length === 0) yield `of ${taken} documents some should have been printed; there is no paper`;
+  if (taken >= manyDocuments && found.paper.length === 0)
+    yield `of ${taken} documents some should have been printed; there is no paper`;
   for (const [title, paper] of sides) yield `${paper.length} sides of ${title} came out; nobody sent it`;
 }
 
-const numbered = ({ box, number }: { readonly box: string; readonly number: number }): string => `${box} ${number}`;
+const numbered = ({ box, number }: { readonly box: string; readonly number: number }): string =>
+  `${box} ${number}`;
 
 /** The printer is given more before the title: ids are found in it. */
 function bySubmission(paper: readonly PaperEntry[]): Map<string, PaperEntry[]> {
   return Map.groupBy(paper, ({ name }) => /act-\d+-of-rig/.exec(name)?.[0] ?? name);
 }
 
-function* keptOnce({ id, fate, boxes }: Submission, ended: readonly JobRow[], waits: boolean): Generator<string> {
+function* keptOnce(
+  { id, fate, boxes }: Submission,
+  ended: readonly JobRow[],
+  waits: boolean,
+): Generator<string> {
   const where = `document ${id} (${fate}, at ${boxes[0]})`;
-  if (fate === "done" && !waits && ended.length === 0) yield `${where} should wait or have ended; nobody knows it`;
+  if (fate === "done" && !waits && ended.length === 0)
+    yield `${where} should wait or have ended; nobody knows it`;
   if (ended.length > 1 || (waits && ended.length > 0))
     yield `${where} should end once; it ended ${ended.length} times${waits ? " and still waits" : ""}`;
-  if (fate === "refused" && (waits || ended.length > 0)) yield `${where} should be nowhere; it ${waits ? "waits" : "ended"}`;
+  if (fate === "refused" && (waits || ended.length > 0))
+    yield `${where} should be nowhere; it ${waits ? "waits" : "ended"}`;
 }
 
-function* released(asked: number, { id, pages }: Submission, paper: readonly PaperEntry[]): Generator<string> {
+function* released(
+  asked: number,
+  { id, pages }: Submission,
+  paper: readonly PaperEntry[],
+): Generator<string> {
   const times = new Set(paper.map(({ job }) => job)).size;
-  if (times > asked) yield `document ${id} was released ${asked} times; the printer printed it ${times} times`;
-  if (paper.length > pages * asked) yield `document ${id} of ${pages} sides was released ${asked} times; ${paper.length} sides came out`;
+  if (times > asked)
+    yield `document ${id} was released ${asked} times; the printer printed it ${times} times`;
+  if (paper.length > pages * asked)
+    yield `document ${id} of ${pages} sides was released ${asked} times; ${paper.length} sides came out`;
 }
 
 /** `rows`: of these jobs. */
@@ -69,9 +89,12 @@ function* charged(
   paper: readonly PaperEntry[],
   rows: readonly MoneyRow[],
 ): Generator<string> {
-  const paid = rows.flatMap(({ legs }) => legs.filter(({ n }) => n !== undefined)).reduce((sum, { amount }) => sum - amount, 0);
+  const paid = rows
+    .flatMap(({ legs }) => legs.filter(({ n }) => n !== undefined))
+    .reduce((sum, { amount }) => sum - amount, 0);
   const said = ended.reduce((sum, row) => sum + row.charged, 0);
   const due = paper.length * sidePrice;
-  if (paid !== due) yield `${paper.length} sides of document ${id} came out and ${due} should be paid; ${paid} was`;
+  if (paid !== due)
+    yield `${paper.length} sides of document ${id} came out and ${due} should be paid; ${paid} was`;
   if (said !== paid) yield `document ${id}: its end should say what was paid, ${paid}; it says ${said}`;
 }

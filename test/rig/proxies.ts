@@ -47,7 +47,9 @@ class ProxyLinks implements CountingLinks {
   readonly #net = `127.77.${process.pid % 250}`;
 
   async place(i: number): ReturnType<Links["place"]> {
-    const [peers, etcdPeers, etcdClient] = [await freePort(), await freePort(), await freePort()];
+    const peers = await freePort();
+    const etcdPeers = await freePort();
+    const etcdClient = await freePort();
     for (const port of [peers, etcdPeers]) await this.#stand(i, port);
     return {
       config: `cluster: { listen: "${loopback}:${peers}", address: ${this.#host(i)}, etcdPeers: "${loopback}:${etcdPeers}", etcdClient: ${etcdClient} }\n`,
@@ -67,7 +69,10 @@ class ProxyLinks implements CountingLinks {
 
   crossed(one: number, other: number): number {
     const between = [...this.#lines].filter(({ from, to }) => pair(from, to) === pair(one, other));
-    return between.reduce((sum, { asking }) => sum + bytesOf(asking), this.#crossed.get(pair(one, other)) ?? 0);
+    return between.reduce(
+      (sum, { asking }) => sum + bytesOf(asking),
+      this.#crossed.get(pair(one, other)) ?? 0,
+    );
   }
 
   async heal(): Promise<void> {
@@ -126,7 +131,8 @@ class ProxyLinks implements CountingLinks {
     const over = (): void => {
       // A box that is cut off does not hear that the other end is gone.
       if (this.#isCut(line.from, line.to) || this.#isCut(line.to, line.from)) return;
-      if (this.#lines.delete(line)) this.#crossed.set(between, (this.#crossed.get(between) ?? 0) + bytesOf(asking));
+      if (this.#lines.delete(line))
+        this.#crossed.set(between, (this.#crossed.get(between) ?? 0) + bytesOf(asking));
       asking.destroy();
       answering?.destroy();
     };
@@ -142,7 +148,8 @@ class ProxyLinks implements CountingLinks {
 
   #whoHolds(socket: string | undefined): number | undefined {
     if (socket === undefined) return undefined;
-    for (const [i, processes] of this.#processes) if (processes().some((pid) => pid !== undefined && holds(pid, socket))) return i;
+    for (const [i, processes] of this.#processes)
+      if (processes().some((pid) => pid !== undefined && holds(pid, socket))) return i;
     return undefined;
   }
 }
@@ -165,7 +172,9 @@ function inodeOf(port: number, table: string): string | undefined {
 
 function holds(pid: number, inode: string): boolean {
   try {
-    return readdirSync(`/proc/${pid}/fd`).some((fd) => linkOf(`/proc/${pid}/fd/${fd}`) === `socket:[${inode}]`);
+    return readdirSync(`/proc/${pid}/fd`).some(
+      (fd) => linkOf(`/proc/${pid}/fd/${fd}`) === `socket:[${inode}]`,
+    );
   } catch {
     return false; // it ended
   }

@@ -39,7 +39,8 @@ const say = (line: string): void => console.log(line);
 const minutes = Number(values.minutes);
 const kills = values.kills === undefined ? undefined : Number(values.kills);
 const boxes = Number(values.boxes);
-const seed = values.seed === undefined ? Buffer.from(systemRandom.bytes(4)).readUInt32BE() : Number(values.seed);
+const seed =
+  values.seed === undefined ? Buffer.from(systemRandom.bytes(4)).readUInt32BE() : Number(values.seed);
 const isCount = (value: string | undefined): boolean => value === undefined || Number(value) > 0;
 if (
   !(minutes > 0) ||
@@ -57,7 +58,8 @@ if (
 
 if (values.store !== undefined) process.exit((await soakStore(Number(values.store), say)) ? 0 : 1);
 
-const links = async (): Promise<Links> => (values.links === "proxies" ? undefined : await namespaceLinks()) ?? proxyLinks();
+const links = async (): Promise<Links> =>
+  (values.links === "proxies" ? undefined : await namespaceLinks()) ?? proxyLinks();
 if (values.planted) {
   const missed = await findPlanted({ seed, boxes, links, say, only: positionals.join(" ") });
   say(missed.length === 0 ? "every planted mistake was found" : `not found: ${missed.length}`);
@@ -72,7 +74,13 @@ const trouble =
         stoodStill.push(ms);
         say(`kill ${stoodStill.length}: ${box}, money moves again after ${seconds(ms)}`);
       });
-const options = { seed, boxes, links: await links(), say, ...(values.program ? { program: values.program } : {}) };
+const options = {
+  seed,
+  boxes,
+  links: await links(),
+  say,
+  ...(values.program ? { program: values.program } : {}),
+};
 // The duration of an election is measured, not that of the waiting line behind it.
 const soaked = await soak(kills === undefined ? options : { ...options, places: 8 }, trouble);
 report(soaked);
@@ -82,16 +90,22 @@ process.exit(soaked.violations.length > 0 ? 1 : 0);
 function report({ history, faults, violations, standing }: SoakResult): void {
   const { done, refused, unknown } = history.fates();
   const { movements, submissions, releases, looks } = history;
-  console.log(`operations ${history.operations}: ${done} done, ${refused} refused, ${unknown} unknown, ${looks.length} looks`);
+  console.log(
+    `operations ${history.operations}: ${done} done, ${refused} refused, ${unknown} unknown, ${looks.length} looks`,
+  );
   console.log(`  money ${movements.length}, documents ${submissions.length}, releases ${releases.length}`);
   console.log(`money operations ${history.moneyOperations}`);
   if (standing)
-    console.log(`money moved by hand and acknowledged ${standing.acknowledged}: ${standing.lost} lost, ${standing.twice} booked twice`);
+    console.log(
+      `money moved by hand and acknowledged ${standing.acknowledged}: ${standing.lost} lost, ${standing.twice} booked twice`,
+    );
   console.log(`faults ${[...faults.values()].reduce((sum, n) => sum + n, 0)}`);
   for (const [kind, n] of faults) console.log(`  ${n} × ${kind}`);
   if (stoodStill.length > 0) {
     const [p50, p99, worst] = [0.5, 0.99, 1].map((share) => seconds(quantile(stoodStill, share)));
-    console.log(`money moves again after a kill: p50 ${p50}, p99 ${p99}, worst ${worst}; asked: ${seconds(boundMs)} at most`);
+    console.log(
+      `money moves again after a kill: p50 ${p50}, p99 ${p99}, worst ${worst}; asked: ${seconds(boundMs)} at most`,
+    );
   }
   console.log(`violations ${violations.length}`);
   for (const violation of violations.slice(0, mostTold)) console.log(`  ${violation}`);

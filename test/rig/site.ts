@@ -33,7 +33,11 @@ export interface SiteOptions {
   readonly program?: string;
 }
 
-export async function until<T>(look: () => Promise<T | undefined | false>, what: string, withinMs = patienceMs): Promise<T> {
+export async function until<T>(
+  look: () => Promise<T | undefined | false>,
+  what: string,
+  withinMs = patienceMs,
+): Promise<T> {
   const end = systemClock.monotonic() + withinMs;
   for (let last: unknown; ; ) {
     try {
@@ -92,16 +96,30 @@ export class Site implements AsyncDisposable {
   }
 
   /** Sends a request once, as a user of this box would. */
-  ask(i: number, method: string, path: string, more: { body?: object; once?: string; timeoutMs?: number } = {}): Promise<Answer> {
+  ask(
+    i: number,
+    method: string,
+    path: string,
+    more: { body?: object; once?: string; timeoutMs?: number } = {},
+  ): Promise<Answer> {
     return ask({ socket: join(this.at(i).data, "quoin.sock"), method, path: `/api/v1/${path}`, ...more });
   }
 
   /** Again until it is done; throws when it is refused for good. */
-  async surely(i: number, method: string, path: string, body?: object, once?: string): Promise<Record<string, unknown>> {
+  async surely(
+    i: number,
+    method: string,
+    path: string,
+    body?: object,
+    once?: string,
+  ): Promise<Record<string, unknown>> {
     const what = `${method} ${path} at ${this.at(i).name}`;
     let why = "";
     return until(async () => {
-      const answer = await this.ask(i, method, path, { ...(body ? { body } : {}), ...(once ? { once } : {}) });
+      const answer = await this.ask(i, method, path, {
+        ...(body ? { body } : {}),
+        ...(once ? { once } : {}),
+      });
       why = `${answer.code}: ${answer.body?.["detail"]}`;
       return answer.fate === "done" && answer.body;
     }, what).catch((error: Error) => {
@@ -141,7 +159,8 @@ export class Site implements AsyncDisposable {
       await until(async () => (await this.view(i))?.role === "observer", `${this.at(i).name} joins`);
       if (i < voters) {
         await this.surely(0, "POST", `cluster/boxes/${this.at(i).name}/vote`);
-        const vote = async (): Promise<boolean> => (await this.view(0))?.boxes.filter(({ role }) => role === "voter").length === i + 1;
+        const vote = async (): Promise<boolean> =>
+          (await this.view(0))?.boxes.filter(({ role }) => role === "voter").length === i + 1;
         await until(vote, `${i + 1} boxes vote`).catch((error: Error) => {
           const logs = this.logs().map(({ name, text }) => `${name}: ${text.slice(-4000)}`);
           throw new Error([error.message, ...logs].join("\n"), { cause: error });
@@ -159,7 +178,9 @@ export class Site implements AsyncDisposable {
         return seen?.linked === true && seen.boxes.every(({ state }) => state === "reached");
       };
       await until(reaches, `${name} reaches every other box`, withinMs).catch(async (error: Error) => {
-        const seen = await Promise.all([...this.stations.keys()].map(async (at) => JSON.stringify(await this.view(at))));
+        const seen = await Promise.all(
+          [...this.stations.keys()].map(async (at) => JSON.stringify(await this.view(at))),
+        );
         const logs = this.stations.map((station) => `${station.name}: ${station.box?.log().slice(-2_000)}`);
         throw new Error([error.message, ...seen, ...logs].join("\n"), { cause: error });
       });
@@ -203,7 +224,10 @@ export class Site implements AsyncDisposable {
   }
 
   logs(): { readonly name: string; readonly text: string }[] {
-    return [...this.#logs].map(([name, boxes]) => ({ name, text: boxes.map((box) => box.log()).join("\n— started again —\n") }));
+    return [...this.#logs].map(([name, boxes]) => ({
+      name,
+      text: boxes.map((box) => box.log()).join("\n— started again —\n"),
+    }));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -219,7 +243,9 @@ export class Site implements AsyncDisposable {
 function etcdOf(data: string): number | undefined {
   try {
     const pid = Number(readFileSync(join(data, "etcd/etcd.pid"), "utf8"));
-    return pid > 1 && readFileSync(`/proc/${pid}/cmdline`, "utf8").includes(join(data, "etcd")) ? pid : undefined;
+    return pid > 1 && readFileSync(`/proc/${pid}/cmdline`, "utf8").includes(join(data, "etcd"))
+      ? pid
+      : undefined;
   } catch {
     return undefined;
   }

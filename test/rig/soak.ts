@@ -38,7 +38,10 @@ const usualPlaces = 40;
 const pauseMs = 1_000;
 const tellEveryMs = 10_000;
 
-export async function soak({ seed, boxes, links, say, program, places = usualPlaces }: SoakOptions, trouble: Trouble): Promise<SoakResult> {
+export async function soak(
+  { seed, boxes, links, say, program, places = usualPlaces }: SoakOptions,
+  trouble: Trouble,
+): Promise<SoakResult> {
   const history = new History();
   const faults = new Map<string, number>();
   await using site = await Site.start({ boxes, links, ...defined({ program }) });
@@ -57,7 +60,9 @@ export async function soak({ seed, boxes, links, say, program, places = usualPla
     );
   };
   const workload = await Workload.prepare(site, history);
-  const people = Array.from({ length: places }, (_, i) => workload.live(new Chance(seed * 1_000 + i + 1), pauseMs, over));
+  const people = Array.from({ length: places }, (_, i) =>
+    workload.live(new Chance(seed * 1_000 + i + 1), pauseMs, over),
+  );
   const told = (async () => {
     while (!over.aborted) {
       await systemClock.sleep(tellEveryMs, over).catch(() => undefined);
@@ -67,7 +72,9 @@ export async function soak({ seed, boxes, links, say, program, places = usualPla
   const wrong: string[] = [];
   let found: SiteFacts | undefined;
   try {
-    await trouble(site, history, (kind) => faults.set(kind, (faults.get(kind) ?? 0) + 1)).finally(() => day.abort());
+    await trouble(site, history, (kind) => faults.set(kind, (faults.get(kind) ?? 0) + 1)).finally(() =>
+      day.abort(),
+    );
     await Promise.all(people);
     await told;
     await site.links.heal();
@@ -78,8 +85,19 @@ export async function soak({ seed, boxes, links, say, program, places = usualPla
     const cause = error instanceof Error && error.cause !== undefined ? `: ${error.cause}` : "";
     wrong.push(`everything should work again once all is healed; ${error}${cause}`);
   }
-  const kept = site.logs().map(({ name, text }) => ({ name, log: text, dump: found?.boxes.find((box) => box.name === name)?.dump ?? "" }));
-  return { history, faults, violations: wrong, kept, ...(found ? { standing: standing(history, found) } : {}) };
+  const kept = site.logs().map(({ name, text }) => ({
+    name,
+    log: text,
+    dump: found?.boxes.find((box) => box.name === name)?.dump ?? "",
+  }));
+  return {
+    history,
+    faults,
+    violations: wrong,
+    kept,
+    ...(found ? { standing: standing(history, found) } : {}),
+  };
 }
 
-const timeOf = (ms: number): string => `${Math.floor(ms / 60_000)}:${String(Math.floor(ms / 1000) % 60).padStart(2, "0")}`;
+const timeOf = (ms: number): string =>
+  `${Math.floor(ms / 60_000)}:${String(Math.floor(ms / 1000) % 60).padStart(2, "0")}`;

@@ -21,13 +21,20 @@ const record = (what: string): string => what.padEnd(450, ".");
 
 /** Five changes of three keys each: taken, priced, reserved, settled, and its row kept by the ledgers and let go. */
 async function oneJob(store: StateStore, n: number): Promise<void> {
-  const [job, account, row] = [`/q/job/${n}`, `/q/account/${n % people}`, `/k/row/${n}`];
+  const job = `/q/job/${n}`;
+  const account = `/q/account/${n % people}`;
+  const row = `/k/row/${n}`;
   const change = (...writes: readonly (readonly [string, string | undefined])[]) =>
     store.commit({ compares: [], writes: writes.map(([key, value]) => ({ key, value })) });
   await change([job, record("taken")], [`/q/epoch/${n % 3}`, record(`${n}`)], [row, record("taken")]);
   await change([job, record("priced")], [`/q/levels`, record(`${n}`)], [row, record("priced")]);
   await change([job, record("reserved")], [account, record(`${n}`)], [`/q/reservation/${n}`, record("open")]);
-  await change([job, undefined], [account, record(`${n} settled`)], [`/q/reservation/${n}`, undefined], [row, record("settled")]);
+  await change(
+    [job, undefined],
+    [account, record(`${n} settled`)],
+    [`/q/reservation/${n}`, undefined],
+    [row, record("settled")],
+  );
   await change([row, undefined], [`/k/trimmed`, record(`${n}`)], [`/k/ack/${n % 3}`, record(`${n}`)]);
 }
 
@@ -42,7 +49,14 @@ export async function soakStore(jobs: number, say: (line: string) => void): Prom
   let head = 0;
   const none = () => [];
   const upkeep = new StoreUpkeep({
-    ...{ store, file, clock, log: quiet, copies: none, reads: none, others: none, head: () => head },
+    store,
+    file,
+    clock,
+    log: quiet,
+    copies: none,
+    reads: none,
+    others: none,
+    head: () => head,
     handOver: () => Promise.reject(new Error("nobody else is there")),
   });
   let written = 0;
@@ -58,7 +72,9 @@ export async function soakStore(jobs: number, say: (line: string) => void): Prom
       sizes.push({ written, bytes });
       if (written < (jobs / lines) * told) continue;
       told = Math.floor((written * lines) / jobs) + 1;
-      say(`${String(written).padStart(8)} jobs  revision ${String(head).padStart(8)}  file ${inMegabytes(bytes)}`);
+      say(
+        `${String(written).padStart(8)} jobs  revision ${String(head).padStart(8)}  file ${inMegabytes(bytes)}`,
+      );
     }
   };
   await Promise.all([measure(), ...Array.from({ length: places }, write)]);
@@ -68,9 +84,12 @@ export async function soakStore(jobs: number, say: (line: string) => void): Prom
   await etcd.stop();
   const largest = (from: number, to: number): number =>
     Math.max(...sizes.filter((one) => one.written >= from && one.written <= to).map((one) => one.bytes));
-  const [first, second] = [largest(0, jobs / 2), Math.max(bytes, largest(jobs / 2, jobs))];
+  const first = largest(0, jobs / 2);
+  const second = Math.max(bytes, largest(jobs / 2, jobs));
   const isFlat = second <= first * mostGrowth;
   say(`${jobs} jobs written; the file holds ${inMegabytes(used)} in ${inMegabytes(bytes)}`);
-  say(`largest in the first half ${inMegabytes(first)}, in the second ${inMegabytes(second)}: ${isFlat ? "it stays flat" : "IT GROWS"}`);
+  say(
+    `largest in the first half ${inMegabytes(first)}, in the second ${inMegabytes(second)}: ${isFlat ? "it stays flat" : "IT GROWS"}`,
+  );
   return isFlat;
 }

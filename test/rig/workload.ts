@@ -44,20 +44,40 @@ interface Order {
 }
 
 /** Sends a request to one box after the other until its result is known; boxes of one turn are asked at once, all under the same key. */
-export async function move(site: Site, history: History, order: Order, turns: readonly (readonly number[])[]): Promise<Movement> {
+export async function move(
+  site: Site,
+  history: History,
+  order: Order,
+  turns: readonly (readonly number[])[],
+): Promise<Movement> {
   const { kind, login, amount, id } = order;
   const now = systemClock.monotonic();
-  const movement: Movement = { ...order, beganAt: now, endedAt: Number.POSITIVE_INFINITY, fate: "unknown", boxes: [], told: [] };
+  const movement: Movement = {
+    ...order,
+    beganAt: now,
+    endedAt: Number.POSITIVE_INFINITY,
+    fate: "unknown",
+    boxes: [],
+    told: [],
+  };
   history.movements.push(movement);
   const fates: Fate[] = [];
   for (const turn of turns) {
     const asked = turn.map(async (i) => {
       const { name: box } = site.at(i);
       movement.boxes.push(box);
-      const { fate, body } = await site.ask(i, "POST", `users/${login}/${kind}s`, { once: id, body: { amount, reason: id } });
+      const { fate, body } = await site.ask(i, "POST", `users/${login}/${kind}s`, {
+        once: id,
+        body: { amount, reason: id },
+      });
       fates.push(fate);
       if (fate === "done")
-        movement.told.push({ box, balance: Number(body?.["balance"]), at: systemClock.monotonic(), alone: body?.["alone"] === true });
+        movement.told.push({
+          box,
+          balance: Number(body?.["balance"]),
+          at: systemClock.monotonic(),
+          alone: body?.["alone"] === true,
+        });
     });
     await Promise.all(asked);
     if (fates.includes("done")) break;
@@ -100,14 +120,18 @@ export class Workload {
     while (!over.aborted) {
       const act = this.#act(new Chance(chance.below(1_000_000_000))).finally(() => under.delete(act));
       under.add(act);
-      await (under.size < mostWaiting ? Promise.race([act, systemClock.sleep(passesMs)]) : Promise.race(under));
+      await (under.size < mostWaiting
+        ? Promise.race([act, systemClock.sleep(passesMs)])
+        : Promise.race(under));
       await systemClock.sleep(chance.below(pauseMs * 2));
     }
     await Promise.all(under);
   }
 
   async #act(chance: Chance): Promise<void> {
-    const [dice, login, nearest] = [chance.below(100), chance.pick(people), chance.below(this.#site.stations.length)];
+    const dice = chance.below(100);
+    const login = chance.pick(people);
+    const nearest = chance.below(this.#site.stations.length);
     const at = this.#openFrom(nearest);
     if (at === undefined) return systemClock.sleep(nobodyMs);
     const others = this.#turns(chance, at);
@@ -124,7 +148,9 @@ export class Workload {
   /** Nearest box that is up: users pass on from one that is down. */
   #openFrom(nearest: number): number | undefined {
     const { length } = this.#site.stations;
-    return [...this.#site.stations.keys()].map((i) => (nearest + i) % length).find((i) => this.#site.at(i).box);
+    return [...this.#site.stations.keys()]
+      .map((i) => (nearest + i) % length)
+      .find((i) => this.#site.at(i).box);
   }
 
   /** Boxes to ask, again and again while the result is unknown. */
@@ -150,7 +176,9 @@ export class Workload {
   async #drain(login: string, at: number, share: number): Promise<void> {
     const balance = await this.#look(login, at);
     const amount = -Math.max(100, Math.ceil(((balance ?? 0) * share) / 100) * 100);
-    await Promise.all(this.#everywhere().map((i) => this.#move({ kind: "adjustment", login, amount }, [[i]])));
+    await Promise.all(
+      this.#everywhere().map((i) => this.#move({ kind: "adjustment", login, amount }, [[i]])),
+    );
   }
 
   async #look(login: string, at: number): Promise<number | undefined> {
@@ -158,8 +186,17 @@ export class Workload {
     const beganAt = systemClock.monotonic();
     const { fate, body } = await this.#site.ask(at, "GET", `users/${login}`);
     if (fate !== "done") return undefined;
-    const [balance, boxes] = [Number(body?.["balance"]), [this.#site.at(at).name]];
-    const look = { kind: "look" as const, login, balance, boxes, beganAt, endedAt: systemClock.monotonic(), fate };
+    const balance = Number(body?.["balance"]);
+    const boxes = [this.#site.at(at).name];
+    const look = {
+      kind: "look" as const,
+      login,
+      balance,
+      boxes,
+      beganAt,
+      endedAt: systemClock.monotonic(),
+      fate,
+    };
     this.#history.looks.push({ ...look, alone: before || (await this.#site.isAlone(at)) });
     return balance;
   }
@@ -168,13 +205,29 @@ export class Workload {
     const { name, ipp, box } = this.#site.at(at);
     if (!box) return;
     const beganAt = systemClock.monotonic();
-    const submission = { kind: "submission" as const, id: this.#id(), login, pages, beganAt, boxes: [name], endedAt: beganAt };
+    const submission = {
+      kind: "submission" as const,
+      id: this.#id(),
+      login,
+      pages,
+      beganAt,
+      boxes: [name],
+      endedAt: beganAt,
+    };
     this.#sentTo.set(submission.id, name);
     try {
       const number = await printJob(ipp, this.#documents[pages - 1] as Uint8Array, login, submission.id);
-      this.#history.submissions.push({ ...submission, fate: "done", number, endedAt: systemClock.monotonic() });
+      this.#history.submissions.push({
+        ...submission,
+        fate: "done",
+        number,
+        endedAt: systemClock.monotonic(),
+      });
     } catch (error) {
-      this.#history.submissions.push({ ...submission, fate: error instanceof PrintRefused ? "refused" : "unknown" });
+      this.#history.submissions.push({
+        ...submission,
+        fate: error instanceof PrintRefused ? "refused" : "unknown",
+      });
     }
   }
 
@@ -193,7 +246,10 @@ export class Workload {
 
   async #releaseOne({ id, title }: WaitingJob, at: number): Promise<Answer> {
     const beganAt = systemClock.monotonic();
-    const answer = await this.#site.ask(at, "POST", `jobs/${id}/release`, { once: this.#id(), body: { printer: printerName } });
+    const answer = await this.#site.ask(at, "POST", `jobs/${id}/release`, {
+      once: this.#id(),
+      body: { printer: printerName },
+    });
     const { name } = this.#site.at(at);
     this.#history.releases.push({
       kind: "release",

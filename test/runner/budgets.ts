@@ -9,7 +9,9 @@ export const budgets: Readonly<Record<string, number>> = { portal: 150, kiosk: 1
 
 export async function weightsOf(root: string): Promise<readonly Weight[]> {
   const files = globSync("webui/dist/.weight-*.json", { cwd: root });
-  return Promise.all(files.map(async (file) => JSON.parse(await readFile(join(root, file), "utf8")) as Weight));
+  return Promise.all(
+    files.map(async (file) => JSON.parse(await readFile(join(root, file), "utf8")) as Weight),
+  );
 }
 
 /** Report of pages over their limits; empty when there is none. */

@@ -20,7 +20,11 @@ const programs: Readonly<Record<string, string>> = { tsc: "node_modules/typescri
 
 export async function check(root: string): Promise<readonly CheckResult[]> {
   const tool = async (program: string, ...args: string[]): Promise<string> => {
-    const { code, output } = await run(join(root, programs[program] ?? `node_modules/.bin/${program}`), args, { cwd: root });
+    const { code, output } = await run(
+      join(root, programs[program] ?? `node_modules/.bin/${program}`),
+      args,
+      { cwd: root },
+    );
     return code === 0 ? "" : output.trim() || `${program} ended with code ${code}`;
   };
   return Promise.all([
@@ -34,7 +38,10 @@ export async function check(root: string): Promise<readonly CheckResult[]> {
   ]);
 }
 
-async function timed(name: string, find: () => Promise<string | Pick<CheckResult, "problems" | "warnings">>): Promise<CheckResult> {
+async function timed(
+  name: string,
+  find: () => Promise<string | Pick<CheckResult, "problems" | "warnings">>,
+): Promise<CheckResult> {
   const start = performance.now();
   const found = await find();
   const told = typeof found === "string" ? { problems: found, warnings: "" } : found;
@@ -42,9 +49,19 @@ async function timed(name: string, find: () => Promise<string | Pick<CheckResult
 }
 
 /** Checks types. Unchanged files are not checked again: a few seconds instead of many. */
-async function types(root: string, tool: (program: string, ...args: string[]) => Promise<string>): Promise<string> {
+async function types(
+  root: string,
+  tool: (program: string, ...args: string[]) => Promise<string>,
+): Promise<string> {
   const tsc = (project: string): Promise<string> =>
-    tool("tsc", "-p", project, "--incremental", "--tsBuildInfoFile", `node_modules/.cache/tsc/${project === "." ? "box" : project}.json`);
+    tool(
+      "tsc",
+      "-p",
+      project,
+      "--incremental",
+      "--tsBuildInfoFile",
+      `node_modules/.cache/tsc/${project === "." ? "box" : project}.json`,
+    );
   const found = await tsc(".");
   return found !== "" || !existsSync(join(root, "webui/tsconfig.json")) ? found : tsc("webui");
 }
@@ -59,12 +76,27 @@ async function tidy(root: string): Promise<string | Pick<CheckResult, "problems"
   const { files, broken } = await tidyTree(root);
   if (files === 0) return "no file was read";
   const told = (some: typeof broken): string =>
-    byRule(some.map(({ rule, path, line, what, remedy }) => ({ rule, remedy, what: `${path}${line > 0 ? `:${line}` : ""} ${what}` })));
-  return { problems: told(broken.filter(({ warns }) => !warns)), warnings: told(broken.filter(({ warns }) => warns)) };
+    byRule(
+      some.map(({ rule, path, line, what, remedy }) => ({
+        rule,
+        remedy,
+        what: `${path}${line > 0 ? `:${line}` : ""} ${what}`,
+      })),
+    );
+  return {
+    problems: told(broken.filter(({ warns }) => !warns)),
+    warnings: told(broken.filter(({ warns }) => warns)),
+  };
 }
 
 /** Each rule once, with what breaks it below. */
-function byRule(broken: readonly { readonly rule: string; readonly remedy: string; readonly what: string }[]): string {
+function byRule(
+  broken: readonly { readonly rule: string; readonly remedy: string; readonly what: string }[],
+): string {
   const rules = Map.groupBy(broken, ({ rule }) => rule);
-  return [...rules].map(([rule, found]) => `${rule}: ${found[0]?.remedy}\n${found.map(({ what }) => `    ${what}`).join("\n")}`).join("\n");
+  return [...rules]
+    .map(
+      ([rule, found]) => `${rule}: ${found[0]?.remedy}\n${found.map(({ what }) => `    ${what}`).join("\n")}`,
+    )
+    .join("\n");
 }

@@ -38,7 +38,11 @@ export const run = (program: string, args: readonly string[], options: RunOption
   start(program, args, options).ended;
 
 /** `messages`: the program is Node, and gets a channel for them. */
-export function start(program: string, args: readonly string[], options: RunOptions & { readonly messages?: boolean }): StartedProcess {
+export function start(
+  program: string,
+  args: readonly string[],
+  options: RunOptions & { readonly messages?: boolean },
+): StartedProcess {
   const { cwd, timeoutMs = stepTimeoutMs, env = {}, show, messages = false } = options;
   const stdio: StdioOptions = messages ? ["ignore", "pipe", "pipe", "ipc"] : ["ignore", "pipe", "pipe"];
   const child = spawn(program, args, { cwd, detached: true, env: { ...environment, ...env }, stdio });

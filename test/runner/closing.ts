@@ -22,12 +22,15 @@ const mostTold = 12;
  */
 export function closingLines(steps: readonly Step[], ms: number): readonly string[] {
   const tests = steps.filter(({ name }) => name !== "check" && name !== "seeds");
-  const sum = (of: readonly Step[], key: "passed" | "failed" | "skipped"): number => of.reduce((total, step) => total + step[key], 0);
+  const sum = (of: readonly Step[], key: "passed" | "failed" | "skipped"): number =>
+    of.reduce((total, step) => total + step[key], 0);
   const skipped = sum(tests, "skipped");
   const counts = `quoin: ${sum(tests, "passed")} passed, ${sum(steps, "failed")} failed, ${skipped} skipped`;
   const empty = steps.find((step) => step.failed === 0 && step.passed === 0);
   const broken = steps.find((step) => step.failed > 0) ?? empty;
-  const unsteady = steps.flatMap((step) => step.unsteady ?? []).map((failure) => `↻ passed when run again: ${oneLine(failure)}`);
+  const unsteady = steps
+    .flatMap((step) => step.unsteady ?? [])
+    .map((failure) => `↻ passed when run again: ${oneLine(failure)}`);
   if (broken !== undefined) {
     const told = steps.flatMap(({ failures }) => failures);
     const further = told.length > mostTold ? [`✖ and ${told.length - mostTold} more, further up`] : [];
@@ -42,7 +45,11 @@ export function closingLines(steps: readonly Step[], ms: number): readonly strin
   const parts = steps.map(({ name, passed }) => (name === "check" ? name : `${name} ${passed}`));
   const seconds = Math.round(ms / 1000);
   const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
-  return [...unsteady, counts, `PASS ${[...parts, ...(tests.length > 0 ? [`skipped ${skipped}`] : []), time].join(" · ")}`];
+  return [
+    ...unsteady,
+    counts,
+    `PASS ${[...parts, ...(tests.length > 0 ? [`skipped ${skipped}`] : []), time].join(" · ")}`,
+  ];
 }
 
 const oneLine = (text: string): string => text.replace(/\s+/g, " ").trim().slice(0, 300);

@@ -8,7 +8,8 @@ const variable = "QUOIN_TEST_BOX";
 const hostSource = join(import.meta.dirname, "../e2e/box-host.ts");
 
 /** Program of a box and of its command line. */
-export const boxProgram = (): string => process.env[variable] ?? join(import.meta.dirname, "../../daemon/main.ts");
+export const boxProgram = (): string =>
+  process.env[variable] ?? join(import.meta.dirname, "../../daemon/main.ts");
 
 /** Program that runs several boxes. */
 export const hostProgram = (): string => {

@@ -26,14 +26,34 @@ export interface TestOptions {
 /** Some files wait for minutes, test after test. */
 const usuallyLongestMs = 30 * 60_000;
 
-export function testFiles(root: string, pattern: string, except: string | undefined, filters: readonly string[]): string[] {
+export function testFiles(
+  root: string,
+  pattern: string,
+  except: string | undefined,
+  filters: readonly string[],
+): string[] {
   const all = globSync(pattern, { cwd: root }).map((path) => path.split(sep).join("/"));
-  const wanted = all.filter((path) => !path.startsWith("test/fixtures/") && (except === undefined || !path.startsWith(except)));
-  return wanted.filter((path) => filters.length === 0 || filters.some((filter) => path.includes(filter))).sort();
+  const wanted = all.filter(
+    (path) => !path.startsWith("test/fixtures/") && (except === undefined || !path.startsWith(except)),
+  );
+  return wanted
+    .filter((path) => filters.length === 0 || filters.some((filter) => path.includes(filter)))
+    .sort();
 }
 
-export async function runTests(root: string, files: readonly string[], options: TestOptions = {}): Promise<readonly FileResult[]> {
-  const { concurrency = 2, filesTogether = 1, endAt = Number.POSITIVE_INFINITY, longestMs = usuallyLongestMs, env = {}, show } = options;
+export async function runTests(
+  root: string,
+  files: readonly string[],
+  options: TestOptions = {},
+): Promise<readonly FileResult[]> {
+  const {
+    concurrency = 2,
+    filesTogether = 1,
+    endAt = Number.POSITIVE_INFINITY,
+    longestMs = usuallyLongestMs,
+    env = {},
+    show,
+  } = options;
   const waiting = heavyFirst(files);
   const results = new Map<string, FileResult>();
   const timeLeft = (): number => Math.min(endAt - systemClock.monotonic(), longestMs);
@@ -68,7 +88,9 @@ export async function runTests(root: string, files: readonly string[], options: 
       if (failures.length > 0) {
         const { output } = await tests.end();
         // An error that no test owns may be a late one of the file before.
-        return isComplete ? [] : announced(begun.slice(-2), [...failures, ran.end.output + output].join("\n"));
+        return isComplete
+          ? []
+          : announced(begun.slice(-2), [...failures, ran.end.output + output].join("\n"));
       }
       if (begun.length === filesTogether) break;
     }

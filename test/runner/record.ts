@@ -16,7 +16,13 @@ export type TestRecord =
       readonly error?: string;
     }
   /** A file whose tests have all ended. `processorMs`: of the process and of what it started. `code`: the process would end with it. */
-  | { readonly kind: "file"; readonly file: string; readonly ms: number; readonly processorMs: number; readonly code: number };
+  | {
+      readonly kind: "file";
+      readonly file: string;
+      readonly ms: number;
+      readonly processorMs: number;
+      readonly code: number;
+    };
 
 /** Ticks of Linux's accounting a second, on every processor that Quoin runs on. */
 const ticksPerSecond = 100;
@@ -45,7 +51,13 @@ export default async function* record(events: AsyncIterable<TestEvent>): AsyncGe
     if (event.nesting === 0 && (type === "test:pass" || type === "test:fail")) {
       const now = { ms: systemClock.monotonic(), processorMs: processorMs() };
       const code = Number(process.exitCode ?? 0);
-      write({ kind: "file", file, ms: now.ms - last.ms, processorMs: now.processorMs - last.processorMs, code });
+      write({
+        kind: "file",
+        file,
+        ms: now.ms - last.ms,
+        processorMs: now.processorMs - last.processorMs,
+        code,
+      });
       last = now;
     }
   }
@@ -71,7 +83,8 @@ function recorded(type: string, { name, skip, todo, details }: Event, file: stri
   const isSkipped = skip !== undefined && skip !== false;
   const isSuite = details?.type === "suite";
   // A suite that is skipped hides an unknown number of tests, and counts as one; it fails by itself when it cannot be read, or its hooks fail.
-  if (isSuite && !isSkipped && (type === "test:pass" || details.error?.failureType === "subtestsFailed")) return undefined;
+  if (isSuite && !isSkipped && (type === "test:pass" || details.error?.failureType === "subtestsFailed"))
+    return undefined;
   // A test that is only planned is not done.
   const failed = type === "test:fail" || (todo !== undefined && todo !== false);
   const error = failed ? (details?.error?.cause ?? details?.error) : undefined;

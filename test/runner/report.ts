@@ -5,11 +5,19 @@ import type { TestRecord } from "./record.ts";
 /** The end of what a failing process wrote is enough to see why. */
 const shownCharacters = 8_000;
 
-export function fileReport({ file, passed, skipped, failures }: FileResult, records: readonly TestRecord[], output: string): string {
+export function fileReport(
+  { file, passed, skipped, failures }: FileResult,
+  records: readonly TestRecord[],
+  output: string,
+): string {
   const errors = records.flatMap((line) =>
-    line.kind === "test" && line.end === "failed" ? [`✖ ${file}: ${line.name}\n${indented(line.error ?? "")}`] : [],
+    line.kind === "test" && line.end === "failed"
+      ? [`✖ ${file}: ${line.name}\n${indented(line.error ?? "")}`]
+      : [],
   );
-  const times = records.flatMap((line) => (line.kind === "file" ? [seconds(line.ms), `${seconds(line.processorMs)} of processor`] : []));
+  const times = records.flatMap((line) =>
+    line.kind === "file" ? [seconds(line.ms), `${seconds(line.processorMs)} of processor`] : [],
+  );
   const counts = [
     `${passed} passed`,
     ...(failures.length > 0 ? [`${failures.length} failed`] : []),
@@ -18,7 +26,8 @@ export function fileReport({ file, passed, skipped, failures }: FileResult, reco
   const untold = errors.length === 0 ? failures.map((failure) => `✖ ${failure}`) : errors;
   const summary = `${failures.length === 0 ? "✔" : "✖"} ${file} (${[...counts, ...times].join(", ")})`;
   const isShown = failures.length > 0 || file.includes("/sweeps/");
-  const wrote = isShown && output.trim() !== "" ? ["  its process wrote:", indented(output.slice(-shownCharacters))] : [];
+  const wrote =
+    isShown && output.trim() !== "" ? ["  its process wrote:", indented(output.slice(-shownCharacters))] : [];
   return `${[...untold, summary, ...wrote].join("\n")}\n`;
 }
 

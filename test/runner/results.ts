@@ -21,13 +21,19 @@ export interface Totals {
 }
 
 export function totals(results: readonly FileResult[]): Totals {
-  const failures = results.length === 0 ? ["no test file was found"] : results.flatMap((result) => result.failures);
-  const sum = (key: "passed" | "skipped"): number => results.reduce((total, result) => total + result[key], 0);
+  const failures =
+    results.length === 0 ? ["no test file was found"] : results.flatMap((result) => result.failures);
+  const sum = (key: "passed" | "skipped"): number =>
+    results.reduce((total, result) => total + result[key], 0);
   return { passed: sum("passed"), failed: failures.length, skipped: sum("skipped"), failures };
 }
 
 /** Result of a file, from its records and the state in which it left its process. */
-export function fileResult(file: string, records: readonly TestRecord[], { code, late }: Omit<ProcessEnd, "output">): FileResult {
+export function fileResult(
+  file: string,
+  records: readonly TestRecord[],
+  { code, late }: Omit<ProcessEnd, "output">,
+): FileResult {
   const hasEnded = records.some(({ kind }) => kind === "file");
   const tests = records.filter((record) => record.kind === "test");
   const count = (end: string): number => tests.filter((test) => test.end === end).length;

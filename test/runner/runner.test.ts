@@ -29,7 +29,12 @@ const files = {
 
 test("what passes and what is skipped is counted, suites are not", async (t) => {
   const root = scratchTree(t, files);
-  assert.deepEqual(await outcome(root, ["test/passes.test.ts", "test/skips.test.ts"]), { passed: 2, failed: 0, skipped: 2, failures: [] });
+  assert.deepEqual(await outcome(root, ["test/passes.test.ts", "test/skips.test.ts"]), {
+    passed: 2,
+    failed: 0,
+    skipped: 2,
+    failures: [],
+  });
 });
 
 /** Without the folder's own name, which is another each time. */
@@ -38,7 +43,12 @@ const steady = (failures: readonly string[]) => failures.map((failure) => failur
 for (const [name, expected] of Object.entries({
   fails: { passed: 1, failed: 1, skipped: 0, failures: ["test/fails.test.ts: bad: boom"] },
   planned: { passed: 0, failed: 1, skipped: 0, failures: ["test/planned.test.ts: later"] },
-  empty: { passed: 0, failed: 1, skipped: 0, failures: ["test/empty.test.ts: it holds no test, or ended before telling of one"] },
+  empty: {
+    passed: 0,
+    failed: 1,
+    skipped: 0,
+    failures: ["test/empty.test.ts: it holds no test, or ended before telling of one"],
+  },
   broken: { passed: 0, failed: 1, skipped: 0, failures: ["test/broken.test.ts: Cannot find module …"] },
 })) {
   test(`a file that ${name} fails the run, and says why`, async (t) => {
@@ -54,17 +64,29 @@ test("a file that leaves with code 0 before its tests are over fails the run", a
 });
 
 test("a file that leaves something open neither hangs the run nor fails it", async (t) => {
-  assert.deepEqual(await outcome(scratchTree(t, files), ["test/lingers.test.ts"]), { passed: 1, failed: 0, skipped: 0, failures: [] });
+  assert.deepEqual(await outcome(scratchTree(t, files), ["test/lingers.test.ts"]), {
+    passed: 1,
+    failed: 0,
+    skipped: 0,
+    failures: [],
+  });
 });
 
 test("when the time is over nothing begins, and says so", async (t) => {
-  const { passed, failures } = await outcome(scratchTree(t, files), ["test/passes.test.ts"], { endAt: systemClock.monotonic() - 1 });
+  const { passed, failures } = await outcome(scratchTree(t, files), ["test/passes.test.ts"], {
+    endAt: systemClock.monotonic() - 1,
+  });
   assert.deepEqual([passed, failures], [0, ["test/passes.test.ts: the time was over before its tests were"]]);
 });
 
 test("files share a process and each is counted by itself; where one ends it, the others go on in a new one", async (t) => {
-  const many = Object.fromEntries(Array.from({ length: 18 }, (_, i) => [`test/many/${i + 10}.test.ts`, tellsProcess]));
-  const root = scratchTree(t, { ...many, "test/many/15.test.ts": `${begin}test("leaves", () => process.exit(0));\n` });
+  const many = Object.fromEntries(
+    Array.from({ length: 18 }, (_, i) => [`test/many/${i + 10}.test.ts`, tellsProcess]),
+  );
+  const root = scratchTree(t, {
+    ...many,
+    "test/many/15.test.ts": `${begin}test("leaves", () => process.exit(0));\n`,
+  });
   const results = await runTests(root, Object.keys(many), { filesTogether: 12 });
   assert.deepEqual(
     results.filter(({ failures }) => failures.length > 0).map(({ file }) => file),
@@ -78,7 +100,10 @@ test("files share a process and each is counted by itself; where one ends it, th
 test("a file that fails leaves its process to no other file", async (t) => {
   const fails = `${tellsProcess}test("bad", () => { throw new Error("boom"); });\n`;
   const root = scratchTree(t, { "a.test.ts": tellsProcess, "b.test.ts": fails, "c.test.ts": tellsProcess });
-  const { passed, failures } = await outcome(root, ["a.test.ts", "b.test.ts", "c.test.ts"], { filesTogether: 3, concurrency: 1 });
+  const { passed, failures } = await outcome(root, ["a.test.ts", "b.test.ts", "c.test.ts"], {
+    filesTogether: 3,
+    concurrency: 1,
+  });
   assert.deepEqual([passed, failures], [3, ["b.test.ts: bad: boom"]]);
   assert.equal(readdirSync(root).filter((name) => name.startsWith("process-")).length, 2);
 });
@@ -88,7 +113,10 @@ test("an error after the end of a test fails its own file, not the next one in t
     "late.test.ts": `${begin}test("one", () => void setTimeout(() => { throw new Error("late"); }, 100));\n`,
     "next.test.ts": `${begin}test("one", () => new Promise((resolve) => setTimeout(resolve, 200)));\n`,
   });
-  const { failures } = await outcome(root, ["late.test.ts", "next.test.ts"], { filesTogether: 2, concurrency: 1 });
+  const { failures } = await outcome(root, ["late.test.ts", "next.test.ts"], {
+    filesTogether: 2,
+    concurrency: 1,
+  });
   assert.deepEqual(failures, ["late.test.ts: its process ended with code 1, and no test says why"]);
 });
 
@@ -98,16 +126,27 @@ test("a process that ends badly without any test saying so has failed", () => {
     { kind: "file", file: "a", ms: 1, processorMs: 1, code: 0 },
   ] as const;
   assert.deepEqual(fileResult("a", records, { code: 0, late: false }).failures, []);
-  assert.deepEqual(fileResult("a", records, { code: 7, late: false }).failures, ["a: its process ended with code 7, and no test says why"]);
+  assert.deepEqual(fileResult("a", records, { code: 7, late: false }).failures, [
+    "a: its process ended with code 7, and no test says why",
+  ]);
 });
 
 test("a failed file is run again alone: what passes then is named, what fails again has failed", async () => {
-  const result = (file: string, ...failures: string[]) => ({ file, passed: 2 - failures.length, skipped: 0, failures, isComplete: true });
-  const asked: string[] = [];
-  const { results, unsteady } = await repeatFailed([result("a"), result("b", "b: late"), result("c", "c: wrong")], async (file) => {
-    asked.push(file);
-    return [result(file, ...(file === "c" ? ["c: still wrong"] : []))];
+  const result = (file: string, ...failures: string[]) => ({
+    file,
+    passed: 2 - failures.length,
+    skipped: 0,
+    failures,
+    isComplete: true,
   });
+  const asked: string[] = [];
+  const { results, unsteady } = await repeatFailed(
+    [result("a"), result("b", "b: late"), result("c", "c: wrong")],
+    async (file) => {
+      asked.push(file);
+      return [result(file, ...(file === "c" ? ["c: still wrong"] : []))];
+    },
+  );
   assert.deepEqual(asked, ["b", "c", "c"]);
   assert.deepEqual(unsteady, ["b: late"]);
   assert.deepEqual(totals(results), { passed: 5, failed: 1, skipped: 0, failures: ["c: still wrong"] });
@@ -120,7 +159,10 @@ test("heavy files begin first, and the others keep their order", () => {
 test("files are chosen by part of their path; unit leaves out e2e; no file at all is a failure", async (t) => {
   const root = scratchTree(t, files);
   assert.equal(testFiles(root, "test/**/*.test.ts", "test/e2e/", []).length, 8);
-  assert.deepEqual(testFiles(root, "test/**/*.test.ts", "test/e2e/", ["pass", "skips"]), ["test/passes.test.ts", "test/skips.test.ts"]);
+  assert.deepEqual(testFiles(root, "test/**/*.test.ts", "test/e2e/", ["pass", "skips"]), [
+    "test/passes.test.ts",
+    "test/skips.test.ts",
+  ]);
   assert.deepEqual(testFiles(root, "test/e2e/**/*.test.ts", undefined, []), ["test/e2e/far.test.ts"]);
   assert.equal((await outcome(root, [])).failed, 1);
 });
@@ -155,7 +197,10 @@ test("the closing lines have their fixed form", () => {
     "quoin: 310 passed, 0 failed, 2 skipped",
     "PASS unit 310 · skipped 2 · 0:01",
   ]);
-  assert.deepEqual(closingLines([{ name: "e2e", passed: 0, failed: 0, skipped: 4, failures: [] }], 0)[1], "FAIL e2e: no test ran");
+  assert.deepEqual(
+    closingLines([{ name: "e2e", passed: 0, failed: 0, skipped: 4, failures: [] }], 0)[1],
+    "FAIL e2e: no test ran",
+  );
 });
 
 test("a program past its time is ended, with everything it started", async (t) => {

@@ -26,6 +26,8 @@ export async function repeatFailed(
       for (const result of await runAlone(file)) second.set(file, result);
     }
   }
-  const unsteady = failed.filter(({ file }) => second.get(file)?.failures.length === 0).map(({ failures }) => failures[0] as string);
+  const unsteady = failed
+    .filter(({ file }) => second.get(file)?.failures.length === 0)
+    .map(({ failures }) => failures[0] as string);
   return { results: first.map((result) => second.get(result.file) ?? result), unsteady };
 }

@@ -17,15 +17,27 @@ const testTimeoutMs = 180_000;
 const endMs = 60_000;
 
 /** A roomy heap: collecting garbage in one of the usual size takes a tenth of the tests' time. */
-export const roomyHeap = ["--min-semi-space-size=32", "--max-semi-space-size=32", "--initial-old-space-size=400"] as const;
+export const roomyHeap = [
+  "--min-semi-space-size=32",
+  "--max-semi-space-size=32",
+  "--initial-old-space-size=400",
+] as const;
 
 export class TestProcess {
   readonly #running: StartedProcess;
   #hasEnded = false;
 
   constructor(root: string, env: Readonly<Record<string, string>>) {
-    const reporter = [`--test-reporter=${join(import.meta.dirname, "record.ts")}`, "--test-reporter-destination=stdout"];
-    const args = [...roomyHeap, `--test-timeout=${testTimeoutMs}`, ...reporter, join(import.meta.dirname, "files-child.ts")];
+    const reporter = [
+      `--test-reporter=${join(import.meta.dirname, "record.ts")}`,
+      "--test-reporter-destination=stdout",
+    ];
+    const args = [
+      ...roomyHeap,
+      `--test-timeout=${testTimeoutMs}`,
+      ...reporter,
+      join(import.meta.dirname, "files-child.ts"),
+    ];
     this.#running = start(process.execPath, args, { cwd: root, env, messages: true });
     void this.#running.ended.then(() => {
       this.#hasEnded = true;

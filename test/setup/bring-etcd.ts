@@ -7,7 +7,8 @@ const folder = join(import.meta.dirname, "../..", ".etcd");
 const [architecture, into] = process.argv.slice(2);
 try {
   if (into !== undefined) console.log(unpackEtcd(into, architecture));
-  else console.log(findEtcd(folder, process.env["QUOIN_ETCD"], process.env["PATH"] ?? "") ?? fetchEtcd(folder));
+  else
+    console.log(findEtcd(folder, process.env["QUOIN_ETCD"], process.env["PATH"] ?? "") ?? fetchEtcd(folder));
 } catch (error) {
   console.error(`quoin: ${error instanceof Error ? error.message : error}`);
   process.exitCode = 3;

@@ -1,7 +1,16 @@
 // setup.mjs on a clone: it installs exactly when something is missing, runs the script under the pinned Node, and says what it cannot do.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { chmodSync, copyFileSync, existsSync, mkdirSync, readFileSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { scratchTree } from "../architecture/scratch.ts";
@@ -22,9 +31,14 @@ const wanted: Packages = {
 const { "node_modules/typescript": _tool, ...product } = wanted;
 
 /** A clone whose npm is a script that writes down how it was called, then "installs" what `arrives`. */
-function clone(t: TestContext, { has, arrives, code = 0 }: { has?: Packages; arrives?: Packages; code?: number }) {
+function clone(
+  t: TestContext,
+  { has, arrives, code = 0 }: { has?: Packages; arrives?: Packages; code?: number },
+) {
   const directory = scratchTree(t, {
-    "package-lock.json": JSON.stringify({ packages: { "": { optionalDependencies: { "node-hid": "3.0.0" } }, ...wanted } }),
+    "package-lock.json": JSON.stringify({
+      packages: { "": { optionalDependencies: { "node-hid": "3.0.0" } }, ...wanted },
+    }),
     "daemon/main.ts":
       'const told: string[] = process.argv.slice(2);\nconsole.log(JSON.stringify({ told, node: process.execPath }));\nif (told[0] === "fail") process.exit(7);\n',
     "fake/npm-cli.js": `require("node:fs").writeFileSync("called", process.argv.slice(2).join(" "));
@@ -36,11 +50,14 @@ process.exit(${code});\n`,
   chmodSync(join(directory, "setup.mjs"), 0o755);
   mkdirSync(join(directory, "node_modules", nodePackage, "bin"), { recursive: true });
   symlinkSync(process.execPath, join(directory, "node_modules", nodePackage, "bin/node"));
-  if (has !== undefined) writeFileSync(join(directory, "node_modules/.package-lock.json"), JSON.stringify({ packages: has }));
+  if (has !== undefined)
+    writeFileSync(join(directory, "node_modules/.package-lock.json"), JSON.stringify({ packages: has }));
   const run = (program: string, ...args: string[]) => {
     const env = { ...process.env, npm_execpath: join(directory, "fake/npm-cli.js") };
     const { status, stdout, stderr } = spawnSync(program, args, { cwd: directory, env, encoding: "utf8" });
-    const called = existsSync(join(directory, "called")) ? readFileSync(join(directory, "called"), "utf8") : undefined;
+    const called = existsSync(join(directory, "called"))
+      ? readFileSync(join(directory, "called"), "utf8")
+      : undefined;
     return { status, stdout, stderr, called };
   };
   return { directory, run, setup: (...args: string[]) => run(process.execPath, "setup.mjs", ...args) };
@@ -65,16 +82,25 @@ test("a fresh clone: the product is installed without the tools, and standard ou
 });
 
 test("tools are brought when they are asked for, and kept when only the product changed", (t) => {
-  assert.match(clone(t, { has: product, arrives: wanted }).setup("--tools", "--", "daemon/main.ts").called ?? "", /--include=dev$/);
+  assert.match(
+    clone(t, { has: product, arrives: wanted }).setup("--tools", "--", "daemon/main.ts").called ?? "",
+    /--include=dev$/,
+  );
   const older = { ...wanted, "node_modules/zod": { version: "3.0.0" } };
-  assert.match(clone(t, { has: older, arrives: wanted }).setup("--", "daemon/main.ts").called ?? "", /--include=dev$/);
+  assert.match(
+    clone(t, { has: older, arrives: wanted }).setup("--", "daemon/main.ts").called ?? "",
+    /--include=dev$/,
+  );
 });
 
 test("an optional package that did not come is not asked for again, another Node is", (t) => {
   const { "node_modules/node-hid": _hid, ...without } = product;
   assert.equal(clone(t, { has: without }).setup("--", "daemon/main.ts").called, undefined);
   const oldNode = { ...product, [`node_modules/${nodePackage}`]: { version: "23.0.0" } };
-  assert.notEqual(clone(t, { has: oldNode, arrives: product }).setup("--", "daemon/main.ts").called, undefined);
+  assert.notEqual(
+    clone(t, { has: oldNode, arrives: product }).setup("--", "daemon/main.ts").called,
+    undefined,
+  );
 });
 
 test("an optional package that an update of the checkout names is installed", (t) => {
@@ -88,7 +114,10 @@ test("npm fails: one sentence and a code, and the script does not run", (t) => {
   const { status, stdout, stderr } = clone(t, { code: 1 }).setup("--", "daemon/main.ts");
   assert.equal(status, 1);
   assert.equal(stdout, "");
-  assert.match(stderr, /could not be installed \(npm ended with code 1\)\. This needs the network once; run the same command again/);
+  assert.match(
+    stderr,
+    /could not be installed \(npm ended with code 1\)\. This needs the network once; run the same command again/,
+  );
 });
 
 test("called as quoin, which is what npx does, it is the command line", (t) => {

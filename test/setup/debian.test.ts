@@ -14,7 +14,8 @@ function machine(options: { root: boolean; hasApt?: boolean; missing: string[]; 
     missing: () => missing,
     apt: (...args) => {
       ran.push(args.join(" "));
-      if (args[0] === "install") missing = missing.filter((name) => !(options.brings ?? options.missing).includes(name));
+      if (args[0] === "install")
+        missing = missing.filter((name) => !(options.brings ?? options.missing).includes(name));
       return 0;
     },
     say: (line) => said.push(line),
@@ -38,14 +39,20 @@ test("root: the lists are renewed, what is missing is installed, and its names a
 test("root without a network: what stays missing is said, with the command that brings it", () => {
   const { made, said } = machine({ root: true, missing: ["socat", "strace"], brings: ["socat"] });
   assert.deepEqual(bringDebianPackages(made), ["strace"]);
-  assert.match(said.join("\n"), /counted as skipped: the tests that need strace\n.*apt-get install -y --no-install-recommends strace$/);
+  assert.match(
+    said.join("\n"),
+    /counted as skipped: the tests that need strace\n.*apt-get install -y --no-install-recommends strace$/,
+  );
 });
 
 test("not root: nothing is installed; one command that would bring it is said", () => {
   const { made, said, ran } = machine({ root: false, missing: ["socat"] });
   assert.deepEqual(bringDebianPackages(made), ["socat"]);
   assert.deepEqual(ran, []);
-  assert.equal(said.at(-1), "this brings them: sudo apt-get update && sudo apt-get install -y --no-install-recommends socat");
+  assert.equal(
+    said.at(-1),
+    "this brings them: sudo apt-get update && sudo apt-get install -y --no-install-recommends socat",
+  );
 });
 
 test("every tool names its package, and a missing one gives a reason to skip", () => {
@@ -66,6 +73,9 @@ test("every tool names its package, and a missing one gives a reason to skip", (
   const present = Object.keys(debianPackages).filter((tool) => toolPath(tool) !== undefined);
   for (const tool of Object.keys(debianPackages) as (keyof typeof debianPackages)[]) {
     const reason = needs(tool);
-    assert.equal(reason, present.includes(tool) ? false : `needs ${tool}: apt-get install ${debianPackages[tool]}`);
+    assert.equal(
+      reason,
+      present.includes(tool) ? false : `needs ${tool}: apt-get install ${debianPackages[tool]}`,
+    );
   }
 });

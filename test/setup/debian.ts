@@ -6,7 +6,9 @@ import { debianPackages, toolPath } from "./tools.ts";
 /** A slow mirror, or another apt that holds the lock. */
 const installTimeoutMs = 10 * 60_000;
 
-export function missingPackages(has: (tool: string) => boolean = (tool) => toolPath(tool) !== undefined): string[] {
+export function missingPackages(
+  has: (tool: string) => boolean = (tool) => toolPath(tool) !== undefined,
+): string[] {
   const missing = Object.entries(debianPackages).filter(([tool]) => !has(tool));
   return [...new Set(missing.map(([, name]) => name))].sort();
 }

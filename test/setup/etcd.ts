@@ -7,7 +7,8 @@ const folder = join(import.meta.dirname, "../..", ".etcd");
 let found: string | undefined;
 
 /** undefined: none is here that is new enough. */
-export const etcdBinary = (): string | undefined => (found ??= findEtcd(folder, process.env["QUOIN_ETCD"], process.env["PATH"] ?? ""));
+export const etcdBinary = (): string | undefined =>
+  (found ??= findEtcd(folder, process.env["QUOIN_ETCD"], process.env["PATH"] ?? ""));
 
 /** Answers why there is none, where there is none. */
 export function bringEtcd(say: (line: string) => void): string | undefined {

@@ -11,8 +11,14 @@ const run = promisify(execFile);
 const suites = "/usr/share/cups/ipptool";
 
 const documents = [
-  ...["document-a4.pdf", "document-letter.pdf", "document-a4.ps", "document-letter.ps"],
-  ...["onepage-a4.pdf", "onepage-letter.pdf", "color.jpg", "gray.jpg"],
+  "document-a4.pdf",
+  "document-letter.pdf",
+  "document-a4.ps",
+  "document-letter.ps",
+  "onepage-a4.pdf",
+  "onepage-letter.pdf",
+  "color.jpg",
+  "gray.jpg",
 ];
 
 /** The folder a suite runs in. Of raster there is one document under the 144 names that ipp-everywhere has for it: each must be there, or the suite ends. */
@@ -49,11 +55,16 @@ export interface SuiteOptions {
 export async function runSuite(uri: string, suite: string, options: SuiteOptions = {}): Promise<Score> {
   const { version = "2.0", define = {}, withinMs = 60_000 } = options;
   const defined = Object.entries(define).flatMap(([name, value]) => ["-d", `${name}=${value}`]);
-  const { stdout } = await run("ipptool", ["-V", version, "-tI", "-T", "30", ...defined, "-f", "document-a4.pdf", uri, suite], {
-    cwd: await folder(),
-    timeout: withinMs,
-  }).catch((error: { stdout?: string; killed?: boolean }) => {
-    if (error.killed) throw new Error(`${suite} was not through within ${withinMs / 1000} s`, { cause: error });
+  const { stdout } = await run(
+    "ipptool",
+    ["-V", version, "-tI", "-T", "30", ...defined, "-f", "document-a4.pdf", uri, suite],
+    {
+      cwd: await folder(),
+      timeout: withinMs,
+    },
+  ).catch((error: { stdout?: string; killed?: boolean }) => {
+    if (error.killed)
+      throw new Error(`${suite} was not through within ${withinMs / 1000} s`, { cause: error });
     // Some of it failed: that is an answer.
     return { stdout: error.stdout ?? "" };
   });
@@ -71,7 +82,8 @@ export const wrongTest = "Get-Printer-Attributes (requested-attributes='media-co
 /** get-printer-attributes-suite with its one wrong request asking what its name says; the path of a file. */
 export async function mendedAttributesSuite(): Promise<string> {
   const text = await readFile(join(suites, "get-printer-attributes-suite.test"), "utf8");
-  const [asked, meant] = ["requested-attributes 'all'", "requested-attributes 'media-col-database'"];
+  const asked = "requested-attributes 'all'";
+  const meant = "requested-attributes 'media-col-database'";
   const at = text.indexOf(asked, text.indexOf(`NAME "${wrongTest}"`));
   assert.ok(text.includes(wrongTest) && at > 0, "the suite is another than the one that is mended here");
   const file = join(await folder(), `mended-${process.pid}.test`);

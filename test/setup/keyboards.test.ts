@@ -13,7 +13,8 @@ const script = join(import.meta.dirname, "../../image/debian/keyboards");
 test("picked readers are silenced for others and readable for the box; anything else in the file is passed over", async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-keyboards-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
-  const [picked, rules] = [join(directory, "keyboards"), join(directory, "rules.d/71.rules")];
+  const picked = join(directory, "keyboards");
+  const rules = join(directory, "rules.d/71.rules");
   const made = async (text: string): Promise<readonly string[]> => {
     await writeFile(picked, text);
     await run("sh", [script, picked, rules]);

@@ -18,7 +18,9 @@ for number, name in sorted(enumerate(sys.argv[3:]), key=lambda wanted: index[wan
 const prefix = "0/ppd/openprinting/";
 
 const run = (...args: readonly string[]) =>
-  promisify(execFile)("python3", ["-c", unpack, toolPath("openprinting-ppds") ?? "", ...args], { maxBuffer: 16 * 1024 * 1024 });
+  promisify(execFile)("python3", ["-c", unpack, toolPath("openprinting-ppds") ?? "", ...args], {
+    maxBuffer: 16 * 1024 * 1024,
+  });
 
 /** Names of all drivers, such as `Ricoh/PS/Ricoh-MP_C3004_PS.ppd`: the make comes first. */
 export async function listMakerDrivers(): Promise<readonly string[]> {
@@ -27,7 +29,10 @@ export async function listMakerDrivers(): Promise<readonly string[]> {
 }
 
 /** Writes the drivers into a directory, and answers their paths. */
-export async function unpackMakerDrivers(names: readonly string[], directory: string): Promise<readonly string[]> {
+export async function unpackMakerDrivers(
+  names: readonly string[],
+  directory: string,
+): Promise<readonly string[]> {
   await run(directory, ...names.map((name) => prefix + name));
   return names.map((_, number) => join(directory, `${number}.ppd`));
 }

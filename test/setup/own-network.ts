@@ -25,7 +25,9 @@ export function needsOwnNetwork(): string | false {
   const lacking = needs("root", "unshare", "ip");
   if (lacking !== false) return lacking;
   const [program, ...args] = onWatchedCable;
-  return spawnSync(program, [...args, "true"]).status === 0 ? false : "needs network namespaces, which are not permitted here";
+  return spawnSync(program, [...args, "true"]).status === 0
+    ? false
+    : "needs network namespaces, which are not permitted here";
 }
 
 /** Packets that a process begun `onWatchedCable` sent beyond its machine. */

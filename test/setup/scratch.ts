@@ -5,4 +5,5 @@ import { scratchFolder } from "../../daemon/runtime/sandbox.ts";
 /** Files of libfaketime, and the one that the test of the sandbox's limits writes for a moment. */
 const ofOtherTests = /^(sem\.)?faketime_|^quoin-sandbox-/;
 
-export const scratchFiles = (): string[] => readdirSync(scratchFolder).filter((name) => !ofOtherTests.test(name));
+export const scratchFiles = (): string[] =>
+  readdirSync(scratchFolder).filter((name) => !ofOtherTests.test(name));

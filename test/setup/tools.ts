@@ -60,7 +60,12 @@ export type Tool = keyof typeof debianPackages;
 
 /** Path of the program, if it is here. /usr/sbin and the drivers of CUPS are searched as well. */
 export function toolPath(name: string): string | undefined {
-  const directories = [...(process.env["PATH"] ?? "").split(delimiter), "/usr/sbin", "/sbin", "/usr/lib/cups/driver"];
+  const directories = [
+    ...(process.env["PATH"] ?? "").split(delimiter),
+    "/usr/sbin",
+    "/sbin",
+    "/usr/lib/cups/driver",
+  ];
   return directories
     .filter((directory) => directory.startsWith("/"))
     .map((directory) => join(directory, name))

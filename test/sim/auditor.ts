@@ -69,7 +69,8 @@ export class Auditor {
   /** True at every moment, crashed or not. */
   *always({ durable, rows, printer }: Evidence): Generator<string> {
     for (const job of printer.jobs.values()) this.saw(job.reference.split(".")[0] as JobId, job.title);
-    for (const { value } of recordsUnder(durable, "/q/job/")) this.saw((value as Job).id, (value as Job).title);
+    for (const { value } of recordsUnder(durable, "/q/job/"))
+      this.saw((value as Job).id, (value as Job).title);
     yield* this.#wrongAnswers;
     yield* breaches(wholeOf(durable));
     yield* this.#books(rows, printer);
@@ -78,7 +79,8 @@ export class Auditor {
       const account = value as Account;
       // A tracked queue refuses nothing: a quota counts its sides, too, below 0.
       const below = isQuotaAccount(account.id) ? -this.#trackedSides() : 0;
-      if (account.limited && (account.balance < below || spendable(account) < below)) yield `account ${account.id} is overspent`;
+      if (account.limited && (account.balance < below || spendable(account) < below))
+        yield `account ${account.id} is overspent`;
     }
   }
 
@@ -88,7 +90,9 @@ export class Auditor {
     yield* this.always(evidence);
     yield* this.nothingReserved(durable);
     if (this.hasQuotas) yield* uncounted(durable, (owner) => sidesIn(rows, owner));
-    const settled = new Set(rows.flatMap((row) => (row.kind === "job" && row.reservation !== undefined ? [row.reservation] : [])));
+    const settled = new Set(
+      rows.flatMap((row) => (row.kind === "job" && row.reservation !== undefined ? [row.reservation] : [])),
+    );
     for (const job of printer.jobs.values()) {
       if (job.out > 0 && !settled.has(job.reference))
         yield `reservation ${job.reference}: ${job.out} sides came out and no line of the log says so`;
@@ -97,7 +101,11 @@ export class Auditor {
     for (const user of users) yield* this.#balance(durable, rows, user);
     for (const [id, payment] of this.payments) {
       const there = rows.filter((row) => row.id === `${id}/0`).length;
-      if (there > 1 || (payment.fate === "paid" && there !== 1) || (payment.fate === "refused" && there !== 0))
+      if (
+        there > 1 ||
+        (payment.fate === "paid" && there !== 1) ||
+        (payment.fate === "refused" && there !== 0)
+      )
         yield `payment ${id} was ${payment.fate} and stands ${there} times`;
     }
   }
@@ -111,7 +119,8 @@ export class Auditor {
     for (const title of titles) {
       const sent = this.sent.get(title) as SentDocument;
       const row = jobRows(rows).find((row) => this.#titleOf(row) === title);
-      const [sides, charged] = [row?.impressions ?? 0, row?.charged ?? 0];
+      const sides = row?.impressions ?? 0;
+      const charged = row?.charged ?? 0;
       if (sides !== sent.pages.length || (charged !== costOf(sent.pages) && !this.#free(sent, charged)))
         yield `job ${title}, paid and released, came to ${sides} of ${sent.pages.length} sides for ${charged}`;
     }
@@ -123,7 +132,8 @@ export class Auditor {
     const ended = Map.groupBy(jobRows(rows), (row) => this.#titleOf(row));
     for (const [title, sent] of this.sent) {
       const { fate, canceled } = sent;
-      const [waits, ends] = [waiting.get(title)?.length ?? 0, ended.get(title) ?? []];
+      const waits = waiting.get(title)?.length ?? 0;
+      const ends = ended.get(title) ?? [];
       if (waits + ends.length > 1 || (fate === "taken" && waits + ends.length === 0))
         yield `job ${title} was ${fate}, waits ${waits} times and ended ${ends.length} times`;
       if (
@@ -133,7 +143,8 @@ export class Auditor {
         waiting.get(title)?.some(({ value }) => (value as Job).attempt === 0)
       )
         yield `job ${title} needs no card and nobody ever began to print it`;
-      if (canceled === "yes" && ends[0]?.ended !== "canceled") yield `job ${title} was canceled and ${ends[0]?.ended ?? "waits"}`;
+      if (canceled === "yes" && ends[0]?.ended !== "canceled")
+        yield `job ${title} was canceled and ${ends[0]?.ended ?? "waits"}`;
     }
   }
 
@@ -157,10 +168,12 @@ export class Auditor {
     const sides = row.reservation === undefined ? 0 : printer.paper(row.reservation);
     const due = costOf(sent.pages, sides);
     const nobodyPays = sent.mode === "tracked" && sent.strength === "named";
-    if (paid > due || (nobodyPays && paid > 0)) yield `job ${sent.title}: ${paid} charged for ${sides} sides, ${due} by the list`;
+    if (paid > due || (nobodyPays && paid > 0))
+      yield `job ${sent.title}: ${paid} charged for ${sides} sides, ${due} by the list`;
     if (this.#free(sent, paid) || row.review !== undefined) return;
     if (paid < due) yield `job ${sent.title}: ${paid} charged for ${sides} sides and nobody is told to look`;
-    if (printer.quirk === "honest" && paid !== due) yield `job ${sent.title}: honest printer, ${sides} sides, ${paid} charged`;
+    if (printer.quirk === "honest" && paid !== due)
+      yield `job ${sent.title}: honest printer, ${sides} sides, ${paid} charged`;
   }
 
   #titleOf(row: JobRow): string {
@@ -178,7 +191,9 @@ export class Auditor {
   }
 
   #trackedSides(): number {
-    return [...this.sent.values()].filter(({ mode }) => mode === "tracked").reduce((sum, { pages }) => sum + pages.length, 0);
+    return [...this.sent.values()]
+      .filter(({ mode }) => mode === "tracked")
+      .reduce((sum, { pages }) => sum + pages.length, 0);
   }
 
   /** All that was ever sent is more than some quota. */
@@ -197,7 +212,9 @@ export class Auditor {
 
   /** All that may ever be charged or set aside: who paid that much before is never short. */
   #atMost(user: UserId): number {
-    return [...this.sent.values()].filter((sent) => sent.user === user || sent.given).reduce((sum, { pages }) => sum + costOf(pages), 0);
+    return [...this.sent.values()]
+      .filter((sent) => sent.user === user || sent.given)
+      .reduce((sum, { pages }) => sum + costOf(pages), 0);
   }
 
   /** Checks the paper: printed once a release, and the document no oftener at the printer than requested. */
@@ -211,7 +228,8 @@ export class Auditor {
     for (const [title, references] of attempts) {
       const sent = this.sent.get(title);
       const most = sent ? sent.asked + (printsAlone(sent) ? 1 : 0) : 0;
-      if (references.size > most) yield `job ${title}: sent to the printer ${references.size} times, asked for ${most} times`;
+      if (references.size > most)
+        yield `job ${title}: sent to the printer ${references.size} times, asked for ${most} times`;
     }
     const byReference = Map.groupBy(printer.jobs.values(), (job) => job.reference);
     for (const [reference, jobs] of byReference)
@@ -224,23 +242,32 @@ export class Auditor {
       .filter(({ title }) => this.sent.get(title)?.mode !== "tracked")
       .reduce((sum, job) => sum + job.out, 0);
     for (const { owner, pages } of quotas)
-      if (owner.kind !== "user" && out > pages) yield `${out} sides were printed for ${owner.name}, which has ${pages}`;
+      if (owner.kind !== "user" && out > pages)
+        yield `${out} sides were printed for ${owner.name}, which has ${pages}`;
   }
 
   *#balance(durable: DurableKeys, rows: readonly Row[], user: UserId): Generator<string> {
-    const account = recordsUnder(durable, keys.account(userAccount(user))).next().value?.value as Account | undefined;
+    const account = recordsUnder(durable, keys.account(userAccount(user))).next().value?.value as
+      | Account
+      | undefined;
     const paidIn = [...this.payments]
       .filter(([id, payment]) => payment.user === user && rows.some((row) => row.id === `${id}/0`))
       .reduce((sum, [, { amount }]) => sum + amount, 0);
-    const charged = rows.filter((row) => row.kind === "charge" && row.user === user).reduce((sum, row) => sum + chargedBy(row), 0);
-    if (account?.balance !== paidIn - charged) yield `${user} has ${account?.balance}, paid in ${paidIn} and was charged ${charged}`;
+    const charged = rows
+      .filter((row) => row.kind === "charge" && row.user === user)
+      .reduce((sum, row) => sum + chargedBy(row), 0);
+    if (account?.balance !== paidIn - charged)
+      yield `${user} has ${account?.balance}, paid in ${paidIn} and was charged ${charged}`;
   }
 }
 
 /** Sides that count in a quota: those of a known person, on any queue. */
 const sidesIn = (rows: readonly Row[], owner: QuotaOwner): number =>
   jobRows(rows)
-    .filter((row) => row.reservation !== undefined && !(row.queue === queueName("tracked") && row.strength === "named"))
+    .filter(
+      (row) =>
+        row.reservation !== undefined && !(row.queue === queueName("tracked") && row.strength === "named"),
+    )
     .filter((row) => owner.kind !== "user" || row.user === owner.name)
     .reduce((sum, { impressions }) => sum + impressions, 0);
 
@@ -248,7 +275,10 @@ const jobRows = (rows: readonly Row[]): JobRow[] => rows.filter((row) => row.kin
 
 const chargedBy = (row: Row): number => (isMoneyRow(row) ? -(row.legs[0]?.amount ?? 0) : 0);
 
-export function* recordsUnder(durable: DurableKeys, prefix: string): Generator<{ key: string; value: unknown }, undefined> {
+export function* recordsUnder(
+  durable: DurableKeys,
+  prefix: string,
+): Generator<{ key: string; value: unknown }, undefined> {
   for (const [key, entry] of durable.keys) if (key.startsWith(prefix)) yield { key, value: parsed(entry) };
   return undefined;
 }

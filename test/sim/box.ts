@@ -6,7 +6,12 @@ import { type DocumentFacts, plainTicket } from "../../daemon/domain/document.ts
 import type { BoxId, JobId } from "../../daemon/domain/ids.ts";
 import { Arrivals } from "../../daemon/printing/jobs/accepted-jobs.ts";
 import { createDelivery } from "../../daemon/printing/jobs/delivery.ts";
-import { createIntake, type LeftoverState, type Intake, type Submission } from "../../daemon/printing/jobs/intake.ts";
+import {
+  createIntake,
+  type LeftoverState,
+  type Intake,
+  type Submission,
+} from "../../daemon/printing/jobs/intake.ts";
 import type { PrinterDevice } from "../../daemon/printing/printers/drivers/contract.ts";
 import { Recovery, type RecoveryDeps } from "../../daemon/printing/jobs/recovery.ts";
 import { Releases } from "../../daemon/printing/jobs/release.ts";
@@ -59,7 +64,8 @@ export class SimBox {
     this.#clock = clock;
     const device = printer.device(this.life, async (name) => void (await step(name)));
     const soil: Soil = { disk, clock, sendAgain: again(device, disk) };
-    const bend = <T>(bent: ((part: T, soil: Soil) => T) | undefined, part: T): T => bent?.(part, soil) ?? part;
+    const bend = <T>(bent: ((part: T, soil: Soil) => T) | undefined, part: T): T =>
+      bent?.(part, soil) ?? part;
     const store = new SimStore(disk.keys, (when) => step(`commit-${when}`));
     const commit = bend(bug.commit, store.commit.bind(store));
     const decide = bend(bug.decide, decideOnKeys);
@@ -79,8 +85,21 @@ export class SimBox {
     const { accounting } = this;
     const spool = bend(bug.spool, simSpool(disk, step));
     const record = { sending: spool.sending, handle: spool.handle };
-    const delivery = createDelivery({ clock, log: silent, addressOf: () => "ipp://hall/ipp/print", deviceFor: () => device, record });
-    this.releases = new Releases({ accounting, spool, deliver: delivery.deliver, clock, log: silent, box: simBox });
+    const delivery = createDelivery({
+      clock,
+      log: silent,
+      addressOf: () => "ipp://hall/ipp/print",
+      deviceFor: () => device,
+      record,
+    });
+    this.releases = new Releases({
+      accounting,
+      spool,
+      deliver: delivery.deliver,
+      clock,
+      log: silent,
+      box: simBox,
+    });
     this.release = bend(bug.release, (request) => this.releases.release(request));
     this.#arrivals = new Arrivals({
       accounting,
@@ -98,7 +117,15 @@ export class SimBox {
     const accepted: Arrivals["accepted"] = (job, why) => this.#arrivals.accepted(job, why);
     this.#intake = createIntake({ spool, clock, random, box: simBox, log: silent, accepted });
     const recall = bend(bug.recall, delivery.recall);
-    this.#recovery = new Recovery({ accounting, spool, releases: this.releases, clock, log: silent, box: simBox, recall });
+    this.#recovery = new Recovery({
+      accounting,
+      spool,
+      releases: this.releases,
+      clock,
+      log: silent,
+      box: simBox,
+      recall,
+    });
     accounting.follow((fact) => void (fact.kind === "job" && fact.ended && spool.destroy(fact.job.id)));
   }
 
@@ -140,7 +167,12 @@ export class SimBox {
   }
 }
 
-const executorOn = (store: Pick<StateStore, "commit">, { projection }: SimStore, decide: typeof decideOnKeys, clock: Clock) =>
+const executorOn = (
+  store: Pick<StateStore, "commit">,
+  { projection }: SimStore,
+  decide: typeof decideOnKeys,
+  clock: Clock,
+) =>
   createExecutor({ store, projection, decide, stamp: (order) => ({ at: clock.now(), box: simBox, order }) });
 
 /** A byte a page. */

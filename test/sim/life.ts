@@ -52,7 +52,13 @@ export class SimLife {
   readonly #ids: Chance;
   readonly #time = new SimTime();
   readonly #printer: SimPrinter;
-  readonly #disk: Disk = { keys: emptyKeys(), spool: new Map(), deliveries: new Map(), lastNumber: 0, unsynced: [] };
+  readonly #disk: Disk = {
+    keys: emptyKeys(),
+    spool: new Map(),
+    deliveries: new Map(),
+    lastNumber: 0,
+    unsynced: [],
+  };
   readonly #auditor = new Auditor();
   readonly #workload: Workload;
   readonly #rows: Row[] = [];
@@ -76,7 +82,10 @@ export class SimLife {
     this.#ids = new Chance(-seed);
     const quirks = ["honest", "honest", "honest", "silent", "zero-at-completed", "forgets"] as const;
     this.#printer = new SimPrinter(this.#time, this.#chance, quirk ?? this.#chance.pick(quirks));
-    const [chance, time, printer, auditor] = [this.#chance, this.#time, this.#printer, this.#auditor];
+    const chance = this.#chance;
+    const time = this.#time;
+    const printer = this.#printer;
+    const auditor = this.#auditor;
     this.#workload = new Workload({ chance, time, printer, auditor, box: () => this.#box });
     this.#box = this.#born();
   }
@@ -110,18 +119,44 @@ export class SimLife {
   async #setUp(): Promise<void> {
     const by = { kind: "operator", name: "sim" } as const;
     const { accounting } = this.#box;
-    void accounting.propose({ name: "init-box", by, box: simBox as BoxId, boxName: "sim", incarnation: "i", currency: "EUR" });
-    const profile = { name: "default" as PriceName, mono: money(priceList.mono), color: money(priceList.color), sizes: {} };
+    void accounting.propose({
+      name: "init-box",
+      by,
+      box: simBox as BoxId,
+      boxName: "sim",
+      incarnation: "i",
+      currency: "EUR",
+    });
+    const profile = {
+      name: "default" as PriceName,
+      mono: money(priceList.mono),
+      color: money(priceList.color),
+      sizes: {},
+    };
     void accounting.propose({ name: "set-price", by, profile });
     void accounting.propose({ name: "set-printer", by, printer: hall, uri: "sim:hall" });
     const calibrated = { perCopy: false, countsBlankBacks: false, calibratedAt: 1 };
-    if (this.#chance.is(0.7)) void accounting.propose({ name: "report-printer", by, printer: hall, evidence: calibrated });
+    if (this.#chance.is(0.7))
+      void accounting.propose({ name: "report-printer", by, printer: hall, evidence: calibrated });
     for (const mode of queues) {
-      const queue = { name: queueName(mode), mode, printers: [hall], leastStrength: "named", tell: "auto" } as const;
+      const queue = {
+        name: queueName(mode),
+        mode,
+        printers: [hall],
+        leastStrength: "named",
+        tell: "auto",
+      } as const;
       void accounting.propose({ name: "set-queue", by, makeDefault: mode === "pull", queue });
     }
     for (const user of users)
-      void accounting.propose({ name: "add-user", by, user, login: user.slice(2), displayName: user, limited: true });
+      void accounting.propose({
+        name: "add-user",
+        by,
+        user,
+        login: user.slice(2),
+        displayName: user,
+        limited: true,
+      });
     if (this.#auditor.hasQuotas) for (const command of limiting(users)) void accounting.propose(command);
     await this.#time.pass(100);
     this.#steps = 0;
@@ -132,9 +167,11 @@ export class SimLife {
       if (this.#inDanger) this.#steps += 1;
       const chosen = this.#inDanger && this.#options.crashAtStep === this.#steps;
       if (chosen || (!this.#calm && this.#chance.is(0.02))) this.#crash(name);
-      if (!this.#calm && name === "commit-before" && this.#chance.is(0.02)) return this.#chance.pick(["unavailable", "ambiguous"] as const);
+      if (!this.#calm && name === "commit-before" && this.#chance.is(0.02))
+        return this.#chance.pick(["unavailable", "ambiguous"] as const);
       if (!this.#calm && name === "commit-after" && this.#chance.is(0.01)) return "ambiguous";
-      if (name === "commit-before") await new Promise<void>((resolve) => this.#time.at(this.#chance.below(commitMs), resolve));
+      if (name === "commit-before")
+        await new Promise<void>((resolve) => this.#time.at(this.#chance.below(commitMs), resolve));
       return "go";
     };
     const box = new SimBox({
@@ -196,7 +233,8 @@ export class SimLife {
   async #everybodyPrints(): Promise<void> {
     this.#printer.sound = true;
     if (!this.#box.life.alive) await this.#time.pass(rebirthMs.least + rebirthMs.more);
-    if (this.#auditor.hasQuotas) for (const command of unlimiting()) void this.#box.accounting.propose(command);
+    if (this.#auditor.hasQuotas)
+      for (const command of unlimiting()) void this.#box.accounting.propose(command);
     this.#auditor.hasQuotas = false;
     this.#workload.payForAll();
     await this.#time.pass(shortlyMs);

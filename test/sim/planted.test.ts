@@ -37,6 +37,11 @@ test("lives in which nothing happens are no proof", () => {
 
 test("a step that no box ever crashed at is missing", () => {
   const tally = new Tally();
-  tally.add({ crashes: 1, releases: 1, sides: 1, crashedAt: new Map(stepNames.slice(1).map((step) => [step, 1])) });
+  tally.add({
+    crashes: 1,
+    releases: 1,
+    sides: 1,
+    crashedAt: new Map(stepNames.slice(1).map((step) => [step, 1])),
+  });
   assert.deepEqual([...tally.missing()], [`no box crashed at ${stepNames[0]}`]);
 });

@@ -1,5 +1,10 @@
 // Planted bugs, each at the place of the box where the product has its guard. The auditor must find every one of them.
-import { AmbiguousOutcome, type CommitResult, type Transaction, StoreUnavailable } from "../../cluster/index.ts";
+import {
+  AmbiguousOutcome,
+  type CommitResult,
+  type Transaction,
+  StoreUnavailable,
+} from "../../cluster/index.ts";
 import type { CommandId, JobId } from "../../daemon/domain/ids.ts";
 import type { Money } from "../../daemon/domain/money.ts";
 import { type Refusal, refuse } from "../../daemon/domain/refusal.ts";
@@ -49,8 +54,10 @@ function notYetDurable({ disk, clock }: Soil, takeBack: () => void): void {
   });
 }
 
-const without = <V>(map: ReadonlyMap<string, V>, unwanted: (key: string, value: V) => boolean): ReadonlyMap<string, V> =>
-  new Map([...map].filter(([key, value]) => !unwanted(key, value)));
+const without = <V>(
+  map: ReadonlyMap<string, V>,
+  unwanted: (key: string, value: V) => boolean,
+): ReadonlyMap<string, V> => new Map([...map].filter(([key, value]) => !unwanted(key, value)));
 
 const notPossible = async (): Promise<Refusal> => refuse("job-not-possible");
 
@@ -92,7 +99,9 @@ export const plants = {
       return { ...decision, reads: without(decision.reads, log) };
     },
   },
-  "recovery drops an acknowledged document": { fate: (fate) => (id) => (fate(id) === "unknown" ? "ended" : fate(id)) },
+  "recovery drops an acknowledged document": {
+    fate: (fate) => (id) => (fate(id) === "unknown" ? "ended" : fate(id)),
+  },
   "what was not looked into before the crash never is": { resume: () => () => {} },
   "recovery voids whatever was sent": { spool: (spool) => ({ ...spool, deliveryOf: async () => undefined }) },
   "a job is sent again after a restart": { recall: (_recall, { sendAgain }) => sendAgain },
@@ -101,12 +110,18 @@ export const plants = {
     decide: (decide) => {
       let drawn = 0;
       return (command, ...rest) =>
-        decide(command.id === undefined ? command : { ...command, id: `${command.id}-${drawn++}` as CommandId }, ...rest);
+        decide(
+          command.id === undefined ? command : { ...command, id: `${command.id}-${drawn++}` as CommandId },
+          ...rest,
+        );
     },
   },
   "an account is not compared": {
     commit: (commit) => (transaction) =>
-      commit({ ...transaction, compares: transaction.compares.filter(({ key }) => !key.startsWith("/q/account/")) }),
+      commit({
+        ...transaction,
+        compares: transaction.compares.filter(({ key }) => !key.startsWith("/q/account/")),
+      }),
   },
   "what is settled stays open for the other end": {
     decide: (decide) => (command, read, stamp) => {
@@ -115,14 +130,19 @@ export const plants = {
       return {
         ...decision,
         reads: without(decision.reads, resolve),
-        writes: without(decision.writes, (key, value) => key.startsWith("/q/reservation/") && value === undefined),
+        writes: without(
+          decision.writes,
+          (key, value) => key.startsWith("/q/reservation/") && value === undefined,
+        ),
       };
     },
   },
   "one of three quotas is not charged": {
     decide: (decide) => (command, read, stamp) => {
       const decision = decide(command, read, stamp);
-      return command.name === "settle" ? { ...decision, writes: withoutDepartment(read, decision.writes) } : decision;
+      return command.name === "settle"
+        ? { ...decision, writes: withoutDepartment(read, decision.writes) }
+        : decision;
     },
   },
   "a price has a fraction": {
@@ -131,7 +151,10 @@ export const plants = {
       (command, ...rest) =>
         decide(
           command.name === "set-price"
-            ? { ...command, profile: { ...command.profile, mono: ((command.profile.mono ?? 0) + 0.2) as Money } }
+            ? {
+                ...command,
+                profile: { ...command.profile, mono: ((command.profile.mono ?? 0) + 0.2) as Money },
+              }
             : command,
           ...rest,
         ),

@@ -44,7 +44,9 @@ export class SimPrinter {
 
   /** Sides that really came out for a reservation. */
   paper(reference: ReservationId): number {
-    return [...this.jobs.values()].filter((job) => job.reference === reference).reduce((sum, job) => sum + job.out, 0);
+    return [...this.jobs.values()]
+      .filter((job) => job.reference === reference)
+      .reduce((sum, job) => sum + job.out, 0);
   }
 
   /** A person clears the jam: half the time the job goes on, half the time it is gone. */
@@ -86,7 +88,9 @@ export class SimPrinter {
       recall: async (reference, handle, following) => {
         await step("printer-recall");
         this.#reach();
-        const job = [...this.jobs.entries()].find(([id, job]) => id === handle && job.reference === reference)?.[1];
+        const job = [...this.jobs.entries()].find(
+          ([id, job]) => id === handle && job.reference === reference,
+        )?.[1];
         if (handle === undefined) return { source: "ipp", final: "unknown", sent: false };
         if (!job || this.quirk === "forgets") return { source: "ipp", final: "unknown", sent: true };
         if (job.state === "receiving") job.state = "aborted";
@@ -100,9 +104,18 @@ export class SimPrinter {
   }
 
   #receive(handle: string, order: PrintOrder): void {
-    const jamAt = !this.sound && this.#chance.is(0.25) ? this.#chance.below(order.expected.impressions + 1) : undefined;
+    const jamAt =
+      !this.sound && this.#chance.is(0.25) ? this.#chance.below(order.expected.impressions + 1) : undefined;
     const { reference, title, expected } = order;
-    const job: PrinterJob = { reference, title, wanted: expected.impressions, out: 0, bytes: 0, state: "receiving", jamAt };
+    const job: PrinterJob = {
+      reference,
+      title,
+      wanted: expected.impressions,
+      out: 0,
+      bytes: 0,
+      state: "receiving",
+      jamAt,
+    };
     this.jobs.set(handle, job);
     this.#time.at(receiveMs, () => {
       if (job.state === "receiving") job.state = "aborted";
@@ -124,7 +137,11 @@ export class SimPrinter {
   }
 
   /** Asks until the job is at its end; a canceled one stops where it is. A printer that goes silent is asked on. */
-  async #watch(life: Life, job: PrinterJob, following: { progress: (progress: Progress) => void; signal: AbortSignal }): Promise<Evidence> {
+  async #watch(
+    life: Life,
+    job: PrinterJob,
+    following: { progress: (progress: Progress) => void; signal: AbortSignal },
+  ): Promise<Evidence> {
     let told = "";
     while (job.state === "printing" || job.state === "stopped" || job.state === "receiving") {
       if (following.signal.aborted && this.online) {
@@ -132,7 +149,8 @@ export class SimPrinter {
         break;
       }
       const now = `${job.state}${job.out}`;
-      if (now !== told) following.progress({ state: job.state === "stopped" ? "stopped" : "printing", impressions: job.out });
+      if (now !== told)
+        following.progress({ state: job.state === "stopped" ? "stopped" : "printing", impressions: job.out });
       told = now;
       await new Promise<void>((resolve) => this.#time.at(pollMs, () => life.alive && resolve()));
     }
@@ -142,7 +160,8 @@ export class SimPrinter {
   #evidence(job: PrinterJob): Evidence {
     const final = job.state === "completed" ? "completed" : job.state === "canceled" ? "canceled" : "aborted";
     if (this.quirk === "silent") return { source: "ipp", final, sent: true };
-    if (this.quirk === "zero-at-completed" && final === "completed") return { source: "ipp", final, sent: true, impressions: 0 };
+    if (this.quirk === "zero-at-completed" && final === "completed")
+      return { source: "ipp", final, sent: true, impressions: 0 };
     return { source: "ipp", final, sent: true, impressions: job.out };
   }
 }

@@ -15,7 +15,11 @@ const enoughForAll = 2000;
 const enoughForAllEvents = 40;
 
 const { values } = parseArgs({
-  options: { seeds: { type: "string", default: "2000" }, from: { type: "string", default: "1" }, money: { type: "string" } },
+  options: {
+    seeds: { type: "string", default: "2000" },
+    from: { type: "string", default: "1" },
+    money: { type: "string" },
+  },
 });
 const seeds = Number(values.seeds);
 const from = Number(values.from);
@@ -81,16 +85,21 @@ for (let seed = from; seed < from + towns.lives; seed++) {
   // A disk is copied in some of them: then a wallet may be spent twice, and the copy must be found.
   const outcome = await new TownLife({ seed, copies: seed % 5 === 0 }).run();
   report(outcome.violations, `new TownLife({ seed: ${seed}, copies: ${seed % 5 === 0} })`);
-  for (const count of ["crashes", "cuts", "sides", "drained", "quarantined"] as const) towns[count] += outcome[count];
+  for (const count of ["crashes", "cuts", "sides", "drained", "quarantined"] as const)
+    towns[count] += outcome[count];
 }
 
 const { crashes, releases, sides } = tally;
-console.log(`${seeds} lives and ${enumerated} crashes one step at a time: ${crashes} crashes, ${releases} releases, ${sides} sides`);
+console.log(
+  `${seeds} lives and ${enumerated} crashes one step at a time: ${crashes} crashes, ${releases} releases, ${sides} sides`,
+);
 console.log(`crashed at: ${[...tally.crashedAt()].join(", ")}`);
 console.log(
   `${towns.lives} lives of a few boxes: ${towns.cuts} cuts, ${towns.crashes} crashes, ${towns.drained} entries booked later, ${towns.sides} sides, ${towns.quarantined} copies in quarantine`,
 );
-const never = Object.entries(towns).flatMap(([what, times]) => (times === 0 ? [`${what} of several boxes: none`] : []));
+const never = Object.entries(towns).flatMap(([what, times]) =>
+  times === 0 ? [`${what} of several boxes: none`] : [],
+);
 const missing = seeds < enoughForAll ? [] : [...tally.missing(), ...never];
 for (const nothing of missing) console.log(`VIOLATION in ${seeds} seeds together: ${nothing}`);
 if (missing.length > 0) process.exit(1);

@@ -9,7 +9,10 @@ import type { DurableKeys } from "./store.ts";
 /** Data that survives a crash. */
 export interface Disk {
   readonly keys: DurableKeys;
-  readonly spool: Map<JobId, { readonly job: Job; readonly document: JobDocument; readonly content: readonly Uint8Array[] }>;
+  readonly spool: Map<
+    JobId,
+    { readonly job: Job; readonly document: JobDocument; readonly content: readonly Uint8Array[] }
+  >;
   readonly deliveries: Map<JobId, { reservation: ReservationId; handle?: string }>;
   lastNumber: number;
   /** Changes that a crash takes back, newest last: of the product none, of a bug those it took for durable. */

@@ -1,8 +1,21 @@
 // Points at which a box can crash: each write, and each exchange with its printer.
 export const stepNames = [
-  ...(["commit-before", "commit-after", "document-before", "document-after", "destroy-before"] as const),
-  ...(["sending-before", "sending-after", "handle-before", "handle-after", "clear-before", "clear-after"] as const),
-  ...(["printer-create", "printer-first-byte", "printer-byte", "printer-last-byte", "printer-recall"] as const),
+  "commit-before",
+  "commit-after",
+  "document-before",
+  "document-after",
+  "destroy-before",
+  "sending-before",
+  "sending-after",
+  "handle-before",
+  "handle-after",
+  "clear-before",
+  "clear-after",
+  "printer-create",
+  "printer-first-byte",
+  "printer-byte",
+  "printer-last-byte",
+  "printer-recall",
 ] as const;
 
 export type StepName = (typeof stepNames)[number];

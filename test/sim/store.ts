@@ -77,7 +77,8 @@ export const projectionOf = (durable: DurableKeys): Projection => ({
     const names = [...durable.keys.keys()]
       .filter((key) => key.startsWith(prefix) && (options.after === undefined || key > options.after))
       .sort();
-    for (const key of names.slice(0, options.limit)) yield { key, ...(durable.keys.get(key) as { value: string; revision: number }) };
+    for (const key of names.slice(0, options.limit))
+      yield { key, ...(durable.keys.get(key) as { value: string; revision: number }) };
   },
   get revision() {
     return durable.revision;

@@ -8,11 +8,17 @@ export class Tally {
   sides = 0;
   readonly #crashedAt = new Map<StepName, number>(stepNames.map((step) => [step, 0]));
 
-  add({ crashes, releases, sides, crashedAt }: Pick<Outcome, "crashes" | "releases" | "sides" | "crashedAt">): void {
+  add({
+    crashes,
+    releases,
+    sides,
+    crashedAt,
+  }: Pick<Outcome, "crashes" | "releases" | "sides" | "crashedAt">): void {
     this.crashes += crashes;
     this.releases += releases;
     this.sides += sides;
-    for (const [step, times] of crashedAt) this.#crashedAt.set(step, (this.#crashedAt.get(step) ?? 0) + times);
+    for (const [step, times] of crashedAt)
+      this.#crashedAt.set(step, (this.#crashedAt.get(step) ?? 0) + times);
   }
 
   /** Events that never happened in all these lives, each as a sentence. */

@@ -73,10 +73,26 @@ export class Workload {
     const pages = Array.from({ length: 1 + chance.below(6) }, () => chance.is(0.2));
     const paidBefore = auditor.surelyPaid(user);
     const title = `t${this.#serial++}`;
-    const sent: SentDocument = { title, user, mode, strength, pages, paidBefore, fate: "unknown", asked: 0, canceled: "no" };
+    const sent: SentDocument = {
+      title,
+      user,
+      mode,
+      strength,
+      pages,
+      paidBefore,
+      fate: "unknown",
+      asked: 0,
+      canceled: "no",
+    };
     auditor.sent.set(title, sent);
     const box = this.#world.box();
-    const queue = { name: queueName(mode), mode, printers: [hall], leastStrength: "named", tell: "auto" } as const;
+    const queue = {
+      name: queueName(mode),
+      mode,
+      printers: [hall],
+      leastStrength: "named",
+      tell: "auto",
+    } as const;
     const sender = { strength, user, named: "x", address: "192.0.2.1" };
     box.submit({ queue, sender, title, ticket: plainTicket, heldByClient: false }, pages).then(
       (answer) => {
@@ -103,7 +119,10 @@ export class Workload {
     const sent = auditor.sent.get(job.title) as SentDocument;
     sent.asked += 1;
     this.releases += 1;
-    const asked = { alone: sent.asked === 1 && cards === 1 && !printsAlone(sent), paid: auditor.surelyPaid(sent.user) };
+    const asked = {
+      alone: sent.asked === 1 && cards === 1 && !printsAlone(sent),
+      paid: auditor.surelyPaid(sent.user),
+    };
     const box = this.#world.box();
     for (let card = 0; card < cards; card++) {
       box.release({ job: job.id, printer: hall, ticket: plainTicket, by }).then(
@@ -155,12 +174,15 @@ export class Workload {
     const job = chance.pick(held);
     (auditor.sent.get(job.title) as SentDocument).given = true;
     const user = chance.pick(users.filter((each) => each !== job.sender.user));
-    const given = this.#world.box().accounting.propose({ name: "assign-job", by, job: job.id, user, reason: "theirs" });
+    const given = this.#world
+      .box()
+      .accounting.propose({ name: "assign-job", by, job: job.id, user, reason: "theirs" });
     given.catch(() => {});
   }
 
   #stopOne(): void {
     const { accounting, releases } = this.#world.box();
-    for (const reservation of accounting.ask({ name: "reservations" })) releases.running(reservation.job)?.stop();
+    for (const reservation of accounting.ask({ name: "reservations" }))
+      releases.running(reservation.job)?.stop();
   }
 }

@@ -2,7 +2,8 @@
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 
 /** Time that an emulated machine may take for an answer, and for an update that it is sent. */
-const [answerMs, documentMs] = [60_000, 900_000];
+const answerMs = 60_000;
+const documentMs = 900_000;
 
 export class RemoteBox {
   readonly #origin: string;
@@ -17,7 +18,9 @@ export class RemoteBox {
   async answers(withinMs: number): Promise<void> {
     const until = clock.monotonic() + withinMs;
     for (;;) {
-      const isThere = await fetch(`${this.#origin}/api/v1/setup`, { signal: AbortSignal.timeout(10_000) }).then(
+      const isThere = await fetch(`${this.#origin}/api/v1/setup`, {
+        signal: AbortSignal.timeout(10_000),
+      }).then(
         (answer) => answer.ok,
         () => false,
       );
@@ -28,7 +31,11 @@ export class RemoteBox {
   }
 
   /** Throws with the sentence of the box where it refuses. A restart of the machine leaves questions without an answer or an end. */
-  async ask<Answer = Record<string, unknown>>(route: string, body?: unknown, headers: Record<string, string> = {}): Promise<Answer> {
+  async ask<Answer = Record<string, unknown>>(
+    route: string,
+    body?: unknown,
+    headers: Record<string, string> = {},
+  ): Promise<Answer> {
     const [method = "GET", path = ""] = route.split(" ");
     const isFile = body instanceof Uint8Array;
     const answer = await fetch(`${this.#origin}${path}`, {
@@ -38,7 +45,9 @@ export class RemoteBox {
         cookie: this.#cookie,
         "quoin-csrf": this.#csrf,
         origin: this.#origin,
-        ...(body === undefined ? {} : { "content-type": isFile ? "application/octet-stream" : "application/json" }),
+        ...(body === undefined
+          ? {}
+          : { "content-type": isFile ? "application/octet-stream" : "application/json" }),
         ...headers,
       },
       ...(body === undefined ? {} : { body: isFile ? new Uint8Array(body) : JSON.stringify(body) }),

@@ -28,6 +28,11 @@ export async function openCoinLine(folder: string): Promise<CoinLine> {
   server.listen(path);
   await once(server, "listening");
   server.unref();
-  const devices = ["-chardev", `socket,id=coins,path=${path}`, "-device", `usb-serial,chardev=coins,serial=${serialNumber},bus=xhci.0`];
+  const devices = [
+    "-chardev",
+    `socket,id=coins,path=${path}`,
+    "-device",
+    `usb-serial,chardev=coins,serial=${serialNumber},bus=xhci.0`,
+  ];
   return { machine, devices, stop: () => void server.close() };
 }

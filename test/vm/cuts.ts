@@ -29,12 +29,16 @@ export async function cutUnderLoad(site: Site, cut: number, restart: () => Promi
   site.machine = await restart();
   await box.answers(patienceMs);
   const startSeconds = ((clock.monotonic() - site.machine.startedAt) / 1000).toFixed(0);
-  const { ok, sentence } = await box.ask<{ ok: boolean; sentence?: string }>("GET /api/v1/ledger/verification");
+  const { ok, sentence } = await box.ask<{ ok: boolean; sentence?: string }>(
+    "GET /api/v1/ledger/verification",
+  );
   assert.ok(ok, sentence);
   const { jobs } = await box.ask<{ jobs: { title: string }[] }>("GET /api/v1/jobs?held=true&limit=1000");
   const kept = jobs.filter(({ title }) => title.startsWith(`Cut ${cut},`)).length;
   assert.ok(kept >= taken, `${taken} documents were acknowledged, and ${kept} are there`);
-  site.say(`cut ${cut}: ready ${startSeconds} s after power on, the ledger holds, and all ${taken} acknowledged documents are there`);
+  site.say(
+    `cut ${cut}: ready ${startSeconds} s after power on, the ledger holds, and all ${taken} acknowledged documents are there`,
+  );
 }
 
 /** All cuts but the last, after which the disk moves (disk.ts). */

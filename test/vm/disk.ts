@@ -48,15 +48,26 @@ export async function withoutTpm(site: Site, place: "stick" | "disk"): Promise<v
 /** Pulls the cable and the disk while people print. `cut`: its number. */
 export async function moveDisk(site: Site, cut: number): Promise<void> {
   const { box, folder, say } = site;
-  const { key, recoveryKey = "" } = await box.ask<{ key?: string; recoveryKey?: string }>("GET /api/v1/box/disk");
+  const { key, recoveryKey = "" } = await box.ask<{ key?: string; recoveryKey?: string }>(
+    "GET /api/v1/box/disk",
+  );
   assert.equal(key, "tpm");
   await cutUnderLoad(site, cut, async () => {
     assert.equal(await isReadable(join(folder, "disk.img")), false, "the data can be read on a pulled disk");
     await rm(join(folder, "tpm"), { recursive: true });
-    const stick = await makeStick({ folder, label: "QUOIN-KEY", name: "quoin.key.txt", text: `${recoveryKey.toLowerCase()}\r\n` });
+    const stick = await makeStick({
+      folder,
+      label: "QUOIN-KEY",
+      name: "quoin.key.txt",
+      text: `${recoveryKey.toLowerCase()}\r\n`,
+    });
     return site.start([...stick, ...plugged("QUOIN-KEY")]);
   });
-  assert.equal((await box.ask<{ key?: string }>("GET /api/v1/box/disk")).key, "tpm", "the new computer's own");
+  assert.equal(
+    (await box.ask<{ key?: string }>("GET /api/v1/box/disk")).key,
+    "tpm",
+    "the new computer's own",
+  );
   await box.ask("DELETE /api/v1/box/disk/recovery-key");
   assert.equal((await box.ask<{ recoveryKey?: string }>("GET /api/v1/box/disk")).recoveryKey, undefined);
   say("its disk tells nothing in another computer, and the recovery key opens it there");

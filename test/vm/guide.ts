@@ -31,7 +31,11 @@ export async function followGuide(site: Site): Promise<void> {
 
   const browser = await chromium.launch(launchOptions());
   try {
-    const page = await browser.newPage({ viewport: { width: 900, height: 880 }, locale: "en-GB", reducedMotion: "reduce" });
+    const page = await browser.newPage({
+      viewport: { width: 900, height: 880 },
+      locale: "en-GB",
+      reducedMotion: "reduce",
+    });
     page.setDefaultTimeout(patienceMs);
     knowNewBox(page, { code, printer: `ipp://${hostAddress}:${printerPort}/ipp/print` });
     await page.goto(`http://127.0.0.1:${ports.http}/admin`);

@@ -28,7 +28,13 @@ export interface MachineParts {
 const diskBytes = 12 * 2 ** 30;
 
 /** A disk of 12 GB from an image of 2: what is new on it is made by the first start, as on a real one. */
-export async function makeDisk({ folder, image }: { readonly folder: string; readonly image: string }): Promise<void> {
+export async function makeDisk({
+  folder,
+  image,
+}: {
+  readonly folder: string;
+  readonly image: string;
+}): Promise<void> {
   await mkdir(folder, { recursive: true });
   const base = join(folder, "disk.img");
   execFileSync("cp", ["--sparse=always", image, base]);
@@ -38,7 +44,13 @@ export async function makeDisk({ folder, image }: { readonly folder: string; rea
     ["arguments", "console=ttyS0 systemd.journald.forward_to_console=1 mitigations=off"],
   ]);
   await writeFile(join(folder, "grubenv"), environmentBlock(words));
-  execFileSync("mcopy", ["-o", "-i", `${base}${bootPartition}`, join(folder, "grubenv"), "::EFI/debian/grubenv"]);
+  execFileSync("mcopy", [
+    "-o",
+    "-i",
+    `${base}${bootPartition}`,
+    join(folder, "grubenv"),
+    "::EFI/debian/grubenv",
+  ]);
   await copyFile(variables, join(folder, "variables.fd"));
 }
 
@@ -52,7 +64,8 @@ interface Stick {
 
 /** Makes a USB stick, to be plugged in. */
 export async function makeStick({ folder, label, name, text }: Stick): Promise<readonly string[]> {
-  const [stick, file] = [join(folder, `${label}.img`), join(folder, name)];
+  const stick = join(folder, `${label}.img`);
+  const file = join(folder, name);
   await writeFile(stick, "");
   await truncate(stick, 16 * 2 ** 20);
   await writeFile(file, text);
@@ -62,7 +75,10 @@ export async function makeStick({ folder, label, name, text }: Stick): Promise<r
 }
 
 /** Has a stick in the machine from the start. */
-export const plugged = (label: string): readonly string[] => ["-device", `usb-storage,drive=${label},bus=xhci.0`];
+export const plugged = (label: string): readonly string[] => [
+  "-device",
+  `usb-storage,drive=${label},bus=xhci.0`,
+];
 
 const living = new Set<ChildProcess>();
 process.once("exit", () => {
@@ -76,14 +92,24 @@ function endWithTest(child: ChildProcess): void {
 
 /** The computer's TPM. It ends with the machine, and keeps its secrets. Answers its socket. */
 async function startTpm(folder: string): Promise<string> {
-  const [state, socket] = [join(folder, "tpm"), join(folder, "tpm-socket")];
+  const state = join(folder, "tpm");
+  const socket = join(folder, "tpm-socket");
   if (!existsSync(state)) {
     await mkdir(state);
     // Computers are sold with this bank alone. Every other one has the emulated firmware hash the whole system once more.
-    execFileSync("swtpm_setup", ["--tpm2", "--tpm-state", state, "--pcr-banks", "sha256"], { stdio: ["ignore", "ignore", 2] });
+    execFileSync("swtpm_setup", ["--tpm2", "--tpm-state", state, "--pcr-banks", "sha256"], {
+      stdio: ["ignore", "ignore", 2],
+    });
   }
   await rm(socket, { force: true });
-  const options = ["--tpm2", "--tpmstate", `dir=${state}`, "--ctrl", `type=unixio,path=${socket}`, "--terminate"];
+  const options = [
+    "--tpm2",
+    "--tpmstate",
+    `dir=${state}`,
+    "--ctrl",
+    `type=unixio,path=${socket}`,
+    "--terminate",
+  ];
   const child = spawn("swtpm", ["socket", ...options], { stdio: ["ignore", "inherit", "inherit"] });
   endWithTest(child);
   while (!existsSync(socket)) await clock.sleep(50);
@@ -96,14 +122,22 @@ interface PoweredOn {
   readonly hasTpm: boolean;
 }
 
-async function powerOn({ folder, options, hasTpm }: PoweredOn): Promise<{ readonly child: ChildProcess; readonly monitor: Monitor }> {
+async function powerOn({
+  folder,
+  options,
+  hasTpm,
+}: PoweredOn): Promise<{ readonly child: ChildProcess; readonly monitor: Monitor }> {
   const socket = join(folder, "monitor");
   await rm(socket, { force: true });
   const chip = ["-tpmdev", "emulator,id=tpm,chardev=tpm", "-device", "tpm-crb,tpmdev=tpm"];
   const more = hasTpm ? ["-chardev", `socket,id=tpm,path=${await startTpm(folder)}`, ...chip] : [];
-  const child = spawn("qemu-system-x86_64", [...options, ...more, "-qmp", `unix:${socket},server=on,wait=off`], {
-    stdio: ["ignore", "inherit", "inherit"],
-  });
+  const child = spawn(
+    "qemu-system-x86_64",
+    [...options, ...more, "-qmp", `unix:${socket},server=on,wait=off`],
+    {
+      stdio: ["ignore", "inherit", "inherit"],
+    },
+  );
   endWithTest(child);
   return { child, monitor: await Monitor.open(socket) };
 }
@@ -131,19 +165,42 @@ export class Machine {
   ): Promise<Machine> {
     const options = [
       // This emulated processor starts the system quickest. Without the empty drive for discs, which the system would wait for.
-      ...["-nodefaults", "-machine", "q35,smm=on,i8042=off", "-accel", "tcg,thread=multi", "-cpu", "Nehalem", "-smp", "2", "-m", "1024"],
-      ...["-global", "driver=cfi.pflash01,property=secure,value=on"],
-      ...["-drive", `if=pflash,unit=0,format=raw,readonly=on,file=${firmware}`],
-      ...["-drive", `if=pflash,unit=1,format=raw,file=${join(folder, "variables.fd")}`],
-      ...["-drive", `if=virtio,format=raw,cache=unsafe,file=${join(folder, "disk.img")}`],
-      ...[
-        "-netdev",
-        `user,id=net,hostfwd=tcp:127.0.0.1:${ports.http}-:80,hostfwd=tcp:127.0.0.1:${ports.ipp}-:631`,
-        "-device",
-        "virtio-net-pci,netdev=net,romfile=",
-      ],
-      ...["-device", "qemu-xhci,id=xhci", "-device", "i6300esb", "-vga", "std", "-display", "none"],
-      ...["-serial", `file:${join(folder, "console.log")}`, "-no-reboot", ...devices],
+      "-nodefaults",
+      "-machine",
+      "q35,smm=on,i8042=off",
+      "-accel",
+      "tcg,thread=multi",
+      "-cpu",
+      "Nehalem",
+      "-smp",
+      "2",
+      "-m",
+      "1024",
+      "-global",
+      "driver=cfi.pflash01,property=secure,value=on",
+      "-drive",
+      `if=pflash,unit=0,format=raw,readonly=on,file=${firmware}`,
+      "-drive",
+      `if=pflash,unit=1,format=raw,file=${join(folder, "variables.fd")}`,
+      "-drive",
+      `if=virtio,format=raw,cache=unsafe,file=${join(folder, "disk.img")}`,
+
+      "-netdev",
+      `user,id=net,hostfwd=tcp:127.0.0.1:${ports.http}-:80,hostfwd=tcp:127.0.0.1:${ports.ipp}-:631`,
+      "-device",
+      "virtio-net-pci,netdev=net,romfile=",
+      "-device",
+      "qemu-xhci,id=xhci",
+      "-device",
+      "i6300esb",
+      "-vga",
+      "std",
+      "-display",
+      "none",
+      "-serial",
+      `file:${join(folder, "console.log")}`,
+      "-no-reboot",
+      ...devices,
     ];
     return new Machine({ folder, options, hasTpm }, await powerOn({ folder, options, hasTpm }));
   }
@@ -188,17 +245,25 @@ export class Machine {
   /** Types on the keyboard that is plugged in. */
   async type(text: string): Promise<void> {
     for (const key of text) {
-      await this.#monitor.ask("send-key", { keys: [{ type: "qcode", data: key === "\n" ? "ret" : key }], "hold-time": 40 });
+      await this.#monitor.ask("send-key", {
+        keys: [{ type: "qcode", data: key === "\n" ? "ret" : key }],
+        "hold-time": 40,
+      });
       await clock.sleep(120);
     }
   }
 
   /** Touches its screen; both places are parts of its size. */
   async touch(x: number, y: number): Promise<void> {
-    const at = (axis: "x" | "y", part: number) => ({ type: "abs", data: { axis, value: Math.round(part * 0x7fff) } });
+    const at = (axis: "x" | "y", part: number) => ({
+      type: "abs",
+      data: { axis, value: Math.round(part * 0x7fff) },
+    });
     await this.#monitor.ask("input-send-event", { events: [at("x", x), at("y", y)] });
     for (const down of [true, false]) {
-      await this.#monitor.ask("input-send-event", { events: [{ type: "btn", data: { button: "left", down } }] });
+      await this.#monitor.ask("input-send-event", {
+        events: [{ type: "btn", data: { button: "left", down } }],
+      });
       await clock.sleep(150);
     }
   }
@@ -220,7 +285,12 @@ export class Machine {
   }
 
   async plugStick(label: string): Promise<void> {
-    await this.#monitor.ask("device_add", { driver: "usb-storage", id: "stick-in", drive: label, bus: "xhci.0" });
+    await this.#monitor.ask("device_add", {
+      driver: "usb-storage",
+      id: "stick-in",
+      drive: label,
+      bus: "xhci.0",
+    });
   }
 
   async pullStick(): Promise<void> {
@@ -229,7 +299,10 @@ export class Machine {
 
   /** Plugs in a USB CCID reader, whose card is played at this socket. */
   async plugCardReader(path: string): Promise<void> {
-    const backend = { type: "socket", data: { addr: { type: "unix", data: { path } }, server: true, wait: false } };
+    const backend = {
+      type: "socket",
+      data: { addr: { type: "unix", data: { path } }, server: true, wait: false },
+    };
     await this.#monitor.ask("chardev-add", { id: "card", backend });
     await this.#monitor.ask("device_add", { driver: "usb-ccid", id: "ccid", bus: "xhci.0" });
     await this.#monitor.ask("device_add", { driver: "ccid-card-passthru", chardev: "card" });
@@ -290,7 +363,9 @@ class Monitor {
 
   ask(command: string, given: object): Promise<unknown> {
     return new Promise((resolve, reject) => {
-      this.#answers.push(({ return: answer, error }) => (error ? reject(new Error(`${command}: ${error.desc}`)) : resolve(answer)));
+      this.#answers.push(({ return: answer, error }) =>
+        error ? reject(new Error(`${command}: ${error.desc}`)) : resolve(answer),
+      );
       this.#socket.write(`${JSON.stringify({ execute: command, arguments: given })}\n`);
     });
   }

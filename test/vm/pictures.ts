@@ -6,7 +6,12 @@ import { launchOptions } from "../e2e/shared-browser.ts";
 import { patienceMs, password, type Site } from "./site.ts";
 
 async function at(browser: Browser, { ports }: Site, size: "desk" | "phone", path: string): Promise<Page> {
-  const page = await browser.newPage({ viewport: sizes[size], locale: "en-GB", reducedMotion: "reduce", serviceWorkers: "block" });
+  const page = await browser.newPage({
+    viewport: sizes[size],
+    locale: "en-GB",
+    reducedMotion: "reduce",
+    serviceWorkers: "block",
+  });
   page.setDefaultTimeout(patienceMs);
   await page.goto(`http://127.0.0.1:${ports.http}${path}`);
   return page;

@@ -14,10 +14,14 @@ export function inPrivateNetwork(): void {
   const file = join(mkdtempSync(join(tmpdir(), "quoin-vm-names-")), "resolv.conf");
   writeFileSync(file, `nameserver ${names.address}\n`);
   const line = `ip link set lo up && mount --bind ${file} "$(readlink -f /etc/resolv.conf)" && exec "$0" "$@"`;
-  const { status } = spawnSync("unshare", ["--net", "--mount", "sh", "-c", line, process.execPath, ...process.argv.slice(1)], {
-    stdio: "inherit",
-    env: { ...process.env, [inside]: "1" },
-  });
+  const { status } = spawnSync(
+    "unshare",
+    ["--net", "--mount", "sh", "-c", line, process.execPath, ...process.argv.slice(1)],
+    {
+      stdio: "inherit",
+      env: { ...process.env, [inside]: "1" },
+    },
+  );
   process.exit(status ?? 1);
 }
 

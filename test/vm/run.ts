@@ -60,7 +60,8 @@ const folder = values.kept ?? (await mkdtemp(join(tmpdir(), "quoin-vm-")));
 const begun = clock.monotonic();
 const seconds = (since: number): string => ((clock.monotonic() - since) / 1000).toFixed(0);
 const machines: Machine[] = [];
-const processorSeconds = (): string => machines.reduce((sum, each) => sum + each.processorSeconds(), 0).toFixed(0);
+const processorSeconds = (): string =>
+  machines.reduce((sum, each) => sum + each.processorSeconds(), 0).toFixed(0);
 /** Tells the time since the beginning, and how much of a processor all machines took. */
 const say = (text: string): void =>
   console.log(`${seconds(begun).padStart(4)} s, ${processorSeconds().padStart(4)} s of processor: ${text}`);
@@ -72,7 +73,9 @@ const ports = { http: 8080, ipp: 8631, printer: 8632 };
 async function startPrinter(): Promise<{ readonly paper: string; stop(): void }> {
   const paper = join(folder, "paper");
   const options = ["--paper", paper, "--port", String(ports.printer)];
-  const child = spawn(process.execPath, [join(root, "test/fakes/printer-main.ts"), ...options], { stdio: ["pipe", "pipe", 2] });
+  const child = spawn(process.execPath, [join(root, "test/fakes/printer-main.ts"), ...options], {
+    stdio: ["pipe", "pipe", 2],
+  });
   await once(createInterface({ input: child.stdout as NodeJS.ReadableStream }), "line");
   return { paper, stop: () => void child.kill() };
 }
@@ -81,7 +84,9 @@ await mkdir(pictures, { recursive: true });
 if (values.kept === undefined) await makeDisk({ folder, image });
 const printer = await startPrinter();
 const stick = await makeStick({
-  ...{ folder, label: stickLabel, name: "quoin.yaml" },
+  folder,
+  label: stickLabel,
+  name: "quoin.yaml",
   text: `code: ${stickCode}\nsettings:\n  language: en\n`,
 });
 const coins = await openCoinLine(folder);
@@ -89,18 +94,40 @@ const keyPlace = (["stick", "disk"] as const).find((each) => each === values.key
 if (keyPlace !== values.key) throw new Error("--key is stick or disk");
 const keyStick =
   keyPlace === "stick"
-    ? [...(await makeStick({ folder, label: "QUOIN-KEY", name: "quoin.key", text: otherKey })), ...plugged("QUOIN-KEY")]
+    ? [
+        ...(await makeStick({ folder, label: "QUOIN-KEY", name: "quoin.key", text: otherKey })),
+        ...plugged("QUOIN-KEY"),
+      ]
     : [];
-const devices = ["-device", "usb-kbd,id=reader,bus=xhci.0", "-device", "usb-tablet,bus=xhci.0", ...coins.devices, ...stick, ...keyStick];
+const devices = [
+  "-device",
+  "usb-kbd,id=reader,bus=xhci.0",
+  "-device",
+  "usb-tablet,bus=xhci.0",
+  ...coins.devices,
+  ...stick,
+  ...keyStick,
+];
 const start = async (more: readonly string[] = []): Promise<Machine> => {
-  const machine = await Machine.start({ folder, devices: [...devices, ...more], hasTpm: keyPlace === undefined }, ports);
+  const machine = await Machine.start(
+    { folder, devices: [...devices, ...more], hasTpm: keyPlace === undefined },
+    ports,
+  );
   machines.push(machine);
   return machine;
 };
 const box = new RemoteBox(ports.http);
 const site: Site = {
-  ...{ machine: await start(), start, box, ports, coins: coins.machine },
-  ...{ folder, printerPort: ports.printer, paper: printer.paper, say, image },
+  machine: await start(),
+  start,
+  box,
+  ports,
+  coins: coins.machine,
+  folder,
+  printerPort: ports.printer,
+  paper: printer.paper,
+  say,
+  image,
 };
 
 type Steps = Readonly<Record<string, (on: Site) => Promise<void>>>;
@@ -122,8 +149,12 @@ const usualSteps: Steps = {
   vlan: loseInVlan,
 };
 
-const steps: Steps = keyPlace === undefined ? usualSteps : { ...usualSteps, disk: (on) => withoutTpm(on, keyPlace) };
-const usualNames = keyPlace === undefined ? Object.keys(steps).filter((name) => name !== "vlan") : ["first", "claim", "furnish", "disk"];
+const steps: Steps =
+  keyPlace === undefined ? usualSteps : { ...usualSteps, disk: (on) => withoutTpm(on, keyPlace) };
+const usualNames =
+  keyPlace === undefined
+    ? Object.keys(steps).filter((name) => name !== "vlan")
+    : ["first", "claim", "furnish", "disk"];
 
 async function useBox(): Promise<void> {
   if (values.kept !== undefined) await comeBack(site);

@@ -30,7 +30,11 @@ export interface Site {
 export const patienceMs = 1_800_000;
 
 /** Looks once a second until something is there: each question takes the emulated machine some of its time. */
-export const patiently = <Found>(what: string, look: () => Promise<Found | undefined>, withinMs = patienceMs): Promise<Found> =>
+export const patiently = <Found>(
+  what: string,
+  look: () => Promise<Found | undefined>,
+  withinMs = patienceMs,
+): Promise<Found> =>
   until(
     what,
     async () => {
@@ -53,7 +57,9 @@ export const papers = async (site: Site): Promise<number> =>
 /** Starts the box for the first time, and sets it up with a stick. */
 export async function meet({ machine, box, say }: Site): Promise<void> {
   await box.answers(patienceMs);
-  say(`first start: the box answers ${((clock.monotonic() - machine.startedAt) / 1000).toFixed(0)} s after power on`);
+  say(
+    `first start: the box answers ${((clock.monotonic() - machine.startedAt) / 1000).toFixed(0)} s after power on`,
+  );
   await machine.plugStick(stickLabel);
   await machine.shows(new RegExp(`type this code: ${stickCode}`), patienceMs);
   say("a stick that is plugged in sets its language and its code");
@@ -64,7 +70,9 @@ export async function claim({ box, say }: Site): Promise<void> {
   await box.ask("POST /api/v1/setup", { code: stickCode, login: "ada", name: "Ada", password });
   const { memoryBytes } = await box.ask<{ memoryBytes: number }>("GET /api/v1/status");
   assert.ok(memoryBytes <= 200e6, `${memoryBytes} bytes of memory`);
-  say(`claimed with that code, which is on its screen, too; the box uses ${Math.round(memoryBytes / 2 ** 20)} MiB of memory`);
+  say(
+    `claimed with that code, which is on its screen, too; the box uses ${Math.round(memoryBytes / 2 ** 20)} MiB of memory`,
+  );
 }
 
 /** Types a card's number while no program reads the keyboard: the text console would show every key that reached it. */
@@ -98,7 +106,10 @@ export const terminals = `
 /** This host is a computer whose users are believed: only their documents come out by the card alone. */
 const openQueue = (box: RemoteBox): Promise<unknown> =>
   box.ask("PUT /api/v1/queues/school", {
-    ...{ mode: "pull", printers: ["hall"], release: "automatic", makeDefault: true },
+    mode: "pull",
+    printers: ["hall"],
+    release: "automatic",
+    makeDefault: true,
     trustedComputers: [hostAddress],
   });
 
@@ -109,11 +120,17 @@ export async function furnish({ machine, box, say, printerPort }: Site): Promise
   await openQueue(box);
   await box.ask("POST /api/v1/users", { login: "amelie", name: "Amélie", limited: true });
   await box.ask("POST /api/v1/users/amelie/cards", { number: card });
-  await box.ask("POST /api/v1/users/amelie/top-ups", { amount: 50_000, reason: "cash" }, { "idempotency-key": "first-credit" });
+  await box.ask(
+    "POST /api/v1/users/amelie/top-ups",
+    { amount: 50_000, reason: "cash" },
+    { "idempotency-key": "first-credit" },
+  );
   await box.ask("PATCH /api/v1/settings", { values: { terminals } });
   await box.ask("POST /api/v1/box/restart", {});
   const ready = async (): Promise<true | undefined> => {
-    const { devices } = await box.ask<{ devices: { state: string }[] }>("GET /api/v1/status").catch(() => ({ devices: [] }));
+    const { devices } = await box
+      .ask<{ devices: { state: string }[] }>("GET /api/v1/status")
+      .catch(() => ({ devices: [] }));
     return devices.length === 2 && devices.every(({ state }) => state === "ready") ? true : undefined;
   };
   await patiently("the reader and the coin acceptor", ready);
@@ -127,7 +144,14 @@ export async function send({ ports }: Site, title = "Homework", name = "document
   const pieces = (async function* () {
     yield document;
   })();
-  return printJob(`ipp://127.0.0.1:${ports.ipp}/ipp/print/school`, pieces, "amelie", title, [], "application/octet-stream");
+  return printJob(
+    `ipp://127.0.0.1:${ports.ipp}/ipp/print/school`,
+    pieces,
+    "amelie",
+    title,
+    [],
+    "application/octet-stream",
+  );
 }
 
 /** Sends a Word document, whose page LibreOffice counts. */
@@ -135,7 +159,9 @@ export async function sendWord(site: Site): Promise<void> {
   const title = "Letter";
   await send(site, title, "preview.docx");
   await patiently("its page", async () => {
-    const { jobs } = await site.box.ask<{ jobs: { title: string; impressions?: number }[] }>("GET /api/v1/jobs?held=true");
+    const { jobs } = await site.box.ask<{ jobs: { title: string; impressions?: number }[] }>(
+      "GET /api/v1/jobs?held=true",
+    );
     return jobs.some((job) => job.title === title && job.impressions === 1) ? true : undefined;
   });
   site.say("a Word document is counted");
@@ -145,7 +171,11 @@ export async function sendWord(site: Site): Promise<void> {
 const showAgainMs = 30_000;
 
 /** Types the card's number until something comes of it: on a busy computer a key may be too late for its number. */
-async function showCard(machine: Machine, what: string, look: () => Promise<true | undefined>): Promise<void> {
+async function showCard(
+  machine: Machine,
+  what: string,
+  look: () => Promise<true | undefined>,
+): Promise<void> {
   let shownAt = Number.NEGATIVE_INFINITY;
   await patiently(what, async () => {
     if (clock.monotonic() > shownAt + showAgainMs) {
@@ -168,7 +198,11 @@ export async function printWithCard(site: Site): Promise<void> {
   const idle = await machine.screen();
   await showCard(machine, "paper", async () => ((await papers(site)) > before ? true : undefined));
   assert.doesNotMatch(await machine.console(), new RegExp(card, "i"));
-  await patiently("the visit on the monitor", async () => (idle.equals(await machine.screen()) ? undefined : true), 60_000);
+  await patiently(
+    "the visit on the monitor",
+    async () => (idle.equals(await machine.screen()) ? undefined : true),
+    60_000,
+  );
   await machine.picture(join(pictures, "vm-terminal.png"));
   say("a card at the reader prints the document, the monitor tells it, and no log has its number");
 }
@@ -187,7 +221,9 @@ export async function insertCoin({ machine, box, coins, say }: Site): Promise<vo
   const before = await balance();
   await patiently("the slot to close", async () => (insert() ? undefined : true));
   await showCard(machine, "the slot to take 2 euros", async () => (insert() ? true : undefined));
-  await patiently("credit for it", async () => ((await balance()) === before + taken * 20_000 ? true : undefined));
+  await patiently("credit for it", async () =>
+    (await balance()) === before + taken * 20_000 ? true : undefined,
+  );
   say("a coin of 2 euros in the acceptor is 2 euros of credit");
 }
 
@@ -199,7 +235,9 @@ export async function touchScreen({ machine, box, say }: Site): Promise<void> {
     await machine.picture(join(pictures, "vm-touch.png"));
     await machine.touch(five.x, five.y);
     await clock.sleep(2_000);
-    return (await box.ask<{ state: string }>("GET /api/v1/terminals/hall/screen")).state === "idle" ? undefined : true;
+    return (await box.ask<{ state: string }>("GET /api/v1/terminals/hall/screen")).state === "idle"
+      ? undefined
+      : true;
   });
   await machine.picture(join(pictures, "vm-touched.png"));
   say("the touch screen shows the terminal, and takes a digit");
@@ -208,7 +246,11 @@ export async function touchScreen({ machine, box, say }: Site): Promise<void> {
 /** Fixes the address that the box has, as the console does: a browser that finds it there confirms it. */
 export async function setNetwork({ box, say }: Site): Promise<void> {
   const fixed = { address: "10.0.2.15", prefix: 24, gateway: hostAddress };
-  const { confirm } = await box.ask<{ confirm: { page: string } }>("PUT /api/v1/network", { fixed, nameServers: [], timeServers: [] });
+  const { confirm } = await box.ask<{ confirm: { page: string } }>("PUT /api/v1/network", {
+    fixed,
+    nameServers: [],
+    timeServers: [],
+  });
   const [, token] = confirm.page.split("#");
   const confirmed = () =>
     box.ask("POST /api/v1/network/confirmation", { token }).then(

@@ -12,13 +12,20 @@ import { patienceMs, patiently, type Site } from "./site.ts";
 const work = join(import.meta.dirname, "../../.image");
 
 interface UpdateAnswer {
-  readonly last?: { readonly state: string; readonly sentence: string; readonly release?: { readonly built: number } };
+  readonly last?: {
+    readonly state: string;
+    readonly sentence: string;
+    readonly release?: { readonly built: number };
+  };
 }
 
 /** A system, signed as a release of the image's own edition. */
 function signed(system: Buffer, release: Release, key: KeyObject): Buffer {
   const sha256 = createHash("sha256").update(system).digest("hex");
-  return Buffer.concat([headerOf({ ...release, architecture: "x64", bytes: system.length, sha256 }, key), system]);
+  return Buffer.concat([
+    headerOf({ ...release, architecture: "x64", bytes: system.length, sha256 }, key),
+    system,
+  ]);
 }
 
 export async function tryUpdates(site: Site): Promise<void> {
@@ -27,19 +34,30 @@ export async function tryUpdates(site: Site): Promise<void> {
   const bundle = await readFile(image.replace(/\.img$/, ".update"));
   const { built = 0, edition } = headerIn(bundle) ?? {};
   /** Some seconds newer than the image, or older. */
-  const later = (seconds: number): Release => ({ version: about.version, built: built + seconds, ...defined({ edition }) });
+  const later = (seconds: number): Release => ({
+    version: about.version,
+    built: built + seconds,
+    ...defined({ edition }),
+  });
   const opened = openBundle(bundle, []);
   assert.equal(opened, "unsigned");
   const system = await readFile(join(work, "system.squashfs"));
 
   await assert.rejects(
-    box.ask("POST /api/v1/update", signed(system.subarray(0, 5000), later(1), generateKeyPairSync("ed25519").privateKey)),
+    box.ask(
+      "POST /api/v1/update",
+      signed(system.subarray(0, 5000), later(1), generateKeyPairSync("ed25519").privateKey),
+    ),
     /signature/,
   );
-  await assert.rejects(box.ask("POST /api/v1/update", signed(system.subarray(0, 5000), later(-1), key)), /older/);
+  await assert.rejects(
+    box.ask("POST /api/v1/update", signed(system.subarray(0, 5000), later(-1), key)),
+    /older/,
+  );
   say("an unsigned update and an older one are refused");
 
-  const trialMinutes = (minutes: string) => box.ask("PATCH /api/v1/settings", { values: { "updates.trialMinutes": minutes } });
+  const trialMinutes = (minutes: string) =>
+    box.ask("PATCH /api/v1/settings", { values: { "updates.trialMinutes": minutes } });
   // Under emulation a box starts in a minute, and on a busy computer in five.
   await trialMinutes("8");
   await box.ask("POST /api/v1/update", signed(system, later(1), key));
@@ -57,9 +75,18 @@ export async function tryUpdates(site: Site): Promise<void> {
     "lib/quoin/bin/etcd",
     "share/fonts",
     "share/poppler",
-    ...["samba", "gconv", "perl-base", "libgs.so.10.05", "libicudata.so.76.1"].map((each) => `lib/x86_64-linux-gnu/${each}`),
+    ...["samba", "gconv", "perl-base", "libgs.so.10.05", "libicudata.so.76.1"].map(
+      (each) => `lib/x86_64-linux-gnu/${each}`,
+    ),
   ];
-  execFileSync("nice", ["mksquashfs", join(work, "system"), broken, ...packing, "-e", ...lacking.map((each) => `usr/${each}`)]);
+  execFileSync("nice", [
+    "mksquashfs",
+    join(work, "system"),
+    broken,
+    ...packing,
+    "-e",
+    ...lacking.map((each) => `usr/${each}`),
+  ]);
   await box.ask("POST /api/v1/update", signed(await readFile(broken), later(2), key));
   await rm(broken);
   say(`a broken one gives way: ${await result(site, built + 2, "went-back")}`);
@@ -69,7 +96,8 @@ export async function tryUpdates(site: Site): Promise<void> {
 function result({ box }: Site, built: number, state: string): Promise<string> {
   const look = async (): Promise<string | undefined> => {
     const { last } = await box.ask<UpdateAnswer>("GET /api/v1/update").catch((): UpdateAnswer => ({}));
-    if (last?.release?.built !== built * 1000 || last.state === "writing" || last.state === "trying") return undefined;
+    if (last?.release?.built !== built * 1000 || last.state === "writing" || last.state === "trying")
+      return undefined;
     assert.equal(last.state, state, last.sentence);
     return last.sentence;
   };

@@ -36,12 +36,15 @@ test("every note at a field has its French, and none is left over", () => {
   gather(all.map(({ responses }) => Object.values(responses).map(({ content }) => content)));
   assert.deepEqual(Object.keys(frenchNotes).sort(), [...notes].sort());
   assert.deepEqual(Object.keys(frenchSummaries).sort(), all.map(({ name }) => name).sort());
-  for (const [name, sentence] of Object.entries(frenchSummaries)) assert.doesNotMatch(sentence, /\.$|^\p{Ll}/u, name);
+  for (const [name, sentence] of Object.entries(frenchSummaries))
+    assert.doesNotMatch(sentence, /\.$|^\p{Ll}/u, name);
 });
 
 test("calls are found by any of their words, in any order, without accents", () => {
   const found = (search: string): string[] =>
-    callsBySubject(document, search, ({ name }) => frenchSummaries[name]).flatMap(({ calls }) => calls.map(({ name }) => name));
+    callsBySubject(document, search, ({ name }) => frenchSummaries[name]).flatMap(({ calls }) =>
+      calls.map(({ name }) => name),
+    );
   assert.deepEqual(found("recrediter"), ["POST /api/v1/users/{login}/top-ups"]);
   assert.deepEqual(found("etalonnage post"), ["POST /api/v1/printers/{printer}/calibration"]);
   assert.deepEqual(found("nothing like this"), []);
@@ -49,7 +52,15 @@ test("calls are found by any of their words, in any order, without accents", () 
 
 test("bounds are told where they bound something", () => {
   assert.deepEqual(
-    [range(1, 200), range(0, 9), range(undefined, 5), range(2, undefined), range(4, 4), range(0, undefined), range(-1e13, 1e13)],
+    [
+      range(1, 200),
+      range(0, 9),
+      range(undefined, 5),
+      range(2, undefined),
+      range(4, 4),
+      range(0, undefined),
+      range(-1e13, 1e13),
+    ],
     ["1–200", "0–9", "≤ 5", "≥ 2", "4", undefined, undefined],
   );
 });
@@ -61,8 +72,16 @@ test("every example names all that must be shown, in the way the page itself cam
       assert.doesNotMatch(text, /[{]\w+[}]'|undefined|\[object/, text);
       const who = call["x-quoin-who"];
       assert.equal(text.includes("QUOIN_TOKEN"), who === "operator", text);
-      assert.equal(text.includes("__Host-"), (who === "person" || who === "kiosk") && origin.startsWith("https"), text);
-      assert.equal(text.includes("QUOIN_CSRF"), (who === "person" || who === "kiosk") && call.method !== "GET", text);
+      assert.equal(
+        text.includes("__Host-"),
+        (who === "person" || who === "kiosk") && origin.startsWith("https"),
+        text,
+      );
+      assert.equal(
+        text.includes("QUOIN_CSRF"),
+        (who === "person" || who === "kiosk") && call.method !== "GET",
+        text,
+      );
       assert.equal(text.includes("--unix-socket"), who === "owner", text);
     }
   }
@@ -74,16 +93,20 @@ test("a shell runs the examples as they stand", { skip: needs("curl") }, async (
   const { headers = {} } = amelie as { headers?: Record<string, string> };
   await writeFile(join(it.data, "document.pdf"), "%PDF-1.4\n");
   const run = async (name: string): Promise<unknown> => {
-    const { stdout } = await promisify(execFile)("sh", ["-c", exampleOf(document, callOf(name), it.api.addresses.http)], {
-      cwd: it.data,
-      env: {
-        ...process.env,
-        QUOIN_TOKEN: it.token,
-        QUOIN_DATA: it.data,
-        QUOIN_COOKIE: headers["cookie"]?.split("=")[1],
-        QUOIN_CSRF: headers["quoin-csrf"],
+    const { stdout } = await promisify(execFile)(
+      "sh",
+      ["-c", exampleOf(document, callOf(name), it.api.addresses.http)],
+      {
+        cwd: it.data,
+        env: {
+          ...process.env,
+          QUOIN_TOKEN: it.token,
+          QUOIN_DATA: it.data,
+          QUOIN_COOKIE: headers["cookie"]?.split("=")[1],
+          QUOIN_CSRF: headers["quoin-csrf"],
+        },
       },
-    });
+    );
     return JSON.parse(stdout.split("\n")[0] ?? "");
   };
   const answer = async (name: string, path: string): Promise<unknown> => {

@@ -13,21 +13,41 @@ const days = { from: "2026-12-01", to: "2026-12-31" };
 
 test("a line leads to its jobs within what the report is narrowed to, and the total to all of these", () => {
   const query = { department: "Physics", from: "2026-12-01", limit: "9" };
-  assert.deepEqual(queryOf(addressBehind(report("activity"), query, row("P-1"))), { department: "Physics", activity: "P-1", ...days });
-  assert.deepEqual(queryOf(addressBehind(report("activity"), query, total)), { department: "Physics", ...days });
-  assert.deepEqual(queryOf(addressBehind(report("format"), {}, row("image/png"))), { format: "image/png", ...days });
+  assert.deepEqual(queryOf(addressBehind(report("activity"), query, row("P-1"))), {
+    department: "Physics",
+    activity: "P-1",
+    ...days,
+  });
+  assert.deepEqual(queryOf(addressBehind(report("activity"), query, total)), {
+    department: "Physics",
+    ...days,
+  });
+  assert.deepEqual(queryOf(addressBehind(report("format"), {}, row("image/png"))), {
+    format: "image/png",
+    ...days,
+  });
 });
 
 test("a saving leads to the jobs that made it, and jobs without a department are found, too", () => {
   const column = { saved: "black" } as const;
-  assert.deepEqual(queryOf(addressBehind(report("department"), {}, row(""), column)), { department: "", saved: "black", ...days });
-  assert.deepEqual(queryOf(addressBehind(report("department"), {}, total, { saved: "any" })), { saved: "any", ...days });
+  assert.deepEqual(queryOf(addressBehind(report("department"), {}, row(""), column)), {
+    department: "",
+    saved: "black",
+    ...days,
+  });
+  assert.deepEqual(queryOf(addressBehind(report("department"), {}, total, { saved: "any" })), {
+    saved: "any",
+    ...days,
+  });
 });
 
 test("a sum of what stands in no line leads nowhere; a movement leads to the ledger", () => {
   assert.equal(addressBehind(report("department"), {}, row("", { isRest: true })), undefined);
   assert.equal(addressBehind(report("user"), {}, row("")), undefined);
-  assert.match(addressBehind(report("transaction"), {}, row("top-up till.desk")) ?? "", /^\/admin\/ledger\?kind=top-up&/);
+  assert.match(
+    addressBehind(report("transaction"), {}, row("top-up till.desk")) ?? "",
+    /^\/admin\/ledger\?kind=top-up&/,
+  );
 });
 
 test("a number of faults leads to these faults of this printer", () => {
@@ -35,7 +55,13 @@ test("a number of faults leads to these faults of this printer", () => {
   const list = addressBehind(report("device"), query, row("printer hall"), { cause: "jam" });
   assert.match(list ?? "", /^\/admin\/reports\/alerts\?/);
   assert.deepEqual(queryOf(list), { printer: "hall", cause: "jam", ...days });
-  assert.deepEqual(queryOf(addressBehind(report("device"), query, row("box lycée nord"))), { box: "lycée nord", ...days });
-  assert.deepEqual(queryOf(addressBehind(report("device"), query, total, { cause: "paper" })), { cause: "paper", ...days });
+  assert.deepEqual(queryOf(addressBehind(report("device"), query, row("box lycée nord"))), {
+    box: "lycée nord",
+    ...days,
+  });
+  assert.deepEqual(queryOf(addressBehind(report("device"), query, total, { cause: "paper" })), {
+    cause: "paper",
+    ...days,
+  });
   assert.equal(addressBehind(report("alert"), query, row("x")), undefined);
 });

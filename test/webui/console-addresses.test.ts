@@ -12,7 +12,8 @@ const released =
 test("every address of the released console has its page", async () => {
   const files = (await readdir(folder)).filter((name) => name.endsWith(".tsx"));
   const text = (await Promise.all(files.map((name) => readFile(join(folder, name), "utf8")))).join("\n");
-  const isRoute = (path: string): boolean => new RegExp(`(?:at: |page\\(|path=)"/admin/${path}["/]`).test(text);
+  const isRoute = (path: string): boolean =>
+    new RegExp(`(?:at: |page\\(|path=)"/admin/${path}["/]`).test(text);
   assert.deepEqual(
     released.filter((path) => !isRoute(path)),
     [],

@@ -15,7 +15,8 @@ test("each language has its separator and its decimal sign, and lines end as RFC
 });
 
 test("what would be a formula is text, however it begins; an amount below nothing stays a number", () => {
-  for (const begins of ["=", "+", "-", "@", "\t"]) assert.ok(csvOf("fr", [[`${begins}1+1`]]).startsWith(`\uFEFF'${begins}1+1`));
+  for (const begins of ["=", "+", "-", "@", "\t"])
+    assert.ok(csvOf("fr", [[`${begins}1+1`]]).startsWith(`\uFEFF'${begins}1+1`));
   assert.equal(csvOf("fr", [["\r=1"]]), '\uFEFF"\'\r=1"\r\n');
   assert.equal(csvOf("fr", [[-2]]), "\uFEFF-2\r\n");
 });

@@ -3,10 +3,25 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readWish, type Verbs, type ParsedCommand } from "../../webui/admin/find/parse.ts";
 
-const french: Verbs = { why: ["pourquoi"], "top-up": ["recharger", "recréditer"], release: ["libérer"], delete: ["supprimer"] };
-const english: Verbs = { why: ["why"], "top-up": ["top up", "topup"], release: ["release"], delete: ["delete"] };
+const french: Verbs = {
+  why: ["pourquoi"],
+  "top-up": ["recharger", "recréditer"],
+  release: ["libérer"],
+  delete: ["supprimer"],
+};
+const english: Verbs = {
+  why: ["why"],
+  "top-up": ["top up", "topup"],
+  release: ["release"],
+  delete: ["delete"],
+};
 
-const topUp = (who: string, amount: number, reason = ""): ParsedCommand => ({ act: "top-up", who, amount, reason });
+const topUp = (who: string, amount: number, reason = ""): ParsedCommand => ({
+  act: "top-up",
+  who,
+  amount,
+  reason,
+});
 
 test("an amount is read as people type it, and what follows is the reason", () => {
   const said: Record<string, ParsedCommand> = {
@@ -26,8 +41,16 @@ test("an amount is read as people type it, and what follows is the reason", () =
 
 test("a job is released by its number, where somebody wants it, or deleted", () => {
   assert.deepEqual(readWish(french, "libérer 1042"), { act: "release", number: "1042", printer: "" });
-  assert.deepEqual(readWish(french, "liberer 1042 hall"), { act: "release", number: "1042", printer: "hall" });
-  assert.deepEqual(readWish(french, "supprimer 7 en double"), { act: "delete", number: "7", reason: "en double" });
+  assert.deepEqual(readWish(french, "liberer 1042 hall"), {
+    act: "release",
+    number: "1042",
+    printer: "hall",
+  });
+  assert.deepEqual(readWish(french, "supprimer 7 en double"), {
+    act: "delete",
+    number: "7",
+    reason: "en double",
+  });
   assert.deepEqual(readWish(french, "supprimer 7"), { act: "delete", lacks: "reason", typed: "" });
   assert.deepEqual(readWish(french, "pourquoi amelie"), { act: "why", who: "amelie" });
   assert.deepEqual(

@@ -12,19 +12,31 @@ const source = (path: string): Promise<string> => readFile(join(root, path), "ut
 /** Codes as `daemon/api/findings.ts` yields them; the clock's by why it is not trusted. */
 async function codes(): Promise<string[]> {
   const text = await source("daemon/api/findings.ts");
-  const written = [...text.matchAll(/code: "([a-z-]+)"|return "(device-[a-z-]+)"|\? "(device-[a-z-]+)" : "(device-[a-z-]+)"/g)];
+  const written = [
+    ...text.matchAll(
+      /code: "([a-z-]+)"|return "(device-[a-z-]+)"|\? "(device-[a-z-]+)" : "(device-[a-z-]+)"/g,
+    ),
+  ];
   const found = written.flatMap((match) => match.slice(1)).filter((code) => code !== undefined);
   return [...new Set([...found, "time-unset", "time-stepped", "time-back"])];
 }
 
 test("every finding has a page of the console or a command", async () => {
   await using it = await served((box) => {
-    const device = { name: "hall/reader", kind: "reader", state: "failed", debianPackage: "udev", problem: "udevadm" } as const;
+    const device = {
+      name: "hall/reader",
+      kind: "reader",
+      state: "failed",
+      debianPackage: "udev",
+      problem: "udevadm",
+    } as const;
     box.status = { engines: [], sandbox: "none", devices: [device] };
   });
   const { json } = await ask(it.socket, "GET", "/api/v1/findings");
   const commands = new Map<string, string>(
-    json.findings.flatMap(({ code, command }: { code: string; command?: string }) => (command === undefined ? [] : [[code, command]])),
+    json.findings.flatMap(({ code, command }: { code: string; command?: string }) =>
+      command === undefined ? [] : [[code, command]],
+    ),
   );
   assert.deepEqual(Object.fromEntries(commands), {
     "device-package": "apt install udev",

@@ -22,7 +22,8 @@ const mostPictureBytes = 4_000_000;
 
 test("both languages have the same chapters, headings, pictures and links, and no file that is no chapter", async () => {
   for (const id of chapters) {
-    const [a, b] = [fr.chapters.get(id)!, en.chapters.get(id)!];
+    const a = fr.chapters.get(id)!;
+    const b = en.chapters.get(id)!;
     const shape = ({ headings }: typeof a) => headings.map((heading) => [heading.level, heading.id]);
     assert.deepEqual(shape(a), shape(b), id);
     assert.deepEqual(a.pictures, b.pictures, id);
@@ -30,12 +31,18 @@ test("both languages have the same chapters, headings, pictures and links, and n
     assert.ok(Math.min(a.html.length, b.html.length) > 500, `${id} has nothing to say`);
   }
   for (const language of languages)
-    assert.deepEqual((await readdir(join(help, language))).toSorted(), chapters.map((id) => `${id}.md`).toSorted());
+    assert.deepEqual(
+      (await readdir(join(help, language))).toSorted(),
+      chapters.map((id) => `${id}.md`).toSorted(),
+    );
 });
 
 test("every page of the console, tab of the portal and screen of the kiosk opens at a heading that is there, and every link leads somewhere", () => {
   const places = new Set(
-    [...fr.chapters.values()].flatMap(({ id, headings }) => [id as string, ...headings.map((heading) => `${id}#${heading.id}`)]),
+    [...fr.chapters.values()].flatMap(({ id, headings }) => [
+      id as string,
+      ...headings.map((heading) => `${id}#${heading.id}`),
+    ]),
   );
   const asked = [
     ...Object.values(consoleHelp),
@@ -55,18 +62,29 @@ test("every page of the console, tab of the portal and screen of the kiosk opens
 
 test("each picture that a chapter shows is taken in both languages with what its page said, and none is left over; all are small", async () => {
   const shown = [...fr.chapters.values()].flatMap(({ pictures }) => pictures).toSorted();
-  assert.deepEqual([...new Set(shown)], shots.map(({ name }) => name).toSorted(), "pictures shown, pictures taken");
+  assert.deepEqual(
+    [...new Set(shown)],
+    shots.map(({ name }) => name).toSorted(),
+    "pictures shown, pictures taken",
+  );
   let bytes = 0;
   for (const language of languages) {
     const files = await readdir(picturesOf(language));
-    assert.deepEqual(files.toSorted(), shots.flatMap(({ name }) => [`${name}.txt`, `${name}.webp`]).toSorted(), "npm run manual");
+    assert.deepEqual(
+      files.toSorted(),
+      shots.flatMap(({ name }) => [`${name}.txt`, `${name}.webp`]).toSorted(),
+      "npm run manual",
+    );
     for (const file of files) bytes += (await stat(join(picturesOf(language), file))).size;
   }
   assert.ok(bytes <= mostPictureBytes, `${bytes} bytes of pictures`);
   for (const book of [fr, en])
     for (const { url, width, height } of book.pictures) {
       assert.match(url, /^\/help\/pictures\/(fr|en)\/[\w-]+\.[0-9a-f]{10}\.webp$/);
-      assert.ok(width >= 300 && width <= 1400 && height >= 100 && height <= 1600, `${url} ${width}×${height}`);
+      assert.ok(
+        width >= 300 && width <= 1400 && height >= 100 && height <= 1600,
+        `${url} ${width}×${height}`,
+      );
     }
 });
 
@@ -75,12 +93,17 @@ test("the references of commands and settings are what the product says of itsel
     for (const [chapter, make] of Object.entries(made)) {
       const text = await readFile(join(help, language, `${chapter}.md`), "utf8");
       assert.match(text, /\{#reference\}/);
-      assert.equal(text, await withReference(text, language, make), `${chapter}: npm run manual writes it anew`);
+      assert.equal(
+        text,
+        await withReference(text, language, make),
+        `${chapter}: npm run manual writes it anew`,
+      );
     }
 });
 
 test("no HTML of a chapter passes, no link runs a script, an unknown word of a page or a heading without an id stops the build", () => {
-  const render = (text: string) => renderChapter("print", "en", text, () => ({ url: "/x.webp", width: 1, height: 1 })).html;
+  const render = (text: string) =>
+    renderChapter("print", "en", text, () => ({ url: "/x.webp", width: 1, height: 1 })).html;
   assert.doesNotMatch(render("# A\n<script>alert(1)</script>\n\n<img src=x onerror=y>"), /<script|<img/);
   assert.doesNotMatch(render("# A\n[x](javascript:alert(1)) [y](data:text/html,z)"), /href/);
   assert.match(render('# A\n![a "quoted" <b>](x)'), /alt="a &quot;quoted&quot; &lt;b&gt;"/);
@@ -101,7 +124,12 @@ test("a French page has its spaces and quotes, and code stays as it is", () => {
 
 test("a search finds headings before texts, without accents, in every chapter, and nothing for nothing", () => {
   const entries = [...fr.chapters.values()].flatMap(({ id, title, headings }) =>
-    headings.map((heading) => ({ at: `${id}#${heading.id}`, chapter: title, heading: heading.text, words: heading.words })),
+    headings.map((heading) => ({
+      at: `${id}#${heading.id}`,
+      chapter: title,
+      heading: heading.text,
+      words: heading.words,
+    })),
   );
   const find = (text: string) => best(entries, plain(text).split(" ").filter(Boolean)).map(({ at }) => at);
   assert.equal(find("etalonner")[0], "printers#calibrate");

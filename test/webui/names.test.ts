@@ -17,7 +17,14 @@ test("a name becomes one that can stand in an address, and one that can stays", 
 test("where a printer is, is enough of an address; what says more stays", () => {
   assert.equal(printerAddress(" 192.0.2.20 "), "ipp://192.0.2.20/ipp/print");
   assert.equal(printerAddress("hp-hall.local:631"), "ipp://hp-hall.local:631/ipp/print");
-  for (const whole of ["", "ipps://hall/ipp/print", "usb:/dev/usb/lp0?serial=1", "folder:/paper", "socket://192.0.2.20", "192.0.2.20:9100"])
+  for (const whole of [
+    "",
+    "ipps://hall/ipp/print",
+    "usb:/dev/usb/lp0?serial=1",
+    "folder:/paper",
+    "socket://192.0.2.20",
+    "192.0.2.20:9100",
+  ])
     assert.equal(printerAddress(whole), whole);
 });
 

@@ -5,7 +5,8 @@ import fc from "fast-check";
 import { dayAfter, momentIn, nextMonday } from "../../webui/shared/zone.ts";
 import { isSweep } from "../runner/sweeps.ts";
 
-const iso = (at: number | undefined): string | undefined => (at === undefined ? undefined : new Date(at).toISOString());
+const iso = (at: number | undefined): string | undefined =>
+  at === undefined ? undefined : new Date(at).toISOString();
 
 test("a day and a minute begin by the place's clock", () => {
   assert.equal(iso(momentIn("Europe/Paris", "2026-11-26")), "2026-11-25T23:00:00.000Z");
@@ -16,7 +17,8 @@ test("a day and a minute begin by the place's clock", () => {
 });
 
 test("days of 23 and 25 hours end where the next begins", () => {
-  const hours = (day: string): number => ((dayAfter("Europe/Paris", day) ?? 0) - (momentIn("Europe/Paris", day) ?? 0)) / 3_600_000;
+  const hours = (day: string): number =>
+    ((dayAfter("Europe/Paris", day) ?? 0) - (momentIn("Europe/Paris", day) ?? 0)) / 3_600_000;
   assert.deepEqual(["2026-03-28", "2026-03-29", "2026-10-25", "2026-12-31"].map(hours), [24, 23, 25, 24]);
 });
 
@@ -37,13 +39,22 @@ test("an hour that comes twice is the first, one that is left out comes after th
 });
 
 test("what a clock shows is the moment it shows it at, in every zone", () => {
-  const zones = ["Europe/Paris", "America/St_Johns", "Pacific/Chatham", "Africa/Cairo", "Australia/Lord_Howe", "Pacific/Apia"];
+  const zones = [
+    "Europe/Paris",
+    "America/St_Johns",
+    "Pacific/Chatham",
+    "Africa/Cairo",
+    "Australia/Lord_Howe",
+    "Pacific/Apia",
+  ];
   const minute = fc.integer({ min: 15_778_368, max: 35_000_000 });
   fc.assert(
     fc.property(minute, fc.constantFrom(...zones), (n, zone) => {
       const at = n * 60_000;
       const wall = (when: number): string =>
-        new Date(when).toLocaleString("sv-SE", { timeZone: zone, dateStyle: "short", timeStyle: "short" }).replace(" ", "T");
+        new Date(when)
+          .toLocaleString("sv-SE", { timeZone: zone, dateStyle: "short", timeStyle: "short" })
+          .replace(" ", "T");
       const found = momentIn(zone, wall(at)) ?? assert.fail(wall(at));
       assert.equal(wall(found), wall(at));
       assert.ok(found <= at, "of two the first");

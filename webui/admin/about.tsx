@@ -23,8 +23,12 @@ export function About() {
       <PageHead title={say("admin.page.about")} hint={say("about.hint")} />
       <Stack>
         <SimpleGrid cols={{ base: 1, lg: 2 }}>
-          <Section title={say("about.quoin")}>{about ? <This about={about} /> : <Skeleton h={260} />}</Section>
-          <Section title={say("about.place")}>{about ? <Place about={about} /> : <Skeleton h={260} />}</Section>
+          <Section title={say("about.quoin")}>
+            {about ? <This about={about} /> : <Skeleton h={260} />}
+          </Section>
+          <Section title={say("about.place")}>
+            {about ? <Place about={about} /> : <Skeleton h={260} />}
+          </Section>
         </SimpleGrid>
         <Packages />
       </Stack>
@@ -41,7 +45,10 @@ function This({ about }: { readonly about: AboutView }) {
         [say("admin.box.name"), about.name],
         [say("about.id"), about.box],
         ["Node", about.node],
-        [say("admin.box.started"), `${when(about.startedAt)} · ${formatDuration(language, about.now - about.startedAt)}`],
+        [
+          say("admin.box.started"),
+          `${when(about.startedAt)} · ${formatDuration(language, about.now - about.startedAt)}`,
+        ],
         [say("about.license"), about.license],
       ]}
     />
@@ -50,7 +57,8 @@ function This({ about }: { readonly about: AboutView }) {
 
 function Place({ about }: { readonly about: AboutView }) {
   const { say, language } = useWords();
-  const [free, total] = [formatBytes(language, about.disk.free), formatBytes(language, about.disk.total)];
+  const free = formatBytes(language, about.disk.free);
+  const total = formatBytes(language, about.disk.total);
   return (
     <Facts
       facts={[
@@ -80,7 +88,11 @@ function Packages() {
     (): Column<PackageView>[] => [
       { key: "package", head: say("about.package"), text: ({ name }) => name },
       { key: "version", head: say("about.package.version"), text: ({ version }) => version },
-      { key: "license", head: say("about.license"), text: ({ license }) => license || say("about.package.unsaid") },
+      {
+        key: "license",
+        head: say("about.license"),
+        text: ({ license }) => license || say("about.package.unsaid"),
+      },
     ],
     [say],
   );

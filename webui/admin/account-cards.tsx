@@ -35,7 +35,12 @@ export function AccountCards({ user }: { readonly user: UserView }) {
               </Text>
             )}
           </Text>
-          <ActionIcon variant="subtle" size={44} aria-label={say("admin.card.remove", { ends: ends ?? "" })} onClick={() => remove(id)}>
+          <ActionIcon
+            variant="subtle"
+            size={44}
+            aria-label={say("admin.card.remove", { ends: ends ?? "" })}
+            onClick={() => remove(id)}
+          >
             <IconX size={18} aria-hidden />
           </ActionIcon>
         </Group>

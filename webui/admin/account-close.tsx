@@ -56,7 +56,13 @@ export function CloseAccount({ user }: { readonly user: UserView }) {
           <TypedLogin label={say("admin.close.typed", { login: user.login })} typed={typed} type={setTyped} />
           <ProblemNotice error={error} />
           <Group>
-            <Button type="submit" variant="default" c="var(--quoin-danger)" loading={isPending} disabled={!ready}>
+            <Button
+              type="submit"
+              variant="default"
+              c="var(--quoin-danger)"
+              loading={isPending}
+              disabled={!ready}
+            >
               {say("admin.close.act", { login: user.login })}
             </Button>
           </Group>

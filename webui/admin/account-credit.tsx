@@ -50,7 +50,9 @@ export function AccountCredit({ user }: { readonly user: UserView }) {
     >
       <Group gap="xl" align="baseline">
         <Text className="figures" fz={32} fw={650} lh={1.2}>
-          {user.limited || user.closed ? money(user.closed ? user.balance : user.spendable) : say("portal.unlimited")}
+          {user.limited || user.closed
+            ? money(user.closed ? user.balance : user.spendable)
+            : say("portal.unlimited")}
         </Text>
         <Text c="dimmed" className="figures">
           {[
@@ -63,7 +65,9 @@ export function AccountCredit({ user }: { readonly user: UserView }) {
       </Group>
       <CreditParts credit={user} />
       {kind === "grant" && <GrantForm key={round} user={user} done={finish} />}
-      {kind !== "grant" && possible.includes(kind) && <Form key={`${kind} ${round}`} user={user} kind={kind} done={finish} />}
+      {kind !== "grant" && possible.includes(kind) && (
+        <Form key={`${kind} ${round}`} user={user} kind={kind} done={finish} />
+      )}
       <div role="status">
         {done !== undefined && (
           <Alert color="green" icon={<IconCircleCheck aria-hidden />}>
@@ -92,11 +96,16 @@ function Form({ user, kind, done }: FormProps) {
         ? ask("POST /api/v1/users/{login}/top-ups", { params: { login }, body, key })
         : ask("POST /api/v1/users/{login}/adjustments", { params: { login }, body, key }),
     ({ balance, ...how }, given) => {
-      const told = say(`admin.credit.${kind}.done`, { name: user.name, amount: money(given.amount), balance: money(balance) });
+      const told = say(`admin.credit.${kind}.done`, {
+        name: user.name,
+        amount: money(given.amount),
+        balance: money(balance),
+      });
       done("alone" in how && how.alone ? `${told} ${say("cluster.paid-in-alone")}` : told);
     },
   );
-  const ready = amount !== undefined && amount !== 0 && (kind === "adjustment" || amount > 0) && reason.trim() !== "";
+  const ready =
+    amount !== undefined && amount !== 0 && (kind === "adjustment" || amount > 0) && reason.trim() !== "";
   return (
     <form
       onSubmit={(event) => {
@@ -116,7 +125,9 @@ function Form({ user, kind, done }: FormProps) {
           />
           <ReasonInput flex="1 1 200px" value={reason} change={setReason} disabled={isPending} />
         </Group>
-        {isPending && failureCount > 0 && <Text role="status">{`${say("page.lost")}. ${say("page.lost.hint")}`}</Text>}
+        {isPending && failureCount > 0 && (
+          <Text role="status">{`${say("page.lost")}. ${say("page.lost.hint")}`}</Text>
+        )}
         <ProblemNotice error={error} />
         <Group>
           <Button type="submit" loading={isPending} disabled={!ready}>

@@ -16,7 +16,9 @@ export function AccountDelegations({ user: { login } }: { readonly user: UserVie
     <Section title={say("delegation.title")}>
       <Delegations
         delegations={data}
-        give={(to, until) => ask("PUT /api/v1/users/{login}/delegations/{to}", { params: { login, to }, body: { until } })}
+        give={(to, until) =>
+          ask("PUT /api/v1/users/{login}/delegations/{to}", { params: { login, to }, body: { until } })
+        }
         end={(to) => ask("DELETE /api/v1/users/{login}/delegations/{to}", { params: { login, to } })}
       />
     </Section>

@@ -54,8 +54,13 @@ function Erase({ user }: { readonly user: UserView }) {
   );
   if (data) return <Text role="status">{say("privacy.erased", { day: day(data.backupsEnd) })}</Text>;
   if (user.debt !== undefined)
-    return <Alert color="yellow">{say("refused.credit-left.debt", { name: user.name, debt: money(user.debt) })}</Alert>;
-  if (user.own > 0) return <Alert color="yellow">{say("privacy.erase.credit", { amount: money(user.own) })}</Alert>;
+    return (
+      <Alert color="yellow">
+        {say("refused.credit-left.debt", { name: user.name, debt: money(user.debt) })}
+      </Alert>
+    );
+  if (user.own > 0)
+    return <Alert color="yellow">{say("privacy.erase.credit", { amount: money(user.own) })}</Alert>;
   const isTyped = typed.normalize("NFC").trim().toLowerCase() === user.login;
   return (
     <Stack
@@ -69,12 +74,20 @@ function Erase({ user }: { readonly user: UserView }) {
       <List size="sm">
         <List.Item>{say("privacy.erase.what")}</List.Item>
         <List.Item>{say("privacy.erase.totals")}</List.Item>
-        {kept && <List.Item>{say("privacy.erase.backups", { day: day(now + kept.backups * dayMs) })}</List.Item>}
+        {kept && (
+          <List.Item>{say("privacy.erase.backups", { day: day(now + kept.backups * dayMs) })}</List.Item>
+        )}
       </List>
       <TypedLogin label={say("privacy.erase.typed", { login: user.login })} typed={typed} type={setTyped} />
       <ProblemNotice error={error} />
       <Group>
-        <Button type="submit" variant="default" c="var(--quoin-danger)" loading={isPending} disabled={!isTyped}>
+        <Button
+          type="submit"
+          variant="default"
+          c="var(--quoin-danger)"
+          loading={isPending}
+          disabled={!isTyped}
+        >
           {say("privacy.erase.act", { login: user.login })}
         </Button>
       </Group>

@@ -14,14 +14,20 @@ import { Section } from "./section.tsx";
 
 const releases = ["default", "manual", "automatic"] as const;
 
-type Change = Partial<Pick<UserView, "limited" | "release" | "titlesHidden" | "moreTime" | "asksActivity" | "endsAt">>;
+type Change = Partial<
+  Pick<UserView, "limited" | "release" | "titlesHidden" | "moreTime" | "asksActivity" | "endsAt">
+>;
 
 const lockedBy = ({ sources = [] }: UserView): LockedFields =>
-  Object.fromEntries(sources.flatMap(({ title, fields }) => fields.map((field) => [field, title] as const)).toReversed());
+  Object.fromEntries(
+    sources.flatMap(({ title, fields }) => fields.map((field) => [field, title] as const)).toReversed(),
+  );
 
 export function AccountProfile({ user }: { readonly user: UserView }) {
   const { say } = useWords();
-  const { mutate, error } = useAct((body: Change) => ask("PATCH /api/v1/users/{login}", { params: { login: user.login }, body }));
+  const { mutate, error } = useAct((body: Change) =>
+    ask("PATCH /api/v1/users/{login}", { params: { login: user.login }, body }),
+  );
   const locked = lockedBy(user);
   const [source] = user.sources ?? [];
   const kind = source
@@ -58,10 +64,8 @@ function PrintSettings({ user, locked, change: mutate }: PrintSettingsProps) {
         label={say("admin.account.limited")}
         checked={user.limited}
         onChange={(event) => mutate({ limited: event.currentTarget.checked })}
-        {...{
-          description: say(user.limited ? "admin.account.limited.yes" : "admin.account.limited.no"),
-          ...stateOf(say, locked, "limited"),
-        }}
+        description={say(user.limited ? "admin.account.limited.yes" : "admin.account.limited.no")}
+        {...stateOf(say, locked, "limited")}
       />
       <Switch
         label={say("admin.account.asksActivity")}
@@ -95,7 +99,8 @@ function PrintSettings({ user, locked, change: mutate }: PrintSettingsProps) {
         first={user.endsAt}
         whenLeft
         change={(end = 0) => end !== (user.endsAt ?? 0) && mutate({ endsAt: end })}
-        {...{ description: say("admin.account.endsAt.hint"), ...stateOf(say, locked, "endsAt") }}
+        description={say("admin.account.endsAt.hint")}
+        {...stateOf(say, locked, "endsAt")}
       />
     </>
   );
@@ -114,11 +119,15 @@ const personOf = (user: UserView): Person => ({
 });
 
 const trimmed = (person: Person): Person =>
-  Object.fromEntries(Object.entries(person).map(([key, value]) => [key, typeof value === "string" ? value.trim() : value])) as never;
+  Object.fromEntries(
+    Object.entries(person).map(([key, value]) => [key, typeof value === "string" ? value.trim() : value]),
+  ) as never;
 
 /** Fields that differ. Released boxes know the first few only, so that nothing is sent that did not change. */
 const changedIn = (mine: Person, theirs: Person): Partial<Person> =>
-  Object.fromEntries(Object.entries(mine).filter(([key, value]) => String(value) !== String(theirs[key as keyof Person])));
+  Object.fromEntries(
+    Object.entries(mine).filter(([key, value]) => String(value) !== String(theirs[key as keyof Person])),
+  );
 
 const labels = {
   name: "admin.account.name",
@@ -144,7 +153,10 @@ function Named({ user, locked }: { readonly user: UserView; readonly locked: Loc
   const changed = !same(mine, theirs);
   const { mutate, error, isPending, isSuccess, reset } = useAct(
     (version: number) =>
-      ask("PATCH /api/v1/users/{login}", { params: { login: user.login }, body: { ...changedIn(mine, theirs), version } as never }),
+      ask("PATCH /api/v1/users/{login}", {
+        params: { login: user.login },
+        body: { ...changedIn(mine, theirs), version } as never,
+      }),
     setSeen,
   );
   return (
@@ -158,7 +170,11 @@ function Named({ user, locked }: { readonly user: UserView; readonly locked: Loc
         <PersonFields person={person} change={setPerson} locked={locked} all />
         <ToldOrConflict
           error={error}
-          fields={fields.map((key) => ({ label: say(labels[key]), mine: String(mine[key]), theirs: String(theirs[key]) }))}
+          fields={fields.map((key) => ({
+            label: say(labels[key]),
+            mine: String(mine[key]),
+            theirs: String(theirs[key]),
+          }))}
           keep={() => mutate(user.version)}
           take={() => {
             setPerson(theirs);

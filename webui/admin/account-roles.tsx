@@ -12,8 +12,12 @@ import { useUnitNames } from "./unit-input.tsx";
 
 type Role = UserView["roles"][number];
 const shown = {
-  ...{ administrator: true, operator: true, cashier: true },
-  ...{ "department-head": true, technician: true, auditor: true },
+  administrator: true,
+  operator: true,
+  cashier: true,
+  "department-head": true,
+  technician: true,
+  auditor: true,
 } satisfies Record<Role, true>;
 const roles = Object.keys(shown) as readonly Role[];
 const mostUnits = 50;
@@ -42,9 +46,15 @@ export function AccountRoles({ user }: { readonly user: UserView }) {
       params: { login: user.login },
       body: {
         roles: [...given.roles],
-        ...(String([given.sites, given.departments]) === String([before.sites, before.departments]) && given.roles.length > 0
+        ...(String([given.sites, given.departments]) === String([before.sites, before.departments]) &&
+        given.roles.length > 0
           ? {}
-          : { scope: given.roles.length === 0 ? {} : { sites: [...given.sites], departments: [...given.departments] } }),
+          : {
+              scope:
+                given.roles.length === 0
+                  ? {}
+                  : { sites: [...given.sites], departments: [...given.departments] },
+            }),
         version: user.version,
       },
     }),

@@ -122,7 +122,9 @@ function Password({ user }: { readonly user: UserView }) {
     <Setting
       there={user.password}
       least={8}
-      act={(password) => ask("PUT /api/v1/users/{login}/password", { params: { login: user.login }, body: { password } })}
+      act={(password) =>
+        ask("PUT /api/v1/users/{login}/password", { params: { login: user.login }, body: { password } })
+      }
       field={(value, change) => (
         <PasswordInput
           flex="1 1 160px"

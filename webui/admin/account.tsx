@@ -48,7 +48,10 @@ export function Account() {
   return (
     <>
       <Back />
-      <PageHead title={user?.name ?? login} hint={[user?.login, titleOf(user?.department ?? "")].filter(Boolean).join(" · ")}>
+      <PageHead
+        title={user?.name ?? login}
+        hint={[user?.login, titleOf(user?.department ?? "")].filter(Boolean).join(" · ")}
+      >
         {user?.closed && <State tone="unknown">{say("admin.account.closed")}</State>}
         {user?.roles.map((role) => (
           <State key={role} tone="ready">

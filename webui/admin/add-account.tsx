@@ -44,7 +44,8 @@ function Form() {
     setMade(added);
     const params = { login: added };
     const { card, code, credit } = first;
-    if (card.trim() !== "") await ask("POST /api/v1/users/{login}/cards", { params, body: { number: card.trim() } });
+    if (card.trim() !== "")
+      await ask("POST /api/v1/users/{login}/cards", { params, body: { number: card.trim() } });
     if (code !== "") await ask("PUT /api/v1/users/{login}/code", { params, body: { code } });
     const body = { amount: credit ?? 0, reason: say("admin.accounts.first-credit") };
     if (body.amount > 0) await ask("POST /api/v1/users/{login}/top-ups", { params, body, key: key.current });
@@ -82,7 +83,9 @@ function Form() {
           onChange={(event) => setLimited(event.currentTarget.checked)}
           disabled={made !== undefined}
         />
-        {error && made !== undefined && <Text role="status">{say("admin.accounts.added-partly", { login: made })}</Text>}
+        {error && made !== undefined && (
+          <Text role="status">{say("admin.accounts.added-partly", { login: made })}</Text>
+        )}
         <ProblemNotice error={error} />
         <Group>
           <Button type="submit" loading={isPending}>

@@ -66,7 +66,12 @@ function Form({ made }: { readonly made: (guest: GuestView) => void }) {
         <MoneyInput label={say("guest.credit")} onAmount={setCredit} />
         <ProblemNotice error={error} />
         <Group>
-          <Button type="submit" leftSection={<IconUserPlus size={18} aria-hidden />} loading={isPending} disabled={endsAt === undefined}>
+          <Button
+            type="submit"
+            leftSection={<IconUserPlus size={18} aria-hidden />}
+            loading={isPending}
+            disabled={endsAt === undefined}
+          >
             {say("guest.make")}
           </Button>
         </Group>
@@ -75,7 +80,13 @@ function Form({ made }: { readonly made: (guest: GuestView) => void }) {
   );
 }
 
-function Slip({ guest: { user, code, page }, next }: { readonly guest: GuestView; readonly next: () => void }) {
+function Slip({
+  guest: { user, code, page },
+  next,
+}: {
+  readonly guest: GuestView;
+  readonly next: () => void;
+}) {
   const { say, money, when } = useWords();
   // The address by which this page was reached works for others, too.
   const address = window.location.hostname === "localhost" ? page : window.location.origin;

@@ -16,5 +16,7 @@ export const terminalAt = (name: string): string => `/admin/terminals?open=${enc
 export const settingAt = (name: string): string => `/admin/settings?q=${encodeURIComponent(name)}`;
 
 /** Jobs that ended in some days, narrowed by the facts of a report. */
-export const jobsBehind = (facts: Readonly<Record<string, string>>, days: { readonly from: string; readonly to: string }): string =>
-  `/admin/jobs/ended?${new URLSearchParams({ ...facts, ...days })}`;
+export const jobsBehind = (
+  facts: Readonly<Record<string, string>>,
+  days: { readonly from: string; readonly to: string },
+): string => `/admin/jobs/ended?${new URLSearchParams({ ...facts, ...days })}`;

@@ -40,7 +40,9 @@ function Act({ act }: { readonly act: LargeActView }) {
   const { say, money, moment } = useWords();
   const { login } = useSession();
   const isOwn = act.by === login;
-  const judge = useAct((approved: boolean) => ask("POST /api/v1/approvals/{act}", { params: { act: act.id }, body: { approved } }));
+  const judge = useAct((approved: boolean) =>
+    ask("POST /api/v1/approvals/{act}", { params: { act: act.id }, body: { approved } }),
+  );
   const size = [
     ...(act.people > 0 ? [act.name ?? say("approval.people.n", { n: act.people })] : []),
     ...(act.amount === undefined || act.amount === 0 ? [] : [money(act.amount)]),
@@ -85,12 +87,21 @@ function Rule(before: { readonly amount: number; readonly people: number }) {
   const { say } = useWords();
   const [amount, setAmount] = useState<number | undefined>(before.amount);
   const [people, setPeople] = useState<number | string>(before.people);
-  const save = useAct(() => ask("PUT /api/v1/approvals", { body: { amount: amount ?? 0, people: Number(people) || 0 } }));
+  const save = useAct(() =>
+    ask("PUT /api/v1/approvals", { body: { amount: amount ?? 0, people: Number(people) || 0 } }),
+  );
   return (
     <Section title={say("approval.rule")}>
       <SimpleGrid cols={{ base: 1, sm: 2 }}>
         <MoneyInput label={say("approval.amount")} first={before.amount} onAmount={setAmount} />
-        <NumberInput label={say("approval.people")} value={people} min={0} allowDecimal={false} hideControls onChange={setPeople} />
+        <NumberInput
+          label={say("approval.people")}
+          value={people}
+          min={0}
+          allowDecimal={false}
+          hideControls
+          onChange={setPeople}
+        />
       </SimpleGrid>
       <Text size="sm" c="dimmed">
         {say("approval.rule.hint")}

@@ -52,7 +52,13 @@ interface Props {
 export function Aside({ title, opened, close, children, side = "right", size = 520 }: Props) {
   const { say } = useWords();
   return (
-    <Drawer.Root opened={opened} onClose={close} position={side} size={size} transitionProps={{ duration: 120 }}>
+    <Drawer.Root
+      opened={opened}
+      onClose={close}
+      position={side}
+      size={size}
+      transitionProps={{ duration: 120 }}
+    >
       <Drawer.Overlay />
       <Drawer.Content bg="var(--quoin-card)">
         {/* Not the library's header, which would be a second one of the whole page. */}

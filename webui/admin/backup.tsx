@@ -82,7 +82,12 @@ function Take() {
           {isPending && say("backup.making")}
           {!isPending && made && (
             <Text span>
-              <IconCircleCheck size={18} color="var(--mantine-color-green-filled)" style={{ verticalAlign: "text-bottom" }} aria-hidden />{" "}
+              <IconCircleCheck
+                size={18}
+                color="var(--mantine-color-green-filled)"
+                style={{ verticalAlign: "text-bottom" }}
+                aria-hidden
+              />{" "}
               {say("backup.made", { file: made.file, size: formatBytes(language, made.bytes) })}
             </Text>
           )}

@@ -7,12 +7,20 @@ import { useWords } from "../shared/words.tsx";
 import { Facts } from "./facts.tsx";
 
 /** Shows the condition of the box. `brief`: whether it works, without its numbers. */
-export function BoxFacts({ status, brief = false }: { readonly status: StatusView; readonly brief?: boolean }) {
+export function BoxFacts({
+  status,
+  brief = false,
+}: {
+  readonly status: StatusView;
+  readonly brief?: boolean;
+}) {
   const { say, date, when, language } = useWords();
   const { store, books, spool } = status;
   const size = (bytes: number): string => formatBytes(language, bytes);
   const sound = books.verified?.ok !== false && books.problem === undefined;
-  const checked = books.verified ? say("admin.box.verified", { at: when(books.verified.at) }) : say("admin.box.unverified");
+  const checked = books.verified
+    ? say("admin.box.verified", { at: when(books.verified.at) })
+    : say("admin.box.unverified");
   const accounts =
     store.breaches.length === 0 ? (
       <State tone="ready">{say("admin.box.accounts.well")}</State>
@@ -21,13 +29,19 @@ export function BoxFacts({ status, brief = false }: { readonly status: StatusVie
     );
   const ledger = (
     <>
-      <State tone={sound ? "ready" : "needs"}>{say(sound ? "admin.box.books.well" : "admin.box.books.ill")}</State>
+      <State tone={sound ? "ready" : "needs"}>
+        {say(sound ? "admin.box.books.well" : "admin.box.books.ill")}
+      </State>
       <Text size="sm" c="dimmed">
         {books.problem ?? (books.verified?.ok === false ? books.verified.sentence : checked)}
       </Text>
     </>
   );
-  const documents = say("admin.box.spool", { n: spool.jobs, size: size(spool.bytes), free: size(spool.free) });
+  const documents = say("admin.box.spool", {
+    n: spool.jobs,
+    size: size(spool.bytes),
+    free: size(spool.free),
+  });
   if (brief)
     return (
       <Facts

@@ -16,7 +16,8 @@ export function BringCertificate() {
   const [passphrase, setPassphrase] = useState("");
   const large = files.reduce((sum, { size }) => sum + size, 0) > mostBytes;
   const { mutate, isPending, error, isSuccess } = useAct(
-    async () => ask("PUT /api/v1/certificate", { body: { files: await Promise.all(files.map(base64)), passphrase } }),
+    async () =>
+      ask("PUT /api/v1/certificate", { body: { files: await Promise.all(files.map(base64)), passphrase } }),
     () => {
       setFiles([]);
       setPassphrase("");

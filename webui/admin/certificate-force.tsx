@@ -24,7 +24,9 @@ export function InForce({ view: { inForce, source } }: { readonly view: Certific
       <div>
         <State tone={tone}>{say(`admin.certificate.${source}`)}</State>
         <Text size="sm" c="dimmed" mt={4}>
-          {source === "own" ? say("admin.certificate.own.told") : say(`admin.certificate.end.${inForce.end}`, { issuer: inForce.issuer })}
+          {source === "own"
+            ? say("admin.certificate.own.told")
+            : say(`admin.certificate.end.${inForce.end}`, { issuer: inForce.issuer })}
         </Text>
       </div>
       <Facts
@@ -70,7 +72,15 @@ export function Names({ view: { names, local, inForce } }: { readonly view: Cert
   );
 }
 
-function Name({ name, told, children }: { readonly name: string; readonly told: string; readonly children?: ReactNode }) {
+function Name({
+  name,
+  told,
+  children,
+}: {
+  readonly name: string;
+  readonly told: string;
+  readonly children?: ReactNode;
+}) {
   return (
     <Group justify="space-between">
       <div style={{ minWidth: 0 }}>
@@ -87,4 +97,5 @@ function Name({ name, told, children }: { readonly name: string; readonly told: 
 }
 
 /** Compares names as browsers do: exactly, or with one star for the first label. */
-const isIn = (names: readonly string[], name: string): boolean => names.includes(name) || names.includes(name.replace(/^[^.]+/, "*"));
+const isIn = (names: readonly string[], name: string): boolean =>
+  names.includes(name) || names.includes(name.replace(/^[^.]+/, "*"));

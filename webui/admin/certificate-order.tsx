@@ -1,5 +1,16 @@
 // Orders a certificate at an ACME server: the form, and the progress of the order.
-import { Alert, Button, Checkbox, Group, Loader, PasswordInput, Stack, Text, Textarea, TextInput } from "@mantine/core";
+import {
+  Alert,
+  Button,
+  Checkbox,
+  Group,
+  Loader,
+  PasswordInput,
+  Stack,
+  Text,
+  Textarea,
+  TextInput,
+} from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
 import { useState } from "react";
 import type { CertificateView } from "../../daemon/api/contract/certificate.ts";
@@ -10,7 +21,13 @@ import { useWords } from "../shared/words.tsx";
 
 type Acme = CertificateView["acme"];
 
-export function OrderCertificate({ acme, names }: { readonly acme: Acme; readonly names: readonly string[] }) {
+export function OrderCertificate({
+  acme,
+  names,
+}: {
+  readonly acme: Acme;
+  readonly names: readonly string[];
+}) {
   const { say } = useWords();
   return (
     <>
@@ -32,7 +49,9 @@ function Progress({ acme: { step, problem, nextAt } }: { readonly acme: NonNulla
       </Group>
     );
   if (!problem)
-    return nextAt === undefined ? null : <Text role="status">{say("admin.certificate.order.renewal", { at: when(nextAt) })}</Text>;
+    return nextAt === undefined ? null : (
+      <Text role="status">{say("admin.certificate.order.renewal", { at: when(nextAt) })}</Text>
+    );
   return (
     <Alert color="red" icon={<IconAlertTriangle aria-hidden />} role="alert">
       <Text style={{ overflowWrap: "anywhere" }}>{problem}</Text>
@@ -40,7 +59,9 @@ function Progress({ acme: { step, problem, nextAt } }: { readonly acme: NonNulla
         <Button variant="default" loading={again.isPending} onClick={() => again.mutate()}>
           {say("admin.certificate.order.again")}
         </Button>
-        {nextAt !== undefined && <Text size="sm">{say("admin.certificate.order.next", { at: when(nextAt) })}</Text>}
+        {nextAt !== undefined && (
+          <Text size="sm">{say("admin.certificate.order.next", { at: when(nextAt) })}</Text>
+        )}
       </Group>
       <ProblemNotice error={again.error} />
     </Alert>
@@ -85,8 +106,18 @@ function Form({ acme, names }: { readonly acme: Acme; readonly names: readonly s
           {...needed}
           {...field("directory")}
         />
-        <TextInput label={say("admin.certificate.order.names")} placeholder="print.school.example" {...needed} {...field("names")} />
-        <TextInput label={say("admin.certificate.order.email")} type="email" {...needed} {...field("email")} />
+        <TextInput
+          label={say("admin.certificate.order.names")}
+          placeholder="print.school.example"
+          {...needed}
+          {...field("names")}
+        />
+        <TextInput
+          label={say("admin.certificate.order.email")}
+          type="email"
+          {...needed}
+          {...field("email")}
+        />
         <TextInput label={say("admin.certificate.order.key")} {...field("keyId")} />
         <PasswordInput
           label={say("admin.certificate.order.hmac")}
@@ -118,7 +149,12 @@ function Form({ acme, names }: { readonly acme: Acme; readonly names: readonly s
 }
 
 /** Request without the fields that were left empty. */
-function bodyOf({ directory, email, names, ...rest }: Record<"directory" | "email" | "names" | "keyId" | "hmac" | "root", string>) {
+function bodyOf({
+  directory,
+  email,
+  names,
+  ...rest
+}: Record<"directory" | "email" | "names" | "keyId" | "hmac" | "root", string>) {
   const given = Object.entries(rest).filter(([, value]) => value.trim() !== "");
   return {
     directory,

@@ -20,12 +20,21 @@ export function OwnCertificate({ view: { authority, source, acme } }: { readonly
           facts={[
             [say("certificate.issuer"), authority.subject],
             [say("certificate.until"), when(authority.until)],
-            [say("certificate.authority.fingerprint"), <Fingerprint key="print" of={authority.fingerprint} />],
+            [
+              say("certificate.authority.fingerprint"),
+              <Fingerprint key="print" of={authority.fingerprint} />,
+            ],
           ]}
         />
       )}
       <Group>
-        <Button component="a" href="/trust/quoin.crt" download variant="default" leftSection={<IconDownload size={18} aria-hidden />}>
+        <Button
+          component="a"
+          href="/trust/quoin.crt"
+          download
+          variant="default"
+          leftSection={<IconDownload size={18} aria-hidden />}
+        >
           {say("admin.certificate.own.download")}
         </Button>
         <Anchor href="/trust">{say("admin.certificate.own.page")}</Anchor>

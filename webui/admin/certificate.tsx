@@ -35,8 +35,12 @@ export function Certificate() {
       <PageHead title={say("admin.page.certificate")} hint={say("admin.certificate.hint")} />
       <Stack>
         <SimpleGrid cols={{ base: 1, lg: 2 }}>
-          <Section title={say("admin.certificate.force")}>{data ? <InForce view={data} /> : <Skeleton h={220} />}</Section>
-          <Section title={say("admin.certificate.names")}>{data ? <Names view={data} /> : <Skeleton h={220} />}</Section>
+          <Section title={say("admin.certificate.force")}>
+            {data ? <InForce view={data} /> : <Skeleton h={220} />}
+          </Section>
+          <Section title={say("admin.certificate.names")}>
+            {data ? <Names view={data} /> : <Skeleton h={220} />}
+          </Section>
         </SimpleGrid>
         {data?.inForce && <Ways view={data} />}
       </Stack>
@@ -61,7 +65,9 @@ function Ways({ view }: { readonly view: CertificateView }) {
           value,
           label: (
             <Group gap={6} justify="center" wrap="nowrap">
-              {value === view.source && <IconCircleCheck size={18} aria-label={say("admin.certificate.way.now")} />}
+              {value === view.source && (
+                <IconCircleCheck size={18} aria-label={say("admin.certificate.way.now")} />
+              )}
               {say(`admin.certificate.way.${value}`)}
             </Group>
           ),

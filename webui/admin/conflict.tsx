@@ -38,7 +38,8 @@ export function Anew({ children }: { readonly children: (anew: () => void) => Re
 /** Refusal of the box; after another person's change, with both values. */
 export function ToldOrConflict({ error, fields, keep, take }: Props) {
   const { say } = useWords();
-  if (!(error instanceof Problem && error.code === "changed-meanwhile")) return <ProblemNotice error={error} />;
+  if (!(error instanceof Problem && error.code === "changed-meanwhile"))
+    return <ProblemNotice error={error} />;
   const other = fields.filter(({ mine, theirs }) => mine !== theirs);
   return (
     <Alert role="alert" color="yellow" icon={<IconUsers aria-hidden />}>

@@ -1,5 +1,18 @@
 // The frame of the console: the menu on the left, a drawer where there is no room; on top the search, who is here, the language.
-import { ActionIcon, Anchor, Box, Burger, Button, Card, Center, Group, Stack, Text, Title, Tooltip } from "@mantine/core";
+import {
+  ActionIcon,
+  Anchor,
+  Box,
+  Burger,
+  Button,
+  Card,
+  Center,
+  Group,
+  Stack,
+  Text,
+  Title,
+  Tooltip,
+} from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconLogout } from "@tabler/icons-react";
 import { Link, Redirect, Route, Switch, useLocation } from "wouter";
@@ -21,7 +34,9 @@ import { PageTabs } from "./page-tabs.tsx";
 import { entryOf, isOpen, menuFor, pages, records } from "./pages.tsx";
 import { usePermissions } from "./permissions.tsx";
 
-const NeedsSecondFactor = lazySection(() => import("./needs-second-factor.tsx").then((file) => file.NeedsSecondFactor));
+const NeedsSecondFactor = lazySection(() =>
+  import("./needs-second-factor.tsx").then((file) => file.NeedsSecondFactor),
+);
 
 export function Console() {
   const { needsSecondFactor } = useSession();
@@ -39,7 +54,13 @@ function Frame() {
   return (
     <Box className={classes.frame}>
       <header className={classes.head}>
-        <Burger className={classes.burger} opened={opened} onClick={toggle} size="sm" aria-label={say("admin.menu")} />
+        <Burger
+          className={classes.burger}
+          opened={opened}
+          onClick={toggle}
+          size="sm"
+          aria-label={say("admin.menu")}
+        />
         <Link href="/admin" className={classes.mark} aria-label="Quoin">
           <Mark />
           <Text fw={650} size="lg" c="var(--mantine-color-text)" visibleFrom="sm" component="span">
@@ -103,7 +124,13 @@ function Who() {
       </Box>
       <Help />
       <Tooltip label={say("portal.leave")}>
-        <ActionIcon variant="subtle" color="gray" size={44} onClick={() => void signOut()} aria-label={say("portal.leave")}>
+        <ActionIcon
+          variant="subtle"
+          color="gray"
+          size={44}
+          onClick={() => void signOut()}
+          aria-label={say("portal.leave")}
+        >
           <IconLogout aria-hidden />
         </ActionIcon>
       </Tooltip>
@@ -114,8 +141,14 @@ function Who() {
 /** Opens the manual at the page that is shown. */
 function Help() {
   const [here] = useLocation();
-  const page = pages.find(({ at }) => at === here) ?? pages.find(({ at }) => at !== "/admin" && here.startsWith(`${at}/`));
-  return <HelpButton place={here.startsWith("/admin/accounts/") ? helpBeside.account : page ? helpOf[page.key] : "console"} />;
+  const page =
+    pages.find(({ at }) => at === here) ??
+    pages.find(({ at }) => at !== "/admin" && here.startsWith(`${at}/`));
+  return (
+    <HelpButton
+      place={here.startsWith("/admin/accounts/") ? helpBeside.account : page ? helpOf[page.key] : "console"}
+    />
+  );
 }
 
 /** Notice for a signed-in user without a role. */

@@ -30,7 +30,11 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
   const [reset, setReset] = useState("none");
   const { mutate, data, error, isPending } = useAct(
     async (file: Blob) =>
-      (await sendList(address("POST /api/v1/copiers/{copier}/codes", params), file, reset === "none" ? {} : { reset })) as ReadCodes,
+      (await sendList(
+        address("POST /api/v1/copiers/{copier}/codes", params),
+        file,
+        reset === "none" ? {} : { reset },
+      )) as ReadCodes,
     () => setReset("none"),
   );
   return (
@@ -71,11 +75,16 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
         </FileButton>
       </Group>
       {data && (
-        <Text role="status">{data.repeat ? say("admin.copier.codes.repeat") : say("admin.copier.codes.done", { n: data.pages })}</Text>
+        <Text role="status">
+          {data.repeat ? say("admin.copier.codes.repeat") : say("admin.copier.codes.done", { n: data.pages })}
+        </Text>
       )}
       {data && data.unknown.length > 0 && (
         <Text size="sm">
-          {say("admin.copier.codes.unknown", { n: data.unknown.length, codes: data.unknown.slice(0, mostNamed).join(", ") })}
+          {say("admin.copier.codes.unknown", {
+            n: data.unknown.length,
+            codes: data.unknown.slice(0, mostNamed).join(", "),
+          })}
         </Text>
       )}
       {data && <Unread answer={data} />}

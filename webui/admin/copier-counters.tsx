@@ -8,12 +8,18 @@ type Feature = keyof CopierView["counters"];
 
 const features: readonly Feature[] = ["copies", "color", "sizes", "scans", "faxesSent", "faxesReceived"];
 
-export function CopierCounters({ copier: { counters, countersFound, interface: way } }: { readonly copier: CopierView }) {
+export function CopierCounters({
+  copier: { counters, countersFound, interface: way },
+}: {
+  readonly copier: CopierView;
+}) {
   const { say } = useWords();
   const describe = (feature: Feature): string => {
     const proof = counters[feature];
-    if (proof !== "unknown") return say("admin.copier.counters.counted", { proof: say(`copier.proof.${proof}`) });
-    const changesPrice = feature === "color" || feature === "sizes" || (feature === "copies" && way === "counters");
+    if (proof !== "unknown")
+      return say("admin.copier.counters.counted", { proof: say(`copier.proof.${proof}`) });
+    const changesPrice =
+      feature === "color" || feature === "sizes" || (feature === "copies" && way === "counters");
     return say(changesPrice ? `admin.copier.counters.unknown.${feature}` : "admin.copier.counters.unknown");
   };
   return (

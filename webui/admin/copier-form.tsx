@@ -45,7 +45,12 @@ const draftOf = ({
   interface: way = "counters",
   ignoreScans = false,
 }: Partial<CopierView> = {}): Draft => ({
-  ...{ address, terminal, printer, profile, module, box },
+  address,
+  terminal,
+  printer,
+  profile,
+  module,
+  box,
   interface: way,
   ignoreScans,
 });
@@ -63,8 +68,14 @@ export function CopierForm({ copier, profiles, done, anew }: Props) {
   const [version] = useState(copier?.version ?? 0);
   const { mutate, error, isPending } = useAct(
     async (seen: number) => {
-      const profile = draft.interface === "counters" && draft.profile === "" ? (await proposalFor(draft)).profile : draft.profile;
-      return ask("PUT /api/v1/copiers/{copier}", { params: { copier: name }, body: { ...bodyOf(draft), profile, version: seen } });
+      const profile =
+        draft.interface === "counters" && draft.profile === ""
+          ? (await proposalFor(draft)).profile
+          : draft.profile;
+      return ask("PUT /api/v1/copiers/{copier}", {
+        params: { copier: name },
+        body: { ...bodyOf(draft), profile, version: seen },
+      });
     },
     () => done(name),
   );
@@ -91,11 +102,9 @@ export function CopierForm({ copier, profiles, done, anew }: Props) {
         <ToldOrConflict
           error={error}
           fields={(["address", "terminal", "printer", "profile", "module"] as const).map((field) => ({
-            ...{
-              label: say(field === "printer" ? "admin.copier.machine" : `admin.copier.${field}`),
-              mine: draft[field],
-              theirs: theirs[field],
-            },
+            label: say(field === "printer" ? "admin.copier.machine" : `admin.copier.${field}`),
+            mine: draft[field],
+            theirs: theirs[field],
           }))}
           keep={() => copier && mutate(copier.version)}
           take={() => anew?.()}
@@ -117,7 +126,8 @@ interface PartProps {
 }
 
 /** Host in a printer's address, where the copier is the same machine. */
-const hostOf = (uri: string): string => (URL.canParse(uri) ? new URL(uri.replace(/^[a-z]+:/, "http:")).hostname : "");
+const hostOf = (uri: string): string =>
+  URL.canParse(uri) ? new URL(uri.replace(/^[a-z]+:/, "http:")).hostname : "";
 
 function Place({ draft, put }: PartProps) {
   const { say, printerName } = useWords();
@@ -140,7 +150,11 @@ function Place({ draft, put }: PartProps) {
         onChange={({ currentTarget: { value } }) => {
           const host = hostOf(printers.find(({ name }) => name === value)?.uri ?? "");
           const beside = terminals.find((terminal) => terminal.printers.includes(value))?.name;
-          put({ printer: value, ...(host === "" ? {} : { address: host }), ...defined({ terminal: beside }) });
+          put({
+            printer: value,
+            ...(host === "" ? {} : { address: host }),
+            ...defined({ terminal: beside }),
+          });
         }}
       />
       <TextInput
@@ -160,7 +174,10 @@ function Place({ draft, put }: PartProps) {
         <NativeSelect
           label={say("admin.copier.box")}
           description={say("admin.copier.box.hint")}
-          data={[...(isLost ? [{ value: box, label: "—" }] : []), ...boxes.map(({ id, name }) => ({ value: id, label: name }))]}
+          data={[
+            ...(isLost ? [{ value: box, label: "—" }] : []),
+            ...boxes.map(({ id, name }) => ({ value: id, label: name })),
+          ]}
           value={box}
           onChange={({ currentTarget: { value } }) => put({ box: value })}
         />
@@ -186,7 +203,8 @@ function Counting({ draft, put, profiles }: PartProps & Pick<Props, "profiles">)
         onChange={({ currentTarget: { value } }) =>
           put({
             interface: value as Draft["interface"],
-            profile: value === "counters" ? "" : (profiles.find((each) => each.interface === value)?.name ?? ""),
+            profile:
+              value === "counters" ? "" : (profiles.find((each) => each.interface === value)?.name ?? ""),
           })
         }
       />
@@ -206,15 +224,25 @@ function Counting({ draft, put, profiles }: PartProps & Pick<Props, "profiles">)
             label={say("admin.copier.profile")}
             description={proof && say("admin.copier.profile.proof", { proof: say(`copier.proof.${proof}`) })}
             data={[
-              ...(draft.interface === "counters" ? [{ value: "", label: say("admin.copier.profile.found") }] : []),
-              ...fitting.map((profile) => ({ value: profile.name, label: [profile.title, ...profile.brands].join(", ") })),
+              ...(draft.interface === "counters"
+                ? [{ value: "", label: say("admin.copier.profile.found") }]
+                : []),
+              ...fitting.map((profile) => ({
+                value: profile.name,
+                label: [profile.title, ...profile.brands].join(", "),
+              })),
             ]}
             value={draft.profile}
             onChange={({ currentTarget: { value } }) => put({ profile: value })}
             flex={1}
           />
           {draft.interface === "counters" && (
-            <Button variant="default" loading={propose.isPending} disabled={draft.address === ""} onClick={() => propose.mutate()}>
+            <Button
+              variant="default"
+              loading={propose.isPending}
+              disabled={draft.address === ""}
+              onClick={() => propose.mutate()}
+            >
               {say("admin.copier.propose")}
             </Button>
           )}
@@ -232,7 +260,9 @@ function RemoveCopier({ copier, done }: { readonly copier: CopierView; readonly 
   return (
     <Remove
       act={() => ask("DELETE /api/v1/copiers/{copier}", { params })}
-      back={() => ask("PUT /api/v1/copiers/{copier}", { params, body: { title, price, ...bodyOf(draftOf(copier)) } })}
+      back={() =>
+        ask("PUT /api/v1/copiers/{copier}", { params, body: { title, price, ...bodyOf(draftOf(copier)) } })
+      }
       sentence={say("admin.copier.removed", { name: copier.name })}
       done={done}
     />

@@ -12,7 +12,13 @@ type Prices = PriceView["copier"];
 
 const each = ["mono", "color", "scan", "fax"] as const;
 
-export function CopierPrices({ first, change }: { readonly first: Prices; readonly change: (prices: Prices) => void }) {
+export function CopierPrices({
+  first,
+  change,
+}: {
+  readonly first: Prices;
+  readonly change: (prices: Prices) => void;
+}) {
   const { say } = useWords();
   const { data } = useQuery(copiersAsked);
   const [prices, setPrices] = useState(first);

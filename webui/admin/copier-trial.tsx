@@ -17,7 +17,9 @@ const featureOf = { color: "color", scan: "scans", a3: "sizes" } as const;
 export function CopierTrial({ copier }: { readonly copier: CopierView }) {
   const { say } = useWords();
   const params = { copier: copier.name };
-  const run = useAct((part: Part) => ask("POST /api/v1/copiers/{copier}/trial", { params, body: { part, made: pagesOf[part] } }));
+  const run = useAct((part: Part) =>
+    ask("POST /api/v1/copiers/{copier}/trial", { params, body: { part, made: pagesOf[part] } }),
+  );
   const running = run.isPending ? run.variables : undefined;
   const { trial, alarm, counters, control } = copier;
   const isCounted = trial !== undefined && describeTrial(say, "counted", trial).isRight;
@@ -28,7 +30,9 @@ export function CopierTrial({ copier }: { readonly copier: CopierView }) {
     <Button
       key={part}
       variant={isDone ? "default" : "filled"}
-      leftSection={part === "stopped" ? <IconLock size={18} aria-hidden /> : <IconCopy size={18} aria-hidden />}
+      leftSection={
+        part === "stopped" ? <IconLock size={18} aria-hidden /> : <IconCopy size={18} aria-hidden />
+      }
       loading={running === part}
       disabled={running !== undefined && running !== part}
       onClick={() => run.mutate(part)}
@@ -43,14 +47,24 @@ export function CopierTrial({ copier }: { readonly copier: CopierView }) {
       {!isCounted && <Text size="sm">{say("admin.copier.trial.hint")}</Text>}
       {control === "none" && <Text size="sm">{say("admin.copier.uncharged")}</Text>}
       {comparedParts.map((part) => running !== part && <PartResult key={part} part={part} trial={trial} />)}
-      {trial?.locked && running !== "stopped" && <State tone="ready">{say("admin.copier.lock.right", { n: trial.runsOn ?? 0 })}</State>}
-      {run.isSuccess && run.variables === "stopped" && !run.data.trial?.locked && <Needs>{say("admin.copier.lock.wrong")}</Needs>}
+      {trial?.locked && running !== "stopped" && (
+        <State tone="ready">{say("admin.copier.lock.right", { n: trial.runsOn ?? 0 })}</State>
+      )}
+      {run.isSuccess && run.variables === "stopped" && !run.data.trial?.locked && (
+        <Needs>{say("admin.copier.lock.wrong")}</Needs>
+      )}
       <Group gap="xs">
         {button("counted", say("admin.copier.trial.start"), isCounted)}
         {further.map((part) => button(part, say(`copier.trial.start.${part}`), trial?.[part] !== undefined))}
-        {isCounted && copier.interface === "coin-box" && button("stopped", say("admin.copier.lock"), trial.locked === true)}
+        {isCounted &&
+          copier.interface === "coin-box" &&
+          button("stopped", say("admin.copier.lock"), trial.locked === true)}
       </Group>
-      {running && <Text role="status">{say(running === "stopped" ? "admin.copier.lock.now" : `copier.trial.now.${running}`)}</Text>}
+      {running && (
+        <Text role="status">
+          {say(running === "stopped" ? "admin.copier.lock.now" : `copier.trial.now.${running}`)}
+        </Text>
+      )}
       <ProblemNotice error={run.error} />
     </Stack>
   );

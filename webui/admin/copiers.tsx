@@ -47,11 +47,15 @@ export function Copiers() {
       <Aside title={chosen ? nameOf(chosen) : ""} opened={chosen !== undefined} close={beside.close}>
         {chosen && (
           <>
-            {(chosen.interface === "counters" || chosen.interface === "coin-box") && <CopierTrial copier={chosen} />}
+            {(chosen.interface === "counters" || chosen.interface === "coin-box") && (
+              <CopierTrial copier={chosen} />
+            )}
             {chosen.interface === "codes" && <CopierCodes copier={chosen} />}
             {chosen.interface !== "none" && <CopierCounters copier={chosen} />}
             <Anew key={chosen.name}>
-              {(anew) => <CopierForm copier={chosen} profiles={data?.profiles ?? []} done={beside.close} anew={anew} />}
+              {(anew) => (
+                <CopierForm copier={chosen} profiles={data?.profiles ?? []} done={beside.close} anew={anew} />
+              )}
             </Anew>
           </>
         )}

@@ -10,7 +10,13 @@ import { Acts } from "./first-run/step.tsx";
 import { Section } from "./section.tsx";
 
 /** Shows the key until an administrator confirms that it is written down; the box then deletes it. */
-export function RecoveryKey({ text, done = () => undefined }: { readonly text: string; readonly done?: () => void }) {
+export function RecoveryKey({
+  text,
+  done = () => undefined,
+}: {
+  readonly text: string;
+  readonly done?: () => void;
+}) {
   const { say } = useWords();
   const { mutate, error, isPending } = useAct(() => ask("DELETE /api/v1/box/disk/recovery-key"), done);
   return (

@@ -25,7 +25,10 @@ export function EndInput({ first, change, whenLeft = false, ...rest }: Props) {
       {...rest}
       type="datetime-local"
       defaultValue={first === undefined ? "" : wallClock(zone, first)}
-      {...{ [whenLeft ? "onBlur" : "onChange"]: (event: { currentTarget: HTMLInputElement }) => tell(event.currentTarget) }}
+      {...{
+        [whenLeft ? "onBlur" : "onChange"]: (event: { currentTarget: HTMLInputElement }) =>
+          tell(event.currentTarget),
+      }}
     />
   );
 }

@@ -16,7 +16,18 @@ import { Narrowing, useNarrowing } from "./narrowing.tsx";
 import { PageHead } from "./page-head.tsx";
 import { usePermissions } from "./permissions.tsx";
 
-const shown: readonly JobColumn[] = ["title", "number", "user", "state", "printer", "activity", "pages", "price", "charged", "ended"];
+const shown: readonly JobColumn[] = [
+  "title",
+  "number",
+  "user",
+  "state",
+  "printer",
+  "activity",
+  "pages",
+  "price",
+  "charged",
+  "ended",
+];
 
 /** Before the answer is there. */
 const none = { fields: [] };
@@ -26,14 +37,21 @@ export function EndedJobs({ which }: { readonly which: "ended" | "review" }) {
   const { say } = words;
   const beside = useBeside();
   const { addressOf } = beside;
-  const { data: { fields } = none } = useQuery({ queryKey: ["job-fields"], queryFn: () => ask("GET /api/v1/job-fields") });
+  const { data: { fields } = none } = useQuery({
+    queryKey: ["job-fields"],
+    queryFn: () => ask("GET /api/v1/job-fields"),
+  });
   const filters = useFilters(jobEnds);
   const narrowing = useNarrowing();
   const { saved } = narrowing.query;
-  const { data, error, refetch } = useJobs(which, which === "ended" ? { ...narrowing.query, ...filters.query } : {});
+  const { data, error, refetch } = useJobs(
+    which,
+    which === "ended" ? { ...narrowing.query, ...filters.query } : {},
+  );
   const [selected, select] = useState<ReadonlySet<string>>(new Set());
   const chosen = data?.jobs.filter(({ id }) => selected.has(id)) ?? [];
-  const label = (id: string): string => say("admin.job.choose", { title: data?.jobs.find((job) => job.id === id)?.title || id });
+  const label = (id: string): string =>
+    say("admin.job.choose", { title: data?.jobs.find((job) => job.id === id)?.title || id });
   const mayChange = usePermissions()("jobs.change");
   const together = which === "review" &&
     mayChange && {
@@ -43,7 +61,8 @@ export function EndedJobs({ which }: { readonly which: "ended" | "review" }) {
   const columns = useMemo(() => {
     // Most places give no codes, and few have a queue that only records, whose jobs have a price and no charge.
     const isTold = (key: JobColumn): boolean =>
-      (key !== "activity" && key !== "price") || (data?.jobs.some(({ [key]: value }) => value !== undefined) ?? false);
+      (key !== "activity" && key !== "price") ||
+      (data?.jobs.some(({ [key]: value }) => value !== undefined) ?? false);
     return [
       ...jobColumns(words, addressOf, shown.filter(isTold)),
       ...(saved === undefined ? [] : [savedColumn(words, saved)]),

@@ -17,7 +17,8 @@ import { accountAt, endedJobAt } from "./addresses.ts";
 import { Failed } from "./failed.tsx";
 
 const kinds = ["charge", "refund", "top-up", "adjustment"] as const;
-const [atOnce, mostAtOnce] = [100, 1000];
+const atOnce = 100;
+const mostAtOnce = 1000;
 
 interface EntryFilter {
   readonly search?: string;
@@ -131,7 +132,12 @@ function wantedIn(params: URLSearchParams, search: string, zone: string | undefi
 
 function columnsIn({ say, money, date }: Words): Column<EntryView>[] {
   return [
-    { key: "at", head: say("admin.statement.at"), text: ({ at }) => date(at), show: ({ at }) => <When at={at} /> },
+    {
+      key: "at",
+      head: say("admin.statement.at"),
+      text: ({ at }) => date(at),
+      show: ({ at }) => <When at={at} />,
+    },
     {
       key: "login",
       head: say("admin.job.user"),

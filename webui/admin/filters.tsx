@@ -21,7 +21,12 @@ export interface FilterChoices<S extends State> {
   readonly day: string | undefined;
   readonly set: (name: "state" | "printer" | "day", value: string | undefined) => void;
   /** Query of the API. */
-  readonly query: { readonly state?: S; readonly printer?: string; readonly from?: number; readonly to?: number };
+  readonly query: {
+    readonly state?: S;
+    readonly printer?: string;
+    readonly from?: number;
+    readonly to?: number;
+  };
 }
 
 /** Reads state, printer and day from the address; returns them with their setter and the query for the API. */
@@ -29,9 +34,14 @@ export function useFilters<S extends State>(states: readonly S[]): FilterChoices
   const [search, setSearch] = useSearchParams();
   const state = states.find((each) => each === search.get("state"));
   const printer = search.get("printer") ?? undefined;
-  const day = /^\d{4}-\d\d-\d\d$/.test(search.get("day") ?? "") ? (search.get("day") ?? undefined) : undefined;
+  const day = /^\d{4}-\d\d-\d\d$/.test(search.get("day") ?? "")
+    ? (search.get("day") ?? undefined)
+    : undefined;
   return {
-    ...{ states, state, printer, day },
+    states,
+    state,
+    printer,
+    day,
     set: (name, value) =>
       setSearch(
         (before) => {
@@ -91,7 +101,10 @@ export function Filters<S extends State>({ filters }: { readonly filters: Filter
         searchable
         value={printer ?? null}
         onChange={(value) => set("printer", value ?? undefined)}
-        data={[...printers.map(({ name }) => name), ...(isKnown || printer === undefined ? [] : [printer])].map((name) => ({
+        data={[
+          ...printers.map(({ name }) => name),
+          ...(isKnown || printer === undefined ? [] : [printer]),
+        ].map((name) => ({
           value: name,
           label: printerName(name),
         }))}

@@ -34,7 +34,10 @@ function useFoundPrinters(isSearching: boolean) {
   });
 }
 
-const withOthers = (first: readonly FoundPrinter[], others: readonly FoundPrinter[]): readonly FoundPrinter[] => [
+const withOthers = (
+  first: readonly FoundPrinter[],
+  others: readonly FoundPrinter[],
+): readonly FoundPrinter[] => [
   ...first,
   ...others.filter(({ uri }) => !first.some((one) => one.uri === uri)),
 ];
@@ -57,7 +60,11 @@ export function FindPrinter({ chosen, choose }: Props) {
             <Text size="sm">{say("discovery.looking")}</Text>
           </Group>
         ) : (
-          <Button variant="default" leftSection={<IconSearch size={16} aria-hidden />} onClick={() => setSearching(true)}>
+          <Button
+            variant="default"
+            leftSection={<IconSearch size={16} aria-hidden />}
+            onClick={() => setSearching(true)}
+          >
             {say("discovery.search")}
           </Button>
         )}
@@ -113,7 +120,12 @@ function AtAddress({ found }: { readonly found: (printers: readonly FoundPrinter
           autoCapitalize="none"
           autoComplete="off"
         />
-        <Button variant="default" loading={isPending} disabled={address.trim() === ""} onClick={() => mutate()}>
+        <Button
+          variant="default"
+          loading={isPending}
+          disabled={address.trim() === ""}
+          onClick={() => mutate()}
+        >
           {say("discovery.ask")}
         </Button>
       </Group>
@@ -134,7 +146,12 @@ function Found({ printer, chosen, choose }: FoundProps) {
   const { name, model, place, added } = printer;
   const about = [model === name ? undefined : model, place].filter((part) => part !== undefined).join(" · ");
   return (
-    <UnstyledButton className={classes.found} aria-pressed={chosen} disabled={added !== undefined} onClick={choose}>
+    <UnstyledButton
+      className={classes.found}
+      aria-pressed={chosen}
+      disabled={added !== undefined}
+      onClick={choose}
+    >
       <IconPrinter aria-hidden />
       <div className={classes.about}>
         <Text fw={550} truncate>

@@ -13,7 +13,10 @@ const terminal = (device: string): Fix => ({
   key: "admin.fix.terminal",
 });
 const boxes = (): Fix => ({ at: "/admin/boxes", key: "admin.fix.boxes" });
-const copier = (name: string): Fix => ({ at: `/admin/copiers?open=${encodeURIComponent(name)}`, key: "admin.fix.copier" });
+const copier = (name: string): Fix => ({
+  at: `/admin/copiers?open=${encodeURIComponent(name)}`,
+  key: "admin.fix.copier",
+});
 const certificate = (): Fix => ({ at: "/admin/certificate", key: "admin.fix.certificate-page" });
 
 const fixes: Readonly<Record<string, (subject: string) => Fix>> = {
@@ -22,7 +25,10 @@ const fixes: Readonly<Record<string, (subject: string) => Fix>> = {
   "no-printer": () => ({ at: "/admin/printers?add=1", key: "admin.fix.add-printer" }),
   "no-queue": () => ({ at: "/admin/queues?add=1", key: "admin.fix.add-queue" }),
   "no-default-queue": () => ({ at: "/admin/queues", key: "admin.fix.default-queue" }),
-  "queue-without-printer": (queue) => ({ at: `/admin/queues?open=${encodeURIComponent(queue)}`, key: "admin.fix.queue" }),
+  "queue-without-printer": (queue) => ({
+    at: `/admin/queues?open=${encodeURIComponent(queue)}`,
+    key: "admin.fix.queue",
+  }),
   overrun: () => ({ at: "/admin/queues", key: "admin.fix.overrun" }),
   "overrun-unowned": () => ({ at: "/admin/queues", key: "admin.fix.overrun" }),
   "printer-without-queue": () => ({ at: "/admin/queues", key: "admin.fix.choose-queue" }),

@@ -22,7 +22,14 @@ export function GrantForm({ user, done }: Props) {
   const { mutate, error, isPending } = useMoneyAct(
     (body: { amount: number; until: string; reason: string }, key) =>
       ask("POST /api/v1/users/{login}/grants", { params: { login: user.login }, body, key }),
-    ({ balance }, given) => done(say("admin.credit.grant.done", { name: user.name, amount: money(given.amount), balance: money(balance) })),
+    ({ balance }, given) =>
+      done(
+        say("admin.credit.grant.done", {
+          name: user.name,
+          amount: money(given.amount),
+          balance: money(balance),
+        }),
+      ),
   );
   const ready = amount !== undefined && amount > 0 && until !== "" && reason.trim() !== "";
   return (

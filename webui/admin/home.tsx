@@ -28,7 +28,8 @@ import { useWordOfPrinter } from "./printer-words.ts";
 import { Section } from "./section.tsx";
 
 /** A site of three hundred printers has one first page, too. */
-const [mostAlike, mostPrinters] = [3, 8];
+const mostAlike = 3;
+const mostPrinters = 8;
 
 /** Height of the chart with its legend, so that nothing moves when it loads. */
 const monthHeight = 292;
@@ -39,7 +40,8 @@ export function Home() {
   const { name } = useSession();
   const { data: status, error, refetch } = useQuery(statusAsked);
   const may = usePermissions();
-  const [seesBox, seesReports] = [may("box.see"), may("reports.see")];
+  const seesBox = may("box.see");
+  const seesReports = may("reports.see");
   const { data: findings } = useQuery({ ...findingsAsked, enabled: seesBox });
   const { data: overview } = useQuery({ ...overviewAsked, enabled: seesReports });
   if (error && !status) return <Failed error={error} again={() => void refetch()} />;
@@ -55,7 +57,9 @@ export function Home() {
           <Grid.Col span={{ base: 12, lg: 7 }} order={{ base: 2, lg: 1 }}>
             <Stack>
               {seesReports && (
-                <Section title={say("overview.month")}>{overview ? <Month days={overview.days} /> : <Skeleton h={monthHeight} />}</Section>
+                <Section title={say("overview.month")}>
+                  {overview ? <Month days={overview.days} /> : <Skeleton h={monthHeight} />}
+                </Section>
               )}
               <Allowed to="reports.see">
                 <Budgets />
@@ -72,9 +76,13 @@ export function Home() {
           <Grid.Col span={{ base: 12, lg: 5 }} order={{ base: 1, lg: 2 }}>
             <Stack>
               {seesBox && (
-                <Section title={say("admin.home.needs")}>{findings ? <Findings findings={findings} /> : <Skeleton h={120} />}</Section>
+                <Section title={say("admin.home.needs")}>
+                  {findings ? <Findings findings={findings} /> : <Skeleton h={120} />}
+                </Section>
               )}
-              <Section title={say("overview.waiting")}>{status ? <Waiting status={status} /> : <Skeleton h={120} />}</Section>
+              <Section title={say("overview.waiting")}>
+                {status ? <Waiting status={status} /> : <Skeleton h={120} />}
+              </Section>
             </Stack>
           </Grid.Col>
         </Grid>
@@ -103,14 +111,32 @@ function Today({ days }: { readonly days: readonly DayView[] }) {
       word: `${say("overview.pages", { n: pages(today) })}${today.color > 0 ? ` · ${say("overview.in-color", { n: today.color })}` : ""}`,
       was: before && count(pages(before)),
     },
-    { at: "/admin/ledger", figure: money(today.paidIn), word: say("overview.paid-in"), was: before && money(before.paidIn) },
-    { at: "/admin/ledger", figure: money(today.charged), word: say("overview.charged"), was: before && money(before.charged) },
+    {
+      at: "/admin/ledger",
+      figure: money(today.paidIn),
+      word: say("overview.paid-in"),
+      was: before && money(before.paidIn),
+    },
+    {
+      at: "/admin/ledger",
+      figure: money(today.charged),
+      word: say("overview.charged"),
+      was: before && money(before.charged),
+    },
   ];
   return (
     <section aria-label={say("overview.today")}>
       <SimpleGrid cols={{ base: 2, md: 4 }}>
         {figures.map(({ at, figure, word, was }) => (
-          <Card key={word} component={Link} href={at} bg="var(--quoin-card)" shadow="sm" p="md" className={classes.figure}>
+          <Card
+            key={word}
+            component={Link}
+            href={at}
+            bg="var(--quoin-card)"
+            shadow="sm"
+            p="md"
+            className={classes.figure}
+          >
             <Text size="sm" c="dimmed">
               {say("overview.today")}
             </Text>
@@ -137,11 +163,28 @@ function Waiting({ status: { jobs, users } }: { readonly status: StatusView }) {
   const may = usePermissions();
   const lines = [
     { at: "/admin/jobs", to: "jobs.see", n: owned, word: say("admin.home.held", { n: owned }) },
-    { at: "/admin/jobs/printing", to: "jobs.see", n: jobs.printing, word: say("admin.home.printing", { n: jobs.printing }) },
-    { at: "/admin/jobs/unclaimed", to: "jobs.change", n: jobs.unclaimed, word: say("admin.home.unclaimed", { n: jobs.unclaimed }) },
+    {
+      at: "/admin/jobs/printing",
+      to: "jobs.see",
+      n: jobs.printing,
+      word: say("admin.home.printing", { n: jobs.printing }),
+    },
+    {
+      at: "/admin/jobs/unclaimed",
+      to: "jobs.change",
+      n: jobs.unclaimed,
+      word: say("admin.home.unclaimed", { n: jobs.unclaimed }),
+    },
     // Only a print room with orders has a line.
     ...(jobs.orders > 0
-      ? ([{ at: "/admin/orders", to: "jobs.change", n: jobs.orders, word: say("admin.home.orders", { n: jobs.orders }) }] as const)
+      ? ([
+          {
+            at: "/admin/orders",
+            to: "jobs.change",
+            n: jobs.orders,
+            word: say("admin.home.orders", { n: jobs.orders }),
+          },
+        ] as const)
       : []),
     { at: "/admin/accounts", to: "people.see", n: users, word: say("admin.home.people", { n: users }) },
   ] as const;
@@ -189,7 +232,11 @@ function Findings({ findings }: { readonly findings: readonly FindingView[] }) {
 }
 
 /** Shows a finding with the page where it is put right, or the command that does it on the machine; else with the box's advice. */
-function Finding({ finding: { level, code, subject, sentence, remedy, command } }: { readonly finding: FindingView }) {
+function Finding({
+  finding: { level, code, subject, sentence, remedy, command },
+}: {
+  readonly finding: FindingView;
+}) {
   const { say } = useWords();
   const fix = fixOf(code, subject);
   const isNeed = level === "needs";
@@ -223,7 +270,8 @@ function PrintersNow() {
   const wordOf = useWordOfPrinter();
   const { data: printers } = useQuery(printersAsked);
   if (!printers) return <Skeleton h={80} />;
-  if (printers.length === 0) return <Empty title={say("admin.printers.none")}>{say("admin.printers.none.hint")}</Empty>;
+  if (printers.length === 0)
+    return <Empty title={say("admin.printers.none")}>{say("admin.printers.none.hint")}</Empty>;
   const shown = urgentFew(printers, ({ state }) => toneOfPrinter(state) !== "ready", mostPrinters);
   return (
     <Stack gap="xs">

@@ -13,7 +13,16 @@ import { spans } from "./limits/quotas.tsx";
 import { ListColumns, RefusedRows } from "./list-preview.tsx";
 
 const fields = [
-  ...(["name", "part", "enabled", "credit", "limited", "users", "groups", "comment"] as const satisfies readonly AccountFieldName[]),
+  ...([
+    "name",
+    "part",
+    "enabled",
+    "credit",
+    "limited",
+    "users",
+    "groups",
+    "comment",
+  ] as const satisfies readonly AccountFieldName[]),
 ];
 
 type Fields = readonly (AccountFieldName | undefined)[];
@@ -32,8 +41,16 @@ interface ImportProps {
   readonly close: () => void;
 }
 
-const send = (to: string, kind: ImportProps["kind"], { list, span, fields: chosen }: ListChoices): Promise<unknown> =>
-  sendList(to, list, { kind, span, ...(chosen ? { columns: chosen.map((each) => each ?? "").join(",") } : {}) });
+const send = (
+  to: string,
+  kind: ImportProps["kind"],
+  { list, span, fields: chosen }: ListChoices,
+): Promise<unknown> =>
+  sendList(to, list, {
+    kind,
+    span,
+    ...(chosen ? { columns: chosen.map((each) => each ?? "").join(",") } : {}),
+  });
 
 export function ImportAccounts({ kind, close }: ImportProps) {
   const { say } = useWords();
@@ -62,7 +79,9 @@ export function ImportAccounts({ kind, close }: ImportProps) {
             label={say("import.accounts.span")}
             value={asked.span}
             data={spans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
-            onChange={(value) => mutate({ ...asked, span: spans.find((each) => each === value) ?? asked.span })}
+            onChange={(value) =>
+              mutate({ ...asked, span: spans.find((each) => each === value) ?? asked.span })
+            }
             allowDeselect={false}
           />
           <Sums {...data} />
@@ -78,7 +97,9 @@ function Sums({ credit }: Pick<AccountsPreview, "credit">) {
   const { say, money } = useWords();
   return (
     <Stack gap={4}>
-      {(["import.credit.listed", "import.accounts.credit.before", "import.accounts.credit.after"] as const).map((key) => (
+      {(
+        ["import.credit.listed", "import.accounts.credit.before", "import.accounts.credit.after"] as const
+      ).map((key) => (
         <Group key={key} justify="space-between">
           <Text>{say(key)}</Text>
           <Text className="figures">{money(credit[key.replace(/.*\./, "") as keyof typeof credit])}</Text>
@@ -88,7 +109,12 @@ function Sums({ credit }: Pick<AccountsPreview, "credit">) {
   );
 }
 
-function Outlook({ preview, asked, kind, close }: ImportProps & { readonly preview: AccountsPreview; readonly asked: ListChoices }) {
+function Outlook({
+  preview,
+  asked,
+  kind,
+  close,
+}: ImportProps & { readonly preview: AccountsPreview; readonly asked: ListChoices }) {
   const { say } = useWords();
   const { mutate, error, isPending } = useImport(asked, kind, close);
   const { added, changed, members, unlimited, refused } = preview;
@@ -121,7 +147,8 @@ function useImport(asked: ListChoices, kind: ImportProps["kind"], close: () => v
   const tell = useUndo();
   const refresh = (): void => void client.invalidateQueries({ queryKey: ["units", kind] });
   return useAct(
-    async () => (await send("/api/v1/imports/accounts", kind, asked)) as AccountsPreview & { readonly id: string },
+    async () =>
+      (await send("/api/v1/imports/accounts", kind, asked)) as AccountsPreview & { readonly id: string },
     ({ id, added, members }) => {
       refresh();
       tell({

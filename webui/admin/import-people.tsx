@@ -15,8 +15,26 @@ import { BringList, sendList } from "./bring-list.tsx";
 import { RefusedRows } from "./list-preview.tsx";
 
 const fields = [
-  ...(["login", "name", "firstName", "lastName", "email", "department", "groups", "card", "code", "limited"] as const),
-  ...(["credit", "site", "activities", "homeFolder", "comment", "id", "logins", "asksActivity", "release", "pin"] as const),
+  "login",
+  "name",
+  "firstName",
+  "lastName",
+  "email",
+  "department",
+  "groups",
+  "card",
+  "code",
+  "limited",
+  "credit",
+  "site",
+  "activities",
+  "homeFolder",
+  "comment",
+  "id",
+  "logins",
+  "asksActivity",
+  "release",
+  "pin",
 ] as const;
 const products = ["gespage", "papercut", "list"] as const;
 type Product = (typeof products)[number];
@@ -53,7 +71,11 @@ function Import({ close }: { readonly close: () => void }) {
   const { say } = useWords();
   const [read, setRead] = useState<PreviewedList>();
   const { mutate, error, isPending } = useMutation({
-    mutationFn: async ({ list, fields: chosen, from = "list" }: Pick<PreviewedList, "list" | "fields"> & { readonly from?: Product }) => {
+    mutationFn: async ({
+      list,
+      fields: chosen,
+      from = "list",
+    }: Pick<PreviewedList, "list" | "fields"> & { readonly from?: Product }) => {
       const preview = (await send("/api/v1/imports/preview", list, chosen, from)) as ImportPreview;
       setRead({ list, preview, from, ...(chosen ? { fields: chosen } : {}) });
     },
@@ -72,7 +94,13 @@ function Import({ close }: { readonly close: () => void }) {
       {read && (
         <>
           <Columns read={read} choose={(chosen) => mutate({ ...read, fields: chosen })} />
-          {read.preview.credit && <Credit credit={read.preview.credit} from={read.from} choose={(from) => mutate({ ...read, from })} />}
+          {read.preview.credit && (
+            <Credit
+              credit={read.preview.credit}
+              from={read.from}
+              choose={(from) => mutate({ ...read, from })}
+            />
+          )}
           <Outlook {...read} close={close} />
         </>
       )}
@@ -83,7 +111,11 @@ function Import({ close }: { readonly close: () => void }) {
 /** Imports that can still be undone, also where the box stopped in the middle. */
 export function PastImports() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["imports"], queryFn: () => ask("GET /api/v1/imports", {}), refetchInterval: 5_000 });
+  const { data } = useQuery({
+    queryKey: ["imports"],
+    queryFn: () => ask("GET /api/v1/imports", {}),
+    refetchInterval: 5_000,
+  });
   const { mutate, error, isPending, variables } = useAct((id: string) =>
     ask("DELETE /api/v1/imports/{import}", { params: { import: id } }),
   );
@@ -98,7 +130,9 @@ export function PastImports() {
           <div>
             <When at={at} />
             <Text size="sm">
-              {units === undefined ? say("import.past.counts", { added, changed }) : say("import.accounts.past", { n: units })}
+              {units === undefined
+                ? say("import.past.counts", { added, changed })
+                : say("import.accounts.past", { n: units })}
               {partial && ` · ${say("import.past.partial")}`}
             </Text>
           </div>
@@ -131,7 +165,9 @@ function Columns({
           label={head === "" ? say("import.column", { n: i + 1 }) : head}
           description={now[i] === "pin" ? say("import.pin.hint") : example}
           value={now[i] ?? ""}
-          onChange={(value) => choose(now.map((field, at) => (at === i ? fields.find((each) => each === value) : field)))}
+          onChange={(value) =>
+            choose(now.map((field, at) => (at === i ? fields.find((each) => each === value) : field)))
+          }
           data={[
             { value: "", label: say("import.column.none") },
             ...fields.map((field) => ({ value: field, label: say(`import.field.${field}`) })),
@@ -173,7 +209,13 @@ function Credit(props: {
   );
 }
 
-function Outlook({ list, preview, fields: chosen, from, close }: PreviewedList & { readonly close: () => void }) {
+function Outlook({
+  list,
+  preview,
+  fields: chosen,
+  from,
+  close,
+}: PreviewedList & { readonly close: () => void }) {
   const { say, money } = useWords();
   const client = useQueryClient();
   const tell = useUndo();
@@ -185,7 +227,8 @@ function Outlook({ list, preview, fields: chosen, from, close }: PreviewedList &
       tell({
         sentence: [
           say("import.done", { added: done.added, changed: done.changed }),
-          done.credit && say("import.credit.done", { before: money(done.credit.before), after: money(done.credit.after) }),
+          done.credit &&
+            say("import.credit.done", { before: money(done.credit.before), after: money(done.credit.after) }),
           done.pins > 0 ? say("import.pins", { n: done.pins }) : undefined,
         ]
           .filter((part) => part !== undefined)

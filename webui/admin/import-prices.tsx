@@ -14,7 +14,15 @@ import { BringList, sendList } from "./bring-list.tsx";
 import { ListColumns, RefusedRows } from "./list-preview.tsx";
 import { showTimes } from "./times.ts";
 
-const fields = ["name", "mono", "color", "a3", "a3Color", "sheet", "vat"] as const satisfies readonly PriceFieldName[];
+const fields = [
+  "name",
+  "mono",
+  "color",
+  "a3",
+  "a3Color",
+  "sheet",
+  "vat",
+] as const satisfies readonly PriceFieldName[];
 
 type Fields = readonly (PriceFieldName | undefined)[];
 
@@ -24,7 +32,11 @@ export function ImportPrices({ close }: { readonly close: () => void }) {
   const { mutate, data, error } = useMutation({
     mutationFn: async ({ file, chosen }: { readonly file: Blob; readonly chosen?: Fields }) => {
       const columns = chosen?.map((each) => each ?? "").join(",");
-      const preview = await sendList("/api/v1/prices/preview", file, columns === undefined ? {} : { columns });
+      const preview = await sendList(
+        "/api/v1/prices/preview",
+        file,
+        columns === undefined ? {} : { columns },
+      );
       setList(file);
       return preview as PriceListPreview;
     },
@@ -48,7 +60,13 @@ export function ImportPrices({ close }: { readonly close: () => void }) {
   );
 }
 
-function Outlook({ preview: { prices, refused }, close }: { readonly preview: PriceListPreview; readonly close: () => void }) {
+function Outlook({
+  preview: { prices, refused },
+  close,
+}: {
+  readonly preview: PriceListPreview;
+  readonly close: () => void;
+}) {
   const { say, money, language } = useWords();
   const { error, isPending, mutate } = useSetPrices(close);
   return (
@@ -62,7 +80,9 @@ function Outlook({ preview: { prices, refused }, close }: { readonly preview: Pr
                 <Table.Td fw={550}>{name}</Table.Td>
                 <Table.Td className="figures">{money(mono)}</Table.Td>
                 <Table.Td className="figures">{money(color)}</Table.Td>
-                <Table.Td className="figures">{a3 === undefined ? "" : `A3 × ${showTimes(language, a3)}`}</Table.Td>
+                <Table.Td className="figures">
+                  {a3 === undefined ? "" : `A3 × ${showTimes(language, a3)}`}
+                </Table.Td>
               </Table.Tr>
             ))}
           </Table.Tbody>
@@ -90,7 +110,14 @@ const setPrice = ({ name, a3, ...prices }: ListedPrice) =>
 /** Prices as they were, or none where there was none. */
 const priceBack = (name: string, before: PriceView | undefined): Promise<unknown> =>
   before
-    ? setPrice({ name, mono: before.mono, color: before.color, a3: before.sizes.a3 ?? 1000, sheet: before.sheet, vat: before.vat })
+    ? setPrice({
+        name,
+        mono: before.mono,
+        color: before.color,
+        a3: before.sizes.a3 ?? 1000,
+        sheet: before.sheet,
+        vat: before.vat,
+      })
     : ask("DELETE /api/v1/prices/{price}", { params: { price: name } });
 
 function useSetPrices(close: () => void) {

@@ -46,7 +46,11 @@ export function JobActs({ chosen, done, unclaimed = false }: Props) {
     <>
       <Menu position="bottom-end" withinPortal={false}>
         <Menu.Target>
-          <Button variant="default" disabled={n === 0} rightSection={<IconChevronDown size={16} aria-hidden />}>
+          <Button
+            variant="default"
+            disabled={n === 0}
+            rightSection={<IconChevronDown size={16} aria-hidden />}
+          >
             {say("acts.menu")}
           </Button>
         </Menu.Target>
@@ -54,7 +58,11 @@ export function JobActs({ chosen, done, unclaimed = false }: Props) {
           {items
             .filter(({ form, permission }) => may(permission) && (form === "assign" || !unclaimed))
             .map(({ form, Icon }) => (
-              <Menu.Item key={form} leftSection={<Icon size={18} aria-hidden />} onClick={() => setForm(form)}>
+              <Menu.Item
+                key={form}
+                leftSection={<Icon size={18} aria-hidden />}
+                onClick={() => setForm(form)}
+              >
                 {say(`acts.jobs.${form}`, { n })}
               </Menu.Item>
             ))}
@@ -72,7 +80,13 @@ export function JobActs({ chosen, done, unclaimed = false }: Props) {
         </Button>
       )}
       <Aside
-        title={form === undefined ? "" : form === "delete" ? say("admin.jobs.delete", { n }) : say(`acts.jobs.${form}`, { n })}
+        title={
+          form === undefined
+            ? ""
+            : form === "delete"
+              ? say("admin.jobs.delete", { n })
+              : say(`acts.jobs.${form}`, { n })
+        }
         opened={form !== undefined}
         close={() => setForm(undefined)}
       >
@@ -80,7 +94,12 @@ export function JobActs({ chosen, done, unclaimed = false }: Props) {
         {form === "assign" && <Assign act={act} />}
         {form === "move" && <Move act={act} />}
         {form === "delete" && (
-          <DeleteForm jobs={chosen} remove={(reason) => act.mutate({ act: "delete", reason, undo: undoWithinS })} focus {...act} />
+          <DeleteForm
+            jobs={chosen}
+            remove={(reason) => act.mutate({ act: "delete", reason, undo: undoWithinS })}
+            focus
+            {...act}
+          />
         )}
       </Aside>
       {form === undefined && <ProblemNotice error={act.error} />}
@@ -94,7 +113,8 @@ export function useJobAct(chosen: readonly JobView[], done: () => void) {
   const { say, money, printerName } = words;
   const undo = useUndo();
   return useMoneyAct(
-    (what: JobAct, key) => ask("POST /api/v1/jobs/acts", { body: { jobs: chosen.map(({ id }) => id), what }, key }),
+    (what: JobAct, key) =>
+      ask("POST /api/v1/jobs/acts", { body: { jobs: chosen.map(({ id }) => id), what }, key }),
     (came, what) => {
       const before = chosen.filter(({ id }) => came.done.includes(id));
       const sentenceOf: Record<JobAct["act"], (n: number) => string> = {
@@ -131,11 +151,14 @@ interface PendingUndo {
 }
 
 /** Jobs that were stopped at a printer, or deleted at once, cannot be kept. */
-const keepingOf = ({ pending = [] }: DoneView): PendingUndo[] => (pending.length === 0 ? [] : [{ jobs: pending, what: { act: "keep" } }]);
+const keepingOf = ({ pending = [] }: DoneView): PendingUndo[] =>
+  pending.length === 0 ? [] : [{ jobs: pending, what: { act: "keep" } }];
 
 /** Throws a Problem that names what stays as it is. */
 async function undoAll(words: Words, back: readonly PendingUndo[]): Promise<void> {
-  const answers = await Promise.all(back.map((body) => ask("POST /api/v1/jobs/acts", { body, key: newKey() })));
+  const answers = await Promise.all(
+    back.map((body) => ask("POST /api/v1/jobs/acts", { body, key: newKey() })),
+  );
   const detail = notUndone(words, answers);
   if (detail !== undefined) throw new Problem({ code: "job-not-possible", status: 409, detail });
 }
@@ -243,7 +266,10 @@ function QueueSelect({ chosen, choose }: QueueProps) {
       onChange={(queue) => choose(queue ?? undefined)}
       data={queues
         .filter(({ mode }) => mode !== "tracked")
-        .map(({ name, printers }) => ({ value: name, label: `${name} · ${printers.map(printerName).join(", ")}` }))}
+        .map(({ name, printers }) => ({
+          value: name,
+          label: `${name} · ${printers.map(printerName).join(", ")}`,
+        }))}
       nothingFoundMessage={say("table.none")}
     />
   );

@@ -33,7 +33,13 @@ export function ApproveCharge({ job }: { readonly job: JobView }) {
 }
 
 /** An old printer that never counts fills a page with them. */
-export function ApproveCharges({ chosen, done }: { readonly chosen: readonly JobView[]; readonly done: () => void }) {
+export function ApproveCharges({
+  chosen,
+  done,
+}: {
+  readonly chosen: readonly JobView[];
+  readonly done: () => void;
+}) {
   const { say } = useWords();
   const { mutate, error, isPending } = useAct(async () => {
     for (const job of chosen) await approve(job);
@@ -47,7 +53,9 @@ export function ApproveCharges({ chosen, done }: { readonly chosen: readonly Job
         loading={isPending}
         onClick={() => mutate()}
       >
-        {chosen.length === 0 ? say("admin.review.approve") : say("admin.review.approve.several", { n: chosen.length })}
+        {chosen.length === 0
+          ? say("admin.review.approve")
+          : say("admin.review.approve.several", { n: chosen.length })}
       </Button>
       <ProblemNotice error={error} />
     </>

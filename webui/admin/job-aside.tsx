@@ -27,7 +27,13 @@ import { numberOf, stateLabelOf, whyOf } from "./job-words.ts";
 type WholeJob = JobView & JobMoney & { readonly places?: readonly JobPlace[] };
 
 /** Drawer that loads and shows the job with this number; closed without one. */
-export function JobAside({ number, close }: { readonly number: string | undefined; readonly close: () => void }) {
+export function JobAside({
+  number,
+  close,
+}: {
+  readonly number: string | undefined;
+  readonly close: () => void;
+}) {
   const { say } = useWords();
   const { data: job, error } = useQuery({
     queryKey: ["job", number],
@@ -35,8 +41,18 @@ export function JobAside({ number, close }: { readonly number: string | undefine
     enabled: number !== undefined,
   });
   return (
-    <Aside title={say("admin.job", { number: job ? numberOf(job) : (number ?? "") })} opened={number !== undefined} close={close}>
-      {error && !job ? <ProblemNotice error={error} /> : !job ? <Skeleton h={240} /> : <Job job={job} close={close} />}
+    <Aside
+      title={say("admin.job", { number: job ? numberOf(job) : (number ?? "") })}
+      opened={number !== undefined}
+      close={close}
+    >
+      {error && !job ? (
+        <ProblemNotice error={error} />
+      ) : !job ? (
+        <Skeleton h={240} />
+      ) : (
+        <Job job={job} close={close} />
+      )}
     </Aside>
   );
 }
@@ -58,16 +74,28 @@ function Job({ job, close }: { readonly job: WholeJob; readonly close: () => voi
       </Allowed>
       <Facts
         facts={[
-          [say("admin.job.user"), job.login === undefined ? undefined : <Owner key="owner" login={job.login} />],
+          [
+            say("admin.job.user"),
+            job.login === undefined ? undefined : <Owner key="owner" login={job.login} />,
+          ],
           [say("admin.job.sent-as"), job.login === job.named ? undefined : job.named],
           [say("acts.job.from"), job.address],
           [say("acts.job.requested"), createdAt === undefined ? undefined : when(createdAt)],
           [say("admin.job.ended"), endedAt === undefined ? undefined : when(endedAt)],
           [say("admin.job.price"), price === undefined ? undefined : money(price)],
-          [say("admin.job.charged"), charged === undefined ? undefined : <Charged key="charged" amount={charged} job={job} />],
+          [
+            say("admin.job.charged"),
+            charged === undefined ? undefined : <Charged key="charged" amount={charged} job={job} />,
+          ],
           [say("admin.job.by"), job.by],
-          [say("admin.job.given-back"), givenBack === undefined ? undefined : refundText({ say, money }, givenBack, job.pagesGivenBack)],
-          [say("acts.job.places"), job.login === undefined ? undefined : job.places && <Places key="places" places={job.places} />],
+          [
+            say("admin.job.given-back"),
+            givenBack === undefined ? undefined : refundText({ say, money }, givenBack, job.pagesGivenBack),
+          ],
+          [
+            say("acts.job.places"),
+            job.login === undefined ? undefined : job.places && <Places key="places" places={job.places} />,
+          ],
           [say("admin.job.printer"), job.printer && printerName(job.printer)],
           [say("admin.job.activity"), job.activity],
           [say("admin.job.named-activity"), job.namedActivity],
@@ -124,7 +152,10 @@ function Acts({ job, close }: { readonly job: WholeJob; readonly close: () => vo
   );
 }
 
-function pagesOf({ say, count }: Words, { impressions, expected, impressionsColor = 0 }: JobView): string | undefined {
+function pagesOf(
+  { say, count }: Words,
+  { impressions, expected, impressionsColor = 0 }: JobView,
+): string | undefined {
   if (impressions === undefined) return undefined;
   const inColor = impressionsColor > 0 ? ` · ${say("admin.job.in-color", { n: impressionsColor })}` : "";
   return `${count(impressions)}${expected === undefined ? "" : ` / ${count(expected)}`}${inColor}`;
@@ -175,7 +206,9 @@ function Places({ places }: { readonly places: readonly JobPlace[] }) {
     <Stack gap={4} component="span">
       {places.map(({ printer, state, price, sentence }) => (
         <Text key={printer} component="span" {...(price === undefined ? { c: "dimmed", size: "sm" } : {})}>
-          {price === undefined ? `${printerName(printer)} · ${sentence}` : `${printerName(printer)} · ${money(price)} · ${wordOf(state)}`}
+          {price === undefined
+            ? `${printerName(printer)} · ${sentence}`
+            : `${printerName(printer)} · ${money(price)} · ${wordOf(state)}`}
         </Text>
       ))}
     </Stack>
@@ -196,7 +229,12 @@ function StopJob({ job }: { readonly job: JobView }) {
         {say("job.stop.hint")}
       </Text>
       <ProblemNotice error={error} />
-      <Button variant="default" leftSection={<IconPlayerStop size={18} aria-hidden />} loading={isPending} onClick={() => mutate()}>
+      <Button
+        variant="default"
+        leftSection={<IconPlayerStop size={18} aria-hidden />}
+        loading={isPending}
+        onClick={() => mutate()}
+      >
         {say("job.stop")}
       </Button>
     </Stack>
@@ -212,5 +250,12 @@ interface DeleteProps {
 /** Form that deletes one job, with a reason and an undo. */
 export function DeleteJob({ job, close, focus = false }: DeleteProps) {
   const act = useJobAct([job], close);
-  return <DeleteForm jobs={[job]} focus={focus} remove={(reason) => act.mutate({ act: "delete", reason, undo: undoWithinS })} {...act} />;
+  return (
+    <DeleteForm
+      jobs={[job]}
+      focus={focus}
+      remove={(reason) => act.mutate({ act: "delete", reason, undo: undoWithinS })}
+      {...act}
+    />
+  );
 }

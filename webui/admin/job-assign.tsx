@@ -52,7 +52,13 @@ export function AssignJob({ job }: { readonly job: JobView }) {
           maxLength={200}
         />
         <ProblemNotice error={error} />
-        <Button type="submit" variant="default" loading={isPending} disabled={!ready} style={{ alignSelf: "flex-start" }}>
+        <Button
+          type="submit"
+          variant="default"
+          loading={isPending}
+          disabled={!ready}
+          style={{ alignSelf: "flex-start" }}
+        >
           {say("admin.job.assign")}
         </Button>
       </Stack>
@@ -63,13 +69,18 @@ export function AssignJob({ job }: { readonly job: JobView }) {
 /** Says whether the new owner can pay it. */
 function NewOwner({ login, price = 0 }: { readonly login: string; readonly price: number | undefined }) {
   const { say, money } = useWords();
-  const { data: user } = useQuery({ queryKey: ["user", login], queryFn: () => ask("GET /api/v1/users/{login}", { params: { login } }) });
+  const { data: user } = useQuery({
+    queryKey: ["user", login],
+    queryFn: () => ask("GET /api/v1/users/{login}", { params: { login } }),
+  });
   if (!user) return null;
   const amount = money(user.spendable);
   const isShort = user.limited && user.spendable < price;
   return (
     <Text size="sm" c={isShort ? "var(--quoin-danger)" : "dimmed"}>
-      {user.limited ? say(isShort ? "acts.job.owner.short" : "acts.job.owner", { amount }) : say("acts.job.owner.unlimited")}
+      {user.limited
+        ? say(isShort ? "acts.job.owner.short" : "acts.job.owner", { amount })
+        : say("acts.job.owner.unlimited")}
     </Text>
   );
 }
@@ -81,7 +92,8 @@ export function MoveJob({ job }: { readonly job: JobView }) {
   const undo = useUndo();
   const { data: queues = [] } = useQuery(queuesAsked);
   const [printer, setPrinter] = useState<string | null>(null);
-  const to = (body: { printer: string } | { queue: string }) => ask("POST /api/v1/jobs/{job}/queue", { params: { job: job.id }, body });
+  const to = (body: { printer: string } | { queue: string }) =>
+    ask("POST /api/v1/jobs/{job}/queue", { params: { job: job.id }, body });
   const { mutate, error, isPending } = useAct(
     (name: string) => to({ printer: name }),
     (moved, name) => {
@@ -94,7 +106,9 @@ export function MoveJob({ job }: { readonly job: JobView }) {
   );
   const own = queues.find(({ name }) => name === job.queue)?.printers ?? [];
   const others = new Set(
-    queues.flatMap(({ mode, printers }) => (mode === "tracked" ? [] : printers)).filter((name) => !own.includes(name)),
+    queues
+      .flatMap(({ mode, printers }) => (mode === "tracked" ? [] : printers))
+      .filter((name) => !own.includes(name)),
   );
   return (
     <Stack gap="xs" align="stretch">
@@ -115,7 +129,9 @@ export function MoveJob({ job }: { readonly job: JobView }) {
         onClick={() => printer !== null && mutate(printer)}
         style={{ alignSelf: "flex-start" }}
       >
-        {printer === null ? say("acts.job.other-printer") : say("acts.job.move.printer", { printer: printerName(printer) })}
+        {printer === null
+          ? say("acts.job.other-printer")
+          : say("acts.job.move.printer", { printer: printerName(printer) })}
       </Button>
     </Stack>
   );

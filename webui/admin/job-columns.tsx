@@ -26,7 +26,11 @@ export type JobColumn =
   | "ended";
 
 /** Returns the wanted columns of a list of jobs, in the order given. */
-export function jobColumns(words: Words, addressOf: (job: string) => string, wanted: readonly JobColumn[]): Column<JobView>[] {
+export function jobColumns(
+  words: Words,
+  addressOf: (job: string) => string,
+  wanted: readonly JobColumn[],
+): Column<JobView>[] {
   const all = { ...about(words, addressOf), ...amounts(words) };
   return wanted.map((key) => all[key]);
 }
@@ -49,7 +53,11 @@ export function savedColumn({ say, money }: Words, by: SavedBy): Column<JobView>
 
 /** Extra fields that the administrator asks for. */
 export const fieldColumns = (fields: readonly JobFieldView[]): Column<JobView>[] =>
-  fields.map(({ name, title }) => ({ key: `field.${name}`, head: title, text: (job) => job.fields?.[name] ?? "" }));
+  fields.map(({ name, title }) => ({
+    key: `field.${name}`,
+    head: title,
+    text: (job) => job.fields?.[name] ?? "",
+  }));
 
 function about(words: Words, addressOf: (job: string) => string) {
   const { say, printerName } = words;
@@ -108,8 +116,17 @@ function about(words: Words, addressOf: (job: string) => string) {
       },
     },
     queue: { key: "queue", head: say("admin.job.queue"), text: ({ queue }) => queue },
-    printer: { key: "printer", head: say("admin.job.printer"), text: ({ printer = "" }) => printerName(printer) },
-    activity: { key: "activity", head: say("admin.job.activity"), text: ({ activity = "" }) => activity, spare: true },
+    printer: {
+      key: "printer",
+      head: say("admin.job.printer"),
+      text: ({ printer = "" }) => printerName(printer),
+    },
+    activity: {
+      key: "activity",
+      head: say("admin.job.activity"),
+      text: ({ activity = "" }) => activity,
+      spare: true,
+    },
   } satisfies Partial<Record<JobColumn, Column<JobView>>>;
 }
 

@@ -15,7 +15,10 @@ const mostFields = 5;
 
 export function JobFieldsPage() {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({ queryKey: ["job-fields"], queryFn: () => ask("GET /api/v1/job-fields") });
+  const { data, error, refetch } = useQuery({
+    queryKey: ["job-fields"],
+    queryFn: () => ask("GET /api/v1/job-fields"),
+  });
   if (error && !data) return <Failed error={error} again={() => void refetch()} />;
   return (
     <>
@@ -58,7 +61,9 @@ function Fields({ before }: { readonly before: readonly JobFieldView[] }) {
               label={say("field.title")}
               value={field.title}
               maxLength={100}
-              onChange={({ currentTarget: { value } }) => change(i, { title: value, ...(isNew(i) ? { name: nameOf(value) } : {}) })}
+              onChange={({ currentTarget: { value } }) =>
+                change(i, { title: value, ...(isNew(i) ? { name: nameOf(value) } : {}) })
+              }
             />
             <TextInput
               label={say("field.key")}
@@ -73,7 +78,11 @@ function Fields({ before }: { readonly before: readonly JobFieldView[] }) {
               value={field.choices ?? []}
               onChange={(choices) => {
                 const { choices: _former, ...rest } = field;
-                setFields(fields.map((each, at) => (at === i ? (choices.length > 0 ? { ...rest, choices } : rest) : each)));
+                setFields(
+                  fields.map((each, at) =>
+                    at === i ? (choices.length > 0 ? { ...rest, choices } : rest) : each,
+                  ),
+                );
               }}
             />
           </SimpleGrid>
@@ -94,14 +103,18 @@ function Fields({ before }: { readonly before: readonly JobFieldView[] }) {
       </Text>
       <Group>
         {fields.length < mostFields && (
-          <Button variant="default" onClick={() => setFields([...fields, { name: "", title: "", required: false }])}>
+          <Button
+            variant="default"
+            onClick={() => setFields([...fields, { name: "", title: "", required: false }])}
+          >
             {say("field.add")}
           </Button>
         )}
         <Button
           loading={save.isPending}
           disabled={
-            JSON.stringify(fields) === JSON.stringify(before) || fields.some(({ name, title }) => name === "" || title.trim() === "")
+            JSON.stringify(fields) === JSON.stringify(before) ||
+            fields.some(({ name, title }) => name === "" || title.trim() === "")
           }
           onClick={() => save.mutate()}
         >

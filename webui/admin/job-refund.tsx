@@ -13,7 +13,10 @@ type Pages = NonNullable<JobMoney["refundablePages"]>;
 
 /** Money and pages of a refund, as far as it has any. */
 export const refundText = ({ say, money }: Pick<Words, "say" | "money">, amount: number, pages = 0): string =>
-  [...(amount > 0 ? [money(amount)] : []), ...(pages > 0 ? [say("admin.job.refunded-pages", { n: pages })] : [])].join(" · ");
+  [
+    ...(amount > 0 ? [money(amount)] : []),
+    ...(pages > 0 ? [say("admin.job.refunded-pages", { n: pages })] : []),
+  ].join(" · ");
 
 /** Refund form; empty where nothing came out, or a refund was made before. */
 export function RefundJob({ job }: { readonly job: JobView & JobMoney }) {
@@ -28,16 +31,22 @@ function useRefundSize(paid: number, whole: Pages) {
   const [typedAmount, setAmount] = useState<{ readonly amount: number | undefined }>();
   const part = typedAmount && paid > 0 ? Math.min(paid, typedAmount.amount ?? 0) : undefined;
   const pages =
-    typedPages === undefined ? (part === undefined ? whole.pages : Math.floor((whole.pages * part) / paid)) : Number(typedPages);
+    typedPages === undefined
+      ? part === undefined
+        ? whole.pages
+        : Math.floor((whole.pages * part) / paid)
+      : Number(typedPages);
   const maxColor = Math.min(pages, whole.colorPages);
   const minColor = Math.max(0, pages - whole.pages + whole.colorPages);
   const share = Math.floor((whole.colorPages * pages) / Math.max(1, whole.pages));
   const colorPages = Math.max(minColor, Math.min(maxColor, Number(typedColor ?? share)));
   const colorPart = (whole.colorPrice * colorPages) / Math.max(1, whole.colorPages);
-  const monoPart = ((paid - whole.colorPrice) * (pages - colorPages)) / Math.max(1, whole.pages - whole.colorPages);
+  const monoPart =
+    ((paid - whole.colorPrice) * (pages - colorPages)) / Math.max(1, whole.pages - whole.colorPages);
   const price = pages >= whole.pages ? paid : Math.round(colorPart + monoPart);
   const amount = typedAmount ? typedAmount.amount : price;
-  const isValid = amount !== undefined && amount >= 0 && amount <= paid && pages <= whole.pages && amount + pages > 0;
+  const isValid =
+    amount !== undefined && amount >= 0 && amount <= paid && pages <= whole.pages && amount + pages > 0;
   const isDerived = typedPages === undefined && typedColor === undefined;
   return {
     pages,
@@ -46,7 +55,12 @@ function useRefundSize(paid: number, whole: Pages) {
     /** Pages that nobody typed are left to the box. */
     body: { amount: amount ?? 0, charge: whole.charge, ...(isDerived ? {} : { pages, colorPages }) },
     pagesField: { value: typedPages ?? pages, onChange: setPages, min: 0, max: whole.pages },
-    colorField: { value: typedColor === "" ? "" : colorPages, onChange: setColor, min: minColor, max: maxColor },
+    colorField: {
+      value: typedColor === "" ? "" : colorPages,
+      onChange: setColor,
+      min: minColor,
+      max: maxColor,
+    },
     suggested: typedAmount ? undefined : price,
     setAmount: (typed: number | undefined): void => setAmount({ amount: typed }),
   };
@@ -64,7 +78,10 @@ function Form({ job, paid, whole }: { readonly job: string; readonly paid: numbe
   const ready = size.isValid && reason.trim() !== "";
   const count = { allowDecimal: false, allowNegative: false, disabled: isPending };
   // The ledger, which the job's facts are read from, may be a moment behind.
-  if (data) return <Text role="status">{`${say("admin.job.given-back")}: ${refundText(words, data.givenBack, data.pages)}`}</Text>;
+  if (data)
+    return (
+      <Text role="status">{`${say("admin.job.given-back")}: ${refundText(words, data.givenBack, data.pages)}`}</Text>
+    );
   return (
     <form
       onSubmit={(event) => {
@@ -82,7 +99,9 @@ function Form({ job, paid, whole }: { readonly job: string; readonly paid: numbe
             {...size.pagesField}
           />
         )}
-        {size.colorField.min < size.colorField.max && <NumberInput label={say("admin.job.refund.color")} {...count} {...size.colorField} />}
+        {size.colorField.min < size.colorField.max && (
+          <NumberInput label={say("admin.job.refund.color")} {...count} {...size.colorField} />
+        )}
         {paid > 0 && (
           <MoneyInput
             label={say("admin.job.refund.amount")}
@@ -103,7 +122,9 @@ function Form({ job, paid, whole }: { readonly job: string; readonly paid: numbe
           disabled={!ready}
           style={{ alignSelf: "flex-start" }}
         >
-          {amount === 0 && pages > 0 ? say("admin.job.refund.pages", { n: pages }) : say("admin.job.refund", { amount: money(amount) })}
+          {amount === 0 && pages > 0
+            ? say("admin.job.refund.pages", { n: pages })
+            : say("admin.job.refund", { amount: money(amount) })}
         </Button>
       </Stack>
     </form>

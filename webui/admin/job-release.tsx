@@ -15,11 +15,13 @@ export function ReleaseJob({ job }: { readonly job: JobView }) {
   const printer = choice.printer?.name;
   const { data: there } = useQuery({
     queryKey: ["job", job.id, printer],
-    queryFn: () => ask("GET /api/v1/jobs/{job}", { params: { job: job.id }, query: { printer: printer ?? "" } }),
+    queryFn: () =>
+      ask("GET /api/v1/jobs/{job}", { params: { job: job.id }, query: { printer: printer ?? "" } }),
     enabled: printer !== undefined,
   });
-  const { mutate, error, isPending } = useMoneyAct((at: { printer: string; shown: number; effect: string }, key) =>
-    ask("POST /api/v1/jobs/{job}/release", { params: { job: job.id }, body: at, key }),
+  const { mutate, error, isPending } = useMoneyAct(
+    (at: { printer: string; shown: number; effect: string }, key) =>
+      ask("POST /api/v1/jobs/{job}/release", { params: { job: job.id }, body: at, key }),
   );
   const price = there?.price;
   const effect = there?.places?.find((place) => place.printer === printer)?.effect ?? "none";
@@ -34,7 +36,9 @@ export function ReleaseJob({ job }: { readonly job: JobView }) {
         className="figures"
         loading={isPending}
         disabled={printer === undefined || price === undefined}
-        onClick={() => printer !== undefined && price !== undefined && mutate({ printer, shown: price, effect })}
+        onClick={() =>
+          printer !== undefined && price !== undefined && mutate({ printer, shown: price, effect })
+        }
       >
         {price === undefined
           ? say("admin.job.release")

@@ -16,13 +16,18 @@ export function stateLabelOf({ say, away }: Pick<Words, "say" | "away">, job: Jo
     if (job.login === undefined) return { tone: "waiting", word: say("job.unclaimed") };
     if (problem !== undefined) return { tone: "needs", word: say("admin.job.cannot") };
     if (job.away) return { tone: "unknown", word: away(job.away) };
-    return job.impressions === undefined ? { tone: "unknown", word: say("job.checking") } : { tone: "held", word: say("job.waiting") };
+    return job.impressions === undefined
+      ? { tone: "unknown", word: say("job.checking") }
+      : { tone: "held", word: say("job.waiting") };
   }
   if (job.away && job.endedAt === undefined) return { tone: "unknown", word: away(job.away) };
   if (review !== undefined) return { tone: "needs", word: say("admin.job.review") };
-  if (state === "completed") return { tone: "ready", word: say(job.service ? `copier.made.${job.service}` : "job.printed") };
-  if (state === "canceled") return { tone: "unknown", word: say(impressions > 0 ? "job.partly-printed" : "job.deleted") };
-  if (state === "aborted") return { tone: "unknown", word: say(impressions > 0 ? "job.partly-printed" : "job.not-printed") };
+  if (state === "completed")
+    return { tone: "ready", word: say(job.service ? `copier.made.${job.service}` : "job.printed") };
+  if (state === "canceled")
+    return { tone: "unknown", word: say(impressions > 0 ? "job.partly-printed" : "job.deleted") };
+  if (state === "aborted")
+    return { tone: "unknown", word: say(impressions > 0 ? "job.partly-printed" : "job.not-printed") };
   if (state === "processing-stopped") return { tone: "needs", word: say("job.stopped") };
   return { tone: "ready", word: say("job.printing") };
 }
@@ -36,7 +41,8 @@ export function whyOf({ say, language }: Pick<Words, "say" | "language">, job: J
 }
 
 /** Number as it is typed to mean this job: each box counts its own. */
-export const numberOf = ({ number, box }: JobView): string => (box === undefined ? String(number) : `${number}@${box}`);
+export const numberOf = ({ number, box }: JobView): string =>
+  box === undefined ? String(number) : `${number}@${box}`;
 
 /** Title of a job. Hidden without an owner; lost when it was deleted. */
 export function titleOf({ say }: Pick<Words, "say">, { title, login, held, state }: JobView): string {

@@ -18,7 +18,10 @@ const wanted = {
 } as const;
 
 /** Queries a list of jobs. `narrow`: by filters of the history. */
-export function useJobs(which: keyof typeof wanted, narrow: FilterChoices<JobEnd>["query"] & NarrowedQuery = {}) {
+export function useJobs(
+  which: keyof typeof wanted,
+  narrow: FilterChoices<JobEnd>["query"] & NarrowedQuery = {},
+) {
   const { filter } = useView();
   const [typed] = useDebouncedValue(filter.trim().slice(0, 64), typingMs);
   const [isCapped, cap] = useState(false);
@@ -26,7 +29,10 @@ export function useJobs(which: keyof typeof wanted, narrow: FilterChoices<JobEnd
   const asked = useQuery({
     queryKey: ["jobs", which, search, narrow],
     queryFn: ({ signal }) =>
-      ask("GET /api/v1/jobs", { query: { limit: most, ...wanted[which], ...narrow, ...(search === "" ? {} : { search }) }, signal }),
+      ask("GET /api/v1/jobs", {
+        query: { limit: most, ...wanted[which], ...narrow, ...(search === "" ? {} : { search }) },
+        signal,
+      }),
     placeholderData: keepPreviousData,
   });
   if (!isCapped && (asked.data?.total ?? 0) > most) cap(true);

@@ -31,7 +31,11 @@ export function Ledger() {
         </Allowed>
         <Section title={say("admin.statement")}>
           <Group>
-            <PersonSelect label={say("admin.job.user")} chosen={login} choose={(of) => setSearch(of === undefined ? {} : { of })} />
+            <PersonSelect
+              label={say("admin.job.user")}
+              chosen={login}
+              choose={(of) => setSearch(of === undefined ? {} : { of })}
+            />
           </Group>
           {login === undefined ? <Entries /> : <Statement of={login} />}
         </Section>
@@ -64,15 +68,21 @@ function Verification() {
 }
 
 /** A bar that moves, without asking a busy box more than it notices. */
-const [runningMs, slowlyMs] = [500, 30_000];
+const runningMs = 500;
+const slowlyMs = 30_000;
 
 function Verified({ running, last }: ClientAnswer<Contract["GET /api/v1/ledger/verification/progress"]>) {
   const { say, count, when } = useWords();
   if (running)
     return (
       <Stack gap="xs">
-        <Text className="figures">{say("verify.running", { rows: count(running.rows), of: count(running.of) })}</Text>
-        <Progress value={running.of === 0 ? 100 : (100 * running.rows) / running.of} aria-label={say("admin.verify")} />
+        <Text className="figures">
+          {say("verify.running", { rows: count(running.rows), of: count(running.of) })}
+        </Text>
+        <Progress
+          value={running.of === 0 ? 100 : (100 * running.rows) / running.of}
+          aria-label={say("admin.verify")}
+        />
         <Text size="sm" c="dimmed">
           {say("verify.leave")}
         </Text>
@@ -80,7 +90,10 @@ function Verified({ running, last }: ClientAnswer<Contract["GET /api/v1/ledger/v
     );
   if (!last) return null;
   return (
-    <Alert color={last.ok ? "green" : "red"} icon={last.ok ? <IconCircleCheck aria-hidden /> : <IconAlertTriangle aria-hidden />}>
+    <Alert
+      color={last.ok ? "green" : "red"}
+      icon={last.ok ? <IconCircleCheck aria-hidden /> : <IconAlertTriangle aria-hidden />}
+    >
       {last.ok ? say("ledger.right", { n: last.rows ?? 0 }) : last.sentence}
       <Text size="sm">{say("verify.at", { at: when(last.at) })}</Text>
     </Alert>

@@ -20,8 +20,15 @@ export function ListColumns<Field extends string>({ columns, fields, labelOf, ch
           label={head === "" ? say("import.column", { n: i + 1 }) : head}
           description={example}
           value={field ?? ""}
-          onChange={(value) => choose(columns.map((column, at) => (at === i ? fields.find((each) => each === value) : column.field)))}
-          data={[{ value: "", label: say("import.column.none") }, ...fields.map((each) => ({ value: each, label: labelOf(each) }))]}
+          onChange={(value) =>
+            choose(
+              columns.map((column, at) => (at === i ? fields.find((each) => each === value) : column.field)),
+            )
+          }
+          data={[
+            { value: "", label: say("import.column.none") },
+            ...fields.map((each) => ({ value: each, label: labelOf(each) })),
+          ]}
           allowDeselect={false}
         />
       ))}
@@ -39,7 +46,11 @@ export function RefusedRows({ rows, count = rows.length }: RefusedProps) {
   const { say } = useWords();
   if (count === 0) return null;
   return (
-    <Alert color="yellow" title={say("import.refused", { n: count })} styles={{ title: { color: "var(--mantine-color-text)" } }}>
+    <Alert
+      color="yellow"
+      title={say("import.refused", { n: count })}
+      styles={{ title: { color: "var(--mantine-color-text)" } }}
+    >
       <Stack gap={4} mah={240} style={{ overflowY: "auto" }} tabIndex={0}>
         {rows.map(({ row, why }) => (
           <Text key={`${row} ${why}`} size="sm">

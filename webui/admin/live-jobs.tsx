@@ -15,11 +15,25 @@ import { useJobs } from "./jobs-asked.ts";
 import { PageHead } from "./page-head.tsx";
 import { usePermissions } from "./permissions.tsx";
 
-const owned: readonly JobColumn[] = ["title", "number", "user", "state", "queue", "printer", "pages", "price", "since"];
+const owned: readonly JobColumn[] = [
+  "title",
+  "number",
+  "user",
+  "state",
+  "queue",
+  "printer",
+  "pages",
+  "price",
+  "since",
+];
 /** Unclaimed jobs have no user, and therefore no price. */
 const unclaimed: readonly JobColumn[] = ["title", "number", "user", "state", "queue", "pages", "since"];
 
-const title = { waiting: "admin.page.jobs", printing: "admin.page.printing", unclaimed: "admin.page.unclaimed" } as const;
+const title = {
+  waiting: "admin.page.jobs",
+  printing: "admin.page.printing",
+  unclaimed: "admin.page.unclaimed",
+} as const;
 
 export function LiveJobs({ which }: { readonly which: "waiting" | "printing" | "unclaimed" }) {
   const words = useWords();
@@ -63,7 +77,11 @@ export function LiveJobs({ which }: { readonly which: "waiting" | "printing" | "
         })}
       />
       <JobAside number={beside.open} close={beside.close} />
-      <Aside title={say("admin.jobs.delete", { n: 1 })} opened={removed !== undefined} close={() => setRemoved(undefined)}>
+      <Aside
+        title={say("admin.jobs.delete", { n: 1 })}
+        opened={removed !== undefined}
+        close={() => setRemoved(undefined)}
+      >
         {removed && <DeleteJob key={removed.id} job={removed} close={() => setRemoved(undefined)} focus />}
       </Aside>
     </>

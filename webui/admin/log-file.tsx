@@ -56,11 +56,12 @@ export function LogFile({ wanted }: { readonly wanted: LogFilter }) {
 }
 
 async function allLines(wanted: LogFilter): Promise<LogLine[]> {
-  const answer = await fetch(address("GET /api/v1/log/lines", {}, { ...wanted }), { credentials: "same-origin", headers: headers() }).catch(
-    (cause: unknown) => {
-      throw new OutOfReach("no answer", { cause });
-    },
-  );
+  const answer = await fetch(address("GET /api/v1/log/lines", {}, { ...wanted }), {
+    credentials: "same-origin",
+    headers: headers(),
+  }).catch((cause: unknown) => {
+    throw new OutOfReach("no answer", { cause });
+  });
   if (!answer.ok) await heard(answer);
   const text = await answer.text();
   return text
@@ -76,7 +77,13 @@ const factsOf = ({ facts }: LogLine): string =>
 
 const tableOf = ({ say, date }: Words, lines: readonly LogLine[]): string[][] => [
   [say("admin.statement.at"), say("log.level.head"), say("log.part"), say("log.event"), say("log.facts")],
-  ...lines.map((line) => [date(line.at), say(`log.level.${line.level}`), line.part, line.event, factsOf(line)]),
+  ...lines.map((line) => [
+    date(line.at),
+    say(`log.level.${line.level}`),
+    line.part,
+    line.event,
+    factsOf(line),
+  ]),
 ];
 
 /** A line each, the oldest first, as one reads. */

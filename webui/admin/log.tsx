@@ -39,7 +39,10 @@ export function Log() {
     queryFn: async ({ signal, client, queryKey }) => {
       const seen = client.getQueryData<LogView>(queryKey);
       if (!seen) return ask("GET /api/v1/log", { query, signal });
-      const { lines, more, ...view } = await ask("GET /api/v1/log", { query: { ...query, since: seen.at }, signal });
+      const { lines, more, ...view } = await ask("GET /api/v1/log", {
+        query: { ...query, since: seen.at },
+        signal,
+      });
       const all = more ? lines : [...lines, ...seen.lines.filter(({ at }) => at < seen.at)];
       return { ...view, more: more || seen.more || all.length > limit, lines: all.slice(0, limit) };
     },
@@ -49,7 +52,10 @@ export function Log() {
   if (error && !data) return <Failed error={error} again={() => void refetch()} />;
   return (
     <>
-      <PageHead title={say("admin.page.log")} hint={data?.from === undefined ? say("log.hint") : say("log.from", { at: date(data.from) })}>
+      <PageHead
+        title={say("admin.page.log")}
+        hint={data?.from === undefined ? say("log.hint") : say("log.from", { at: date(data.from) })}
+      >
         <Button
           component="a"
           href={address("GET /api/v1/diagnostics")}
@@ -62,13 +68,20 @@ export function Log() {
       <Text c="dimmed" mb="md" maw={720}>
         {say("log.diagnostics.hint")}
       </Text>
-      <Section title={say("log.lines")} aside={<Switch label={say("log.live")} checked={live} onChange={() => setLive(!live)} />}>
+      <Section
+        title={say("log.lines")}
+        aside={<Switch label={say("log.live")} checked={live} onChange={() => setLive(!live)} />}
+      >
         <Filters chosen={chosen} choose={choose} />
         <LogFile wanted={wanted} />
         {data?.lines.length === 0 && <Empty title={say("table.none")}>{say("table.none.hint")}</Empty>}
         <Lines lines={data?.lines ?? []} />
         {data?.more && limit < most && (
-          <Button variant="default" style={{ alignSelf: "center" }} onClick={() => setLimit(Math.min(most, limit + atOnce))}>
+          <Button
+            variant="default"
+            style={{ alignSelf: "center" }}
+            onClick={() => setLimit(Math.min(most, limit + atOnce))}
+          >
             {say("page.more")}
           </Button>
         )}
@@ -86,7 +99,10 @@ interface LogSelection {
   readonly until: string;
 }
 
-function useChosen(): { readonly chosen: LogSelection; readonly choose: (change: Partial<LogSelection>) => void } {
+function useChosen(): {
+  readonly chosen: LogSelection;
+  readonly choose: (change: Partial<LogSelection>) => void;
+} {
   const [params, setParams] = useSearchParams();
   const text = (name: string, most: number): string => (params.get(name) ?? "").slice(0, most);
   const chosen: LogSelection = {
@@ -112,7 +128,8 @@ function useChosen(): { readonly chosen: LogSelection; readonly choose: (change:
 
 /** Minutes are the place's, as in the lines. */
 function asked({ level, part, q, from, until }: LogSelection, zone: string | undefined): LogFilter {
-  const [since, minute] = [momentIn(zone, from), momentIn(zone, until)];
+  const since = momentIn(zone, from);
+  const minute = momentIn(zone, until);
   return {
     level,
     ...(part === "" ? {} : { part }),
@@ -123,7 +140,13 @@ function asked({ level, part, q, from, until }: LogSelection, zone: string | und
   };
 }
 
-function Filters({ chosen, choose }: { readonly chosen: LogSelection; readonly choose: (change: Partial<LogSelection>) => void }) {
+function Filters({
+  chosen,
+  choose,
+}: {
+  readonly chosen: LogSelection;
+  readonly choose: (change: Partial<LogSelection>) => void;
+}) {
   const { say } = useWords();
   return (
     <Group align="flex-end">
@@ -132,7 +155,9 @@ function Filters({ chosen, choose }: { readonly chosen: LogSelection; readonly c
         label={say("log.level")}
         value={chosen.level}
         data={levels.map((value) => ({ value, label: say(`log.level.${value}`) }))}
-        onChange={(event) => choose({ level: levels.find((each) => each === event.currentTarget.value) ?? "info" })}
+        onChange={(event) =>
+          choose({ level: levels.find((each) => each === event.currentTarget.value) ?? "info" })
+        }
       />
       <TextInput
         w={120}

@@ -10,16 +10,29 @@ import { roundUp } from "./scale.ts";
 
 const height = 220;
 /** The tops of the axes where next to nothing happened: ten pages, one unit of the currency. Halves of them are round, too. */
-const [leastPages, leastMoney] = [10, 10_000];
+const leastPages = 10;
+const leastMoney = 10_000;
 /** Room for the marks of both axes and the days below. */
-const [left, right, bottom, top] = [44, 60, 24, 8];
+const left = 44;
+const right = 60;
+const bottom = 24;
+const top = 8;
 
 /** Writes a day with its weekday and month, in the reader's language. */
 export const dayName = ({ language }: Pick<Words, "language">, { day }: Pick<DayView, "day">): string =>
   // Noon in UTC is that day everywhere it is written.
-  new Date(`${day}T12:00:00Z`).toLocaleDateString(language, { weekday: "long", day: "numeric", month: "long", timeZone: "UTC" });
+  new Date(`${day}T12:00:00Z`).toLocaleDateString(language, {
+    weekday: "long",
+    day: "numeric",
+    month: "long",
+    timeZone: "UTC",
+  });
 const dayShort = ({ language }: Words, { day }: DayView): string =>
-  new Date(`${day}T12:00:00Z`).toLocaleDateString(language, { day: "numeric", month: "short", timeZone: "UTC" });
+  new Date(`${day}T12:00:00Z`).toLocaleDateString(language, {
+    day: "numeric",
+    month: "short",
+    timeZone: "UTC",
+  });
 
 /** Chart of the days, with a sentence about the chosen one and a switch to figures. */
 export function Month({ days }: { readonly days: readonly DayView[] }) {
@@ -64,7 +77,12 @@ export function Month({ days }: { readonly days: readonly DayView[] }) {
             </Text>
           ))}
         </Group>
-        <Button variant="default" size="xs" aria-expanded={inFigures} onClick={() => setInFigures(!inFigures)}>
+        <Button
+          variant="default"
+          size="xs"
+          aria-expanded={inFigures}
+          onClick={() => setInFigures(!inFigures)}
+        >
           {say("overview.figures")}
         </Button>
       </Group>
@@ -86,10 +104,8 @@ function Chart({ days, chosen, choose, told }: ChartProps) {
   const { say, money, count } = words;
   const { ref, width: measured } = useElementSize();
   const width = measured || 640;
-  const [mostPages, mostMoney] = [
-    roundUp(Math.max(leastPages, ...days.map(({ mono, color }) => mono + color))),
-    roundUp(Math.max(leastMoney, ...days.map(({ charged }) => charged))),
-  ];
+  const mostPages = roundUp(Math.max(leastPages, ...days.map(({ mono, color }) => mono + color)));
+  const mostMoney = roundUp(Math.max(leastMoney, ...days.map(({ charged }) => charged)));
   const step = (width - left - right) / days.length;
   const bar = Math.max(2, Math.min(24, step * 0.64));
   const yOf = (share: number): number => top + (height - top - bottom) * (1 - share);
@@ -125,7 +141,8 @@ function Chart({ days, chosen, choose, told }: ChartProps) {
           amount={(share) => money(Math.round(mostMoney * share))}
         />
         {days.map((day, i) => {
-          const [mono, all] = [yOf(day.mono / mostPages), yOf((day.mono + day.color) / mostPages)];
+          const mono = yOf(day.mono / mostPages);
+          const all = yOf((day.mono + day.color) / mostPages);
           return (
             <g key={day.day} onPointerEnter={() => choose(i)}>
               <rect
@@ -136,7 +153,13 @@ function Chart({ days, chosen, choose, told }: ChartProps) {
                 className={chosen === i ? classes.here : ""}
                 fill="transparent"
               />
-              <rect x={xOf(i) - bar / 2} y={mono} width={bar} height={yOf(0) - mono} className={classes.mono} />
+              <rect
+                x={xOf(i) - bar / 2}
+                y={mono}
+                width={bar}
+                height={yOf(0) - mono}
+                className={classes.mono}
+              />
               <rect x={xOf(i) - bar / 2} y={all} width={bar} height={mono - all} className={classes.color} />
               {(i === days.length - 1 || (i % 7 === days.length % 7 && i < days.length - 4)) && (
                 <text x={xOf(i)} y={height - 6} textAnchor="middle" className={classes.label}>
@@ -148,7 +171,13 @@ function Chart({ days, chosen, choose, told }: ChartProps) {
         })}
         <polyline points={points} className={classes.money} pointerEvents="none" />
         {chosen !== undefined && days[chosen] && (
-          <circle cx={xOf(chosen)} cy={moneyAt(days[chosen].charged)} r={4} className={classes.point} pointerEvents="none" />
+          <circle
+            cx={xOf(chosen)}
+            cy={moneyAt(days[chosen].charged)}
+            r={4}
+            className={classes.point}
+            pointerEvents="none"
+          />
         )}
       </svg>
     </div>
@@ -188,7 +217,12 @@ function Figures({ days }: { readonly days: readonly DayView[] }) {
         <Table.Thead>
           <Table.Tr>
             <Table.Th>{say("overview.day-head")}</Table.Th>
-            {[say("overview.mono"), say("overview.color"), say("overview.charged"), say("overview.paid-in")].map((head) => (
+            {[
+              say("overview.mono"),
+              say("overview.color"),
+              say("overview.charged"),
+              say("overview.paid-in"),
+            ].map((head) => (
               <Table.Th key={head} ta="right">
                 {head}
               </Table.Th>
@@ -199,12 +233,14 @@ function Figures({ days }: { readonly days: readonly DayView[] }) {
           {days.toReversed().map((day) => (
             <Table.Tr key={day.day}>
               <Table.Td>{dayShort(words, day)}</Table.Td>
-              {[count(day.mono), count(day.color), money(day.charged), money(day.paidIn)].map((cell, place) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: four columns that never move
-                <Table.Td key={place} ta="right">
-                  {cell}
-                </Table.Td>
-              ))}
+              {[count(day.mono), count(day.color), money(day.charged), money(day.paidIn)].map(
+                (cell, place) => (
+                  // biome-ignore lint/suspicious/noArrayIndexKey: four columns that never move
+                  <Table.Td key={place} ta="right">
+                    {cell}
+                  </Table.Td>
+                ),
+              )}
             </Table.Tr>
           ))}
         </Table.Tbody>

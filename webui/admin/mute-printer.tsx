@@ -15,7 +15,13 @@ export const isMute = ({ uri, askedAt, formats }: PrinterView): boolean =>
   askedAt === undefined && formats !== undefined && /^(?:socket|lpd):\/\/(?!localhost\b)/.test(uri);
 
 /** Fields for format, colour and sides; each changes a parameter of the printer's URI. */
-export function MutePrinter({ uri, change }: { readonly uri: string; readonly change: (uri: string) => void }) {
+export function MutePrinter({
+  uri,
+  change,
+}: {
+  readonly uri: string;
+  readonly change: (uri: string) => void;
+}) {
   const { say } = useWords();
   if (!URL.canParse(uri)) return null;
   const at = new URL(uri);

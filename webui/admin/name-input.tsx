@@ -58,7 +58,9 @@ export function TitledNameInput({ value: { name, title }, change, hint }: Titled
   return (
     <TextInput
       label={say("admin.name")}
-      description={name === "" || titleOf({ name, title }) === "" ? hint : say("place.address-name", { name })}
+      description={
+        name === "" || titleOf({ name, title }) === "" ? hint : say("place.address-name", { name })
+      }
       value={title}
       onChange={({ currentTarget: { value } }) => change({ title: value, name: nameFor(value).slice(0, 63) })}
       maxLength={64}
@@ -71,7 +73,13 @@ export function TitledNameInput({ value: { name, title }, change, hint }: Titled
 }
 
 /** Field for the title that users read in place of the name. */
-export function TitleInput({ value, change }: { readonly value: string; readonly change: (value: string) => void }) {
+export function TitleInput({
+  value,
+  change,
+}: {
+  readonly value: string;
+  readonly change: (value: string) => void;
+}) {
   const { say } = useWords();
   return (
     <TextInput

@@ -24,7 +24,8 @@ interface AddressFilter {
   readonly query: NarrowedQuery;
 }
 
-const isDay = (text: string | undefined): text is string => text !== undefined && /^\d{4}-\d\d-\d\d$/.test(text);
+const isDay = (text: string | undefined): text is string =>
+  text !== undefined && /^\d{4}-\d\d-\d\d$/.test(text);
 
 /** Reads a report's filters from the address; returns their texts, the query for the API, and the way to clear them. */
 export function useNarrowing(): AddressFilter {
@@ -41,14 +42,19 @@ export function useNarrowing(): AddressFilter {
         return after;
       }),
     query: {
-      ...Object.fromEntries(subjects.flatMap((name) => (texts[name] === undefined ? [] : [[name, texts[name]]]))),
+      ...Object.fromEntries(
+        subjects.flatMap((name) => (texts[name] === undefined ? [] : [[name, texts[name]]])),
+      ),
       ...defined({ from: momentIn(zone, from ?? ""), to: dayAfter(zone, to ?? "") }),
     },
   };
 }
 
 function narrowedTo({ say, language }: Words, subject: (typeof subjects)[number], value: string): string {
-  if (subject === "saved") return say("report.only", { name: say(`report.column.${value === "any" ? "saved" : (value as "black")}`) });
+  if (subject === "saved")
+    return say("report.only", {
+      name: say(`report.column.${value === "any" ? "saved" : (value as "black")}`),
+    });
   if (value === "" && subject !== "user") return say(`report.without.${subject}`);
   const word = `report.${subject}.${value}`;
   return say("report.only", { name: isKey(word) ? fill(language, word, {}) : value });
@@ -61,8 +67,12 @@ export function Narrowing({ narrowing: { texts, clear } }: { readonly narrowing:
   const dayText = (day: string): string => formatDay(language, Date.parse(day), "UTC");
   const { from, to } = texts;
   const shown = [
-    ...subjects.flatMap((name) => (texts[name] === undefined ? [] : [{ names: [name], text: narrowedTo(words, name, texts[name]) }])),
-    ...(isDay(from) && isDay(to) ? [{ names: ["from", "to"], text: say("report.period", { from: dayText(from), to: dayText(to) }) }] : []),
+    ...subjects.flatMap((name) =>
+      texts[name] === undefined ? [] : [{ names: [name], text: narrowedTo(words, name, texts[name]) }],
+    ),
+    ...(isDay(from) && isDay(to)
+      ? [{ names: ["from", "to"], text: say("report.period", { from: dayText(from), to: dayText(to) }) }]
+      : []),
   ];
   if (shown.length === 0) return null;
   return (

@@ -17,7 +17,9 @@ export function NeedsSecondFactor() {
             {say("factor.needed")}
           </Title>
           <Text>{say("factor.needed.hint")}</Text>
-          <OwnSecondFactor done={<Button onClick={() => location.reload()}>{say("factor.continue")}</Button>} />
+          <OwnSecondFactor
+            done={<Button onClick={() => location.reload()}>{say("factor.continue")}</Button>}
+          />
         </Stack>
       </Card>
     </Center>

@@ -24,11 +24,25 @@ export function NetworkAuthority({ network: { authorities = [] } }: { readonly n
   return (
     <>
       <Text c="dimmed">{say("network.authority.hint")}</Text>
-      <Facts facts={authorities.map(({ name, until }) => [name, say("network.authority.until", { date: date(until) })])} />
+      <Facts
+        facts={authorities.map(({ name, until }) => [
+          name,
+          say("network.authority.until", { date: date(until) }),
+        ])}
+      />
       <Group>
-        <FileButton multiple onChange={(files) => files.length > 0 && mutate(files)} accept=".pem,.crt,.cer,.der">
+        <FileButton
+          multiple
+          onChange={(files) => files.length > 0 && mutate(files)}
+          accept=".pem,.crt,.cer,.der"
+        >
           {(props) => (
-            <Button {...props} variant="default" leftSection={<IconUpload size={18} aria-hidden />} loading={isPending}>
+            <Button
+              {...props}
+              variant="default"
+              leftSection={<IconUpload size={18} aria-hidden />}
+              loading={isPending}
+            >
               {say(authorities.length === 0 ? "network.authority.choose" : "network.authority.replace")}
             </Button>
           )}

@@ -1,6 +1,17 @@
 // Form for an appliance's network: automatic or a fixed address, name servers, time servers, a proxy. A new address is confirmed from
 // there, or goes back.
-import { Alert, Anchor, Button, Group, NumberInput, SegmentedControl, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
+import {
+  Alert,
+  Anchor,
+  Button,
+  Group,
+  NumberInput,
+  SegmentedControl,
+  SimpleGrid,
+  Stack,
+  Text,
+  TextInput,
+} from "@mantine/core";
 import { useState } from "react";
 import type { NetworkView } from "../../daemon/api/contract/network.ts";
 import { useAct } from "../shared/act.ts";
@@ -36,7 +47,12 @@ interface WholeNumberProps {
 }
 
 const WholeNumber = ({ value, set, ...shown }: WholeNumberProps) => (
-  <NumberInput {...shown} value={value ?? ""} allowDecimal={false} onChange={(now) => set(typeof now === "number" ? now : undefined)} />
+  <NumberInput
+    {...shown}
+    value={value ?? ""}
+    allowDecimal={false}
+    onChange={(now) => set(typeof now === "number" ? now : undefined)}
+  />
 );
 
 const setProxyOfBox = (proxy: string): Promise<unknown> =>
@@ -51,7 +67,9 @@ const howToConnect = (say: ReturnType<typeof useWords>["say"]) => [
 export function NetworkForm({ network }: { readonly network: NetworkView }) {
   const { say } = useWords();
   const { plan, unconfirmed } = network;
-  const [first = ""] = network.interfaces.flatMap(({ addresses }) => addresses).filter((address) => !address.includes(":"));
+  const [first = ""] = network.interfaces
+    .flatMap(({ addresses }) => addresses)
+    .filter((address) => !address.includes(":"));
   const [addressNow = "", prefixNow = "24"] = first.split("/");
   const [isFixed, setFixed] = useState(plan?.fixed !== undefined);
   const [address, setAddress] = useState(plan?.fixed?.address ?? addressNow);
@@ -101,7 +119,14 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
             {text(say("network.gateway"), gateway, setGateway)}
           </SimpleGrid>
         )}
-        <WholeNumber label={say("network.vlan")} title={say("network.vlan.hint")} min={1} max={4094} value={vlan} set={setVlan} />
+        <WholeNumber
+          label={say("network.vlan")}
+          title={say("network.vlan.hint")}
+          min={1}
+          max={4094}
+          value={vlan}
+          set={setVlan}
+        />
         {text(say("network.name-servers"), nameServers, setNameServers, say("network.servers.hint"))}
         {text(say("network.time-servers"), timeServers, setTimeServers, say("network.servers.hint"))}
         {text(say("network.proxy"), proxy, setProxy, say("network.proxy.form"))}

@@ -1,7 +1,13 @@
 // Network and clock of the box: their state, a test of each service, and the change where the machine allows it.
 import { Alert, Button, Group, Skeleton, Stack, Text, TextInput, Title } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
-import { IconAlertTriangle, IconChevronDown, IconChevronUp, IconCircleCheck, IconInfoCircle } from "@tabler/icons-react";
+import {
+  IconAlertTriangle,
+  IconChevronDown,
+  IconChevronUp,
+  IconCircleCheck,
+  IconInfoCircle,
+} from "@tabler/icons-react";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import type { NetworkView } from "../../daemon/api/contract/network.ts";
@@ -29,7 +35,9 @@ export function NetworkPanel({ brief = false }: { readonly brief?: boolean }) {
           <Button
             variant="subtle"
             px={0}
-            rightSection={isWhole ? <IconChevronUp size={18} aria-hidden /> : <IconChevronDown size={18} aria-hidden />}
+            rightSection={
+              isWhole ? <IconChevronUp size={18} aria-hidden /> : <IconChevronDown size={18} aria-hidden />
+            }
             aria-expanded={isWhole}
             onClick={toggle}
           >
@@ -65,9 +73,19 @@ function Details({ network }: { readonly network: NetworkView }) {
       <Part title={say("network.try")}>
         <Trial kind="name" label={say("network.try.name")} first="example.org" />
         <Trial kind="time" label={say("network.try.time")} first={network.timeServers[0] ?? "pool.ntp.org"} />
-        <Trial kind="proxy" label={say("network.proxy")} first={network.proxy ?? ""} hint={say("network.proxy.hint")} />
+        <Trial
+          kind="proxy"
+          label={say("network.proxy")}
+          first={network.proxy ?? ""}
+          hint={say("network.proxy.hint")}
+        />
         <Trial kind="box-name" label={say("network.try.box-name")} first={network.publicName ?? ""} />
-        <Trial kind="syslog" label={say("network.try.syslog")} first={network.syslog ?? ""} hint={say("network.try.syslog.hint")} />
+        <Trial
+          kind="syslog"
+          label={say("network.try.syslog")}
+          first={network.syslog ?? ""}
+          hint={say("network.try.syslog.hint")}
+        />
       </Part>
     </>
   );
@@ -106,7 +124,9 @@ function Now({ network }: { readonly network: NetworkView }) {
 function Clock({ network: { now, zone, clock, interfaces } }: { readonly network: NetworkView }) {
   const { say, date } = useWords();
   const address = interfaces.flatMap(({ addresses }) => addresses)[0]?.replace(/\/.*/, "");
-  const { mutate, error, isPending } = useAct(() => ask("POST /api/v1/clock/confirmation", { body: { now: Date.now() } }));
+  const { mutate, error, isPending } = useAct(() =>
+    ask("POST /api/v1/clock/confirmation", { body: { now: Date.now() } }),
+  );
   return (
     <Stack gap="xs">
       <Facts

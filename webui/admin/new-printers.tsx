@@ -17,7 +17,9 @@ export function NewPrinters() {
   });
   const fresh = data?.printers.filter(({ added }) => added === undefined) ?? [];
   if (fresh.length === 0) return null;
-  const names = fresh.map(({ name, model }) => (model === undefined || name.includes(model) ? name : `${name} (${model})`));
+  const names = fresh.map(({ name, model }) =>
+    model === undefined || name.includes(model) ? name : `${name} (${model})`,
+  );
   return (
     <Alert role="status" mb="md" icon={<IconPrinter aria-hidden />}>
       {say("discovery.new", { n: fresh.length, names: new Intl.ListFormat(language).format(names) })}

@@ -1,5 +1,16 @@
 // Backups that the box makes every night: their plan, and how the last one went.
-import { Alert, Button, Code, Group, NumberInput, PasswordInput, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
+import {
+  Alert,
+  Button,
+  Code,
+  Group,
+  NumberInput,
+  PasswordInput,
+  SimpleGrid,
+  Stack,
+  Text,
+  TextInput,
+} from "@mantine/core";
 import { IconAlertTriangle, IconKey } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -43,7 +54,10 @@ export function NightlyBackup() {
 
 /** The first backup begins a moment after the plan was saved. */
 const isNew = (backup: NightlyBackupView | undefined): boolean =>
-  backup?.plan !== undefined && !backup.plan.paused && backup.last === undefined && backup.failure === undefined;
+  backup?.plan !== undefined &&
+  !backup.plan.paused &&
+  backup.last === undefined &&
+  backup.failure === undefined;
 
 function Progress({ backup: { plan, running, last, failure } }: { readonly backup: NightlyBackupView }) {
   const { say, when, language } = useWords();
@@ -59,9 +73,16 @@ function Progress({ backup: { plan, running, last, failure } }: { readonly backu
       )}
       {last ? (
         <div>
-          <State tone={failure ? "waiting" : "ready"}>{say("backup.nightly.last", { at: when(last.at) })}</State>
+          <State tone={failure ? "waiting" : "ready"}>
+            {say("backup.nightly.last", { at: when(last.at) })}
+          </State>
           <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
-            {say("backup.nightly.last.file", { name: last.name, size: formatBytes(language, last.bytes), n: last.files, folder })}
+            {say("backup.nightly.last.file", {
+              name: last.name,
+              size: formatBytes(language, last.bytes),
+              n: last.files,
+              folder,
+            })}
           </Text>
         </div>
       ) : (
@@ -87,8 +108,17 @@ function Plan({ backup: { plan, version, running }, drawn }: PlanProps) {
   const [passphrase, setPassphrase] = useState("");
   const [keep, setKeep] = useState<number | string>(plan?.keep ?? 14);
   const isShared = /^\s*[/\\]{2}/.test(folder);
-  const account = isShared ? { ...(user.trim() === "" ? {} : { user }), ...(password === "" ? {} : { password }) } : {};
-  const body = { at, folder, keep: Number(keep), version, ...account, ...(passphrase.trim() === "" ? {} : { passphrase }) };
+  const account = isShared
+    ? { ...(user.trim() === "" ? {} : { user }), ...(password === "" ? {} : { password }) }
+    : {};
+  const body = {
+    at,
+    folder,
+    keep: Number(keep),
+    version,
+    ...account,
+    ...(passphrase.trim() === "" ? {} : { passphrase }),
+  };
   const save = useAct(
     () => ask("PUT /api/v1/nightly-backup", { body }),
     ({ key }) => drawn(key),
@@ -110,7 +140,15 @@ function Plan({ backup: { plan, version, running }, drawn }: PlanProps) {
         autoComplete="off"
         required
       />
-      {isShared && <Account {...{ user, setUser, password, setPassword }} isKept={plan?.user !== undefined} />}
+      {isShared && (
+        <Account
+          user={user}
+          setUser={setUser}
+          password={password}
+          setPassword={setPassword}
+          isKept={plan?.user !== undefined}
+        />
+      )}
       <SimpleGrid cols={2} style={{ alignItems: "end" }}>
         <TextInput
           type="time"
@@ -119,7 +157,14 @@ function Plan({ backup: { plan, version, running }, drawn }: PlanProps) {
           onChange={(event) => setAt(event.currentTarget.value)}
           required
         />
-        <NumberInput label={say("backup.nightly.keep")} value={keep} onChange={setKeep} min={1} max={366} required />
+        <NumberInput
+          label={say("backup.nightly.keep")}
+          value={keep}
+          onChange={setKeep}
+          min={1}
+          max={366}
+          required
+        />
       </SimpleGrid>
       <PasswordInput
         label={say("backup.nightly.passphrase")}

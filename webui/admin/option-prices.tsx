@@ -30,7 +30,12 @@ export function FinishPrices({ prices, onChange }: Props) {
           {say("admin.price.finishes.hint")}
         </Text>
       )}
-      <AmountFields names={kinds} labelOf={(kind) => optionLabel(language, kind)} prices={prices} onChange={onChange} />
+      <AmountFields
+        names={kinds}
+        labelOf={(kind) => optionLabel(language, kind)}
+        prices={prices}
+        onChange={onChange}
+      />
     </Fieldset>
   );
 }

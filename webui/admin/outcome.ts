@@ -15,7 +15,11 @@ export function notUndone(words: Words, answers: readonly DoneView[]): string | 
 }
 
 /** Writes the result of an act on many things; it names the first refusals and counts the rest. */
-export function outcomeOf({ say }: Words, { done, failed }: DoneView, sentence: (n: number) => string): string {
+export function outcomeOf(
+  { say }: Words,
+  { done, failed }: DoneView,
+  sentence: (n: number) => string,
+): string {
   const first = done.length > 0 || failed.length === 0 ? sentence(done.length) : undefined;
   if (failed.length === 0) return first ?? "";
   const named = failed.slice(0, mostNamed).map(({ name, sentence }) => `${name} (${sentence})`);

@@ -11,12 +11,19 @@ export function PageTabs({ entry }: { readonly entry: MenuEntry }) {
   const tabs = useRef<HTMLElement>(null);
   // On a phone the later ones are beyond the edge.
   useEffect(() => {
-    if (here) tabs.current?.querySelector("[aria-current]")?.scrollIntoView({ inline: "center", block: "nearest" });
+    if (here)
+      tabs.current?.querySelector("[aria-current]")?.scrollIntoView({ inline: "center", block: "nearest" });
   }, [here]);
   return (
     <nav ref={tabs} className={classes.tabs} aria-label={say(entry.key)}>
       {entry.pages.map(({ at, key, short }) => (
-        <Link key={at} href={at} className={classes.tab} data-here={here === at} aria-current={here === at ? "page" : undefined}>
+        <Link
+          key={at}
+          href={at}
+          className={classes.tab}
+          data-here={here === at}
+          aria-current={here === at ? "page" : undefined}
+        >
           {say(short ?? key)}
         </Link>
       ))}

@@ -1,5 +1,14 @@
 // Pages of the console: the menu, the search and the addresses are read from here.
-import { IconChartBar, IconCoins, IconFileText, IconHome, IconPrinter, IconServer2, IconSettings, IconUsers } from "@tabler/icons-react";
+import {
+  IconChartBar,
+  IconCoins,
+  IconFileText,
+  IconHome,
+  IconPrinter,
+  IconServer2,
+  IconSettings,
+  IconUsers,
+} from "@tabler/icons-react";
 import type { ComponentType } from "react";
 import type { Key } from "../../daemon/words/index.ts";
 import { lazySection } from "../shared/lazy-section.tsx";
@@ -27,7 +36,9 @@ const Ledger = lazySection(() => import("./ledger.tsx").then((file) => file.Ledg
 const LiveJobs = lazySection(() => import("./live-jobs.tsx").then((file) => file.LiveJobs));
 const Network = lazySection(() => import("./network.tsx").then((file) => file.Network));
 const Log = lazySection(() => import("./log.tsx").then((file) => file.Log), 640);
-const PaymentContracts = lazySection(() => import("./payments/contracts.tsx").then((file) => file.PaymentContracts));
+const PaymentContracts = lazySection(() =>
+  import("./payments/contracts.tsx").then((file) => file.PaymentContracts),
+);
 const Orders = lazySection(() => import("./print-room/orders.tsx").then((file) => file.Orders));
 const Payments = lazySection(() => import("./payments/payments.tsx").then((file) => file.Payments));
 const Debts = lazySection(() => import("./payments/debts.tsx").then((file) => file.Debts));
@@ -37,13 +48,17 @@ const Prices = lazySection(() => import("./prices.tsx").then((file) => file.Pric
 const Printers = lazySection(() => import("./printers.tsx").then((file) => file.Printers));
 const Privacy = lazySection(() => import("./privacy.tsx").then((file) => file.Privacy));
 const Queues = lazySection(() => import("./queues.tsx").then((file) => file.Queues));
-const RefundRequests = lazySection(() => import("./payments/refund-requests.tsx").then((file) => file.RefundRequests));
+const RefundRequests = lazySection(() =>
+  import("./payments/refund-requests.tsx").then((file) => file.RefundRequests),
+);
 const Report = lazySection(() => import("./reports/report.tsx").then((file) => file.ReportPage));
 const Rights = lazySection(() => import("./limits/rights.tsx").then((file) => file.Rights));
 const Rules = lazySection(() => import("./limits/rules.tsx").then((file) => file.Rules));
 const Scans = lazySection(() => import("./scans/scans.tsx").then((file) => file.Scans));
 const Settings = lazySection(() => import("./settings.tsx").then((file) => file.Settings), 640);
-const SignInServices = lazySection(() => import("./sign-in-services.tsx").then((file) => file.SignInServices));
+const SignInServices = lazySection(() =>
+  import("./sign-in-services.tsx").then((file) => file.SignInServices),
+);
 const Sources = lazySection(() => import("./sources.tsx").then((file) => file.Sources));
 const System = lazySection(() => import("./system.tsx").then((file) => file.System));
 const Terminals = lazySection(() => import("./terminals.tsx").then((file) => file.Terminals));
@@ -96,7 +111,10 @@ const jobsToReview = () => <EndedJobs which="review" />;
 
 /** Page of a report. `short`: its name among the tabs. */
 const report = (name: ReportName, short: MenuKey): ConsolePage => ({
-  ...{ at: reportAt(name), key: `admin.page.report-${name}`, short, Page: Report },
+  at: reportAt(name),
+  key: `admin.page.report-${name}`,
+  short,
+  Page: Report,
   permissions: [isAboutDevices(name) ? "reports.devices" : "reports.see"],
 });
 const groups = () => <Units key="group" kind="group" />;
@@ -109,7 +127,11 @@ const activity = () => <Unit kind="activity" />;
 const site = () => <Unit kind="site" />;
 
 export const menu: readonly MenuHead[] = [
-  { key: "menu.home", Icon: IconHome, entries: [page("/admin", "admin.page.home", ["reports.see", "box.see"], Home)] },
+  {
+    key: "menu.home",
+    Icon: IconHome,
+    entries: [page("/admin", "admin.page.home", ["reports.see", "box.see"], Home)],
+  },
   {
     key: "menu.jobs",
     Icon: IconFileText,
@@ -117,10 +139,34 @@ export const menu: readonly MenuHead[] = [
       {
         key: "menu.jobs",
         pages: [
-          { at: "/admin/jobs", key: "admin.page.jobs", short: "menu.waiting", permissions: ["jobs.see"], Page: waitingJobs },
-          { at: "/admin/jobs/printing", key: "admin.page.printing", short: "menu.printing", permissions: ["jobs.see"], Page: printingJobs },
-          { at: "/admin/jobs/ended", key: "admin.page.ended", short: "menu.history", permissions: ["jobs.see"], Page: endedJobs },
-          { at: "/admin/jobs/review", key: "admin.page.review", short: "menu.review", permissions: ["jobs.change"], Page: jobsToReview },
+          {
+            at: "/admin/jobs",
+            key: "admin.page.jobs",
+            short: "menu.waiting",
+            permissions: ["jobs.see"],
+            Page: waitingJobs,
+          },
+          {
+            at: "/admin/jobs/printing",
+            key: "admin.page.printing",
+            short: "menu.printing",
+            permissions: ["jobs.see"],
+            Page: printingJobs,
+          },
+          {
+            at: "/admin/jobs/ended",
+            key: "admin.page.ended",
+            short: "menu.history",
+            permissions: ["jobs.see"],
+            Page: endedJobs,
+          },
+          {
+            at: "/admin/jobs/review",
+            key: "admin.page.review",
+            short: "menu.review",
+            permissions: ["jobs.change"],
+            Page: jobsToReview,
+          },
           {
             at: "/admin/jobs/unclaimed",
             key: "admin.page.unclaimed",
@@ -128,8 +174,19 @@ export const menu: readonly MenuHead[] = [
             permissions: ["jobs.change"],
             Page: unclaimedJobs,
           },
-          { at: "/admin/jobs/fields", key: "admin.page.job-fields", permissions: ["settings.change"], Page: JobFields },
-          { at: "/admin/orders", key: "admin.page.orders", short: "menu.orders", permissions: ["jobs.see"], Page: Orders },
+          {
+            at: "/admin/jobs/fields",
+            key: "admin.page.job-fields",
+            permissions: ["settings.change"],
+            Page: JobFields,
+          },
+          {
+            at: "/admin/orders",
+            key: "admin.page.orders",
+            short: "menu.orders",
+            permissions: ["jobs.see"],
+            Page: Orders,
+          },
         ],
       },
     ],
@@ -143,7 +200,12 @@ export const menu: readonly MenuHead[] = [
         key: "admin.page.queues",
         pages: [
           { at: "/admin/queues", key: "admin.page.queues", permissions: ["queues.change"], Page: Queues },
-          { at: "/admin/queues/servers", key: "admin.page.print-servers", permissions: ["queues.change"], Page: PrintServers },
+          {
+            at: "/admin/queues/servers",
+            key: "admin.page.print-servers",
+            permissions: ["queues.change"],
+            Page: PrintServers,
+          },
         ],
       },
       page("/admin/terminals", "admin.page.terminals", "queues.change", Terminals),
@@ -163,11 +225,26 @@ export const menu: readonly MenuHead[] = [
         pages: [
           { at: "/admin/accounts", key: "admin.page.accounts", permissions: ["people.see"], Page: Accounts },
           { at: "/admin/groups", key: "admin.page.groups", permissions: ["people.see"], Page: groups },
-          { at: "/admin/departments", key: "admin.page.departments", permissions: ["people.see"], Page: departments },
-          { at: "/admin/activities", key: "admin.page.activities", permissions: ["people.see"], Page: activities },
+          {
+            at: "/admin/departments",
+            key: "admin.page.departments",
+            permissions: ["people.see"],
+            Page: departments,
+          },
+          {
+            at: "/admin/activities",
+            key: "admin.page.activities",
+            permissions: ["people.see"],
+            Page: activities,
+          },
           { at: "/admin/sites", key: "admin.page.sites", permissions: ["people.see"], Page: sites },
           { at: "/admin/sources", key: "admin.page.sources", permissions: ["people.import"], Page: Sources },
-          { at: "/admin/school-year", key: "admin.page.school-year", permissions: ["settings.change"], Page: SchoolYear },
+          {
+            at: "/admin/school-year",
+            key: "admin.page.school-year",
+            permissions: ["settings.change"],
+            Page: SchoolYear,
+          },
           {
             at: "/admin/sign-in",
             key: "admin.page.sign-in",
@@ -187,14 +264,24 @@ export const menu: readonly MenuHead[] = [
         key: "admin.page.cash-desk",
         pages: [
           { at: "/admin/cash-desk", key: "admin.page.cash-desk", permissions: ["money.add"], Page: CashDesk },
-          { at: "/admin/cash-desk/closings", key: "admin.page.closings", permissions: ["money.add"], Page: Closings },
+          {
+            at: "/admin/cash-desk/closings",
+            key: "admin.page.closings",
+            permissions: ["money.add"],
+            Page: Closings,
+          },
         ],
       },
       page("/admin/vouchers", "admin.page.vouchers", "settings.change", Vouchers),
       {
         key: "menu.online",
         pages: [
-          { at: "/admin/payments", key: "admin.page.payments", permissions: ["ledger.verify"], Page: Payments },
+          {
+            at: "/admin/payments",
+            key: "admin.page.payments",
+            permissions: ["ledger.verify"],
+            Page: Payments,
+          },
           {
             at: "/admin/payments/contracts",
             key: "admin.page.payment-contracts",
@@ -207,7 +294,12 @@ export const menu: readonly MenuHead[] = [
       {
         key: "menu.refunds",
         pages: [
-          { at: "/admin/refunds", key: "admin.page.refunds", permissions: ["money.refund"], Page: RefundRequests },
+          {
+            at: "/admin/refunds",
+            key: "admin.page.refunds",
+            permissions: ["money.refund"],
+            Page: RefundRequests,
+          },
           {
             at: "/admin/refunds/leavers",
             key: "admin.page.pay-outs",
@@ -215,7 +307,12 @@ export const menu: readonly MenuHead[] = [
             permissions: ["money.correct"],
             Page: PayOuts,
           },
-          { at: "/admin/refunds/debts", key: "admin.page.debts", permissions: ["money.correct"], Page: Debts },
+          {
+            at: "/admin/refunds/debts",
+            key: "admin.page.debts",
+            permissions: ["money.correct"],
+            Page: Debts,
+          },
         ],
       },
       page("/admin/ledger", "admin.page.ledger", "ledger.see", Ledger),
@@ -275,8 +372,18 @@ export const menu: readonly MenuHead[] = [
       {
         key: "menu.network",
         pages: [
-          { at: "/admin/network", key: "admin.page.network", permissions: ["settings.change"], Page: Network },
-          { at: "/admin/certificate", key: "admin.page.certificate", permissions: ["settings.change"], Page: Certificate },
+          {
+            at: "/admin/network",
+            key: "admin.page.network",
+            permissions: ["settings.change"],
+            Page: Network,
+          },
+          {
+            at: "/admin/certificate",
+            key: "admin.page.certificate",
+            permissions: ["settings.change"],
+            Page: Certificate,
+          },
         ],
       },
       page("/admin/settings", "admin.page.settings", "settings.change", Settings),
@@ -286,9 +393,26 @@ export const menu: readonly MenuHead[] = [
       {
         key: "admin.page.api",
         pages: [
-          { at: "/admin/api", key: "admin.page.api", short: "menu.api.calls", permissions: ["settings.change"], Page: Api },
-          { at: "/admin/api/keys", key: "admin.page.api-keys", short: "menu.api.keys", permissions: ["settings.change"], Page: ApiKeys },
-          { at: "/admin/api/webhooks", key: "admin.page.webhooks", permissions: ["settings.change"], Page: Webhooks },
+          {
+            at: "/admin/api",
+            key: "admin.page.api",
+            short: "menu.api.calls",
+            permissions: ["settings.change"],
+            Page: Api,
+          },
+          {
+            at: "/admin/api/keys",
+            key: "admin.page.api-keys",
+            short: "menu.api.keys",
+            permissions: ["settings.change"],
+            Page: ApiKeys,
+          },
+          {
+            at: "/admin/api/webhooks",
+            key: "admin.page.webhooks",
+            permissions: ["settings.change"],
+            Page: Webhooks,
+          },
         ],
       },
       page("/admin/about", "admin.page.about", "box.see", About),
@@ -302,7 +426,8 @@ export const pages: readonly ConsolePage[] = entries.flatMap((entry) => entry.pa
 type HasPermission = (permission: Permission) => boolean;
 
 /** Says whether a user may open a page: one of its permissions is enough. */
-export const isOpen = ({ permissions }: Pick<ConsolePage, "permissions">, may: HasPermission): boolean => permissions.some(may);
+export const isOpen = ({ permissions }: Pick<ConsolePage, "permissions">, may: HasPermission): boolean =>
+  permissions.some(may);
 
 /** Returns the menu without the pages that a user with these permissions may not open. */
 export const menuFor = (may: HasPermission): readonly MenuHead[] =>

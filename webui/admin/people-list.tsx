@@ -26,7 +26,16 @@ const mostAtOnce = 1000;
 const mostChosen = 500;
 
 type Sort = NonNullable<NonNullable<ClientInput<Contract["GET /api/v1/users"]>["query"]>["sort"]>;
-const sorts: readonly string[] = ["login", "name", "department", "groups", "credit", "reserved", "cards", "role"];
+const sorts: readonly string[] = [
+  "login",
+  "name",
+  "department",
+  "groups",
+  "credit",
+  "reserved",
+  "cards",
+  "role",
+];
 
 interface AccountFilter {
   readonly search: string;
@@ -40,14 +49,22 @@ type Narrow = Pick<
   "closed" | "guests" | "site" | "group" | "department" | "activity"
 >;
 
-const people = ({ search, sort, narrow }: AccountFilter, after: string | undefined, limit: number, signal?: AbortSignal) =>
+const people = (
+  { search, sort, narrow }: AccountFilter,
+  after: string | undefined,
+  limit: number,
+  signal?: AbortSignal,
+) =>
   ask("GET /api/v1/users", {
     ...(signal ? { signal } : {}),
     query: { limit, ...narrow, sort, ...(search === "" ? {} : { search }), ...defined({ after }) },
   });
 
 /** Selected people. Choosing all rows chooses `all` that were found, a class for example, though the list shows the first of them only. */
-function useSelection(rows: readonly UserView[] | undefined, all: (() => Promise<readonly UserView[]>) | undefined) {
+function useSelection(
+  rows: readonly UserView[] | undefined,
+  all: (() => Promise<readonly UserView[]>) | undefined,
+) {
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
   const [found, setFound] = useState<readonly UserView[]>([]);
   const select = (ids: ReadonlySet<string>): void => {
@@ -88,7 +105,8 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools }: Props) {
     placeholderData: keepPreviousData,
   });
   const rows = useMemo(() => data?.pages.flatMap(({ users }) => users), [data]);
-  const [departments, groups] = [useUnitNames("department"), useUnitNames("group")];
+  const departments = useUnitNames("department");
+  const groups = useUnitNames("group");
   const columns = columnsIn(words, { department: departments.titleOf, group: groups.titleOf }).map(
     (each): Column<UserView> => (seldom.includes(each.key) ? { ...each, seldom: true } : each),
   );
@@ -97,7 +115,10 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools }: Props) {
     more: hasNextPage ? () => void fetchNextPage() : undefined,
     total: data?.pages.at(-1)?.total,
   };
-  const { selected, select, chosen } = useSelection(rows, hasNextPage && (partial.total ?? 0) <= mostChosen ? partial.all : undefined);
+  const { selected, select, chosen } = useSelection(
+    rows,
+    hasNextPage && (partial.total ?? 0) <= mostChosen ? partial.all : undefined,
+  );
   const nameOf = (id: string): string => rows?.find((user) => user.id === id)?.name ?? id;
   const done = (): void => select(new Set());
   if (error && !data) return <Failed error={error} again={() => void refetch()} />;
@@ -109,7 +130,15 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools }: Props) {
       keyOf={({ id }) => id}
       partial={partial}
       empty={empty}
-      {...(!mayAct ? {} : { selection: { selected, select, label: (id: string) => say("acts.users.choose", { name: nameOf(id) }) } })}
+      {...(!mayAct
+        ? {}
+        : {
+            selection: {
+              selected,
+              select,
+              label: (id: string) => say("acts.users.choose", { name: nameOf(id) }),
+            },
+          })}
       tools={
         <>
           {mayAct && <UserActs chosen={chosen} done={done} />}
@@ -136,7 +165,8 @@ const addressOf = ({ id, login, closed }: UserView): string => accountAt(closed 
 type UnitTitles = Readonly<Record<"department" | "group", (word: string) => string>>;
 
 function columnsIn({ say, money, count }: Words, titles: UnitTitles): Column<UserView>[] {
-  const credit = ({ limited, spendable }: UserView): string => (limited ? money(spendable) : say("portal.unlimited"));
+  const credit = ({ limited, spendable }: UserView): string =>
+    limited ? money(spendable) : say("portal.unlimited");
   const ways = ({ cards, code, password }: UserView): string =>
     [
       cards > 0 ? say("portal.mine.cards", { n: cards }) : "",
@@ -153,8 +183,16 @@ function columnsIn({ say, money, count }: Words, titles: UnitTitles): Column<Use
       show: (user) => <RowLink to={addressOf(user)}>{user.name}</RowLink>,
     },
     { key: "login", head: say("sign-in.login"), text: ({ login }) => login },
-    { key: "department", head: say("admin.account.department"), text: ({ department = "" }) => titles.department(department) },
-    { key: "groups", head: say("admin.account.groups"), text: ({ groups }) => groups.map(titles.group).join(", ") },
+    {
+      key: "department",
+      head: say("admin.account.department"),
+      text: ({ department = "" }) => titles.department(department),
+    },
+    {
+      key: "groups",
+      head: say("admin.account.groups"),
+      text: ({ groups }) => groups.map(titles.group).join(", "),
+    },
     {
       key: "credit",
       head: say("admin.account.credit"),
@@ -172,7 +210,13 @@ function columnsIn({ say, money, count }: Words, titles: UnitTitles): Column<Use
       cell: ({ reserved }) => reserved / 10_000,
       figures: true,
     },
-    { key: "cards", head: say("admin.account.ways"), text: ways, sort: ({ cards }) => count(cards), spare: true },
+    {
+      key: "cards",
+      head: say("admin.account.ways"),
+      text: ways,
+      sort: ({ cards }) => count(cards),
+      spare: true,
+    },
     {
       key: "role",
       head: say("admin.account.role"),

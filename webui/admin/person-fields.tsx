@@ -17,8 +17,15 @@ export interface Person {
 }
 
 export const nobody: Person = {
-  ...{ name: "", email: "", department: "", site: "", homeFolder: "", comment: "" },
-  ...{ groups: [], activities: [], logins: [] },
+  name: "",
+  email: "",
+  department: "",
+  site: "",
+  homeFolder: "",
+  comment: "",
+  groups: [],
+  activities: [],
+  logins: [],
 };
 
 /** Field → name of the directory or list that gives it. */
@@ -55,13 +62,30 @@ export function PersonFields({ person, change, disabled = false, locked = {}, al
       <SimpleGrid cols={{ base: 1, xs: 2 }} verticalSpacing="sm">
         {text("name")}
         {text("email")}
-        <UnitInput kind="department" value={person.department} change={(department) => put({ department })} {...state("department")} />
-        {all && <UnitInput kind="site" value={person.site} change={(site) => put({ site })} {...state("site")} />}
+        <UnitInput
+          kind="department"
+          value={person.department}
+          change={(department) => put({ department })}
+          {...state("department")}
+        />
+        {all && (
+          <UnitInput kind="site" value={person.site} change={(site) => put({ site })} {...state("site")} />
+        )}
       </SimpleGrid>
-      <UnitsInput kind="group" words={person.groups} change={(groups) => put({ groups })} {...state("groups")} />
+      <UnitsInput
+        kind="group"
+        words={person.groups}
+        change={(groups) => put({ groups })}
+        {...state("groups")}
+      />
       {all && (
         <>
-          <UnitsInput kind="activity" words={person.activities} change={(activities) => put({ activities })} {...state("activities")} />
+          <UnitsInput
+            kind="activity"
+            words={person.activities}
+            change={(activities) => put({ activities })}
+            {...state("activities")}
+          />
           <TagsInput
             label={say("admin.account.logins")}
             description={say("admin.account.logins.hint")}
@@ -96,7 +120,14 @@ interface FieldState {
 }
 
 /** Returns the properties of a field: disabled, with the name of its source, where a directory gives its value. */
-export function stateOf(say: ReturnType<typeof useWords>["say"], locked: LockedFields, key: string, disabled = false): FieldState {
+export function stateOf(
+  say: ReturnType<typeof useWords>["say"],
+  locked: LockedFields,
+  key: string,
+  disabled = false,
+): FieldState {
   const source = locked[key];
-  return source === undefined ? { disabled } : { disabled: true, description: say("admin.account.synced", { source }) };
+  return source === undefined
+    ? { disabled }
+    : { disabled: true, description: say("admin.account.synced", { source }) };
 }

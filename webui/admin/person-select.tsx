@@ -26,10 +26,15 @@ export function PersonSelect({ label, chosen, choose }: Props) {
   );
   const { data } = useQuery({
     queryKey: ["users", "select", search],
-    queryFn: ({ signal }) => ask("GET /api/v1/users", { query: { limit: most, ...(search === "" ? {} : { search }) }, signal }),
+    queryFn: ({ signal }) =>
+      ask("GET /api/v1/users", { query: { limit: most, ...(search === "" ? {} : { search }) }, signal }),
     placeholderData: keepPreviousData,
   });
-  const people = data?.users.map(({ login, name }) => ({ value: login, label: name === login ? login : `${name} (${login})` })) ?? [];
+  const people =
+    data?.users.map(({ login, name }) => ({
+      value: login,
+      label: name === login ? login : `${name} (${login})`,
+    })) ?? [];
   return (
     <Select
       label={label}
@@ -41,7 +46,11 @@ export function PersonSelect({ label, chosen, choose }: Props) {
       onSearchChange={setTyped}
       // The box found them already.
       filter={({ options }) => options}
-      data={chosen !== undefined && !people.some(({ value }) => value === chosen) ? [{ value: chosen, label: chosen }, ...people] : people}
+      data={
+        chosen !== undefined && !people.some(({ value }) => value === chosen)
+          ? [{ value: chosen, label: chosen }, ...people]
+          : people
+      }
       nothingFoundMessage={say("admin.person.none")}
       clearable
       clearButtonProps={{ "aria-label": say("admin.clear") }}

@@ -43,7 +43,11 @@ export function PluggedIn({ terminals }: { readonly terminals: readonly Terminal
           choose={setChosen}
         />
       ))}
-      <Aside title={say("admin.plugged-in.use")} opened={chosen !== undefined} close={() => setChosen(undefined)}>
+      <Aside
+        title={say("admin.plugged-in.use")}
+        opened={chosen !== undefined}
+        close={() => setChosen(undefined)}
+      >
         {chosen && (
           <Stack>
             {terminals.map(({ name }) => (

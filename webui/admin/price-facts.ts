@@ -47,7 +47,11 @@ const factsOf = (
 /** Line by line, also where both say the same. */
 export function compared(words: Words, mine: PriceFacts, theirs: PriceFacts): Field[] {
   const others = new Map(factsOf(words, theirs));
-  return factsOf(words, mine).map(([label, text]) => ({ label, mine: text, theirs: others.get(label) ?? "" }));
+  return factsOf(words, mine).map(([label, text]) => ({
+    label,
+    mine: text,
+    theirs: others.get(label) ?? "",
+  }));
 }
 
 /** Changed prices only: for a coming day the others stay as they will be then, which the form does not show. */
@@ -58,5 +62,7 @@ export const changedIn = (now: PriceFacts, before: PriceFacts): Partial<PriceFac
 
 const unlike = <T extends object>(now: T, before: T): Partial<T> =>
   Object.fromEntries(
-    Object.entries(now).filter(([part, value]) => JSON.stringify(value) !== JSON.stringify(before[part as keyof T])),
+    Object.entries(now).filter(
+      ([part, value]) => JSON.stringify(value) !== JSON.stringify(before[part as keyof T]),
+    ),
   ) as Partial<T>;

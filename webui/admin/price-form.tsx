@@ -1,5 +1,16 @@
 // Form for a price profile, with the price of an example document while it is typed.
-import { Alert, Button, Group, NumberInput, Paper, SimpleGrid, Stack, Text, TextInput, Title } from "@mantine/core";
+import {
+  Alert,
+  Button,
+  Group,
+  NumberInput,
+  Paper,
+  SimpleGrid,
+  Stack,
+  Text,
+  TextInput,
+  Title,
+} from "@mantine/core";
 import { IconCalendarEvent } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -33,7 +44,11 @@ interface Props {
 }
 
 /** Typed values; undefined: no number yet. */
-interface Draft extends Record<"mono" | "color" | "a3" | "a5" | "duplex" | "sheet" | "finishing" | "vat", number | undefined> {
+interface Draft
+  extends Record<
+    "mono" | "color" | "a3" | "a5" | "duplex" | "sheet" | "finishing" | "vat",
+    number | undefined
+  > {
   readonly groups: readonly GroupShare[];
   readonly copier: PriceView["copier"];
   readonly finishes: PriceView["finishes"];
@@ -70,9 +85,18 @@ function pricesIn({
   groups,
   vat,
 }: Draft): PriceFacts | undefined {
-  if (mono === undefined || color === undefined || a3 === undefined || a5 === undefined || duplex === undefined || sheet === undefined)
+  if (
+    mono === undefined ||
+    color === undefined ||
+    a3 === undefined ||
+    a5 === undefined ||
+    duplex === undefined ||
+    sheet === undefined
+  )
     return undefined;
-  const shares = groups.flatMap(({ name, permille }) => (permille === undefined ? [] : [[name.trim(), permille] as const]));
+  const shares = groups.flatMap(({ name, permille }) =>
+    permille === undefined ? [] : [[name.trim(), permille] as const],
+  );
   if (finishing === undefined || vat === undefined || shares.length < groups.length) return undefined;
   if (mono < 0 || color < 0 || sheet < 0 || finishing < 0) return undefined;
   return {
@@ -102,7 +126,11 @@ export function PriceForm({ price, name: first = "", done, anew }: Props) {
   const shown = pricesIn(draftOf(price));
   const wanted = prices && shown && from !== "" ? { ...changedIn(prices, shown), from } : prices;
   const { mutate, error, isPending } = useAct(
-    (seen: number) => ask("PUT /api/v1/prices/{price}", { params: { price: name }, body: { ...wanted, version: seen } as never }),
+    (seen: number) =>
+      ask("PUT /api/v1/prices/{price}", {
+        params: { price: name },
+        body: { ...wanted, version: seen } as never,
+      }),
     done,
   );
   const canWait = price !== undefined && from === "" && prices !== undefined && shown !== undefined;
@@ -176,8 +204,18 @@ function Numbers({ draft, put }: { readonly draft: Draft; readonly put: (part: P
         data-autofocus={field === "color" || undefined}
         onAmount={(amount) => put({ color: amount })}
       />
-      <Times label={say("admin.price.a3")} description={ofA4} first={a3} change={(times) => put({ a3: times })} />
-      <Times label={say("admin.price.a5")} description={ofA4} first={a5} change={(times) => put({ a5: times })} />
+      <Times
+        label={say("admin.price.a3")}
+        description={ofA4}
+        first={a3}
+        change={(times) => put({ a3: times })}
+      />
+      <Times
+        label={say("admin.price.a5")}
+        description={ofA4}
+        first={a5}
+        change={(times) => put({ a5: times })}
+      />
       <Times
         label={say("admin.price.duplex")}
         description={say("admin.price.duplex.hint")}
@@ -212,15 +250,27 @@ function OnMonday({ price, change, done }: OnMondayProps) {
   const zone = useZone();
   const [from] = useState(() => nextMonday(zone, Date.now()));
   const { mutate, error, isPending } = useAct(
-    () => ask("PUT /api/v1/prices/{price}", { params: { price: price.name }, body: { ...change, from, version: price.version } as never }),
+    () =>
+      ask("PUT /api/v1/prices/{price}", {
+        params: { price: price.name },
+        body: { ...change, from, version: price.version } as never,
+      }),
     done,
   );
-  const day = new Intl.DateTimeFormat(language, { weekday: "long", day: "numeric", month: "long", timeZone: "UTC" }).format(
-    Date.parse(from),
-  );
+  const day = new Intl.DateTimeFormat(language, {
+    weekday: "long",
+    day: "numeric",
+    month: "long",
+    timeZone: "UTC",
+  }).format(Date.parse(from));
   return (
     <>
-      <Button variant="default" loading={isPending} disabled={Object.keys(change).length === 0} onClick={() => mutate()}>
+      <Button
+        variant="default"
+        loading={isPending}
+        disabled={Object.keys(change).length === 0}
+        onClick={() => mutate()}
+      >
         {say("price.from-day", { day })}
       </Button>
       <ProblemNotice error={error} />
@@ -248,7 +298,9 @@ function From({ price, from, change, done }: FromProps) {
         onChange={(event) => change(event.currentTarget.value)}
       />
       {next && from !== "" && from !== next.day && (
-        <Needs>{say("admin.price.from.instead", { day: formatDay(language, Date.parse(next.day), "UTC") })}</Needs>
+        <Needs>
+          {say("admin.price.from.instead", { day: formatDay(language, Date.parse(next.day), "UTC") })}
+        </Needs>
       )}
       {next && <Coming price={price} next={next} done={done} />}
     </>
@@ -264,7 +316,11 @@ function Coming({
   const words = useWords();
   const { say, language } = words;
   const { mutate, error, isPending } = useAct(
-    () => ask("PUT /api/v1/prices/{price}", { params: { price: price.name }, body: { from: "never", version: price.version } as never }),
+    () =>
+      ask("PUT /api/v1/prices/{price}", {
+        params: { price: price.name },
+        body: { from: "never", version: price.version } as never,
+      }),
     done,
   );
   const changes = compared(words, price, next).flatMap(({ label, mine, theirs }) =>
@@ -273,7 +329,9 @@ function Coming({
   return (
     <Alert color="yellow" icon={<IconCalendarEvent aria-hidden />}>
       <Stack gap="xs" align="flex-start">
-        <Text fw={550}>{say("admin.price.coming", { day: formatDay(language, Date.parse(next.day), "UTC") })}</Text>
+        <Text fw={550}>
+          {say("admin.price.coming", { day: formatDay(language, Date.parse(next.day), "UTC") })}
+        </Text>
         <Facts facts={changes} />
         <Button variant="default" size="xs" loading={isPending} onClick={() => mutate()}>
           {say("admin.price.coming.not")}
@@ -284,7 +342,10 @@ function Coming({
   );
 }
 
-function RemovePrice({ price: { name, version: _version, next, ...prices }, done }: Required<Pick<Props, "price">> & Pick<Props, "done">) {
+function RemovePrice({
+  price: { name, version: _version, next, ...prices },
+  done,
+}: Required<Pick<Props, "price">> & Pick<Props, "done">) {
   const { say } = useWords();
   const params = { price: name };
   return (
@@ -308,12 +369,14 @@ function Example({ mono = 0, color = 0, a3 = 1000, duplex = 1000, sheet = 0, gro
   const [pages, setPages] = useState(10);
   const [colored, setColored] = useState(2);
   const inColor = Math.min(colored, pages);
-  const [black, colors] = [(pages - inColor) * mono, inColor * color];
+  const black = (pages - inColor) * mono;
+  const colors = inColor * color;
   const paper = pages * sheet;
   // A single page has nothing on its back.
   const shared = pages > 1 ? duplex : 1000;
   const bothSides = atSize(black, shared) + atSize(colors, shared) + Math.ceil(pages / 2) * sheet;
-  const number = (change: (n: number) => void) => (typed: string | number) => typeof typed === "number" && change(typed);
+  const number = (change: (n: number) => void) => (typed: string | number) =>
+    typeof typed === "number" && change(typed);
   return (
     <Paper withBorder p="md" bg="transparent" component="section" aria-label={say("admin.price.example")}>
       <Stack gap="sm">
@@ -321,7 +384,14 @@ function Example({ mono = 0, color = 0, a3 = 1000, duplex = 1000, sheet = 0, gro
           {say("admin.price.example")}
         </Title>
         <Group grow preventGrowOverflow={false} align="flex-end">
-          <NumberInput label={say("admin.price.pages")} value={pages} onChange={number(setPages)} min={1} max={9999} allowDecimal={false} />
+          <NumberInput
+            label={say("admin.price.pages")}
+            value={pages}
+            onChange={number(setPages)}
+            min={1}
+            max={9999}
+            allowDecimal={false}
+          />
           <NumberInput
             label={say("admin.price.colored")}
             value={colored}

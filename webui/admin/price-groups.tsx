@@ -23,7 +23,8 @@ export function PriceGroups({ first, change }: Props) {
     setRows(next);
     change(next.filter(({ name }) => name.trim() !== ""));
   };
-  const put = (key: number, part: Partial<GroupShare>): void => set(rows.map((row) => (row.key === key ? { ...row, ...part } : row)));
+  const put = (key: number, part: Partial<GroupShare>): void =>
+    set(rows.map((row) => (row.key === key ? { ...row, ...part } : row)));
   return (
     <Fieldset legend={say("admin.price.groups")}>
       <Stack gap="sm" align="flex-start">
@@ -64,7 +65,12 @@ export function PriceGroups({ first, change }: Props) {
           variant="default"
           size="xs"
           leftSection={<IconPlus size={16} aria-hidden />}
-          onClick={() => setRows([...rows, { name: "", permille: 1000, key: Math.max(-1, ...rows.map(({ key }) => key)) + 1 }])}
+          onClick={() =>
+            setRows([
+              ...rows,
+              { name: "", permille: 1000, key: Math.max(-1, ...rows.map(({ key }) => key)) + 1 },
+            ])
+          }
         >
           {say("admin.price.group.add")}
         </Button>

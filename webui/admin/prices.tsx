@@ -57,7 +57,9 @@ export function Prices() {
         {prices && <PriceForm done={close} {...(prices.length === 0 ? { name: "default" } : {})} />}
       </Aside>
       <Aside title={chosen?.name ?? ""} opened={chosen !== undefined} close={beside.close} size={720}>
-        {chosen && <Anew key={chosen.name}>{(anew) => <PriceForm price={chosen} done={close} anew={anew} />}</Anew>}
+        {chosen && (
+          <Anew key={chosen.name}>{(anew) => <PriceForm price={chosen} done={close} anew={anew} />}</Anew>
+        )}
       </Aside>
     </>
   );

@@ -13,7 +13,13 @@ export interface AccountingFields {
   readonly account?: string;
 }
 
-const makers = { ricoh: "Ricoh", kyocera: "Kyocera", xerox: "Xerox", sharp: "Sharp", "konica-minolta": "Konica Minolta" } as const;
+const makers = {
+  ricoh: "Ricoh",
+  kyocera: "Kyocera",
+  xerox: "Xerox",
+  sharp: "Sharp",
+  "konica-minolta": "Konica Minolta",
+} as const;
 const makesWithAccounts: readonly AccountingFields["make"][] = ["xerox", "konica-minolta", "other"];
 
 interface Props {
@@ -38,7 +44,9 @@ export function PrinterAccounting({ saved, fields = { make: saved?.make ?? "none
           { value: "other", label: say("printer.accounting.other") },
         ]}
         value={fields.make}
-        onChange={(event) => change({ ...fields, make: event.currentTarget.value as AccountingFields["make"] })}
+        onChange={(event) =>
+          change({ ...fields, make: event.currentTarget.value as AccountingFields["make"] })
+        }
       />
       {fields.make !== "none" && (
         <>
@@ -46,7 +54,9 @@ export function PrinterAccounting({ saved, fields = { make: saved?.make ?? "none
             label={say("printer.accounting.code")}
             placeholder={kept}
             value={fields.code ?? ""}
-            onChange={({ currentTarget: { value } }) => change(value === "" ? withoutCode : { ...fields, code: value })}
+            onChange={({ currentTarget: { value } }) =>
+              change(value === "" ? withoutCode : { ...fields, code: value })
+            }
             maxLength={32}
             autoComplete="new-password"
           />

@@ -20,7 +20,8 @@ export function PrinterActs({ printer, gone }: { readonly printer: PrinterView; 
   const undo = useUndo();
   const { name, uri, price, comment = "" } = printer;
   const params = { printer: name };
-  const put = (more: { kept?: string } = {}) => ask("PUT /api/v1/printers/{printer}", { params, body: { uri, price, comment, ...more } });
+  const put = (more: { kept?: string } = {}) =>
+    ask("PUT /api/v1/printers/{printer}", { params, body: { uri, price, comment, ...more } });
   const again = useAct(() => put());
   const calibrate = useAct(() => ask("POST /api/v1/printers/{printer}/calibration", { params }));
   const testPage = useAct(() => ask("POST /api/v1/printers/{printer}/test-page", { params }));
@@ -41,9 +42,17 @@ export function PrinterActs({ printer, gone }: { readonly printer: PrinterView; 
       <Said printer={printer} />
       <Group gap="xs">
         <Act icon={IconRefresh} act={again} press={press} label={say("admin.printer.again")} />
-        {!printer.passesOn && <Act icon={IconRuler2} act={calibrate} press={press} label={say("admin.printer.calibrate")} />}
+        {!printer.passesOn && (
+          <Act icon={IconRuler2} act={calibrate} press={press} label={say("admin.printer.calibrate")} />
+        )}
         <Act icon={IconFileText} act={testPage} press={press} label={say("test-page")} />
-        <Act icon={IconTrash} act={remove} press={press} label={say("admin.remove")} c="var(--quoin-danger)" />
+        <Act
+          icon={IconTrash}
+          act={remove}
+          press={press}
+          label={say("admin.remove")}
+          c="var(--quoin-danger)"
+        />
       </Group>
       {calibrate.isPending && <Text role="status">{say("admin.printer.calibrating")}</Text>}
       {testPage.isPending && <Text role="status">{say("test-page.printing")}</Text>}
@@ -72,7 +81,13 @@ interface ActProps {
 }
 
 const Act = ({ icon: Icon, act, press, label, ...look }: ActProps) => (
-  <Button variant="default" leftSection={<Icon size={18} aria-hidden />} loading={act.isPending} onClick={() => press(act)} {...look}>
+  <Button
+    variant="default"
+    leftSection={<Icon size={18} aria-hidden />}
+    loading={act.isPending}
+    onClick={() => press(act)}
+    {...look}
+  >
     {label}
   </Button>
 );
@@ -98,12 +113,21 @@ function Said({ printer }: { readonly printer: PrinterView }) {
           [say("admin.printer.model"), makeModel],
           [say("admin.printer.can"), can.length === 0 || isMute(printer) ? undefined : can.join(", ")],
           // The box keeps when it first heard this, not when it heard it last: of one that answers its state says enough.
-          [say("admin.printer.asked"), askedAt === undefined && !isMute(printer) ? say("admin.printer.never-asked") : undefined],
+          [
+            say("admin.printer.asked"),
+            askedAt === undefined && !isMute(printer) ? say("admin.printer.never-asked") : undefined,
+          ],
           [
             say("admin.printer.counts"),
             evidence
               ? say("admin.printer.calibrated", { at: when(evidence.calibratedAt) })
-              : say(passesOn ? "admin.printer.passes-on" : countsNothing ? "admin.printer.counts-nothing" : "admin.printer.uncalibrated"),
+              : say(
+                  passesOn
+                    ? "admin.printer.passes-on"
+                    : countsNothing
+                      ? "admin.printer.counts-nothing"
+                      : "admin.printer.uncalibrated",
+                ),
           ],
           [say("admin.printer.copies"), printer.singleCopies && say("admin.printer.copies.by-box")],
         ]}

@@ -39,11 +39,19 @@ export function PrinterChoice({ all, printer, choose }: Choice) {
         allowDeselect={false}
         onChange={choose}
         searchable
-        data={all.map(({ name, state }) => ({ value: name, label: `${printerName(name)} · ${wordOf(state)}` }))}
+        data={all.map(({ name, state }) => ({
+          value: name,
+          label: `${printerName(name)} · ${wordOf(state)}`,
+        }))}
         nothingFoundMessage={say("admin.printers.none")}
       />
       {printer && !isReady(printer) && (
-        <Text size="sm">{say("admin.job.release.idle", { printer: printerName(printer.name), state: wordOf(printer.state) })}</Text>
+        <Text size="sm">
+          {say("admin.job.release.idle", {
+            printer: printerName(printer.name),
+            state: wordOf(printer.state),
+          })}
+        </Text>
       )}
     </>
   );

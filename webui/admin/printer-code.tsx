@@ -8,7 +8,8 @@ import { useWords } from "../shared/words.tsx";
 import classes from "./printer-code.module.css";
 
 /** Returns the address in a printer's code. On paper it never changes: it says which printer, and not that its reader is there now. */
-const addressOf = (printer: string): string => `${location.origin}/?${new URLSearchParams({ printer, code: "" })}`;
+const addressOf = (printer: string): string =>
+  `${location.origin}/?${new URLSearchParams({ printer, code: "" })}`;
 
 export function PrinterCode({ name }: { readonly name: string }) {
   const { say } = useWords();

@@ -52,11 +52,17 @@ function Prices({ price }: { readonly price: PriceView }) {
           [say("admin.price.mono"), money(mono)],
           [say("admin.price.color"), money(color)],
           [say("admin.price.a3"), `× ${showTimes(language, sizes.a3 ?? 1000)}`],
-          ...(duplex === 1000 ? [] : [[say("admin.price.duplex"), `× ${showTimes(language, duplex)}`] as const]),
+          ...(duplex === 1000
+            ? []
+            : [[say("admin.price.duplex"), `× ${showTimes(language, duplex)}`] as const]),
           ...(sheet === 0 ? [] : [[say("admin.price.sheet"), money(sheet)] as const]),
         ]}
       />
-      {next && <Text size="sm">{say("admin.price.changes", { day: formatDay(language, Date.parse(next.day), "UTC") })}</Text>}
+      {next && (
+        <Text size="sm">
+          {say("admin.price.changes", { day: formatDay(language, Date.parse(next.day), "UTC") })}
+        </Text>
+      )}
     </>
   );
 }

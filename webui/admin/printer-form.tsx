@@ -30,7 +30,13 @@ interface Props {
   readonly anew?: () => void;
 }
 
-function Price({ value, change }: { readonly value: string | null; readonly change: (value: string | null) => void }) {
+function Price({
+  value,
+  change,
+}: {
+  readonly value: string | null;
+  readonly change: (value: string | null) => void;
+}) {
   const { say } = useWords();
   const { data: prices = [] } = useQuery(pricesAsked);
   return (
@@ -152,9 +158,15 @@ function Name({
 }
 
 /** Printers around: for a new one, and for one that is lost: routers give addresses anew, and it appears there as one that is not added. */
-function Around({ printer, ...list }: ComponentProps<typeof FindPrinter> & { readonly printer: PrinterView | undefined }) {
+function Around({
+  printer,
+  ...list
+}: ComponentProps<typeof FindPrinter> & { readonly printer: PrinterView | undefined }) {
   const { say } = useWords();
-  const isLost = printer?.state === "unreachable" && printer.reasons.length === 0 && /^(?:ipps?|socket|lpd):/.test(printer.uri);
+  const isLost =
+    printer?.state === "unreachable" &&
+    printer.reasons.length === 0 &&
+    /^(?:ipps?|socket|lpd):/.test(printer.uri);
   if (printer && !isLost) return null;
   return (
     <>
@@ -192,7 +204,10 @@ function Joined({ pull, value, setQueue }: Omit<ReturnType<typeof useQueueToJoin
       description={say("admin.printer.queue.hint")}
       value={value}
       onChange={setQueue}
-      data={[...pull.map(({ name, title = name }) => ({ value: name, label: title })), { value: ownQueue, label: say("queue.own") }]}
+      data={[
+        ...pull.map(({ name, title = name }) => ({ value: name, label: title })),
+        { value: ownQueue, label: say("queue.own") },
+      ]}
       clearable
       clearButtonProps={{ "aria-label": say("admin.clear") }}
     />
@@ -200,7 +215,10 @@ function Joined({ pull, value, setQueue }: Omit<ReturnType<typeof useQueueToJoin
 }
 
 const joinQueue = ({ name, mode, printers }: QueueView, printer: string) =>
-  ask("PUT /api/v1/queues/{queue}", { params: { queue: name }, body: { mode, printers: [...new Set([...printers, printer])] } });
+  ask("PUT /api/v1/queues/{queue}", {
+    params: { queue: name },
+    body: { mode, printers: [...new Set([...printers, printer])] },
+  });
 
 function addOwnQueue(printer: NameAndTitle, queues: readonly QueueView[]) {
   const isTaken = (name: string): boolean => queues.some((queue) => queue.name === name);
@@ -213,7 +231,11 @@ function addOwnQueue(printer: NameAndTitle, queues: readonly QueueView[]) {
 }
 
 /** Answer of the printer when it was set up, or its silence. */
-export function PrinterAnswered({ printer, reached, sentence }: ClientAnswer<Contract["PUT /api/v1/printers/{printer}"]>) {
+export function PrinterAnswered({
+  printer,
+  reached,
+  sentence,
+}: ClientAnswer<Contract["PUT /api/v1/printers/{printer}"]>) {
   const { say } = useWords();
   return (
     <Alert
@@ -221,7 +243,10 @@ export function PrinterAnswered({ printer, reached, sentence }: ClientAnswer<Con
       color={sentence === undefined ? "green" : reached ? "yellow" : "violet"}
       icon={reached ? <IconCircleCheck aria-hidden /> : <IconPlugConnectedX aria-hidden />}
     >
-      {reached && (isMute(printer) ? `${say("mute.head")}.` : say("admin.printer.reached", { model: printer.makeModel ?? printer.name }))}{" "}
+      {reached &&
+        (isMute(printer)
+          ? `${say("mute.head")}.`
+          : say("admin.printer.reached", { model: printer.makeModel ?? printer.name }))}{" "}
       {sentence}
     </Alert>
   );
@@ -248,7 +273,13 @@ function Address({ uri, change }: { readonly uri: string; readonly change: (uri:
   );
 }
 
-function Comment({ comment, change }: { readonly comment: string; readonly change: (comment: string) => void }) {
+function Comment({
+  comment,
+  change,
+}: {
+  readonly comment: string;
+  readonly change: (comment: string) => void;
+}) {
   const { say } = useWords();
   return (
     <TextInput

@@ -9,12 +9,19 @@ import { useWords } from "../shared/words.tsx";
 import { printersAsked } from "./asking.ts";
 import { usePermissions } from "./permissions.tsx";
 
-export function PrinterGroups({ printer: { name, uri, version, groups = [] } }: { readonly printer: PrinterView }) {
+export function PrinterGroups({
+  printer: { name, uri, version, groups = [] },
+}: {
+  readonly printer: PrinterView;
+}) {
   const { say } = useWords();
   const mayChange = usePermissions()("printers.change");
   const { data: printers = [] } = useQuery(printersAsked);
   const { mutate, error, isPending } = useAct((changed: string[]) =>
-    ask("PUT /api/v1/printers/{printer}", { params: { printer: name }, body: { uri, groups: changed, version } }),
+    ask("PUT /api/v1/printers/{printer}", {
+      params: { printer: name },
+      body: { uri, groups: changed, version },
+    }),
   );
   return (
     <>

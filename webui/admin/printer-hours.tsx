@@ -34,7 +34,10 @@ const monday = Date.UTC(2026, 0, 5);
 const dayMs = 24 * 60 * 60_000;
 
 /** Fields for a printer's first span of hours, its need of a PIN, and its clearance for confidential documents. */
-export function HoursAndClearance({ change, ...use }: PrinterUse & { readonly change: (use: PrinterUse) => void }) {
+export function HoursAndClearance({
+  change,
+  ...use
+}: PrinterUse & { readonly change: (use: PrinterUse) => void }) {
   const { hours, cleared, pinNeeded } = use;
   const { say, language } = useWords();
   const [first] = hours;
@@ -46,7 +49,12 @@ export function HoursAndClearance({ change, ...use }: PrinterUse & { readonly ch
   const dayName = (day: number): string =>
     new Date(monday + (day - 1) * dayMs).toLocaleDateString(language, { weekday: "short", timeZone: "UTC" });
   const time = (label: string, field: "from" | "to") => (
-    <TextInput type="time" label={label} value={first?.[field] ?? ""} onChange={(event) => put({ [field]: event.currentTarget.value })} />
+    <TextInput
+      type="time"
+      label={label}
+      value={first?.[field] ?? ""}
+      onChange={(event) => put({ [field]: event.currentTarget.value })}
+    />
   );
   return (
     <Stack gap="xs">
@@ -59,7 +67,9 @@ export function HoursAndClearance({ change, ...use }: PrinterUse & { readonly ch
           <Chip.Group
             multiple
             value={days.map(String)}
-            onChange={(chosen) => chosen.length > 0 && put({ days: week.filter((day) => chosen.includes(String(day))) })}
+            onChange={(chosen) =>
+              chosen.length > 0 && put({ days: week.filter((day) => chosen.includes(String(day))) })
+            }
           >
             <Group gap={6}>
               {week.map((day) => (

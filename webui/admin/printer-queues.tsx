@@ -11,14 +11,17 @@ import { queuesAsked } from "./asking.ts";
 export function PrinterQueues({ printer }: { readonly printer: PrinterView }) {
   const { say, printerName } = useWords();
   const { data: queues } = useQuery(queuesAsked);
-  const { mutate, error, isPending } = useAct(({ queue, printers }: { queue: QueueView; printers: readonly string[] }) =>
-    ask("PUT /api/v1/queues/{queue}", {
-      params: { queue: queue.name },
-      body: { mode: queue.mode, printers: [...printers], version: queue.version },
-    }),
+  const { mutate, error, isPending } = useAct(
+    ({ queue, printers }: { queue: QueueView; printers: readonly string[] }) =>
+      ask("PUT /api/v1/queues/{queue}", {
+        params: { queue: queue.name },
+        body: { mode: queue.mode, printers: [...printers], version: queue.version },
+      }),
   );
   if (!queues) return <Skeleton h={160} />;
-  const pull = queues.filter(({ mode, printers }) => mode === "pull" || printers.length > 1 || printers.includes(printer.name));
+  const pull = queues.filter(
+    ({ mode, printers }) => mode === "pull" || printers.length > 1 || printers.includes(printer.name),
+  );
   return (
     <Stack>
       <Text>{say("printer.queues.hint")}</Text>
@@ -31,7 +34,9 @@ export function PrinterQueues({ printer }: { readonly printer: PrinterView }) {
             key={name}
             label={title}
             description={
-              others.length === 0 ? say(`mode.${mode}`) : say("printer.queues.others", { names: others.map(printerName).join(", ") })
+              others.length === 0
+                ? say(`mode.${mode}`)
+                : say("printer.queues.others", { names: others.map(printerName).join(", ") })
             }
             checked={isHere}
             // A queue has one printer at least.

@@ -27,8 +27,16 @@ export function useSite(printer: PrinterView | undefined) {
 }
 
 /** Left out where there is no site. */
-export function SiteInput({ site, change }: { readonly site: string; readonly change: (site: string) => void }) {
-  return useSites().length === 0 && site === "" ? null : <UnitInput kind="site" value={site} change={change} />;
+export function SiteInput({
+  site,
+  change,
+}: {
+  readonly site: string;
+  readonly change: (site: string) => void;
+}) {
+  return useSites().length === 0 && site === "" ? null : (
+    <UnitInput kind="site" value={site} change={change} />
+  );
 }
 
 /** Lists the printers of a site, with the way to add one. */

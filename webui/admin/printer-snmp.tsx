@@ -24,7 +24,11 @@ export function PrinterSnmp({ known, typed, type }: Props) {
     return (
       <Group gap="xs">
         {known && <Text size="sm">{say("admin.printer.snmp.as", { user })}</Text>}
-        <Button variant="subtle" size="compact-sm" onClick={() => type({ user, authentication, password: "", encryption: "" })}>
+        <Button
+          variant="subtle"
+          size="compact-sm"
+          onClick={() => type({ user, authentication, password: "", encryption: "" })}
+        >
           {say(known ? "admin.printer.snmp.change" : "admin.printer.snmp.give")}
         </Button>
       </Group>
@@ -49,7 +53,9 @@ export function PrinterSnmp({ known, typed, type }: Props) {
           label={say("admin.printer.snmp.authentication")}
           data={[...authentications]}
           value={authentication}
-          onChange={(event) => type({ ...typed, authentication: event.currentTarget.value as SnmpAuthentication })}
+          onChange={(event) =>
+            type({ ...typed, authentication: event.currentTarget.value as SnmpAuthentication })
+          }
         />
         <PasswordInput
           label={say("admin.printer.snmp.password")}

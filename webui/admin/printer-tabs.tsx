@@ -36,7 +36,9 @@ export function PrinterTabs({ printer, gone }: { readonly printer: PrinterView; 
     ),
     rules: <RulesAt printer={printer.name} />,
   };
-  const shown = tabs.filter((tab) => tab === "general" || may(tab === "compatibility" ? "printers.change" : "prices.change"));
+  const shown = tabs.filter(
+    (tab) => tab === "general" || may(tab === "compatibility" ? "printers.change" : "prices.change"),
+  );
   const open = (tab: string | null): void =>
     setSearch(
       (before) => {

@@ -9,7 +9,12 @@ const states = ["idle", "processing", "stopped", "unreachable"] as const;
 export function useWordOfPrinter(): (state: string, uri?: string) => string {
   const { say } = useWords();
   return useCallback(
-    (state, uri) => say(uri?.startsWith("counted:") ? "printer.counted" : `printer.${states.find((each) => each === state) ?? "unknown"}`),
+    (state, uri) =>
+      say(
+        uri?.startsWith("counted:")
+          ? "printer.counted"
+          : `printer.${states.find((each) => each === state) ?? "unknown"}`,
+      ),
     [say],
   );
 }

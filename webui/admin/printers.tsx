@@ -61,7 +61,12 @@ export function Printers() {
       <Aside title={say("admin.printers.add")} opened={beside.adding} close={beside.close}>
         <PrinterForm done={beside.show} />
       </Aside>
-      <Aside title={chosen?.title ?? chosen?.name ?? ""} opened={chosen !== undefined} close={beside.close} size={640}>
+      <Aside
+        title={chosen?.title ?? chosen?.name ?? ""}
+        opened={chosen !== undefined}
+        close={beside.close}
+        size={640}
+      >
         {chosen && <PrinterTabs key={chosen.name} printer={chosen} gone={beside.close} />}
       </Aside>
     </>
@@ -79,7 +84,15 @@ interface PrinterWords {
   readonly addressOf: AsideControls["addressOf"];
 }
 
-function columnsIn({ words, wordOf, prices = [], queues = [], terminals = [], computer, addressOf }: PrinterWords): Column<PrinterView>[] {
+function columnsIn({
+  words,
+  wordOf,
+  prices = [],
+  queues = [],
+  terminals = [],
+  computer,
+  addressOf,
+}: PrinterWords): Column<PrinterView>[] {
   const { say, money, language } = words;
   const costOf = ({ price }: PrinterView): PriceView | undefined => prices.find(({ name }) => name === price);
   const namesOf = (all: readonly (QueueView | TerminalView)[], { name }: PrinterView): string =>
@@ -87,7 +100,8 @@ function columnsIn({ words, wordOf, prices = [], queues = [], terminals = [], co
       .filter(({ printers }) => printers.includes(name))
       .map((one) => ("title" in one ? one.title : undefined) ?? one.name)
       .join(", ");
-  const reasonsOf = ({ reasons }: PrinterView): string => reasons.flatMap((reason) => reasonSentence(language, reason) ?? []).join(", ");
+  const reasonsOf = ({ reasons }: PrinterView): string =>
+    reasons.flatMap((reason) => reasonSentence(language, reason) ?? []).join(", ");
   // Columns for the morning's questions come first: a desk shows no more than half of the table.
   return [
     {
@@ -103,7 +117,8 @@ function columnsIn({ words, wordOf, prices = [], queues = [], terminals = [], co
     {
       key: "state",
       head: say("admin.printer.state"),
-      text: (printer) => [wordOf(printer.state, printer.uri), reasonsOf(printer)].filter((part) => part !== "").join(", "),
+      text: (printer) =>
+        [wordOf(printer.state, printer.uri), reasonsOf(printer)].filter((part) => part !== "").join(", "),
       show: (printer) => (
         <div>
           <State tone={toneOfPrinter(printer.state, printer.uri)}>{wordOf(printer.state, printer.uri)}</State>
@@ -155,16 +170,30 @@ function columnsIn({ words, wordOf, prices = [], queues = [], terminals = [], co
       seldom: true,
       head: say("admin.printer.spool"),
       text: ({ name }) =>
-        [...new Set(queues.filter(({ printers }) => printers.includes(name)).map(({ mode }) => say(`mode.${mode}`)))].join(", "),
+        [
+          ...new Set(
+            queues.filter(({ printers }) => printers.includes(name)).map(({ mode }) => say(`mode.${mode}`)),
+          ),
+        ].join(", "),
     },
     { key: "queues", head: say("admin.printer.queues"), text: (printer) => namesOf(queues, printer) },
-    { key: "terminals", head: say("admin.printer.terminals"), text: (printer) => namesOf(terminals, printer) },
+    {
+      key: "terminals",
+      head: say("admin.printer.terminals"),
+      text: (printer) => namesOf(terminals, printer),
+    },
     {
       key: "terminal-kind",
       seldom: true,
       head: say("admin.printer.terminal-kind"),
       text: ({ name }) =>
-        [...new Set(terminals.filter(({ printers }) => printers.includes(name)).flatMap((one) => terminalKinds(words, one)))].join(", "),
+        [
+          ...new Set(
+            terminals
+              .filter(({ printers }) => printers.includes(name))
+              .flatMap((one) => terminalKinds(words, one)),
+          ),
+        ].join(", "),
     },
     { key: "computer", seldom: true, head: say("admin.printer.computer"), text: () => computer },
     { key: "uri", seldom: true, head: say("admin.printer.uri"), text: ({ uri }) => uri },

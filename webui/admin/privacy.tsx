@@ -73,7 +73,9 @@ function Kept({ kept }: { readonly kept: PrivacyView }) {
               allowDecimal={false}
               suffix={` ${say("privacy.days")}`}
               value={typed[kind] ?? kept[kind]}
-              onChange={(value) => setTyped({ ...typed, [kind]: typeof value === "number" ? value : undefined })}
+              onChange={(value) =>
+                setTyped({ ...typed, [kind]: typeof value === "number" ? value : undefined })
+              }
             />
           </Group>
         ))}
@@ -134,7 +136,11 @@ function Papers() {
 function ClearRows({ clear: { rows, last = 0 } }: Pick<PrivacyView, "clear">) {
   const { say, language, count } = useWords();
   return (
-    <Alert color="yellow" title={say("privacy.clear", { n: count(rows) })} styles={{ title: { color: "var(--mantine-color-text)" } }}>
+    <Alert
+      color="yellow"
+      title={say("privacy.clear", { n: count(rows) })}
+      styles={{ title: { color: "var(--mantine-color-text)" } }}
+    >
       <List listStyleType="none">
         <List.Item>{say("privacy.clear.hint", { day: formatDay(language, last) })}</List.Item>
         <List.Item>{say("privacy.clear.way")}</List.Item>

@@ -15,7 +15,10 @@ const sidesKeys = {
 } as const;
 
 /** Names the defaults that are set; empty where none is. */
-export const describeDefaults = ({ say, language }: Words, { color, sides = "one-sided", options = {} }: QueueDefaultsView = {}): string =>
+export const describeDefaults = (
+  { say, language }: Words,
+  { color, sides = "one-sided", options = {} }: QueueDefaultsView = {},
+): string =>
   [
     ...(color === "monochrome" ? [say("portal.in-black")] : []),
     ...(sides === "one-sided" ? [] : [say(sidesKeys[sides])]),

@@ -29,10 +29,17 @@ export const driverChoiceOf = (queue: QueueView | undefined): DriverChoice => ({
 });
 
 /** The fields to save. An unchanged choice has none: saving a driver ties it to the models that stand there now. */
-export function driverFieldsOf(choice: DriverChoice, queue: QueueView | undefined, printers: readonly string[]) {
+export function driverFieldsOf(
+  choice: DriverChoice,
+  queue: QueueView | undefined,
+  printers: readonly string[],
+) {
   if (JSON.stringify(choice) === JSON.stringify(driverChoiceOf(queue))) return {};
   const tied = choice.driver.printers.filter((name) => printers.includes(name));
-  return { raw: choice.kind === "raw", driver: choice.kind === "driver" && { ...choice.driver, printers: tied } };
+  return {
+    raw: choice.kind === "raw",
+    driver: choice.kind === "driver" && { ...choice.driver, printers: tied },
+  };
 }
 
 interface Props {
@@ -45,14 +52,22 @@ interface Props {
 export function DriverFiles({ value: { kind, driver }, change, printers }: Props) {
   const { say, printerName } = useWords();
   const choose = (chosen: string): void =>
-    change({ kind: kinds.find((each) => each === chosen) ?? kind, driver: driver.printers.length > 0 ? driver : { ...driver, printers } });
+    change({
+      kind: kinds.find((each) => each === chosen) ?? kind,
+      driver: driver.printers.length > 0 ? driver : { ...driver, printers },
+    });
   const edit = (part: Partial<QueueDriverView>): void => change({ kind, driver: { ...driver, ...part } });
   return (
     <>
       <Radio.Group label={say("admin.queue.files")} value={kind} onChange={choose}>
         <Stack gap="xs" mt={4}>
           {kinds.map((each) => (
-            <Radio key={each} value={each} label={say(`admin.queue.files.${each}`)} description={say(`admin.queue.files.${each}.hint`)} />
+            <Radio
+              key={each}
+              value={each}
+              label={say(`admin.queue.files.${each}`)}
+              description={say(`admin.queue.files.${each}.hint`)}
+            />
           ))}
         </Stack>
       </Radio.Group>
@@ -92,20 +107,31 @@ export function DriverFiles({ value: { kind, driver }, change, printers }: Props
 /** Originals of which a printer counted more than the box. Nothing is shown while there are none. */
 export function Overruns() {
   const { say, printerName } = useWords();
-  const { data, refetch } = useQuery({ queryKey: ["queues", "overruns"], queryFn: () => ask("GET /api/v1/overruns") });
+  const { data, refetch } = useQuery({
+    queryKey: ["queues", "overruns"],
+    queryFn: () => ask("GET /api/v1/overruns"),
+  });
   const { mutate, error } = useAct(
     (job: string) => ask("DELETE /api/v1/overruns/{job}", { params: { job } }),
     () => void refetch(),
   );
   if (!data?.overruns.length) return null;
   return (
-    <Alert color="orange" icon={<IconAlertTriangle aria-hidden />} title={say("admin.overruns")} role="note" mb="md">
+    <Alert
+      color="orange"
+      icon={<IconAlertTriangle aria-hidden />}
+      title={say("admin.overruns")}
+      role="note"
+      mb="md"
+    >
       <Stack gap="xs">
         {data.overruns.map(({ job, login, printer, counted, reserved }) => {
           const facts = { printer: printerName(printer), counted, reserved };
           return (
             <Group key={job} justify="space-between">
-              <Text flex="1 1 16rem">{login ? say("doctor.overrun", { ...facts, login }) : say("doctor.overrun-unowned", facts)}</Text>
+              <Text flex="1 1 16rem">
+                {login ? say("doctor.overrun", { ...facts, login }) : say("doctor.overrun-unowned", facts)}
+              </Text>
               <Button variant="default" onClick={() => mutate(job)}>
                 {say("admin.overruns.clear")}
               </Button>

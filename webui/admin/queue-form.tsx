@@ -31,7 +31,20 @@ interface Props {
 /** Saves a queue on the box. */
 export const putQueue = (
   queue: Pick<QueueView, "name" | "mode" | "printers" | "least" | "default"> &
-    Partial<Pick<QueueView, "title" | "trustedComputers" | "release" | "tell" | "version" | "closed" | "paused" | "defaults" | "raw">> & {
+    Partial<
+      Pick<
+        QueueView,
+        | "title"
+        | "trustedComputers"
+        | "release"
+        | "tell"
+        | "version"
+        | "closed"
+        | "paused"
+        | "defaults"
+        | "raw"
+      >
+    > & {
       readonly driver?: QueueDriverView | false;
     },
 ) =>
@@ -58,7 +71,11 @@ export const putQueue = (
   });
 
 /** The queue for computers that name none. Another takes its place only when it is chosen there. */
-function Default(props: { readonly checked: boolean; readonly change: (checked: boolean) => void; readonly isAlready: boolean }) {
+function Default(props: {
+  readonly checked: boolean;
+  readonly change: (checked: boolean) => void;
+  readonly isAlready: boolean;
+}) {
   const { say } = useWords();
   return (
     <Switch
@@ -124,7 +141,11 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
         {queue && <Standing closed={closed} setClosed={setClosed} paused={paused} setPaused={setPaused} />}
         <ToldOrConflict
           error={error}
-          fields={compareQueues(words, { mode, release, printers, least, trustedComputers, title: naming.title, defaults }, queue)}
+          fields={compareQueues(
+            words,
+            { mode, release, printers, least, trustedComputers, title: naming.title, defaults },
+            queue,
+          )}
           keep={() => queue && mutate(queue.version)}
           take={() => anew?.()}
         />
@@ -139,7 +160,10 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
   );
 }
 
-type ComparedQueue = Pick<QueueView, "mode" | "release" | "printers" | "least" | "trustedComputers" | "title" | "defaults">;
+type ComparedQueue = Pick<
+  QueueView,
+  "mode" | "release" | "printers" | "least" | "trustedComputers" | "title" | "defaults"
+>;
 
 /** Lists the form's values beside those that the box has by now. */
 function compareQueues(words: Words, mine: ComparedQueue, theirs: ComparedQueue | undefined): Field[] {
@@ -171,7 +195,11 @@ function Standing({ closed, setClosed, paused, setPaused }: QueueStateProps) {
   const { say } = useWords();
   return (
     <>
-      <Switch label={say("admin.queue.takes")} checked={!closed} onChange={(event) => setClosed(!event.currentTarget.checked)} />
+      <Switch
+        label={say("admin.queue.takes")}
+        checked={!closed}
+        onChange={(event) => setClosed(!event.currentTarget.checked)}
+      />
       <Switch
         label={say("admin.queue.prints")}
         description={say("admin.queue.prints.hint")}
@@ -193,10 +221,19 @@ function Mode({ mode, change, atCard }: ModeProps) {
   const { say } = useWords();
   return (
     <>
-      <Radio.Group label={say("admin.queue.mode")} value={mode} onChange={(value) => change(modes.find((each) => each === value) ?? mode)}>
+      <Radio.Group
+        label={say("admin.queue.mode")}
+        value={mode}
+        onChange={(value) => change(modes.find((each) => each === value) ?? mode)}
+      >
         <Stack gap="xs" mt={4}>
           {modes.map((each) => (
-            <Radio key={each} value={each} label={say(`mode.${each}`)} description={say(`admin.queue.mode.${each}`)} />
+            <Radio
+              key={each}
+              value={each}
+              label={say(`mode.${each}`)}
+              description={say(`admin.queue.mode.${each}`)}
+            />
           ))}
         </Stack>
       </Radio.Group>
@@ -206,14 +243,23 @@ function Mode({ mode, change, atCard }: ModeProps) {
 }
 
 /** Effect of a card for people who did not choose it themselves. */
-function AtCard({ release, change }: { readonly release: QueueView["release"]; readonly change: (release: QueueView["release"]) => void }) {
+function AtCard({
+  release,
+  change,
+}: {
+  readonly release: QueueView["release"];
+  readonly change: (release: QueueView["release"]) => void;
+}) {
   const { say } = useWords();
   return (
     <Select
       label={say("queue.release")}
       value={release}
       allowDeselect={false}
-      data={(["manual", "automatic"] as const).map((value) => ({ value, label: say(`queue.release.${value}`) }))}
+      data={(["manual", "automatic"] as const).map((value) => ({
+        value,
+        label: say(`queue.release.${value}`),
+      }))}
       onChange={(value) => change(value === "automatic" ? "automatic" : "manual")}
     />
   );

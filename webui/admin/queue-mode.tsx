@@ -14,7 +14,10 @@ export function QueueMode({ queue }: { readonly queue: QueueView }) {
   const { mutate, error, isPending, variables } = useAct(
     (mode: QueueView["mode"]) => putQueue({ ...queue, mode }),
     (_answer, mode) =>
-      undo({ sentence: say("admin.queue.switched", { name: queue.name, mode: say(`mode.${mode}`) }), undo: () => putQueue(before) }),
+      undo({
+        sentence: say("admin.queue.switched", { name: queue.name, mode: say(`mode.${mode}`) }),
+        undo: () => putQueue(before),
+      }),
   );
   const mode = (isPending && variables) || queue.mode;
   const isPool = mode !== "pull" && queue.printers.length > 1;

@@ -19,10 +19,19 @@ export function Senders({ least, setLeast, trusted, setTrusted }: Props) {
   const all: readonly IdentityNeeded[] = least === "none" ? ["none", ...choices] : choices;
   return (
     <>
-      <Radio.Group label={say("queue.who")} value={least} onChange={(value) => setLeast(all.find((each) => each === value) ?? least)}>
+      <Radio.Group
+        label={say("queue.who")}
+        value={least}
+        onChange={(value) => setLeast(all.find((each) => each === value) ?? least)}
+      >
         <Stack gap="xs" mt={4}>
           {all.map((each) => (
-            <Radio key={each} value={each} label={say(`queue.who.${each}`)} description={say(`queue.who.${each}.hint`)} />
+            <Radio
+              key={each}
+              value={each}
+              label={say(`queue.who.${each}`)}
+              description={say(`queue.who.${each}.hint`)}
+            />
           ))}
         </Stack>
       </Radio.Group>

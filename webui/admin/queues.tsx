@@ -57,7 +57,11 @@ export function Queues() {
         {queues && <QueueForm first={queues.length === 0} done={beside.close} />}
       </Aside>
       <Aside title={chosen?.title ?? chosen?.name ?? ""} opened={chosen !== undefined} close={beside.close}>
-        {chosen && <Anew key={chosen.name}>{(anew) => <QueueForm queue={chosen} done={beside.close} anew={anew} />}</Anew>}
+        {chosen && (
+          <Anew key={chosen.name}>
+            {(anew) => <QueueForm queue={chosen} done={beside.close} anew={anew} />}
+          </Anew>
+        )}
       </Aside>
     </>
   );
@@ -66,7 +70,10 @@ export function Queues() {
 /** Records for name servers, by which devices of other networks find the queues. */
 function Zone() {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({ queryKey: ["queues", "zone"], queryFn: () => ask("GET /api/v1/queues/zone") });
+  const { data, error, refetch } = useQuery({
+    queryKey: ["queues", "zone"],
+    queryFn: () => ask("GET /api/v1/queues/zone"),
+  });
   if (error && !data) return <Failed error={error} again={() => void refetch()} />;
   return (
     <Stack>
@@ -117,7 +124,11 @@ function ZoneCheck() {
         <Stack gap={4} role="status">
           {data?.lines.map(({ ok, sentence }) => (
             <Group key={sentence} gap="xs" wrap="nowrap" align="flex-start">
-              {ok ? <IconCircleCheck size={20} color="green" aria-hidden /> : <IconAlertTriangle size={20} color="red" aria-hidden />}
+              {ok ? (
+                <IconCircleCheck size={20} color="green" aria-hidden />
+              ) : (
+                <IconAlertTriangle size={20} color="red" aria-hidden />
+              )}
               <Text flex={1}>{sentence}</Text>
             </Group>
           ))}
@@ -133,19 +144,34 @@ function columnsIn(words: Words, addressOf: AsideControls["addressOf"]): Column<
     {
       key: "name",
       head: say("admin.name"),
-      text: ({ name, title = name, default: isDefault }) => (isDefault ? `${title} (${say("admin.queue.default")})` : title),
+      text: ({ name, title = name, default: isDefault }) =>
+        isDefault ? `${title} (${say("admin.queue.default")})` : title,
       show: ({ name, title = name, default: isDefault, closed, paused }) => (
         <Group gap="xs">
           <Anchor component={Link} href={addressOf(name)} fw={550}>
             {title}
           </Anchor>
           {isDefault && (
-            <Badge variant="light" color="gray" miw="max-content" c="var(--mantine-color-text)" tt="none" fw={550}>
+            <Badge
+              variant="light"
+              color="gray"
+              miw="max-content"
+              c="var(--mantine-color-text)"
+              tt="none"
+              fw={550}
+            >
               {say("admin.queue.default")}
             </Badge>
           )}
           {(closed || paused) && (
-            <Badge variant="light" color="orange" miw="max-content" c="var(--mantine-color-text)" tt="none" fw={550}>
+            <Badge
+              variant="light"
+              color="orange"
+              miw="max-content"
+              c="var(--mantine-color-text)"
+              tt="none"
+              fw={550}
+            >
               {say(closed ? "admin.queue.closed" : "admin.queue.paused")}
             </Badge>
           )}
@@ -158,7 +184,11 @@ function columnsIn(words: Words, addressOf: AsideControls["addressOf"]): Column<
       text: ({ mode }) => `${say(`mode.${mode}`)} ${say(`admin.queue.mode.${mode}`)}`,
       show: (queue) => <QueueMode queue={queue} />,
     },
-    { key: "printers", head: say("admin.page.printers"), text: ({ printers }) => printers.map(printerName).join(", ") },
+    {
+      key: "printers",
+      head: say("admin.page.printers"),
+      text: ({ printers }) => printers.map(printerName).join(", "),
+    },
     { key: "who", head: say("queue.who"), text: (queue) => sendersOf(words, queue) },
     { key: "uri", head: say("admin.queue.uri"), text: ({ uri }) => uri, spare: true },
   ];

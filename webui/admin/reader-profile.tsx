@@ -23,7 +23,8 @@ export function ReaderProfile({ terminal, device, profile }: Props) {
   const [learns, setLearns] = useState(false);
   const params = { terminal, device };
   const follow = useAct(
-    (name: string | null) => ask("PATCH /api/v1/terminals/{terminal}/devices/{device}", { params, body: { profile: name } }),
+    (name: string | null) =>
+      ask("PATCH /api/v1/terminals/{terminal}/devices/{device}", { params, body: { profile: name } }),
     () => setLearns(false),
   );
   const current = profiles.find(({ name }) => name === profile);
@@ -57,7 +58,10 @@ function Learning({ terminal, use }: { readonly terminal: string; readonly use: 
   const [number, setNumber] = useState("");
   const params = { terminal };
   const reading = useAct(() =>
-    ask("POST /api/v1/terminals/{terminal}/forms", { params, body: number.trim() === "" ? {} : { number: number.trim() } }),
+    ask("POST /api/v1/terminals/{terminal}/forms", {
+      params,
+      body: number.trim() === "" ? {} : { number: number.trim() },
+    }),
   );
   const { data: found } = reading;
   return (
@@ -71,7 +75,11 @@ function Learning({ terminal, use }: { readonly terminal: string; readonly use: 
         autoComplete="off"
       />
       <Group>
-        <Button variant={found?.forms.length ? "default" : "filled"} loading={reading.isPending} onClick={() => reading.mutate()}>
+        <Button
+          variant={found?.forms.length ? "default" : "filled"}
+          loading={reading.isPending}
+          onClick={() => reading.mutate()}
+        >
           {say("admin.reader.learn.start")}
         </Button>
         {reading.isPending && <Text role="status">{say("admin.reader.learn.waiting")}</Text>}
@@ -85,7 +93,13 @@ function Learning({ terminal, use }: { readonly terminal: string; readonly use: 
 
 type Form = Pick<ReaderProfileView, "form" | "sentence">;
 
-function Learnt({ forms, use }: { readonly forms: readonly Form[]; readonly use: (profile: string) => void }) {
+function Learnt({
+  forms,
+  use,
+}: {
+  readonly forms: readonly Form[];
+  readonly use: (profile: string) => void;
+}) {
   const { say } = useWords();
   const [chosen, setChosen] = useState(0);
   const [name, setName] = useState("");
@@ -96,14 +110,23 @@ function Learnt({ forms, use }: { readonly forms: readonly Form[]; readonly use:
   );
   return (
     <>
-      <Radio.Group value={String(chosen)} onChange={(value) => setChosen(Number(value))} aria-label={say("admin.reader.profile.hint")}>
+      <Radio.Group
+        value={String(chosen)}
+        onChange={(value) => setChosen(Number(value))}
+        aria-label={say("admin.reader.profile.hint")}
+      >
         <Stack gap="xs">
           {forms.map(({ sentence }, at) => (
             <Radio key={sentence} value={String(at)} label={sentence} />
           ))}
         </Stack>
       </Radio.Group>
-      <NameInput value={name} change={setName} label={say("admin.reader.learn.name")} hint={say("admin.reader.learn.name.hint")} />
+      <NameInput
+        value={name}
+        change={setName}
+        label={say("admin.reader.learn.name")}
+        hint={say("admin.reader.learn.name.hint")}
+      />
       <ProblemNotice error={error} />
       <Group>
         <Button loading={isPending} disabled={name === ""} onClick={() => mutate()}>

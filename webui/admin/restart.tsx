@@ -13,7 +13,12 @@ const lookMs = 500;
 
 /** true until the box says that it started at another time than `since`. */
 export function useRestarting(since: number | undefined): boolean {
-  const { data } = useQuery({ ...statusAsked, queryKey: ["status", "restart"], refetchInterval: lookMs, enabled: since !== undefined });
+  const { data } = useQuery({
+    ...statusAsked,
+    queryKey: ["status", "restart"],
+    refetchInterval: lookMs,
+    enabled: since !== undefined,
+  });
   return since !== undefined && (data === undefined || data.startedAt === since);
 }
 
@@ -29,8 +34,16 @@ export function RestartOffer() {
   );
   const printing = status?.jobs.printing ?? 0;
   return (
-    <Alert color="yellow" icon={<IconRefresh aria-hidden />} title={say("settings.restart")} role="status" mb="md">
-      <Text mb="sm">{say(printing > 0 ? "settings.restart.printing" : "settings.restart.hint", { n: printing })}</Text>
+    <Alert
+      color="yellow"
+      icon={<IconRefresh aria-hidden />}
+      title={say("settings.restart")}
+      role="status"
+      mb="md"
+    >
+      <Text mb="sm">
+        {say(printing > 0 ? "settings.restart.printing" : "settings.restart.hint", { n: printing })}
+      </Text>
       <Group>
         <Button loading={isPending || isRestarting} onClick={() => mutate()}>
           {say("settings.restart.now")}

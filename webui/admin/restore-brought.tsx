@@ -12,7 +12,13 @@ import { useWords } from "../shared/words.tsx";
 import { Facts } from "./facts.tsx";
 
 /** Shows a checked backup, with the form that restores it. `restarts`: the box starts again; it had started at this time. */
-export function BroughtBackup({ backup, restarts }: { readonly backup: RestoreView; readonly restarts: (since: number) => void }) {
+export function BroughtBackup({
+  backup,
+  restarts,
+}: {
+  readonly backup: RestoreView;
+  readonly restarts: (since: number) => void;
+}) {
   const { say } = useWords();
   return (
     <Stack gap="sm">
@@ -32,11 +38,24 @@ function Holds({ backup }: { readonly backup: RestoreView }) {
       facts={[
         [say("restore.made"), madeAt === undefined ? say("restore.made.unknown") : date(madeAt)],
         [say("restore.box"), say(box.same ? "restore.box.same" : "restore.box.other", { name: box.name })],
-        [say("restore.signed"), authority === undefined ? say("restore.signed.nobody") : <Fingerprint key="signed" of={authority} />],
+        [
+          say("restore.signed"),
+          authority === undefined ? (
+            say("restore.signed.nobody")
+          ) : (
+            <Fingerprint key="signed" of={authority} />
+          ),
+        ],
         [say("restore.users"), count(backup.users)],
         // The amount is in the backup's own currency: it may come from another box.
-        [say("restore.credit"), formatMoney(language, backup.credit as Parameters<typeof formatMoney>[1], backup.currency)],
-        [say("restore.rows"), lastAt === undefined ? count(rows) : say("restore.rows.last", { n: count(rows), at: date(lastAt) })],
+        [
+          say("restore.credit"),
+          formatMoney(language, backup.credit as Parameters<typeof formatMoney>[1], backup.currency),
+        ],
+        [
+          say("restore.rows"),
+          lastAt === undefined ? count(rows) : say("restore.rows.last", { n: count(rows), at: date(lastAt) }),
+        ],
         [say("restore.jobs"), count(backup.jobs)],
         [say("restore.size"), formatBytes(language, backup.bytes)],
       ]}
@@ -53,24 +72,41 @@ function Lost({ backup: { awaited, lost, documents, printing, box } }: { readonl
         {lost.rows === 0 && <List.Item>{say("restore.lost.nothing")}</List.Item>}
         {lost.rows > 0 && lost.goesOn && (
           <List.Item>
-            {say("restore.lost.rows", { n: lost.rows, since, paidIn: money(lost.paidIn), charged: money(lost.charged) })}
+            {say("restore.lost.rows", {
+              n: lost.rows,
+              since,
+              paidIn: money(lost.paidIn),
+              charged: money(lost.charged),
+            })}
           </List.Item>
         )}
         {lost.rows > 0 && !lost.goesOn && <List.Item>{say("restore.lost.all", { n: lost.rows })}</List.Item>}
         <List.Item>{say("restore.lost.changes")}</List.Item>
         {documents.here > 0 && (
-          <List.Item>{say(box.same ? "restore.lost.kept" : "restore.lost.documents", { n: documents.here })}</List.Item>
+          <List.Item>
+            {say(box.same ? "restore.lost.kept" : "restore.lost.documents", { n: documents.here })}
+          </List.Item>
         )}
-        {documents.missing > 0 && <List.Item>{say("restore.lost.missing", { n: documents.missing })}</List.Item>}
+        {documents.missing > 0 && (
+          <List.Item>{say("restore.lost.missing", { n: documents.missing })}</List.Item>
+        )}
         {printing > 0 && <List.Item>{say("restore.lost.printing", { n: printing })}</List.Item>}
-        {awaited.length > 0 && <List.Item>{say("restore.lost.awaited", { names: awaited.join(", ") })}</List.Item>}
+        {awaited.length > 0 && (
+          <List.Item>{say("restore.lost.awaited", { names: awaited.join(", ") })}</List.Item>
+        )}
         <List.Item>{say("restore.lost.aside")}</List.Item>
       </List>
     </Alert>
   );
 }
 
-function Confirm({ backup: { id, confirm }, restarts }: { readonly backup: RestoreView; readonly restarts: (since: number) => void }) {
+function Confirm({
+  backup: { id, confirm },
+  restarts,
+}: {
+  readonly backup: RestoreView;
+  readonly restarts: (since: number) => void;
+}) {
   const { say } = useWords();
   const [name, setName] = useState("");
   const [password, setPassword] = useState("");
@@ -104,7 +140,13 @@ function Confirm({ backup: { id, confirm }, restarts }: { readonly backup: Resto
         />
         <ProblemNotice error={start.error ?? away.error} />
         <Group>
-          <Button type="submit" variant="default" c="var(--quoin-danger)" loading={start.isPending} disabled={!ready}>
+          <Button
+            type="submit"
+            variant="default"
+            c="var(--quoin-danger)"
+            loading={start.isPending}
+            disabled={!ready}
+          >
             {say("restore.act")}
           </Button>
           <Button variant="subtle" loading={away.isPending} onClick={() => away.mutate()}>

@@ -1,5 +1,16 @@
 // Restores a backup: chosen and checked, looked at, put in force; with the command that does the same without this page.
-import { Alert, Button, FileInput, Group, List, PasswordInput, Progress, Skeleton, Stack, Text } from "@mantine/core";
+import {
+  Alert,
+  Button,
+  FileInput,
+  Group,
+  List,
+  PasswordInput,
+  Progress,
+  Skeleton,
+  Stack,
+  Text,
+} from "@mantine/core";
 import { IconAlertTriangle, IconCircleCheck, IconFileImport } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -24,7 +35,12 @@ export function Restore() {
     <Stack>
       <Section title={say("backup.restore")}>
         {data?.failure !== undefined && !isRestarting && (
-          <Alert color="red" icon={<IconAlertTriangle aria-hidden />} title={say("restore.failed")} role="alert">
+          <Alert
+            color="red"
+            icon={<IconAlertTriangle aria-hidden />}
+            title={say("restore.failed")}
+            role="alert"
+          >
             {say("restore.failed.why")}
             <Text mt="xs" style={{ overflowWrap: "anywhere" }}>
               {data.failure}
@@ -96,7 +112,9 @@ function Bring() {
         {isPending && (
           <div role="status">
             <Progress value={percent} aria-label={say("restore.file")} mb={4} />
-            <Text size="sm">{percent < 100 ? say("restore.sending", { percent }) : say("restore.checking")}</Text>
+            <Text size="sm">
+              {percent < 100 ? say("restore.sending", { percent }) : say("restore.checking")}
+            </Text>
           </div>
         )}
         {!isPending && error instanceof OutOfReach ? (
@@ -132,7 +150,10 @@ function Command() {
         <List.Item>{say("backup.restore.start")}</List.Item>
       </List>
       {about ? (
-        <Copied label={say("backup.restore.command")} value={`npx quoin restore quoin.backup --data ${quoted(about.data)}`} />
+        <Copied
+          label={say("backup.restore.command")}
+          value={`npx quoin restore quoin.backup --data ${quoted(about.data)}`}
+        />
       ) : (
         <Skeleton h={62} />
       )}
@@ -141,4 +162,5 @@ function Command() {
 }
 
 /** Path quoted for a shell. */
-const quoted = (path: string): string => (/^[\w/.-]+$/.test(path) ? path : `'${path.replaceAll("'", `'\\''`)}'`);
+const quoted = (path: string): string =>
+  /^[\w/.-]+$/.test(path) ? path : `'${path.replaceAll("'", `'\\''`)}'`;

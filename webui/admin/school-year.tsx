@@ -1,5 +1,17 @@
 // A new school year: the list, what it changes with its sums, one press to begin, and one to take it back.
-import { Alert, Autocomplete, Button, Group, Loader, NumberInput, SimpleGrid, Stack, Table, Text, TextInput } from "@mantine/core";
+import {
+  Alert,
+  Autocomplete,
+  Button,
+  Group,
+  Loader,
+  NumberInput,
+  SimpleGrid,
+  Stack,
+  Table,
+  Text,
+  TextInput,
+} from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import type { SchoolYearPreview, SchoolYearResult } from "../../daemon/api/contract/school-year.ts";
@@ -43,7 +55,8 @@ export function SchoolYear() {
     preview.reset();
   };
   const preview = useMutation({
-    mutationFn: async (read: Blob) => (await sendList("/api/v1/school-year/preview", read, queryOf(choices))) as SchoolYearPreview,
+    mutationFn: async (read: Blob) =>
+      (await sendList("/api/v1/school-year/preview", read, queryOf(choices))) as SchoolYearPreview,
   });
   const bring = (next: Blob | undefined): void => {
     setList(next);
@@ -67,8 +80,18 @@ export function SchoolYear() {
           )}
           <SimpleGrid cols={{ base: 1, sm: 3 }} style={{ alignItems: "end" }}>
             <GroupInput value={choices.group} change={(group) => set({ group })} />
-            <EndInput label={say("year.leave")} description={say("year.leave.hint")} change={(leave) => set({ leave })} />
-            <NumberInput label={say("year.pages")} min={1} allowDecimal={false} hideControls onChange={(pages) => set({ pages })} />
+            <EndInput
+              label={say("year.leave")}
+              description={say("year.leave.hint")}
+              change={(leave) => set({ leave })}
+            />
+            <NumberInput
+              label={say("year.pages")}
+              min={1}
+              allowDecimal={false}
+              hideControls
+              onChange={(pages) => set({ pages })}
+            />
             <MoneyInput label={say("year.amount")} onAmount={(amount) => set({ amount })} />
             <TextInput
               type="date"
@@ -158,7 +181,11 @@ function Outlook({ list, query, preview }: OutlookProps) {
       <Group>
         {begin.data ? (
           !undo.data && (
-            <Button variant="default" loading={undo.isPending} onClick={() => begin.data && undo.mutate(begin.data.id)}>
+            <Button
+              variant="default"
+              loading={undo.isPending}
+              onClick={() => begin.data && undo.mutate(begin.data.id)}
+            >
               {say("year.undo")}
             </Button>
           )
@@ -168,7 +195,9 @@ function Outlook({ list, query, preview }: OutlookProps) {
           </Button>
         )}
         {(begin.data || undo.data) && (
-          <Text role="status">{undo.data ? say("year.undone", undo.data) : `${say("year.done")} ${say("year.undo.hint")}`}</Text>
+          <Text role="status">
+            {undo.data ? say("year.undone", undo.data) : `${say("year.done")} ${say("year.undo.hint")}`}
+          </Text>
         )}
       </Group>
       <ProblemNotice error={begin.error ?? undo.error} />

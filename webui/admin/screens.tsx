@@ -16,7 +16,9 @@ export function Screens({ terminal }: { readonly terminal: string }) {
     queryFn: () => ask("GET /api/v1/terminals/{terminal}/screens", { params }),
   });
   const bind = useAct(() => ask("POST /api/v1/terminals/{terminal}/screens", { params }));
-  const unbind = useAct((screen: string) => ask("DELETE /api/v1/terminals/{terminal}/screens/{screen}", { params: { terminal, screen } }));
+  const unbind = useAct((screen: string) =>
+    ask("DELETE /api/v1/terminals/{terminal}/screens/{screen}", { params: { terminal, screen } }),
+  );
   return (
     <Stack mt="xl" component="section" gap="sm">
       <Title order={2} size="h4">
@@ -36,7 +38,12 @@ export function Screens({ terminal }: { readonly terminal: string }) {
         </Group>
       ))}
       {bind.data && (
-        <Alert color="teal" icon={<IconDeviceTablet aria-hidden />} title={say("admin.screens.address")} role="status">
+        <Alert
+          color="teal"
+          icon={<IconDeviceTablet aria-hidden />}
+          title={say("admin.screens.address")}
+          role="status"
+        >
           <Stack gap="xs">
             <Text size="sm">{say("admin.screens.address.hint")}</Text>
             <Copied label={say("admin.screens.address.label")} value={bind.data.address} />

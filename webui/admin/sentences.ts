@@ -2,6 +2,12 @@
 import type { Catalogues } from "../shared/words.tsx";
 
 export const catalogues: Catalogues = {
-  fr: { first: () => import("../../daemon/words/fr.ts?first=admin"), rest: () => import("../../daemon/words/fr.ts?rest=admin") },
-  en: { first: () => import("../../daemon/words/en.ts?first=admin"), rest: () => import("../../daemon/words/en.ts?rest=admin") },
+  fr: {
+    first: () => import("../../daemon/words/fr.ts?first=admin"),
+    rest: () => import("../../daemon/words/fr.ts?rest=admin"),
+  },
+  en: {
+    first: () => import("../../daemon/words/en.ts?first=admin"),
+    rest: () => import("../../daemon/words/en.ts?rest=admin"),
+  },
 };

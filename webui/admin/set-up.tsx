@@ -12,7 +12,11 @@ import { Acts, Step } from "./first-run/step.tsx";
 const key = ["setup"];
 
 /** Question whether this box has an administrator. */
-export const setupAsked = { queryKey: key, queryFn: () => ask("GET /api/v1/setup"), staleTime: Number.POSITIVE_INFINITY };
+export const setupAsked = {
+  queryKey: key,
+  queryFn: () => ask("GET /api/v1/setup"),
+  staleTime: Number.POSITIVE_INFINITY,
+};
 
 /** Shows its children once the box has an administrator. */
 export function SetUp({ children }: { readonly children: ReactNode }) {
@@ -71,7 +75,8 @@ function Form({ done }: { readonly done: (recoveryKey: string | undefined) => vo
   });
   const field = (value: string, set: (value: string) => void) => ({
     value,
-    onChange: (event: { readonly currentTarget: { readonly value: string } }) => set(event.currentTarget.value),
+    onChange: (event: { readonly currentTarget: { readonly value: string } }) =>
+      set(event.currentTarget.value),
     size: "md",
     required: true,
     withAsterisk: false,
@@ -101,7 +106,12 @@ function Form({ done }: { readonly done: (recoveryKey: string | undefined) => vo
           spellCheck={false}
           {...field(login, setLogin)}
         />
-        <PasswordInput label={say("setup.password")} autoComplete="new-password" minLength={8} {...field(password, setPassword)} />
+        <PasswordInput
+          label={say("setup.password")}
+          autoComplete="new-password"
+          minLength={8}
+          {...field(password, setPassword)}
+        />
         <ProblemNotice error={error} />
         <Acts act={say("setup.begin")} loading={isPending} />
       </Stack>

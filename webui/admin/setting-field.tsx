@@ -20,7 +20,8 @@ export function SettingField({ setting, typed, error, type }: Props) {
   const { name, what, mustBe, value, source, where } = setting;
   const shown = typed === undefined ? value : (typed ?? setting.default);
   const isFixed = source === "file" || source === "flag" || source === "cluster";
-  const change = (text: string): void => type(text === value ? undefined : text === "" && setting.default === "" ? null : text);
+  const change = (text: string): void =>
+    type(text === value ? undefined : text === "" && setting.default === "" ? null : text);
   // Everyday settings say their form only where a value was refused.
   const isPlain = setting.kind === "choice" || setting.kind === "yes" || setting.usual !== undefined;
   const description = isPlain ? (
@@ -41,7 +42,13 @@ export function SettingField({ setting, typed, error, type }: Props) {
         setting={setting}
         shown={shown}
         change={change}
-        common={{ label: setting.label, description, error, disabled: isFixed, classNames: { input: classes.input, error: classes.error } }}
+        common={{
+          label: setting.label,
+          description,
+          error,
+          disabled: isFixed,
+          classNames: { input: classes.input, error: classes.error },
+        }}
       />
       <Group gap="xs" mih={30}>
         {isFixed && (
@@ -72,7 +79,9 @@ function Changed({ setting: { changed } }: { readonly setting: SettingView }) {
   const { say, when } = useWords();
   return (
     <Badge variant="light" c="var(--mantine-color-text)" tt="none" fw={500} size="lg" maw="100%">
-      {changed ? say("settings.changed.by", { by: changed.by, at: when(changed.at) }) : say("settings.changed")}
+      {changed
+        ? say("settings.changed.by", { by: changed.by, at: when(changed.at) })
+        : say("settings.changed")}
     </Badge>
   );
 }
@@ -107,7 +116,12 @@ interface FieldProps {
   readonly common: object;
 }
 
-function Field({ setting: { kind, options = [], optionLabels = options, secret, example }, shown, change, common }: FieldProps) {
+function Field({
+  setting: { kind, options = [], optionLabels = options, secret, example },
+  shown,
+  change,
+  common,
+}: FieldProps) {
   switch (kind) {
     case "choice":
       return (
@@ -119,7 +133,13 @@ function Field({ setting: { kind, options = [], optionLabels = options, secret, 
         />
       );
     case "yes":
-      return <Switch {...common} checked={shown === "true"} onChange={(event) => change(String(event.currentTarget.checked))} />;
+      return (
+        <Switch
+          {...common}
+          checked={shown === "true"}
+          onChange={(event) => change(String(event.currentTarget.checked))}
+        />
+      );
     case "list":
       return (
         <Textarea

@@ -16,7 +16,11 @@ export const isTyped = ({ values }: Draft): boolean => Object.keys(values).lengt
 /** Keeps the unsaved settings. `secret`: what is typed there stays on the page. */
 export function useDraft(): {
   readonly draft: Draft;
-  readonly type: (name: string, value: string | null | undefined, how: { readonly revision: number; readonly secret: boolean }) => void;
+  readonly type: (
+    name: string,
+    value: string | null | undefined,
+    how: { readonly revision: number; readonly secret: boolean },
+  ) => void;
   readonly keep: (draft: Draft) => void;
 } {
   const [draft, setDraft] = useState<Draft>(read);
@@ -33,7 +37,10 @@ export function useDraft(): {
     type: (name, value, { revision, secret }) => {
       if (secret) secrets.add(name);
       const { [name]: _before, ...others } = draft.values;
-      keep({ since: isTyped(draft) ? draft.since : revision, values: value === undefined ? others : { ...others, [name]: value } });
+      keep({
+        since: isTyped(draft) ? draft.since : revision,
+        values: value === undefined ? others : { ...others, [name]: value },
+      });
     },
   };
 }
@@ -41,7 +48,8 @@ export function useDraft(): {
 function read(): Draft {
   try {
     const { since, values } = JSON.parse(sessionStorage.getItem(kept) ?? "") as Draft;
-    if (Number.isSafeInteger(since) && typeof values === "object" && values !== null) return { since, values };
+    if (Number.isSafeInteger(since) && typeof values === "object" && values !== null)
+      return { since, values };
   } catch {
     // nothing was kept
   }

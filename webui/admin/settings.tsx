@@ -47,7 +47,9 @@ export function Settings() {
     () => keep({ since: 0, values: {} }),
   );
   if (failed && !data) return <Failed error={failed} again={() => void refetch()} />;
-  const errors = new Map(error instanceof Problem ? error.errors.map(({ field, detail }) => [field, detail] as const) : []);
+  const errors = new Map(
+    error instanceof Problem ? error.errors.map(({ field, detail }) => [field, detail] as const) : [],
+  );
   const save = (): void =>
     mutate(undefined, {
       onError: async (why) => {
@@ -58,7 +60,9 @@ export function Settings() {
       },
     });
   const found = data?.settings.filter(matching(filter));
-  const usual = (found ?? []).filter((setting) => setting.usual !== undefined).toSorted((a, b) => (a.usual ?? 0) - (b.usual ?? 0));
+  const usual = (found ?? [])
+    .filter((setting) => setting.usual !== undefined)
+    .toSorted((a, b) => (a.usual ?? 0) - (b.usual ?? 0));
   const others = (found ?? []).filter((setting) => setting.usual === undefined);
   const field = (setting: SettingView) => (
     <SettingField
@@ -92,7 +96,9 @@ export function Settings() {
             </Section>
           )}
           {found && found.length > 0 && (
-            <Folded isOpen={filter !== "" || others.some(({ name }) => errors.has(name) || name in draft.values)}>
+            <Folded
+              isOpen={filter !== "" || others.some(({ name }) => errors.has(name) || name in draft.values)}
+            >
               {grouped(filter === "" ? others : found).map(([section, settings]) => (
                 <Section key={section} title={section}>
                   <Fields>{settings.map(field)}</Fields>
@@ -140,7 +146,9 @@ function Folded({ isOpen, children }: { readonly isOpen: boolean; readonly child
           <Button
             variant="default"
             aria-expanded={pressed}
-            leftSection={pressed ? <IconChevronDown size={18} aria-hidden /> : <IconChevronRight size={18} aria-hidden />}
+            leftSection={
+              pressed ? <IconChevronDown size={18} aria-hidden /> : <IconChevronRight size={18} aria-hidden />
+            }
             onClick={() => setPressed(!pressed)}
           >
             {say("settings.advanced")}
@@ -157,7 +165,9 @@ const mailServers = { "mail.server": 1, "mail.second.server": 2, "mail.third.ser
 
 /** Test button for the mail server that a group is about. */
 function TrialFor({ settings }: { readonly settings: readonly SettingView[] }) {
-  const found = Object.entries(mailServers).find(([name]) => settings.some((setting) => setting.name === name));
+  const found = Object.entries(mailServers).find(([name]) =>
+    settings.some((setting) => setting.name === name),
+  );
   return found ? <MailTrial server={found[1]} /> : null;
 }
 
@@ -172,6 +182,7 @@ const matching =
 
 function grouped(settings: readonly SettingView[]): [string, SettingView[]][] {
   const groups = new Map<string, SettingView[]>();
-  for (const setting of settings) groups.set(setting.section, [...(groups.get(setting.section) ?? []), setting]);
+  for (const setting of settings)
+    groups.set(setting.section, [...(groups.get(setting.section) ?? []), setting]);
   return [...groups];
 }

@@ -63,7 +63,10 @@ function bodyOf({ secret, metadata, client, certificate, signOut, ...draft }: Dr
 
 export function SignInServiceForm({ service, done, added, anew }: Props) {
   const { say } = useWords();
-  const [naming, setNaming] = useState<NameAndTitle>({ name: service?.name ?? "", title: service?.title ?? "" });
+  const [naming, setNaming] = useState<NameAndTitle>({
+    name: service?.name ?? "",
+    title: service?.title ?? "",
+  });
   const [draft, setDraft] = useState(draftOf(service));
   const put = (part: Partial<Draft>): void => setDraft((before) => ({ ...before, ...part }));
   const [version] = useState(service?.version ?? 0);
@@ -83,7 +86,7 @@ export function SignInServiceForm({ service, done, added, anew }: Props) {
       }}
     >
       <Stack>
-        <Name {...{ naming, setNaming, draft, put }} isNew={!service} />
+        <Name naming={naming} setNaming={setNaming} draft={draft} put={put} isNew={!service} />
         <Reach draft={draft} put={put} hasSecret={service?.secret ?? false} />
         {service && <Register service={service} />}
         <People draft={draft} put={put} />
@@ -94,7 +97,12 @@ export function SignInServiceForm({ service, done, added, anew }: Props) {
             onChange={(event) => put({ offered: event.currentTarget.checked })}
           />
         )}
-        <ToldOrConflict error={error} fields={[]} keep={() => mutate(service?.version ?? 0)} take={() => anew?.()} />
+        <ToldOrConflict
+          error={error}
+          fields={[]}
+          keep={() => mutate(service?.version ?? 0)}
+          take={() => anew?.()}
+        />
         <Group>
           <Button type="submit" loading={isPending}>
             {say(service ? "page.save" : "services.add")}
@@ -138,7 +146,10 @@ function Name({ naming, setNaming, draft, put, isNew }: NameProps) {
         aria-label={say("services.kind")}
         value={draft.kind}
         onChange={(kind) => put({ kind: kind as Kind })}
-        data={(["cas", "oidc", "saml"] as const).map((value) => ({ value, label: say(`services.kind.${value}`) }))}
+        data={(["cas", "oidc", "saml"] as const).map((value) => ({
+          value,
+          label: say(`services.kind.${value}`),
+        }))}
       />
     </>
   );
@@ -268,7 +279,10 @@ function People({ draft, put }: PartProps) {
         value={draft.finds}
         onChange={(finds) => finds && put({ finds: finds as Draft["finds"] })}
         allowDeselect={false}
-        data={(["login", "email"] as const).map((value) => ({ value, label: say(`services.finds.${value}`) }))}
+        data={(["login", "email"] as const).map((value) => ({
+          value,
+          label: say(`services.finds.${value}`),
+        }))}
       />
       <TextInput
         label={say("services.attribute")}

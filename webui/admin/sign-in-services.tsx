@@ -49,8 +49,17 @@ export function SignInServices() {
       <Aside title={say("services.add")} opened={beside.adding} close={beside.close} size={600}>
         <SignInServiceForm done={beside.close} added={({ name }) => beside.show(name)} />
       </Aside>
-      <Aside title={chosen?.title ?? chosen?.name ?? ""} opened={chosen !== undefined} close={beside.close} size={600}>
-        {chosen && <Anew key={chosen.name}>{(anew) => <SignInServiceForm service={chosen} done={beside.close} anew={anew} />}</Anew>}
+      <Aside
+        title={chosen?.title ?? chosen?.name ?? ""}
+        opened={chosen !== undefined}
+        close={beside.close}
+        size={600}
+      >
+        {chosen && (
+          <Anew key={chosen.name}>
+            {(anew) => <SignInServiceForm service={chosen} done={beside.close} anew={anew} />}
+          </Anew>
+        )}
       </Aside>
     </>
   );
@@ -73,7 +82,9 @@ const columnsIn = ({ say }: Words, addressOf: AsideControls["addressOf"]): Colum
     key: "offered",
     head: say("services.state"),
     text: ({ offered }) => say(offered ? "services.on" : "services.off"),
-    show: ({ offered }) => <State tone={offered ? "ready" : "unknown"}>{say(offered ? "services.on" : "services.off")}</State>,
+    show: ({ offered }) => (
+      <State tone={offered ? "ready" : "unknown"}>{say(offered ? "services.on" : "services.off")}</State>
+    ),
   },
 ];
 
@@ -84,14 +95,21 @@ function Trial({ services }: { readonly services: readonly SignInServiceView[] }
   const [arrival] = useState(takeArrival);
   const { data, error } = useQuery({
     queryKey: ["sign-in-services", service, "trial"],
-    queryFn: () => ask("GET /api/v1/sign-in-services/{service}/trial", { params: { service: service ?? "" } }),
+    queryFn: () =>
+      ask("GET /api/v1/sign-in-services/{service}/trial", { params: { service: service ?? "" } }),
     enabled: service !== null && (arrival?.proof !== undefined) === true,
     retry: false,
   });
   if (service === null || !arrival) return null;
   const title = services.find(({ name }) => name === service)?.title ?? service;
   return (
-    <Card bg="var(--quoin-card)" shadow="sm" mb="md" component="section" aria-label={say("services.trial", { name: title })}>
+    <Card
+      bg="var(--quoin-card)"
+      shadow="sm"
+      mb="md"
+      component="section"
+      aria-label={say("services.trial", { name: title })}
+    >
       <Stack gap="sm">
         <Text fw={650}>{say("services.trial", { name: title })}</Text>
         {arrival.refusal && (

@@ -11,5 +11,8 @@ export interface SnmpFields {
 }
 
 /** Says whether a user was typed: opened fields without a password keep the one that the box has, which is never shown. */
-export const isTyped = (known: PrinterView["snmp"], { user, authentication, password, encryption }: SnmpFields): boolean =>
+export const isTyped = (
+  known: PrinterView["snmp"],
+  { user, authentication, password, encryption }: SnmpFields,
+): boolean =>
   password !== "" || encryption !== "" || user !== known?.user || authentication !== known.authentication;

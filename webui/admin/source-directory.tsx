@@ -31,12 +31,27 @@ type Trial = ClientAnswer<Contract["POST /api/v1/sources/trial"]>;
 
 const presets = ["active-directory", "openldap", "supann"] as const;
 const fields = [
-  ...(["login", "name", "email", "department", "groups", "cards", "activities", "site"] as const),
-  ...(["homeFolder", "comment", "endsAt", "disabled", "id"] as const),
+  "login",
+  "name",
+  "email",
+  "department",
+  "groups",
+  "cards",
+  "activities",
+  "site",
+  "homeFolder",
+  "comment",
+  "endsAt",
+  "disabled",
+  "id",
 ] as const;
 
 export const newDirectory: Directory = {
-  ...{ address: "", startTls: true, base: "", preset: "active-directory", attributes: {} },
+  address: "",
+  startTls: true,
+  base: "",
+  preset: "active-directory",
+  attributes: {},
   schedule: { at: "02:00", everyHours: 1 },
 };
 
@@ -52,7 +67,15 @@ interface Props {
 }
 
 /** Form part for a directory: how it is reached, a trial, its schedule and the mapping of attributes. */
-export function DirectoryFields({ directory, change, password, setPassword, hasPassword, source, domains }: Props) {
+export function DirectoryFields({
+  directory,
+  change,
+  password,
+  setPassword,
+  hasPassword,
+  source,
+  domains,
+}: Props) {
   const { say } = useWords();
   const { address, base, schedule } = directory;
   const trial = useMutation({
@@ -68,7 +91,13 @@ export function DirectoryFields({ directory, change, password, setPassword, hasP
   };
   return (
     <>
-      <Reached {...{ directory, change, password, setPassword, hasPassword }} />
+      <Reached
+        directory={directory}
+        change={change}
+        password={password}
+        setPassword={setPassword}
+        hasPassword={hasPassword}
+      />
       <Group>
         <Button
           variant="default"
@@ -92,7 +121,13 @@ export function DirectoryFields({ directory, change, password, setPassword, hasP
 }
 
 /** Address, account and place in the directory. */
-function Reached({ directory, change, password, setPassword, hasPassword }: Omit<Props, "source" | "domains">) {
+function Reached({
+  directory,
+  change,
+  password,
+  setPassword,
+  hasPassword,
+}: Omit<Props, "source" | "domains">) {
   const { say } = useWords();
   const { address, startTls, preset, account = "", base } = directory;
   return (
@@ -100,7 +135,9 @@ function Reached({ directory, change, password, setPassword, hasPassword }: Omit
       <Select
         label={say("source.preset")}
         value={preset}
-        onChange={(value) => change({ ...directory, attributes: {}, preset: presets.find((each) => each === value) ?? preset })}
+        onChange={(value) =>
+          change({ ...directory, attributes: {}, preset: presets.find((each) => each === value) ?? preset })
+        }
         data={presets.map((value) => ({ value, label: say(`source.preset.${value}`) }))}
         allowDeselect={false}
       />
@@ -109,7 +146,11 @@ function Reached({ directory, change, password, setPassword, hasPassword }: Omit
         description={say("source.address.hint")}
         value={address}
         onChange={(event) => change({ ...directory, address: event.currentTarget.value })}
-        onBlur={() => address !== "" && !address.includes("://") && change({ ...directory, address: `ldaps://${address.trim()}` })}
+        onBlur={() =>
+          address !== "" &&
+          !address.includes("://") &&
+          change({ ...directory, address: `ldaps://${address.trim()}` })
+        }
         maxLength={300}
         {...plainText}
         required
@@ -155,7 +196,13 @@ function Reached({ directory, change, password, setPassword, hasPassword }: Omit
 const plainText = { autoComplete: "off", autoCapitalize: "none", spellCheck: false } as const;
 
 /** Ten people as the mapping makes them, or why there are none. */
-function TriedPeople({ trial: { problem, people }, trust }: { readonly trial: Trial; readonly trust: (fingerprint: string) => void }) {
+function TriedPeople({
+  trial: { problem, people },
+  trust,
+}: {
+  readonly trial: Trial;
+  readonly trust: (fingerprint: string) => void;
+}) {
   const { say } = useWords();
   if (problem?.fingerprint !== undefined) {
     const { fingerprint } = problem;
@@ -187,7 +234,9 @@ function TriedPeople({ trial: { problem, people }, trust }: { readonly trial: Tr
 function TriedPerson({ person }: { readonly person: Trial["people"][number] }) {
   const { say } = useWords();
   const { login, name, email, department, site, groups, activities, cards, disabled, problems } = person;
-  const facts = [email, department, site, groups.join(", "), activities.join(", "), cards.join(", ")].filter((fact) => fact);
+  const facts = [email, department, site, groups.join(", "), activities.join(", "), cards.join(", ")].filter(
+    (fact) => fact,
+  );
   return (
     <div style={{ overflowWrap: "anywhere" }}>
       <Text size="sm">
@@ -217,7 +266,10 @@ function Times({
 }) {
   const { say } = useWords();
   const { at, everyHours: every } = schedule;
-  const times = (given: { readonly at?: string | undefined; readonly everyHours?: number | undefined }): Directory["schedule"] => ({
+  const times = (given: {
+    readonly at?: string | undefined;
+    readonly everyHours?: number | undefined;
+  }): Directory["schedule"] => ({
     ...(given.at ? { at: given.at } : {}),
     ...(given.everyHours ? { everyHours: given.everyHours } : {}),
   });
@@ -274,7 +326,9 @@ function Mapping({ directory, change, attributes }: MappingProps) {
             key={field}
             label={say(`source.field.${field}`)}
             value={directory.attributes[field] ?? preset?.attributes[field] ?? ""}
-            onChange={(value) => change({ ...directory, attributes: { ...directory.attributes, [field]: value } })}
+            onChange={(value) =>
+              change({ ...directory, attributes: { ...directory.attributes, [field]: value } })
+            }
             data={attributes.map(({ name }) => name)}
             limit={20}
             {...plainText}

@@ -58,7 +58,10 @@ function DirectoryForm({ source, done, anew }: Props) {
       ask("PUT /api/v1/sources/{source}", {
         params: { source: naming.name },
         body: {
-          ...{ title: titleOf(naming), directory, paused, version: seen },
+          title: titleOf(naming),
+          directory,
+          paused,
+          version: seen,
           domains: domains.split(/[\s,;]+/).filter((each) => each !== ""),
           ...(password === "" ? {} : { password }),
         },
@@ -79,7 +82,9 @@ function DirectoryForm({ source, done, anew }: Props) {
           <TitledNameInput value={naming} change={setNaming} hint={say("source.name.hint")} />
         )}
         <DirectoryFields
-          {...{ directory, password, setPassword }}
+          directory={directory}
+          password={password}
+          setPassword={setPassword}
           change={setDirectory}
           source={source?.name}
           hasPassword={source?.password ?? false}
@@ -97,7 +102,11 @@ function DirectoryForm({ source, done, anew }: Props) {
         <ToldOrConflict
           error={error}
           fields={[
-            { label: say("source.address"), mine: directory.address, theirs: source?.directory?.address ?? "" },
+            {
+              label: say("source.address"),
+              mine: directory.address,
+              theirs: source?.directory?.address ?? "",
+            },
             { label: say("source.base"), mine: directory.base, theirs: source?.directory?.base ?? "" },
           ]}
           keep={() => source && mutate(source.version)}
@@ -155,7 +164,9 @@ function ListForm({ source, done }: Props) {
   );
   const bring = useAct(
     (list: File) =>
-      sendFile(new XMLHttpRequest(), `/api/v1/sources/${name}/file`, list, () => undefined, { "content-type": "application/octet-stream" }),
+      sendFile(new XMLHttpRequest(), `/api/v1/sources/${name}/file`, list, () => undefined, {
+        "content-type": "application/octet-stream",
+      }),
     () => done(source ? undefined : name),
   );
   return (
@@ -174,7 +185,12 @@ function ListForm({ source, done }: Props) {
         <Group>
           <FileButton onChange={(list) => list && bring.mutate(list)} accept=".csv,.txt,.tsv,.xlsx,text/csv">
             {(props) => (
-              <Button {...props} leftSection={<IconUpload size={18} aria-hidden />} disabled={name === ""} loading={bring.isPending}>
+              <Button
+                {...props}
+                leftSection={<IconUpload size={18} aria-hidden />}
+                disabled={name === ""}
+                loading={bring.isPending}
+              >
                 {say("source.bring")}
               </Button>
             )}
@@ -211,7 +227,9 @@ function RemoveSource({ source, done }: { readonly source: SourceView; readonly 
   return (
     <Remove
       act={() => ask("DELETE /api/v1/sources/{source}", { params })}
-      back={() => ask("PUT /api/v1/sources/{source}", { params, body: { title, order, domains, paused, ...options } })}
+      back={() =>
+        ask("PUT /api/v1/sources/{source}", { params, body: { title, order, domains, paused, ...options } })
+      }
       sentence={say("source.removed", { name: title })}
       done={done}
     />

@@ -37,8 +37,12 @@ export function SourceLastRun({ source }: { readonly source: SourceView }) {
   const { say } = words;
   const { run } = source;
   const isRunning = run !== undefined && run.endedAt === undefined;
-  const read = useAct(() => ask("POST /api/v1/sources/{source}/runs", { params: { source: source.name }, body: {} }));
-  const preview = useMutation({ mutationFn: () => ask("POST /api/v1/sources/{source}/preview", { params: { source: source.name } }) });
+  const read = useAct(() =>
+    ask("POST /api/v1/sources/{source}/runs", { params: { source: source.name }, body: {} }),
+  );
+  const preview = useMutation({
+    mutationFn: () => ask("POST /api/v1/sources/{source}/preview", { params: { source: source.name } }),
+  });
   return (
     <Stack mb="lg" component="section" aria-label={say("source.last")}>
       <Group gap="xs">
@@ -114,8 +118,12 @@ function Outlook({ preview }: { readonly preview: SourcePreview }) {
 function Names({ names, n }: { readonly names: readonly string[]; readonly n: number }) {
   const { say, language } = useWords();
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
-    <section tabIndex={0} aria-label={say("source.names")} style={{ maxHeight: 160, overflowY: "auto", overflowWrap: "anywhere" }}>
+    <section
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must reach a region that scrolls
+      tabIndex={0}
+      aria-label={say("source.names")}
+      style={{ maxHeight: 160, overflowY: "auto", overflowWrap: "anywhere" }}
+    >
       <Text size="sm">
         {names.toSorted(collatorOf(language).compare).join(", ")}
         {n > names.length && "…"}
@@ -132,7 +140,11 @@ function Brake({ source, leavers }: { readonly source: string; readonly leavers:
   const leave = useAct(() => ask("POST /api/v1/sources/{source}/runs", { params, body: { leavers } }));
   const { left } = who.data ?? {};
   return (
-    <Alert color="red" title={say("source.brake", { n: leavers })} styles={{ title: { color: "var(--mantine-color-text)" } }}>
+    <Alert
+      color="red"
+      title={say("source.brake", { n: leavers })}
+      styles={{ title: { color: "var(--mantine-color-text)" } }}
+    >
       <Stack gap="xs" align="flex-start">
         <Text size="sm">
           {say("source.brake.hint")} {say("source.brake.credit")}
@@ -144,7 +156,12 @@ function Brake({ source, leavers }: { readonly source: string; readonly leavers:
               {say("source.brake.who")}
             </Button>
           )}
-          <Button variant="default" c="var(--quoin-danger)" loading={leave.isPending} onClick={() => leave.mutate()}>
+          <Button
+            variant="default"
+            c="var(--quoin-danger)"
+            loading={leave.isPending}
+            onClick={() => leave.mutate()}
+          >
             {say("source.brake.yes", { n: leavers })}
           </Button>
         </Group>
@@ -168,7 +185,11 @@ export function RefusedPeople({ refused }: { readonly refused: SourcePreview["re
   const { say } = useWords();
   if (refused.length === 0) return null;
   return (
-    <Alert color="yellow" title={say("source.refused", { n: refused.length })} styles={{ title: { color: "var(--mantine-color-text)" } }}>
+    <Alert
+      color="yellow"
+      title={say("source.refused", { n: refused.length })}
+      styles={{ title: { color: "var(--mantine-color-text)" } }}
+    >
       <Stack gap={4} mah={200} style={{ overflowY: "auto" }}>
         {refused.map(({ row, why }) => (
           <Text key={`${row} ${why}`} size="sm" style={{ overflowWrap: "anywhere" }}>

@@ -43,11 +43,18 @@ export function Sources() {
       <Aside title={say("source.add")} opened={beside.adding} close={beside.close} size={640}>
         <SourceForm done={(name) => (name === undefined ? beside.close() : beside.show(name))} />
       </Aside>
-      <Aside title={chosen?.title ?? chosen?.name ?? ""} opened={chosen !== undefined} close={beside.close} size={640}>
+      <Aside
+        title={chosen?.title ?? chosen?.name ?? ""}
+        opened={chosen !== undefined}
+        close={beside.close}
+        size={640}
+      >
         {chosen && (
           <>
             <SourceLastRun source={chosen} />
-            <Anew key={chosen.name}>{(anew) => <SourceForm source={chosen} done={beside.close} anew={anew} />}</Anew>
+            <Anew key={chosen.name}>
+              {(anew) => <SourceForm source={chosen} done={beside.close} anew={anew} />}
+            </Anew>
           </>
         )}
       </Aside>
@@ -82,11 +89,22 @@ function columnsIn(words: Words, addressOf: AsideControls["addressOf"]): Column<
     {
       key: "counts",
       head: say("admin.page.accounts"),
-      text: ({ run }) => (run?.problem ? run.problem.sentence : run?.counts ? say("source.people", { n: run.counts.read }) : ""),
+      text: ({ run }) =>
+        run?.problem ? run.problem.sentence : run?.counts ? say("source.people", { n: run.counts.read }) : "",
       show: ({ run }) => (
-        <Text size="sm">{run?.problem ? run.problem.sentence : run?.counts ? say("source.people", { n: run.counts.read }) : ""}</Text>
+        <Text size="sm">
+          {run?.problem
+            ? run.problem.sentence
+            : run?.counts
+              ? say("source.people", { n: run.counts.read })
+              : ""}
+        </Text>
       ),
     },
-    { key: "address", head: say("source.address"), text: ({ directory, list }) => directory?.address ?? list?.file ?? "" },
+    {
+      key: "address",
+      head: say("source.address"),
+      text: ({ directory, list }) => directory?.address ?? list?.file ?? "",
+    },
   ];
 }

@@ -18,7 +18,8 @@ export function Statement({ of }: { readonly of: string }) {
   const { say } = words;
   const { data, error, refetch } = useQuery({
     queryKey: ["statement", of],
-    queryFn: () => ask("GET /api/v1/ledger/statements/{login}", { params: { login: of }, query: { limit: most } }),
+    queryFn: () =>
+      ask("GET /api/v1/ledger/statements/{login}", { params: { login: of }, query: { limit: most } }),
   });
   const columns = useMemo(() => columnsIn(words), [words]);
   if (error && !data) return <Failed error={error} again={() => void refetch()} />;
@@ -49,13 +50,17 @@ function columnsIn({ say, money, date, printerName }: Words): Column<StatementRo
       key: "kind",
       head: say("admin.statement.kind"),
       text: ({ kind, means, reason = "", title = "", printer = "" }) =>
-        [say(`money.${means ?? kindOf(kind)}`), reason, title, printerName(printer)].filter((part) => part !== "").join(" "),
+        [say(`money.${means ?? kindOf(kind)}`), reason, title, printerName(printer)]
+          .filter((part) => part !== "")
+          .join(" "),
       show: ({ kind, means, reason, job, title, printer }) => (
         <div>
           <Text>{say(`money.${means ?? kindOf(kind)}`)}</Text>
           {job !== undefined && title !== undefined && (
             <Anchor component={Link} href={endedJobAt(job)} size="sm" lineClamp={2} dir="auto">
-              {[title || say("portal.untitled"), printer && printerName(printer)].filter((part) => part !== undefined).join(" · ")}
+              {[title || say("portal.untitled"), printer && printerName(printer)]
+                .filter((part) => part !== undefined)
+                .join(" · ")}
             </Anchor>
           )}
           {reason !== undefined && (

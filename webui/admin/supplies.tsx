@@ -36,7 +36,11 @@ function One({ supply }: { readonly supply: SupplyView }) {
           {supplyName(language, name)}
         </Text>
         <Group gap="xs" wrap="nowrap">
-          {low && <State tone="waiting">{say(waste ? "supply.nearly-full" : level === 0 ? "supply.empty" : "supply.low")}</State>}
+          {low && (
+            <State tone="waiting">
+              {say(waste ? "supply.nearly-full" : level === 0 ? "supply.empty" : "supply.low")}
+            </State>
+          )}
           <Text className="figures" {...(level === undefined ? { c: "dimmed", size: "sm" } : {})} ta="right">
             {supplyLevelText(language, supply)}
           </Text>
@@ -70,7 +74,11 @@ export function PaperLevels({ trays = [] }: { readonly trays: PrinterView["paper
               <Text dir="auto" style={{ overflowWrap: "anywhere" }}>
                 {trayName(language, tray.name, i)}
               </Text>
-              <Text className="figures" {...(tray.level === undefined ? { c: "dimmed", size: "sm" } : {})} ta="right">
+              <Text
+                className="figures"
+                {...(tray.level === undefined ? { c: "dimmed", size: "sm" } : {})}
+                ta="right"
+              >
                 {paperLevelText(language, tray)}
               </Text>
             </Group>
@@ -90,7 +98,9 @@ const inkOf = (colors: readonly string[]): string =>
 
 /** Writes all supplies of a printer as one text, for the filter and the file of a list. */
 export const suppliesText = ({ language }: Pick<Words, "language">, { supplies }: PrinterView): string =>
-  supplies.map((supply) => `${supplyName(language, supply.name)} ${supplyLevelText(language, supply)}`).join(", ");
+  supplies
+    .map((supply) => `${supplyName(language, supply.name)} ${supplyLevelText(language, supply)}`)
+    .join(", ");
 
 /** The one that ends first; undefined where none has a level. */
 export const lowestOf = ({ supplies }: PrinterView): SupplyView | undefined =>

@@ -29,7 +29,9 @@ export function System() {
     <>
       <PageHead title={say("admin.page.system")} />
       <SimpleGrid cols={{ base: 1, lg: 2 }}>
-        <Section title={say("admin.box")}>{status ? <BoxFacts status={status} /> : <Skeleton h={320} />}</Section>
+        <Section title={say("admin.box")}>
+          {status ? <BoxFacts status={status} /> : <Skeleton h={320} />}
+        </Section>
         <Stack>
           <Section title={say("admin.devices")}>
             <DataTable
@@ -71,7 +73,9 @@ function columnsIn(words: Words): Column<Device>[] {
       key: "state",
       head: say("admin.printer.state"),
       text: ({ state }) => wordFor(words, state),
-      show: ({ state }) => <State tone={state === "ready" ? "ready" : "needs"}>{wordFor(words, state)}</State>,
+      show: ({ state }) => (
+        <State tone={state === "ready" ? "ready" : "needs"}>{wordFor(words, state)}</State>
+      ),
     },
   ];
 }

@@ -10,7 +10,11 @@ import { useWords } from "../shared/words.tsx";
 import { deviceWord } from "./printer-words.ts";
 import { ReaderProfile } from "./reader-profile.tsx";
 
-const tones: Readonly<Record<TerminalView["devices"][number]["state"], Tone>> = { ready: "ready", absent: "cutoff", failed: "needs" };
+const tones: Readonly<Record<TerminalView["devices"][number]["state"], Tone>> = {
+  ready: "ready",
+  absent: "cutoff",
+  failed: "needs",
+};
 
 export function TerminalDevices({ terminal }: { readonly terminal: TerminalView }) {
   const { say, date } = useWords();
@@ -20,26 +24,39 @@ export function TerminalDevices({ terminal }: { readonly terminal: TerminalView 
         {say("admin.terminal.devices")}
       </Title>
       {terminal.devices.length === 0 && <Text>{say("admin.terminal.devices.none")}</Text>}
-      {terminal.devices.map(({ name, kind, state, sentence, changedAt, heardAt, droppedAt, droppedAs, profile }) => (
-        <Stack key={name} gap={2}>
-          <Group gap="xs">
-            <Text fw={550}>{deviceWord({ say }, kind)}</Text>
-            <State tone={tones[state]}>{say(`device.${state}`)}</State>
-          </Group>
-          <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
-            {[name, changedAt === undefined ? undefined : say("admin.terminal.device.since", { at: date(changedAt) })]
-              .filter((part) => part !== undefined)
-              .join(" · ")}
-          </Text>
-          {sentence !== undefined && <Text size="sm">{sentence}</Text>}
-          <Text size="sm">
-            {heardAt === undefined ? say("admin.terminal.device.silent") : say("admin.terminal.device.heard", { at: date(heardAt) })}
-          </Text>
-          {droppedAt !== undefined && <Text size="sm">{say(droppedKey(droppedAs), { at: date(droppedAt) })}</Text>}
-          {kind === "reader" && <ReaderProfile terminal={terminal.name} device={deviceOf(name)} profile={profile} />}
-          <RemoveDevice terminal={terminal.name} device={deviceOf(name)} />
-        </Stack>
-      ))}
+      {terminal.devices.map(
+        ({ name, kind, state, sentence, changedAt, heardAt, droppedAt, droppedAs, profile }) => (
+          <Stack key={name} gap={2}>
+            <Group gap="xs">
+              <Text fw={550}>{deviceWord({ say }, kind)}</Text>
+              <State tone={tones[state]}>{say(`device.${state}`)}</State>
+            </Group>
+            <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
+              {[
+                name,
+                changedAt === undefined
+                  ? undefined
+                  : say("admin.terminal.device.since", { at: date(changedAt) }),
+              ]
+                .filter((part) => part !== undefined)
+                .join(" · ")}
+            </Text>
+            {sentence !== undefined && <Text size="sm">{sentence}</Text>}
+            <Text size="sm">
+              {heardAt === undefined
+                ? say("admin.terminal.device.silent")
+                : say("admin.terminal.device.heard", { at: date(heardAt) })}
+            </Text>
+            {droppedAt !== undefined && (
+              <Text size="sm">{say(droppedKey(droppedAs), { at: date(droppedAt) })}</Text>
+            )}
+            {kind === "reader" && (
+              <ReaderProfile terminal={terminal.name} device={deviceOf(name)} profile={profile} />
+            )}
+            <RemoveDevice terminal={terminal.name} device={deviceOf(name)} />
+          </Stack>
+        ),
+      )}
       <NetworkReader terminal={terminal.name} />
     </Stack>
   );
@@ -56,7 +73,9 @@ const deviceOf = (name: string): string => name.slice(name.indexOf("/") + 1);
 function RemoveDevice({ terminal, device }: { readonly terminal: string; readonly device: string }) {
   const { say } = useWords();
   const params = { terminal, device };
-  const { mutate, error, isPending } = useAct(() => ask("DELETE /api/v1/terminals/{terminal}/devices/{device}", { params }));
+  const { mutate, error, isPending } = useAct(() =>
+    ask("DELETE /api/v1/terminals/{terminal}/devices/{device}", { params }),
+  );
   return (
     <>
       <ProblemNotice error={error} />
@@ -73,7 +92,11 @@ function NetworkReader({ terminal }: { readonly terminal: string }) {
   const { say } = useWords();
   const [address, setAddress] = useState<string>();
   const { mutate, error, isPending } = useAct(
-    (at: string) => ask("POST /api/v1/terminals/{terminal}/devices", { params: { terminal }, body: { address: at.trim() } }),
+    (at: string) =>
+      ask("POST /api/v1/terminals/{terminal}/devices", {
+        params: { terminal },
+        body: { address: at.trim() },
+      }),
     () => setAddress(undefined),
   );
   if (address === undefined)

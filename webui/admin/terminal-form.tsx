@@ -47,15 +47,31 @@ export function TerminalForm({ terminal, device, done, anew }: Props) {
       <Stack>
         {terminal && device && <Text fw={550}>{name}</Text>}
         {!terminal && <NameInput value={name} change={setName} hint={say("admin.terminal.name.hint")} />}
-        <PrintersSelect hint={say("admin.terminal.printers.hint")} most={16} printers={printers} change={setPrinters} />
+        <PrintersSelect
+          hint={say("admin.terminal.printers.hint")}
+          most={16}
+          printers={printers}
+          change={setPrinters}
+        />
         <ToldOrConflict
           error={error}
-          fields={[{ label: say("admin.page.printers"), mine: printers.join(", "), theirs: terminal?.printers.join(", ") ?? "" }]}
+          fields={[
+            {
+              label: say("admin.page.printers"),
+              mine: printers.join(", "),
+              theirs: terminal?.printers.join(", ") ?? "",
+            },
+          ]}
           keep={() => terminal && mutate(terminal.version)}
           take={() => anew?.()}
         />
         <Group>
-          <Button type="submit" variant={terminal && !device ? "default" : "filled"} loading={isPending} disabled={printers.length === 0}>
+          <Button
+            type="submit"
+            variant={terminal && !device ? "default" : "filled"}
+            loading={isPending}
+            disabled={printers.length === 0}
+          >
             {say(device ? "admin.plugged-in.use" : terminal ? "page.save" : "admin.terminals.add")}
           </Button>
           {terminal && !device && <RemoveTerminal terminal={terminal} done={() => done(name)} />}
@@ -66,14 +82,24 @@ export function TerminalForm({ terminal, device, done, anew }: Props) {
 }
 
 /** The undo restores the terminal without its screens: their addresses were shown once. */
-function RemoveTerminal({ terminal: { name, printers, screens }, done }: { readonly terminal: TerminalView; readonly done: () => void }) {
+function RemoveTerminal({
+  terminal: { name, printers, screens },
+  done,
+}: {
+  readonly terminal: TerminalView;
+  readonly done: () => void;
+}) {
   const { say } = useWords();
   const params = { terminal: name };
   return (
     <Remove
       act={() => ask("DELETE /api/v1/terminals/{terminal}", { params })}
       back={() => ask("PUT /api/v1/terminals/{terminal}", { params, body: { printers } })}
-      sentence={screens > 0 ? say("admin.terminal.removed.screens", { n: screens, name }) : say("admin.terminal.removed", { name })}
+      sentence={
+        screens > 0
+          ? say("admin.terminal.removed.screens", { n: screens, name })
+          : say("admin.terminal.removed", { name })
+      }
       done={done}
     />
   );

@@ -49,7 +49,9 @@ export function Terminals() {
       <Aside title={chosen?.name ?? ""} opened={chosen !== undefined} close={beside.close}>
         {chosen && (
           <>
-            <Anew key={chosen.name}>{(anew) => <TerminalForm terminal={chosen} done={beside.close} anew={anew} />}</Anew>
+            <Anew key={chosen.name}>
+              {(anew) => <TerminalForm terminal={chosen} done={beside.close} anew={anew} />}
+            </Anew>
             <TerminalDevices terminal={chosen} />
             <Screens key={`${chosen.name} screens`} terminal={chosen.name} />
           </>
@@ -59,9 +61,13 @@ export function Terminals() {
   );
 }
 
-const lastHeard = ({ devices }: TerminalView): number => Math.max(0, ...devices.map(({ heardAt = 0 }) => heardAt));
+const lastHeard = ({ devices }: TerminalView): number =>
+  Math.max(0, ...devices.map(({ heardAt = 0 }) => heardAt));
 
-function columnsIn({ say, date, printerName }: Words, addressOf: AsideControls["addressOf"]): Column<TerminalView>[] {
+function columnsIn(
+  { say, date, printerName }: Words,
+  addressOf: AsideControls["addressOf"],
+): Column<TerminalView>[] {
   return [
     {
       key: "name",
@@ -73,8 +79,16 @@ function columnsIn({ say, date, printerName }: Words, addressOf: AsideControls["
         </Anchor>
       ),
     },
-    { key: "printers", head: say("admin.page.printers"), text: ({ printers }) => printers.map(printerName).join(", ") },
-    { key: "devices", head: say("admin.terminal.devices"), text: (terminal) => terminalKinds({ say }, terminal).join(", ") },
+    {
+      key: "printers",
+      head: say("admin.page.printers"),
+      text: ({ printers }) => printers.map(printerName).join(", "),
+    },
+    {
+      key: "devices",
+      head: say("admin.terminal.devices"),
+      text: (terminal) => terminalKinds({ say }, terminal).join(", "),
+    },
     {
       key: "heard",
       head: say("admin.terminal.heard"),

@@ -60,7 +60,9 @@ export function Timeline({ user }: { readonly user: UserView }) {
       <Filters filters={filters} />
       {error && !data && <ProblemNotice error={error} />}
       {!entries && !error && <Skeleton h={160} />}
-      {entries?.length === 0 && <Text c="dimmed">{say(isNarrowed ? "timeline.none.found" : "timeline.none")}</Text>}
+      {entries?.length === 0 && (
+        <Text c="dimmed">{say(isNarrowed ? "timeline.none.found" : "timeline.none")}</Text>
+      )}
       <Stack component="ol" gap="sm" m={0} p={0} style={{ listStyle: "none" }}>
         {entries?.map((entry) => (
           <li key={entry.id}>
@@ -70,7 +72,12 @@ export function Timeline({ user }: { readonly user: UserView }) {
       </Stack>
       {hasNextPage && (
         <Group>
-          <Button variant="subtle" size="compact-md" loading={isFetchingNextPage} onClick={() => void fetchNextPage()}>
+          <Button
+            variant="subtle"
+            size="compact-md"
+            loading={isFetchingNextPage}
+            onClick={() => void fetchNextPage()}
+          >
             {say("timeline.more")}
           </Button>
         </Group>
@@ -80,10 +87,19 @@ export function Timeline({ user }: { readonly user: UserView }) {
 }
 
 const isLive = ({ state, remedy }: TimelineEntry): boolean =>
-  state === "waiting" || state === "printing" || remedy === "keep" || remedy === "stop" || remedy === "release" || remedy === "credit";
+  state === "waiting" ||
+  state === "printing" ||
+  remedy === "keep" ||
+  remedy === "stop" ||
+  remedy === "release" ||
+  remedy === "credit";
 
 const addressOf = (entry: TimelineEntry): string | undefined =>
-  entry.job === undefined ? undefined : isLive(entry) ? jobAt(entry.number ?? entry.job) : endedJobAt(entry.job);
+  entry.job === undefined
+    ? undefined
+    : isLive(entry)
+      ? jobAt(entry.number ?? entry.job)
+      : endedJobAt(entry.job);
 
 function Line({ entry }: { readonly entry: TimelineEntry }) {
   const words = useWords();
@@ -100,10 +116,13 @@ function Line({ entry }: { readonly entry: TimelineEntry }) {
   return (
     <div>
       <Group gap="sm" wrap="nowrap">
-        <State tone={tones[state]}>{say(service ? `copier.made.${service}` : `timeline.state.${state}`)}</State>
+        <State tone={tones[state]}>
+          {say(service ? `copier.made.${service}` : `timeline.state.${state}`)}
+        </State>
         {address !== undefined && title !== undefined && (
           <Anchor component={Link} href={address} lineClamp={2} dir="auto">
-            {title || say(state === "deleted" || state === "expired" ? "admin.job.title-gone" : "portal.untitled")}
+            {title ||
+              say(state === "deleted" || state === "expired" ? "admin.job.title-gone" : "portal.untitled")}
           </Anchor>
         )}
         <Text className="figures" ml="auto" flex="none">
@@ -128,7 +147,9 @@ function Line({ entry }: { readonly entry: TimelineEntry }) {
 /** Price, or the change of credit. */
 function amountsOf({ money }: Words, { price, amount }: TimelineEntry): string {
   const moved = amount === undefined ? undefined : amount > 0 ? `+${money(amount)}` : money(amount);
-  return [price === undefined ? undefined : money(price), moved].filter((part) => part !== undefined).join(" · ");
+  return [price === undefined ? undefined : money(price), moved]
+    .filter((part) => part !== undefined)
+    .join(" · ");
 }
 
 type Remedy = NonNullable<TimelineEntry["remedy"]>;

@@ -22,7 +22,11 @@ export function Times({ first = 1000, free = false, change, ...rest }: Props) {
         setTyped(event.currentTarget.value);
         change(readTimes(event.currentTarget.value, free));
       }}
-      error={readTimes(typed, free) === undefined ? say(free ? "admin.price.group.wrong" : "admin.price.times.wrong") : undefined}
+      error={
+        readTimes(typed, free) === undefined
+          ? say(free ? "admin.price.group.wrong" : "admin.price.times.wrong")
+          : undefined
+      }
       leftSection="×"
       inputMode="decimal"
       autoComplete="off"

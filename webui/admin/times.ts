@@ -11,10 +11,15 @@ export const showTimes = (language: Language, permille: number): string => {
 /** Reads a factor as permille. Undefined: no number, finer than a thousandth, too large, or not above 0; `free` allows 0. */
 export function readTimes(text: string, free = false): number | undefined {
   const amount = readFactor(text);
-  return amount === undefined || amount < 0 || (amount === 0 && !free) || amount % 10 !== 0 || amount / 10 > 100_000
+  return amount === undefined ||
+    amount < 0 ||
+    (amount === 0 && !free) ||
+    amount % 10 !== 0 ||
+    amount / 10 > 100_000
     ? undefined
     : amount / 10;
 }
 
 /** Applies a factor to an amount in whole ten-thousandths, half up, once a line: as daemon/domain/money.ts does. */
-export const atSize = (amount: number, permille: number): number => Number((BigInt(amount) * BigInt(permille) + 500n) / 1000n);
+export const atSize = (amount: number, permille: number): number =>
+  Number((BigInt(amount) * BigInt(permille) + 500n) / 1000n);

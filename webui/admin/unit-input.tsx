@@ -23,7 +23,8 @@ export function useUnitNames(kind: UnitKind) {
     shownOf,
     /** Word of a unit, of what was chosen or typed. */
     wordOf: (shown: string): string => units.find(({ name }) => shownOf(name) === shown)?.name ?? shown,
-    isNew: (word: string): boolean => data !== undefined && word.trim() !== "" && !units.some(({ name }) => name === word.trim()),
+    isNew: (word: string): boolean =>
+      data !== undefined && word.trim() !== "" && !units.some(({ name }) => name === word.trim()),
     choices: [...new Set(units.filter(({ closed }) => !closed).map(({ name }) => shownOf(name)))],
   };
 }
@@ -72,7 +73,8 @@ export function UnitsInput({ kind, words, change, ...state }: UnitsInputProps) {
   const { say } = useWords();
   const { shownOf, wordOf, isNew, choices } = useUnitNames(kind);
   const every = say("unit.every-activity");
-  const toWord = (shown: string): string => (kind === "activity" && shown === every ? everyActivity : wordOf(shown));
+  const toWord = (shown: string): string =>
+    kind === "activity" && shown === every ? everyActivity : wordOf(shown);
   const hint = words.some((word) => word !== everyActivity && isNew(word))
     ? say("unit.input.new")
     : kind === "group"

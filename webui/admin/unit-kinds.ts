@@ -26,7 +26,8 @@ export const unitsAsked = (kind: UnitKind) =>
 export const unitAsked = (kind: UnitKind, name: string) =>
   queryOptions({
     queryKey: ["unit", kind, name],
-    queryFn: () => ask(`GET /api/v1/${nouns[kind]}/{name}` as "GET /api/v1/groups/{name}", { params: { name } }),
+    queryFn: () =>
+      ask(`GET /api/v1/${nouns[kind]}/{name}` as "GET /api/v1/groups/{name}", { params: { name } }),
   });
 
 /** Creates or changes a unit on the box. */

@@ -54,8 +54,11 @@ function useMembership({ kind, name, title }: UnitView, done: () => void) {
     (came, { act }) => {
       const back = newKey();
       undo({
-        sentence: outcomeOf(words, came, (n) => words.say(act === "join" ? "unit.joined" : "unit.left", { n, unit: shown })),
-        undo: came.done.length === 0 ? undefined : () => send(act === "join" ? "leave" : "join", came.done, back),
+        sentence: outcomeOf(words, came, (n) =>
+          words.say(act === "join" ? "unit.joined" : "unit.left", { n, unit: shown }),
+        ),
+        undo:
+          came.done.length === 0 ? undefined : () => send(act === "join" ? "leave" : "join", came.done, back),
       });
       done();
     },

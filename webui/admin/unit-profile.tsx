@@ -35,7 +35,10 @@ export function UnitProfile({ unit }: { readonly unit: UnitDetails }) {
 }
 
 const textsOf = ({ kind, title = "", comment = "", manager, closed, zone = "", boxes = [] }: UnitView) => ({
-  ...{ title, comment, closed, manager: manager?.login ?? "" },
+  title,
+  comment,
+  closed,
+  manager: manager?.login ?? "",
   ...(kind === "site" ? { zone, boxes } : {}),
 });
 
@@ -84,7 +87,9 @@ function Form({ unit, anew }: { readonly unit: UnitDetails; readonly anew: () =>
           autosize
           minRows={2}
         />
-        {unit.kind === "site" && <SiteFields zone={draft.zone ?? ""} boxes={draft.boxes ?? []} change={put} />}
+        {unit.kind === "site" && (
+          <SiteFields zone={draft.zone ?? ""} boxes={draft.boxes ?? []} change={put} />
+        )}
         <Switch
           label={say("unit.closed")}
           description={say("unit.closed.hint")}
@@ -93,7 +98,11 @@ function Form({ unit, anew }: { readonly unit: UnitDetails; readonly anew: () =>
         />
         <ToldOrConflict
           error={error}
-          fields={compared.map((key) => ({ label: say(`unit.${key}`), mine: draft[key], theirs: textsOf(unit)[key] }))}
+          fields={compared.map((key) => ({
+            label: say(`unit.${key}`),
+            mine: draft[key],
+            theirs: textsOf(unit)[key],
+          }))}
           keep={() => mutate(unit.version)}
           take={anew}
         />
@@ -132,7 +141,12 @@ function SiteFields({ zone, boxes, change }: SiteProps) {
         label={say("unit.boxes")}
         value={[...boxes]}
         onChange={(chosen) => change({ boxes: chosen })}
-        data={[...known, ...boxes.flatMap((id) => (known.some(({ value }) => value === id) ? [] : [{ value: id, label: id }]))]}
+        data={[
+          ...known,
+          ...boxes.flatMap((id) =>
+            known.some(({ value }) => value === id) ? [] : [{ value: id, label: id }],
+          ),
+        ]}
         clearable
         clearButtonProps={{ "aria-label": say("admin.clear") }}
       />

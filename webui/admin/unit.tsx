@@ -35,7 +35,10 @@ export function Unit({ kind }: { readonly kind: UnitKind }) {
           {say(`units.back.${kind}`)}
         </Group>
       </Anchor>
-      <PageHead title={unit ? unitTitle(unit) : name} {...(unit ? { hint: say("unit.members.count", { n: unit.members }) } : {})}>
+      <PageHead
+        title={unit ? unitTitle(unit) : name}
+        {...(unit ? { hint: say("unit.members.count", { n: unit.members }) } : {})}
+      >
         {unit?.closed && <State tone="unknown">{say("unit.closed")}</State>}
       </PageHead>
       {error && !unit && <Failed error={error} again={() => void refetch()} />}
@@ -89,7 +92,12 @@ function Applies({ unit }: { readonly unit: UnitDetails }) {
       <Text fw={550}>{say("unit.prices")}</Text>
       {unit.prices.length === 0 && <Text>{say("unit.prices.none")}</Text>}
       {unit.prices.map(({ price, permille }) => (
-        <Anchor key={price} component={Link} href={`/admin/prices?open=${encodeURIComponent(price)}`} className="figures">
+        <Anchor
+          key={price}
+          component={Link}
+          href={`/admin/prices?open=${encodeURIComponent(price)}`}
+          className="figures"
+        >
           {say("unit.price.times", { price, times: showTimes(language, permille) })}
         </Anchor>
       ))}
@@ -104,7 +112,10 @@ function History({ unit }: { readonly unit: UnitDetails }) {
   const { say, money, count } = words;
   const { data } = useQuery({
     queryKey: ["jobs", "unit", unit.kind, unit.name],
-    queryFn: () => ask("GET /api/v1/jobs", { query: { ended: true, printed: true, limit: shownJobs, [unit.kind]: unit.name } }),
+    queryFn: () =>
+      ask("GET /api/v1/jobs", {
+        query: { ended: true, printed: true, limit: shownJobs, [unit.kind]: unit.name },
+      }),
   });
   return (
     <Section title={say("unit.history")}>
@@ -133,7 +144,9 @@ function History({ unit }: { readonly unit: UnitDetails }) {
                   <Table.Td className="figures" ta="right">
                     {money(job.charged ?? 0)}
                   </Table.Td>
-                  <Table.Td visibleFrom="sm">{job.endedAt !== undefined && <When at={job.endedAt} />}</Table.Td>
+                  <Table.Td visibleFrom="sm">
+                    {job.endedAt !== undefined && <When at={job.endedAt} />}
+                  </Table.Td>
                 </Table.Tr>
               ))}
             </Table.Tbody>

@@ -54,7 +54,12 @@ export function Units({ kind }: { readonly kind: UnitKind }) {
         empty={{ title: say(`units.none.${kind}`), hint: say("units.none.hint") }}
       />
       {(kind === "activity" || kind === "department") && (
-        <Aside title={say("import.accounts")} opened={isImporting} close={() => setImporting(false)} size={560}>
+        <Aside
+          title={say("import.accounts")}
+          opened={isImporting}
+          close={() => setImporting(false)}
+          size={560}
+        >
           <ImportAccounts kind={kind} close={() => setImporting(false)} />
         </Aside>
       )}

@@ -43,7 +43,8 @@ export function Update() {
   );
 }
 
-const isUnderWay = (update: UpdateView | undefined): boolean => update?.last?.state === "writing" || update?.last?.state === "trying";
+const isUnderWay = (update: UpdateView | undefined): boolean =>
+  update?.last?.state === "writing" || update?.last?.state === "trying";
 
 function Install() {
   const { say } = useWords();
@@ -51,7 +52,9 @@ function Install() {
   const [percent, setPercent] = useState(0);
   const { mutate, data, error, isPending } = useAct(
     (chosen: File) =>
-      sendFile(new XMLHttpRequest(), address("POST /api/v1/update"), chosen, setPercent) as Promise<{ readonly version: string }>,
+      sendFile(new XMLHttpRequest(), address("POST /api/v1/update"), chosen, setPercent) as Promise<{
+        readonly version: string;
+      }>,
   );
   if (data) return <Text role="status">{say("update.taken", { version: data.version })}</Text>;
   return (

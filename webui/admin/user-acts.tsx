@@ -18,7 +18,8 @@ import { UnitInput, UnitsInput } from "./unit-input.tsx";
 const forms = ["top-up", "adjust", "department", "groups", "limit", "close"] as const;
 type Form = (typeof forms)[number];
 
-const permissionFor = (form: Form): Permission => (form === "top-up" ? "money.add" : form === "adjust" ? "money.correct" : "people.change");
+const permissionFor = (form: Form): Permission =>
+  form === "top-up" ? "money.add" : form === "adjust" ? "money.correct" : "people.change";
 
 interface Props {
   readonly chosen: readonly UserView[];
@@ -43,7 +44,11 @@ export function UserActs({ chosen, done }: Props) {
       )}
       <Menu position="bottom-end" withinPortal={false}>
         <Menu.Target>
-          <Button variant="default" disabled={n === 0} rightSection={<IconChevronDown size={16} aria-hidden />}>
+          <Button
+            variant="default"
+            disabled={n === 0}
+            rightSection={<IconChevronDown size={16} aria-hidden />}
+          >
             {say("acts.menu")}
           </Button>
         </Menu.Target>
@@ -51,7 +56,11 @@ export function UserActs({ chosen, done }: Props) {
           {forms
             .filter((each) => may(permissionFor(each)))
             .map((each) => (
-              <Menu.Item key={each} {...(each === "close" ? { c: "var(--quoin-danger)" } : {})} onClick={() => setForm(each)}>
+              <Menu.Item
+                key={each}
+                {...(each === "close" ? { c: "var(--quoin-danger)" } : {})}
+                onClick={() => setForm(each)}
+              >
                 {say(`acts.users.${each}`, { n })}
               </Menu.Item>
             ))}
@@ -62,7 +71,9 @@ export function UserActs({ chosen, done }: Props) {
         opened={form !== undefined}
         close={() => setForm(undefined)}
       >
-        {form !== undefined && <ActForm key={form} form={form} n={n} act={mutate} error={error} isPending={isPending} />}
+        {form !== undefined && (
+          <ActForm key={form} form={form} n={n} act={mutate} error={error} isPending={isPending} />
+        )}
       </Aside>
     </>
   );
@@ -94,7 +105,8 @@ function useUserAct(chosen: readonly UserView[], done: () => void) {
     }
   };
   return useMoneyAct(
-    (what: UserAct, key) => ask("POST /api/v1/users/acts", { body: { users: chosen.map(({ id }) => id), what }, key }),
+    (what: UserAct, key) =>
+      ask("POST /api/v1/users/acts", { body: { users: chosen.map(({ id }) => id), what }, key }),
     (came, what) => {
       const back = backOf(
         chosen.filter(({ id }) => came.done.includes(id)),
@@ -105,7 +117,10 @@ function useUserAct(chosen: readonly UserView[], done: () => void) {
       const sent = back.map((body) => ({ body, key: newKey() }));
       undo({
         sentence: outcomeOf(words, came, (n) => sentenceOf(what, n)),
-        undo: sent.length === 0 ? undefined : () => Promise.all(sent.map((one) => ask("POST /api/v1/users/acts", one))),
+        undo:
+          sent.length === 0
+            ? undefined
+            : () => Promise.all(sent.map((one) => ask("POST /api/v1/users/acts", one))),
       });
       done();
     },
@@ -113,7 +128,11 @@ function useUserAct(chosen: readonly UserView[], done: () => void) {
 }
 
 /** Undo: one request for each former value. A closed account stays closed. */
-function backOf(users: readonly UserView[], what: UserAct, reason: string): { users: string[]; what: UserAct }[] {
+function backOf(
+  users: readonly UserView[],
+  what: UserAct,
+  reason: string,
+): { users: string[]; what: UserAct }[] {
   if (what.act === "close" || what.act === "join" || what.act === "leave" || users.length === 0) return [];
   if (what.act === "top-up" || what.act === "adjust") {
     const amount = -what.amount as typeof what.amount;
@@ -145,7 +164,13 @@ function ActForm({ form, n, act, error, isPending }: FormProps) {
   const [typed, setTyped] = useState("");
   const [limited, setLimited] = useState(true);
   const [groups, setGroups] = useState<string[]>([]);
-  const what = whatOf(form, { amount, text: text.trim(), limited, groups, isSure: typed.trim() === String(n) });
+  const what = whatOf(form, {
+    amount,
+    text: text.trim(),
+    limited,
+    groups,
+    isSure: typed.trim() === String(n),
+  });
   const isMoney = form === "top-up" || form === "adjust";
   return (
     <form
@@ -167,7 +192,12 @@ function ActForm({ form, n, act, error, isPending }: FormProps) {
         {form === "groups" ? (
           <UnitsInput kind="group" words={groups} change={setGroups} />
         ) : form === "department" ? (
-          <UnitInput kind="department" value={text} change={setText} description={say("acts.users.department.hint")} />
+          <UnitInput
+            kind="department"
+            value={text}
+            change={setText}
+            description={say("acts.users.department.hint")}
+          />
         ) : form === "limit" ? (
           <Limit limited={limited} change={setLimited} />
         ) : (
@@ -188,7 +218,12 @@ function ActForm({ form, n, act, error, isPending }: FormProps) {
           />
         )}
         <ProblemNotice error={error} />
-        <Button type="submit" loading={isPending} disabled={!what} {...(form === "close" ? { color: "red" } : {})}>
+        <Button
+          type="submit"
+          loading={isPending}
+          disabled={!what}
+          {...(form === "close" ? { color: "red" } : {})}
+        >
           {`${say(`acts.users.${form}`, { n })}${isMoney && amount !== undefined ? ` · ${money(amount)}` : ""}`}
         </Button>
       </Stack>
@@ -196,7 +231,13 @@ function ActForm({ form, n, act, error, isPending }: FormProps) {
   );
 }
 
-function Limit({ limited, change }: { readonly limited: boolean; readonly change: (limited: boolean) => void }) {
+function Limit({
+  limited,
+  change,
+}: {
+  readonly limited: boolean;
+  readonly change: (limited: boolean) => void;
+}) {
   const { say } = useWords();
   return (
     <SegmentedControl

@@ -22,15 +22,25 @@ export interface Book {
 export const picturesOf = (language: Language): string => join(import.meta.dirname, "pictures", language);
 
 export async function readBook(language: Language): Promise<Book> {
-  const texts = await Promise.all(chapters.map((id) => readFile(join(import.meta.dirname, language, `${id}.md`), "utf8")));
-  const names = new Set(texts.flatMap((text) => [...text.matchAll(/!\[[^\]]*\]\(([\w-]+)\)/g)].map(([, name = ""]) => name)));
+  const texts = await Promise.all(
+    chapters.map((id) => readFile(join(import.meta.dirname, language, `${id}.md`), "utf8")),
+  );
+  const names = new Set(
+    texts.flatMap((text) => [...text.matchAll(/!\[[^\]]*\]\(([\w-]+)\)/g)].map(([, name = ""]) => name)),
+  );
   const pictures = new Map<string, PictureFile>();
   for (const name of names) {
     const bytes = await readFile(join(picturesOf(language), `${name}.webp`)).catch(() => undefined);
     if (bytes) pictures.set(name, picture(language, name, bytes));
   }
-  const rendered = chapters.map((id, at) => renderChapter(id, language, texts[at] as string, (name) => pictures.get(name)));
-  return { language, chapters: new Map(rendered.map((chapter) => [chapter.id, chapter])), pictures: [...pictures.values()] };
+  const rendered = chapters.map((id, at) =>
+    renderChapter(id, language, texts[at] as string, (name) => pictures.get(name)),
+  );
+  return {
+    language,
+    chapters: new Map(rendered.map((chapter) => [chapter.id, chapter])),
+    pictures: [...pictures.values()],
+  };
 }
 
 /** Its address holds a hash of it: a browser keeps it for ever. */

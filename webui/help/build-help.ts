@@ -17,7 +17,9 @@ async function write(help: string, shell: { readonly html: string }, book: Book)
   const pictures = join(help, "pictures", book.language);
   await Promise.all([mkdir(folder, { recursive: true }), mkdir(pictures, { recursive: true })]);
   const pages = [
-    ...[...book.chapters.values()].map((chapter) => [`${chapter.id}.html`, chapterPage(shell, book, chapter)] as const),
+    ...[...book.chapters.values()].map(
+      (chapter) => [`${chapter.id}.html`, chapterPage(shell, book, chapter)] as const,
+    ),
     ["index.html", contentsPage(shell, book)] as const,
     ["nowhere.html", nowherePage(shell, book)] as const,
     ["words.json", JSON.stringify(wordsOf(book))] as const,
@@ -29,5 +31,10 @@ async function write(help: string, shell: { readonly html: string }, book: Book)
 /** Search index: each heading with the text below it. */
 const wordsOf = (book: Book): readonly object[] =>
   [...book.chapters.values()].flatMap(({ id, title, headings }) =>
-    headings.map((heading) => ({ at: `${id}#${heading.id}`, chapter: title, heading: heading.text, words: heading.words.trim() })),
+    headings.map((heading) => ({
+      at: `${id}#${heading.id}`,
+      chapter: title,
+      heading: heading.text,
+      words: heading.words.trim(),
+    })),
   );

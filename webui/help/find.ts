@@ -15,9 +15,19 @@ const mostFound = 8;
 export function best(entries: readonly Entry[], wanted: readonly string[]): readonly Entry[] {
   if (wanted.length === 0) return [];
   const scored = entries.map((entry) => {
-    const [heading, chapter, words] = [plain(entry.heading), plain(entry.chapter), plain(entry.words)];
+    const heading = plain(entry.heading);
+    const chapter = plain(entry.chapter);
+    const words = plain(entry.words);
     const each = wanted.map((word) =>
-      begins(heading, word) ? 8 : begins(chapter, word) ? 3 : begins(words, word) ? 2 : words.includes(word) ? 1 : 0,
+      begins(heading, word)
+        ? 8
+        : begins(chapter, word)
+          ? 3
+          : begins(words, word)
+            ? 2
+            : words.includes(word)
+              ? 1
+              : 0,
     );
     return { entry, score: each.includes(0) ? 0 : each.reduce((sum: number, one) => sum + one, 0) };
   });

@@ -83,13 +83,18 @@ function contents(book: Book, here: ChapterId): string {
     const current = id === here ? ' aria-current="page"' : "";
     return `<li><a href="${id}"${current}>${html(titleOf(book, id))}</a>${id === here ? headingsOf(book, id) : ""}</li>`;
   };
-  const lists = parts.map((part) => `<h2>${html(say(book.language, partKey(part.id)))}</h2><ul>${part.chapters.map(entry).join("")}</ul>`);
+  const lists = parts.map(
+    (part) =>
+      `<h2>${html(say(book.language, partKey(part.id)))}</h2><ul>${part.chapters.map(entry).join("")}</ul>`,
+  );
   return `<nav class="contents" id="contents" aria-label="${label}">\n${lists.join("\n")}\n</nav>\n`;
 }
 
 function headingsOf(book: Book, id: ChapterId): string {
   const below = book.chapters.get(id)?.headings.filter(({ level }) => level === 2) ?? [];
-  return below.length === 0 ? "" : `<ul>${below.map(({ id: to, text }) => `<li><a href="#${to}">${html(text)}</a></li>`).join("")}</ul>`;
+  return below.length === 0
+    ? ""
+    : `<ul>${below.map(({ id: to, text }) => `<li><a href="#${to}">${html(text)}</a></li>`).join("")}</ul>`;
 }
 
 function turnPages(book: Book, before: ChapterId | undefined, after: ChapterId | undefined): string {

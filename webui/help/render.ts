@@ -50,7 +50,8 @@ export function renderChapter(
   const tokens = md.parse(withWords(markdown, language, wrong), {});
   const headings = readHeadings(tokens, language, wrong);
   for (const token of tokens)
-    for (const child of token.children ?? []) if (child.type === "text") child.content = typeset(language, child.content);
+    for (const child of token.children ?? [])
+      if (child.type === "text") child.content = typeset(language, child.content);
   md.renderer.rules.image = (all, index) => {
     const token = all[index] as Token;
     const name = String(token.attrGet("src"));
@@ -71,7 +72,8 @@ export function renderChapter(
     return self.renderToken([...all], index, options);
   };
   // Scrolling parts can be reached by the keyboard.
-  md.renderer.rules.fence = (all, index) => `<pre tabindex="0"><code>${md.utils.escapeHtml(all[index]?.content ?? "")}</code></pre>\n`;
+  md.renderer.rules.fence = (all, index) =>
+    `<pre tabindex="0"><code>${md.utils.escapeHtml(all[index]?.content ?? "")}</code></pre>\n`;
   md.renderer.rules.table_open = () => '<div class="table" tabindex="0"><table>\n';
   md.renderer.rules.table_close = () => "</table></div>\n";
   const html = md.renderer.render(tokens, md.options, {});
@@ -120,5 +122,11 @@ function readHeadings(tokens: readonly Token[], language: Language, wrong: Compl
 
 const plainOf = (token: Token): string =>
   (token.children ?? [])
-    .map((child) => (child.type === "softbreak" ? " " : child.type === "image" || child.type.startsWith("link_") ? "" : child.content))
+    .map((child) =>
+      child.type === "softbreak"
+        ? " "
+        : child.type === "image" || child.type.startsWith("link_")
+          ? ""
+          : child.content,
+    )
     .join("");

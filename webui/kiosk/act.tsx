@@ -26,7 +26,17 @@ interface ActProps {
 }
 
 /** Button that presses its keys of the pad, or calls `act` where that is given. */
-export function Act({ keys, label, kind = "plain", icon: Icon, sum, note, disabled = false, tight = false, act }: ActProps) {
+export function Act({
+  keys,
+  label,
+  kind = "plain",
+  icon: Icon,
+  sum,
+  note,
+  disabled = false,
+  tight = false,
+  act,
+}: ActProps) {
   const press = usePress();
   return (
     <UnstyledButton
@@ -59,7 +69,13 @@ export function Key({ of }: { readonly of: string }) {
 }
 
 /** The heading of a screen takes the focus: it is read out, and Tab goes on from there. */
-export function Heading({ children, quiet = false }: { readonly children: ReactNode; readonly quiet?: boolean }) {
+export function Heading({
+  children,
+  quiet = false,
+}: {
+  readonly children: ReactNode;
+  readonly quiet?: boolean;
+}) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   return (
@@ -70,14 +86,22 @@ export function Heading({ children, quiet = false }: { readonly children: ReactN
 }
 
 /** Main area of a screen, beside the buttons. */
-export const Body = ({ children, center = false }: { readonly children: ReactNode; readonly center?: boolean }) => (
+export const Body = ({
+  children,
+  center = false,
+}: {
+  readonly children: ReactNode;
+  readonly center?: boolean;
+}) => (
   <div className={css.body} data-center={center}>
     {children}
   </div>
 );
 
 /** Strip of a screen that holds its buttons. */
-export const Rail = ({ children }: { readonly children: ReactNode }) => <div className={rail.rail}>{children}</div>;
+export const Rail = ({ children }: { readonly children: ReactNode }) => (
+  <div className={rail.rail}>{children}</div>
+);
 
 /** Notice about a problem. */
 export function Trouble({ children }: { readonly children: ReactNode }) {

@@ -33,7 +33,11 @@ export function Basket({ screen }: { readonly screen: BasketScreen }) {
         <Act keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
         {!screen.digitsChoose && <Act keys="4" icon={IconTrash} label={say("kiosk.delete")} />}
         {otherPrinter && <Act keys="5" icon={IconSwitchHorizontal} label={say("kiosk.job.next-printer")} />}
-        <PrinterStates only={rows.flatMap(({ printer, nearest }) => [printer, nearest?.printer].flatMap((name) => name ?? []))} />
+        <PrinterStates
+          only={rows.flatMap(({ printer, nearest }) =>
+            [printer, nearest?.printer].flatMap((name) => name ?? []),
+          )}
+        />
         <Print screen={screen} />
       </Rail>
     </>
@@ -49,7 +53,9 @@ function Line({ row }: { readonly row: Row }) {
       </span>
       <span className={parts.price}>{price(row)}</span>
       <span className={parts.facts}>
-        {[row.refusal ? problem(row.refusal) : facts(row), outlook(row).join(" ")].filter((text) => text !== "").join(" · ")}
+        {[row.refusal ? problem(row.refusal) : facts(row), outlook(row).join(" ")]
+          .filter((text) => text !== "")
+          .join(" · ")}
       </span>
     </li>
   );
@@ -60,9 +66,17 @@ function Said({ screen }: { readonly screen: BasketScreen }) {
   const { rows, missing, covered, repriced, total } = screen;
   return (
     <div role="status">
-      {missing !== undefined && <p className={css.warning}>{say("screen.missing", { missing: money(missing) })}</p>}
-      {covered && <p className={css.text}>{say("screen.covered", { n: covered.count, of: rows.length, total: money(covered.total) })}</p>}
-      {repriced && missing === undefined && <p className={css.warning}>{say("screen.repriced", { total: money(total) })}</p>}
+      {missing !== undefined && (
+        <p className={css.warning}>{say("screen.missing", { missing: money(missing) })}</p>
+      )}
+      {covered && (
+        <p className={css.text}>
+          {say("screen.covered", { n: covered.count, of: rows.length, total: money(covered.total) })}
+        </p>
+      )}
+      {repriced && missing === undefined && (
+        <p className={css.warning}>{say("screen.repriced", { total: money(total) })}</p>
+      )}
       {screen.takesCard && <p className={css.text}>{say("screen.card-again")}</p>}
       {rows.some((row) => row.checking) && <p className={css.text}>{say("screen.examining.hint")}</p>}
     </div>
@@ -73,7 +87,9 @@ function Print({ screen }: { readonly screen: BasketScreen }) {
   const { say, money } = useWording();
   const { covered, missing, rows } = screen;
   const { impressions, total } = covered ?? screen;
-  const label = covered ? say("kiosk.print.covered", { n: covered.count, of: rows.length }) : say("kiosk.print.pages", { n: impressions });
+  const label = covered
+    ? say("kiosk.print.covered", { n: covered.count, of: rows.length })
+    : say("kiosk.print.pages", { n: impressions });
   const ready = impressions > 0 && (missing === undefined || covered !== undefined);
   if (missing !== undefined && !covered && screen.cards) return <PayByCard missing={missing} />;
   return <Act keys="#" kind="main" icon={IconPrinter} label={label} sum={money(total)} disabled={!ready} />;
@@ -91,7 +107,9 @@ export function Deleting({ screen }: { readonly screen: ScreenOf<"deleting"> }) 
         ) : (
           <IconTrash aria-hidden className={css.emblem} data-tone="needs" stroke={1.5} />
         )}
-        <Heading>{busy ? say("screen.deleting.busy") : say("kiosk.delete.ask", { n: titles.length })}</Heading>
+        <Heading>
+          {busy ? say("screen.deleting.busy") : say("kiosk.delete.ask", { n: titles.length })}
+        </Heading>
         {!busy && <p className={css.text}>{say("kiosk.delete.hint", { n: titles.length })}</p>}
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard */}
         <ul className={parts.titles} tabIndex={0} aria-label={say("kiosk.list")}>

@@ -36,7 +36,9 @@ export function CardSale({ screen }: { readonly screen: ScreenOf<"card-sale"> })
         <IconCoins aria-hidden className={css.emblem} data-tone="card" stroke={1.5} />
         <Heading>{say("kiosk.card-sale")}</Heading>
         <p className={css.figure}>{money(coins?.amount ?? 0)}</p>
-        <p className={css.text}>{price > 0 ? say("kiosk.card-sale.price", { price: money(price) }) : say("kiosk.card-sale.free")}</p>
+        <p className={css.text}>
+          {price > 0 ? say("kiosk.card-sale.price", { price: money(price) }) : say("kiosk.card-sale.free")}
+        </p>
       </Body>
       <Rail>
         <Act keys="#" kind="main" icon={IconId} label={say("kiosk.card-sale.act")} disabled={!ready} />

@@ -1,5 +1,12 @@
 // Screens for a document's paper and finishing: its options, and the values of one of them.
-import { IconArrowLeft, IconCheck, IconChevronRight, IconCircle, IconCircleCheck, IconDots } from "@tabler/icons-react";
+import {
+  IconArrowLeft,
+  IconCheck,
+  IconChevronRight,
+  IconCircle,
+  IconCircleCheck,
+  IconDots,
+} from "@tabler/icons-react";
 import { optionLabel, optionValueLabel } from "../../daemon/words/option-labels.ts";
 import { Act, Body, Heading, Rail } from "./act.tsx";
 import { Way } from "./job.tsx";

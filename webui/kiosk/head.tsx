@@ -30,7 +30,11 @@ export function Head({
       <span className={head.mark}>
         <Mark size={32} />
       </span>
-      {"person" in screen ? <Person screen={isCopierShown(screen) ? { ...screen, copied: undefined } : screen} /> : <Place view={view} />}
+      {"person" in screen ? (
+        <Person screen={isCopierShown(screen) ? { ...screen, copied: undefined } : screen} />
+      ) : (
+        <Place view={view} />
+      )}
       <div className={head.tools}>
         {"coins" in screen && <CoinReturn coins={screen.coins} />}
         <HelpKey state={help} />
@@ -59,7 +63,9 @@ type SignedInScreen = Extract<KioskScreen, { readonly person: string }>;
 function Person({
   screen: { person, credit, coins, copied },
 }: {
-  readonly screen: Pick<SignedInScreen, "person" | "credit" | "coins"> & { readonly copied?: SignedInScreen["copied"] | undefined };
+  readonly screen: Pick<SignedInScreen, "person" | "credit" | "coins"> & {
+    readonly copied?: SignedInScreen["copied"] | undefined;
+  };
 }) {
   const { say, money } = useWording();
   return (
@@ -77,7 +83,9 @@ function Person({
           )}{" "}
           {copied && (
             <span className={head.copied}>
-              {copied.pages === 0 ? say("screen.copier-open") : say("screen.copied", { n: copied.pages, amount: money(copied.amount) })}
+              {copied.pages === 0
+                ? say("screen.copier-open")
+                : say("screen.copied", { n: copied.pages, amount: money(copied.amount) })}
             </span>
           )}
         </span>

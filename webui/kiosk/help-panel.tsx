@@ -11,7 +11,13 @@ import { helpOf } from "./help-of.ts";
 import type { KioskScreen } from "./screens.ts";
 import { useWording } from "./wording.ts";
 
-export default function HelpPanel({ screen, close }: { readonly screen: KioskScreen; readonly close: () => void }) {
+export default function HelpPanel({
+  screen,
+  close,
+}: {
+  readonly screen: KioskScreen;
+  readonly close: () => void;
+}) {
   const { say, language } = useWording();
   const { sentences, place } = helpOf(screen.state);
   const address = `${location.origin}/help/${language}/${place}`;

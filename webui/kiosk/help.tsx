@@ -34,7 +34,13 @@ export function useHelp(stage: string): HelpState {
 export function HelpKey({ state: { open, toggle } }: { readonly state: HelpState }) {
   const { say } = useWording();
   return (
-    <UnstyledButton {...still} className={head.tool} aria-label={say("help.open")} aria-expanded={open} onClick={toggle}>
+    <UnstyledButton
+      {...still}
+      className={head.tool}
+      aria-label={say("help.open")}
+      aria-expanded={open}
+      onClick={toggle}
+    >
       <IconHelp aria-hidden />
     </UnstyledButton>
   );

@@ -24,7 +24,10 @@ export interface JobWording extends Wording {
 
 /** Says whether the result is unknown: a printer was lost, or stopped without a count. */
 export const isUnknown = ({ review, waits, impressions = 0 }: EndedJob): boolean =>
-  !waits && (review === "printer-lost" || review === "stopped-without-count" || (review === "may-come-out" && impressions === 0));
+  !waits &&
+  (review === "printer-lost" ||
+    review === "stopped-without-count" ||
+    (review === "may-come-out" && impressions === 0));
 
 /** Returns the phrases about documents in the page's language and currency. */
 export function useJobWording(): JobWording {
@@ -36,20 +39,36 @@ export function useJobWording(): JobWording {
 function jobWordingOf(words: Words, currency: string): JobWording {
   const { language, say, money } = words;
   const wording = wordingOf(words);
-  const ink = ({ color, impressions }: Row): string => (impressions === undefined ? "" : say(color ? "screen.color" : "screen.mono"));
+  const ink = ({ color, impressions }: Row): string =>
+    impressions === undefined ? "" : say(color ? "screen.color" : "screen.mono");
   const amount = ({ impressions, copies }: Row): string => {
     // Pages of one copy, where copies come out whole: "6 pages × 2" would read as twelve.
     const each = impressions !== undefined && impressions % copies === 0 ? impressions / copies : undefined;
     const pages = impressions === undefined ? "" : say("screen.pages", { n: each ?? impressions });
-    const times = copies > 1 && (impressions === undefined || each !== undefined) ? say("screen.copies-times", { n: copies }) : "";
+    const times =
+      copies > 1 && (impressions === undefined || each !== undefined)
+        ? say("screen.copies-times", { n: copies })
+        : "";
     return `${pages} ${times}`.trim();
   };
   return {
     ...wording,
-    problem: (problem) => ("fault" in problem ? faultSentence(language, problem.fault) : sentence(language, problem, currency)),
-    told: (message) => messageSentence(language, message, currency, legible(message.title ?? "") || say("screen.untitled")),
+    problem: (problem) =>
+      "fault" in problem ? faultSentence(language, problem.fault) : sentence(language, problem, currency),
+    told: (message) =>
+      messageSentence(language, message, currency, legible(message.title ?? "") || say("screen.untitled")),
     outlook: (row) => {
-      const { printer: own, price: here, stopped, leavesOut = [], ruled = [], ruledActivity, nearest, away, sentTwice } = row;
+      const {
+        printer: own,
+        price: here,
+        stopped,
+        leavesOut = [],
+        ruled = [],
+        ruledActivity,
+        nearest,
+        away,
+        sentTwice,
+      } = row;
       const printer = words.printerName(own ?? "");
       return [
         ...(sentTwice ? [say("job.twice.why")] : []),
@@ -61,7 +80,11 @@ function jobWordingOf(words: Words, currency: string): JobWording {
         ...(nearest
           ? [
               here !== undefined && !stopped
-                ? say("screen.cheaper", { here: money(here), printer: words.printerName(nearest.printer), total: money(nearest.price) })
+                ? say("screen.cheaper", {
+                    here: money(here),
+                    printer: words.printerName(nearest.printer),
+                    total: money(nearest.price),
+                  })
                 : say(nearest.here ? "screen.nearest" : "screen.nearest.elsewhere", {
                     printer: words.printerName(nearest.printer),
                     total: money(nearest.price),
@@ -84,7 +107,9 @@ function jobWordingOf(words: Words, currency: string): JobWording {
     review: ({ waits, printer, reasons = [], review }) => {
       if (!waits) return review === undefined ? "" : (reviewSentence(language, review) ?? "");
       const told = [...new Set(inWords(language, reasons))];
-      return told.length === 0 ? "" : say("screen.result.why", { printer: words.printerName(printer), reasons: told.join(", ") });
+      return told.length === 0
+        ? ""
+        : say("screen.result.why", { printer: words.printerName(printer), reasons: told.join(", ") });
     },
   };
 }

@@ -60,7 +60,14 @@ export function Job({ screen }: { readonly screen: JobScreen }) {
       </Body>
       <Rail>
         <Act keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
-        {several && <Act keys="0" tight icon={IconAdjustments} label={say(more ? "kiosk.job.usual" : "kiosk.job.more")} />}
+        {several && (
+          <Act
+            keys="0"
+            tight
+            icon={IconAdjustments}
+            label={say(more ? "kiosk.job.usual" : "kiosk.job.more")}
+          />
+        )}
         {!row.owner && <Act keys="4" icon={IconTrash} label={say("kiosk.delete")} />}
         <PrinterStates only={[row.printer, row.nearest?.printer].flatMap((name) => name ?? [])} />
         {row.lock ? (
@@ -72,7 +79,9 @@ export function Job({ screen }: { readonly screen: JobScreen }) {
             keys={instead.inPart ? "5" : "5#"}
             kind="main"
             icon={IconPrinter}
-            label={say(instead.inPart ? "kiosk.job.nearest" : "kiosk.print.at", { printer: printerName(instead.printer) })}
+            label={say(instead.inPart ? "kiosk.job.nearest" : "kiosk.print.at", {
+              printer: printerName(instead.printer),
+            })}
             sum={money(instead.price)}
           />
         ) : (
@@ -80,10 +89,14 @@ export function Job({ screen }: { readonly screen: JobScreen }) {
             keys="#"
             kind="main"
             icon={IconPrinter}
-            label={impressions === undefined ? say("kiosk.print") : say("kiosk.print.pages", { n: impressions })}
+            label={
+              impressions === undefined ? say("kiosk.print") : say("kiosk.print.pages", { n: impressions })
+            }
             sum={
               price === undefined
-                ? say(row.refusal ? "screen.impossible" : row.checking ? "screen.examining" : "screen.pricing")
+                ? say(
+                    row.refusal ? "screen.impossible" : row.checking ? "screen.examining" : "screen.pricing",
+                  )
                 : money(price)
             }
             disabled={!ready}
@@ -103,7 +116,9 @@ function Said({ screen }: { readonly screen: JobScreen }) {
       {row.checking && <p className={css.text}>{say("screen.examining.hint")}</p>}
       {row.refusal && <p className={css.warning}>{problem(row.refusal)}</p>}
       {/* Warning that disables the button: on the smallest screen the rest is one move further. */}
-      {missing !== undefined && <p className={css.warning}>{say("screen.missing", { missing: money(missing) })}</p>}
+      {missing !== undefined && (
+        <p className={css.warning}>{say("screen.missing", { missing: money(missing) })}</p>
+      )}
       {outlook(row).map((text) => (
         <p key={text} className={css.warning}>
           {text}
@@ -123,31 +138,78 @@ const mostWays = 4;
 /** Options without a meaning for this document are left out. */
 function waysOf({ row, options }: JobScreen, { say, count, money, printerName }: Wording): WayProps[] {
   const { copies, color, offers, sides, otherPrinter, finishing, pages, layout, printOptions } = options;
-  const optionsSet = printOptions?.length ? say("kiosk.choices.set", { n: printOptions.length }) : say("option.auto");
+  const optionsSet = printOptions?.length
+    ? say("kiosk.choices.set", { n: printOptions.length })
+    : say("option.auto");
   const nearest = row.nearest?.here ? row.nearest : undefined;
   const printer = nearest
-    ? { label: say("kiosk.job.nearest", { printer: printerName(nearest.printer) }), value: money(nearest.price) }
-    : { label: say("screen.option.printer"), value: row.printer === undefined ? say("printer.unknown") : printerName(row.printer) };
+    ? {
+        label: say("kiosk.job.nearest", { printer: printerName(nearest.printer) }),
+        value: money(nearest.price),
+      }
+    : {
+        label: say("screen.option.printer"),
+        value: row.printer === undefined ? say("printer.unknown") : printerName(row.printer),
+      };
   return [
-    ...(row.owner ? [] : [{ keys: "1", icon: IconCopy, label: say("screen.option.copies"), value: count(copies) }]),
+    ...(row.owner
+      ? []
+      : [{ keys: "1", icon: IconCopy, label: say("screen.option.copies"), value: count(copies) }]),
     ...(color
       ? [
           {
-            ...{ keys: "2", icon: IconPalette, label: say("screen.option.color") },
-            value: say(offers === "color" ? "rule.keep-color" : offers === "black" ? "rule.do.black" : `color.short.${color}`),
+            keys: "2",
+            icon: IconPalette,
+            label: say("screen.option.color"),
+            value: say(
+              offers === "color"
+                ? "rule.keep-color"
+                : offers === "black"
+                  ? "rule.do.black"
+                  : `color.short.${color}`,
+            ),
           },
         ]
       : []),
-    ...(sides ? [{ keys: "3", icon: IconFiles, label: say("screen.option.sides"), value: say(`sides.short.${sides}`) }] : []),
-    ...(otherPrinter && !(row.stopped && nearest) ? [{ keys: "5", icon: IconSwitchHorizontal, ...printer }] : []),
-    ...(finishing ? [{ keys: "6", icon: IconPaperclip, label: say("ticket.finishing"), value: say(`ticket.finishing.${finishing}`) }] : []),
+    ...(sides
+      ? [
+          {
+            keys: "3",
+            icon: IconFiles,
+            label: say("screen.option.sides"),
+            value: say(`sides.short.${sides}`),
+          },
+        ]
+      : []),
+    ...(otherPrinter && !(row.stopped && nearest)
+      ? [{ keys: "5", icon: IconSwitchHorizontal, ...printer }]
+      : []),
+    ...(finishing
+      ? [
+          {
+            keys: "6",
+            icon: IconPaperclip,
+            label: say("ticket.finishing"),
+            value: say(`ticket.finishing.${finishing}`),
+          },
+        ]
+      : []),
     ...(pages === undefined
       ? []
-      : [{ keys: "7", icon: IconFileText, label: say("screen.option.pages"), value: pages || say("ticket.pages.all") }]),
+      : [
+          {
+            keys: "7",
+            icon: IconFileText,
+            label: say("screen.option.pages"),
+            value: pages || say("ticket.pages.all"),
+          },
+        ]),
     ...(layout
       ? [
           {
-            ...{ keys: "8", icon: IconLayoutGrid, label: say("ticket.layout") },
+            keys: "8",
+            icon: IconLayoutGrid,
+            label: say("ticket.layout"),
             value: layout === "booklet" ? say("ticket.layout.booklet") : layout,
           },
         ]

@@ -25,7 +25,9 @@ export function Keyboard({ type, few }: { readonly type: Type; readonly few: boo
   const { say, language } = useWording();
   const [capitals, setCapitals] = useState(false);
   const [layer, setLayer] = useState(0);
-  const layers: readonly (readonly [string, string])[] = few ? narrow.map((keys) => [keys, ""]) : [broad[language], broad.signs];
+  const layers: readonly (readonly [string, string])[] = few
+    ? narrow.map((keys) => [keys, ""])
+    : [broad[language], broad.signs];
   const [first, last] = layers[layer] ?? ["", ""];
   const next = (layer + 1) % layers.length;
   const key = (letter: string): ReactNode => {
@@ -74,7 +76,12 @@ export function Keyboard({ type, few }: { readonly type: Type; readonly few: boo
 export function Erase({ type, className }: { readonly type: Type; readonly className: string | undefined }) {
   const { say } = useWording();
   return (
-    <UnstyledButton {...still} className={className} aria-label={say("kiosk.pad.erase")} onClick={() => type((text) => text.slice(0, -1))}>
+    <UnstyledButton
+      {...still}
+      className={className}
+      aria-label={say("kiosk.pad.erase")}
+      onClick={() => type((text) => text.slice(0, -1))}
+    >
       <IconBackspace aria-hidden />
     </UnstyledButton>
   );

@@ -28,7 +28,9 @@ export function createPress(cards: () => number | undefined): Press {
       const keys = waiting.slice(0, mostKeys);
       waiting = waiting.slice(mostKeys);
       // A key that did not arrive must not act later, on another screen: the page shows that the link is cut.
-      await ask("POST /api/v1/kiosk/keys", { body: { keys, ...defined({ cards: before }) } }).catch(() => void (waiting = ""));
+      await ask("POST /api/v1/kiosk/keys", { body: { keys, ...defined({ cards: before }) } }).catch(
+        () => void (waiting = ""),
+      );
     }
     sending = false;
   };
@@ -39,7 +41,14 @@ export function createPress(cards: () => number | undefined): Press {
   };
 }
 
-const named: Readonly<Record<string, string>> = { Enter: "#", Backspace: "*", Escape: "*", Delete: "*", "#": "#", "*": "*" };
+const named: Readonly<Record<string, string>> = {
+  Enter: "#",
+  Backspace: "*",
+  Escape: "*",
+  Delete: "*",
+  "#": "#",
+  "*": "*",
+};
 
 /** A keypad or keyboard does what it does at a terminal without a page. */
 export function useKeyboard(press: Press): void {

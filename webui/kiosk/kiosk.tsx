@@ -53,7 +53,15 @@ function Bound({ view }: { readonly view: KioskView }) {
   );
 }
 
-function Shown({ screen, view, lost }: { readonly screen: KioskScreen; readonly view: KioskView; readonly lost: boolean }) {
+function Shown({
+  screen,
+  view,
+  lost,
+}: {
+  readonly screen: KioskScreen;
+  readonly view: KioskView;
+  readonly lost: boolean;
+}) {
   const { say } = useWords();
   const simulation = useSimulation();
   const counting = screen.state === "countdown";
@@ -62,7 +70,11 @@ function Shown({ screen, view, lost }: { readonly screen: KioskScreen; readonly 
   const help = useHelp(stageOf(under));
   return (
     <>
-      <div className={`${css.base} ${css.page}`} data-settling={settling} inert={counting || lost || help.open}>
+      <div
+        className={`${css.base} ${css.page}`}
+        data-settling={settling}
+        inert={counting || lost || help.open}
+      >
         <Head screen={under} view={view} simulation={view.simulated ? simulation : undefined} help={help} />
         <main className={css.main}>
           <Drawn screen={under} view={view} />

@@ -1,6 +1,15 @@
 // List of waiting documents: each row has its number, a touch chooses it, the sum is on the big button.
 import { UnstyledButton } from "@mantine/core";
-import { IconAdjustments, IconCheck, IconChecks, IconChevronRight, IconCopy, IconLogout, IconPrinter, IconX } from "@tabler/icons-react";
+import {
+  IconAdjustments,
+  IconCheck,
+  IconChecks,
+  IconChevronRight,
+  IconCopy,
+  IconLogout,
+  IconPrinter,
+  IconX,
+} from "@tabler/icons-react";
 import { Act, Body, Heading, Key, Rail, still } from "./act.tsx";
 import { usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
@@ -22,7 +31,9 @@ export function List({ screen }: { readonly screen: ListScreen }) {
   return (
     <>
       <Body>
-        <Heading quiet>{unchosen ? say("screen.unchosen") : `${say("screen.list", { n: jobs })}${where}`}</Heading>
+        <Heading quiet>
+          {unchosen ? say("screen.unchosen") : `${say("screen.list", { n: jobs })}${where}`}
+        </Heading>
         <Rows screen={screen} />
         {unlisted > 0 && <p className={css.text}>{say("screen.list.unlisted", { n: unlisted })}</p>}
       </Body>
@@ -97,7 +108,8 @@ function Choice({ row, number }: { readonly row: Row; readonly number: number })
         {row.nearest &&
           isHere(row) &&
           ` · ${say("kiosk.cheaper", { price: money(row.nearest.price), printer: printerName(row.nearest.printer) })}`}
-        {row.stopped && ` · ${say("kiosk.printer.state", { printer: printerName(row.printer ?? ""), state: say("printer.stopped") })}`}
+        {row.stopped &&
+          ` · ${say("kiosk.printer.state", { printer: printerName(row.printer ?? ""), state: say("printer.stopped") })}`}
       </span>
       <span className={tiles.price}>{price(row)}</span>
       <span className={tiles.check} aria-hidden>
@@ -171,7 +183,11 @@ function Print({ screen }: { readonly screen: ListScreen }) {
   const { say, money, printerName } = useWording();
   const { chosen, total, jobs, rows } = screen;
   if (chosen === 0)
-    return jobs === 1 ? <Act keys="#" kind="main" icon={IconPrinter} label={say("kiosk.print")} /> : <PrintAll screen={screen} />;
+    return jobs === 1 ? (
+      <Act keys="#" kind="main" icon={IconPrinter} label={say("kiosk.print")} />
+    ) : (
+      <PrintAll screen={screen} />
+    );
   // This printer is stopped, and the one beside it prints the document as it is.
   const [only, ...others] = rows.filter((row) => row.chosen);
   const instead = chosen === 1 && others.length === 0 && only?.stopped ? only.nearest : undefined;
@@ -188,8 +204,24 @@ function Print({ screen }: { readonly screen: ListScreen }) {
   // Locked documents have no price yet, and are not free.
   const priced = rows.every((row) => !row.chosen || row.price !== undefined);
   if (!mayPrintAtOnce(screen))
-    return <Act keys="#" kind="main" icon={IconPrinter} label={say("kiosk.on")} {...(priced || total > 0 ? { sum: money(total) } : {})} />;
-  return <Act keys="##" kind="main" icon={IconPrinter} label={say("kiosk.print.jobs", { n: chosen })} sum={money(total)} />;
+    return (
+      <Act
+        keys="#"
+        kind="main"
+        icon={IconPrinter}
+        label={say("kiosk.on")}
+        {...(priced || total > 0 ? { sum: money(total) } : {})}
+      />
+    );
+  return (
+    <Act
+      keys="##"
+      kind="main"
+      icon={IconPrinter}
+      label={say("kiosk.print.jobs", { n: chosen })}
+      sum={money(total)}
+    />
+  );
 }
 
 /** Chooses everything and goes on to its price; the sum is on the button where the page has all of it. */
@@ -200,5 +232,13 @@ function PrintAll({ screen: { rows, jobs } }: { readonly screen: ListScreen }) {
     0,
   );
   const isWhole = rows.length === jobs && sum !== undefined && rows.every(({ sentTwice }) => !sentTwice);
-  return <Act keys="0#" kind="main" icon={IconPrinter} label={say("kiosk.go.all")} {...(isWhole ? { sum: money(sum) } : {})} />;
+  return (
+    <Act
+      keys="0#"
+      kind="main"
+      icon={IconPrinter}
+      label={say("kiosk.go.all")}
+      {...(isWhole ? { sum: money(sum) } : {})}
+    />
+  );
 }

@@ -39,7 +39,10 @@ export function useLive(bound: boolean): Live {
   return live;
 }
 
-async function followForEver(signal: AbortSignal, tell: (change: (before: Live) => Live) => void): Promise<void> {
+async function followForEver(
+  signal: AbortSignal,
+  tell: (change: (before: Live) => Live) => void,
+): Promise<void> {
   let failures = 0;
   while (!signal.aborted) {
     const heard = (line: LiveData): void => {
@@ -65,7 +68,11 @@ async function followOnce(leaving: AbortSignal, heard: (line: LiveData) => void)
   try {
     listen();
     const signal = AbortSignal.any([leaving, cut.signal]);
-    const answer = await fetch(address("GET /api/v1/kiosk/live"), { headers: headers(), credentials: "same-origin", signal });
+    const answer = await fetch(address("GET /api/v1/kiosk/live"), {
+      headers: headers(),
+      credentials: "same-origin",
+      signal,
+    });
     if (!answer.ok || !answer.body) return;
     let rest = "";
     const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();

@@ -39,7 +39,8 @@ export function MessageToRead({ screen }: { readonly screen: ScreenOf<"told"> })
   const { say, told } = useJobWording();
   const { message, place, of } = screen;
   // A message that the box could not note comes again.
-  const read = (): void => void ask("POST /api/v1/kiosk/read", { body: { message: message.id } }).catch(() => undefined);
+  const read = (): void =>
+    void ask("POST /api/v1/kiosk/read", { body: { message: message.id } }).catch(() => undefined);
   const confirm = message.notice === "confirm";
   return (
     <>

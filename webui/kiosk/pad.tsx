@@ -30,10 +30,25 @@ export function Pad({ disabled = false, begun }: PadProps) {
   );
 }
 
-function PadKey({ of, label, disabled = false }: { readonly of: string; readonly label?: string; readonly disabled?: boolean }) {
+function PadKey({
+  of,
+  label,
+  disabled = false,
+}: {
+  readonly of: string;
+  readonly label?: string;
+  readonly disabled?: boolean;
+}) {
   const press = usePress();
   return (
-    <UnstyledButton {...still} className={door.padKey} data-key={of} aria-label={label} disabled={disabled} onClick={() => press(of)}>
+    <UnstyledButton
+      {...still}
+      className={door.padKey}
+      data-key={of}
+      aria-label={label}
+      disabled={disabled}
+      onClick={() => press(of)}
+    >
       {of === "*" ? <IconBackspace aria-hidden /> : of === "#" ? <IconCheck aria-hidden /> : of}
     </UnstyledButton>
   );

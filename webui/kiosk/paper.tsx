@@ -43,7 +43,12 @@ export function Paper({ printers }: { readonly printers: SimulationView["printer
         ))}
       </div>
       {large && (
-        <UnstyledButton {...still} className={css.large} aria-label={say("kiosk.back")} onClick={() => setLarge(undefined)}>
+        <UnstyledButton
+          {...still}
+          className={css.large}
+          aria-label={say("kiosk.back")}
+          onClick={() => setLarge(undefined)}
+        >
           <Picture side={large} />
         </UnstyledButton>
       )}
@@ -60,6 +65,18 @@ function Picture({ side }: { readonly side: Side }) {
     staleTime: Number.POSITIVE_INFINITY,
     retry: false,
   });
-  if (!data) return <span className={css.blank}>{isError && <IconFile aria-label={say("kiosk.simulation.side.none")} />}</span>;
-  return <img className={css.page} data-monochrome={data.monochrome} src={`data:${data.type};base64,${data.data}`} alt="" />;
+  if (!data)
+    return (
+      <span className={css.blank}>
+        {isError && <IconFile aria-label={say("kiosk.simulation.side.none")} />}
+      </span>
+    );
+  return (
+    <img
+      className={css.page}
+      data-monochrome={data.monochrome}
+      src={`data:${data.type};base64,${data.data}`}
+      alt=""
+    />
+  );
 }

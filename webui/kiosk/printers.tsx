@@ -29,7 +29,11 @@ export function PrinterStates({ only, named = true, state }: PrinterStatesProps)
   return (
     <ul className={css.states} aria-label={say("kiosk.printers")}>
       {shown.map((printer) => (
-        <PrinterState key={printer.name} printer={state === undefined ? printer : { ...printer, state }} named={named} />
+        <PrinterState
+          key={printer.name}
+          printer={state === undefined ? printer : { ...printer, state }}
+          named={named}
+        />
       ))}
     </ul>
   );

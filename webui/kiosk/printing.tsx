@@ -23,7 +23,13 @@ export function Printing({ screen }: { readonly screen: ScreenOf<"releasing"> })
       </Body>
       <Rail>
         <PrinterStates only={[screen.printer]} />
-        <Act keys="*" kind="main" icon={IconLogout} label={say("kiosk.leave")} note={say("kiosk.printing.leave")} />
+        <Act
+          keys="*"
+          kind="main"
+          icon={IconLogout}
+          label={say("kiosk.leave")}
+          note={say("kiosk.printing.leave")}
+        />
       </Rail>
     </>
   );
@@ -45,9 +51,15 @@ export function Stopped({ screen }: { readonly screen: ScreenOf<"stopped"> }) {
               : say("kiosk.stopped.why", { printer: printerName(printer), reasons: reasons(screen.reasons) })}
           </p>
         </div>
-        <p className={`${css.text} ${css.hint}`}>{say(screen.keeps ? "screen.stopped.keeps" : "screen.stopped.hint")}</p>
+        <p className={`${css.text} ${css.hint}`}>
+          {say(screen.keeps ? "screen.stopped.keeps" : "screen.stopped.hint")}
+        </p>
         <Which screen={screen} />
-        {impressions !== undefined && <p className={css.figure}>{say("screen.result.partly", { out: count(impressions), n: expected })}</p>}
+        {impressions !== undefined && (
+          <p className={css.figure}>
+            {say("screen.result.partly", { out: count(impressions), n: expected })}
+          </p>
+        )}
       </Body>
       <Rail>
         <Act keys="*" icon={IconLogout} label={say("kiosk.stopped.leave")} />
@@ -79,7 +91,9 @@ function Sheets({ screen }: { readonly screen: PrintingScreen }) {
   const out = impressions ?? 0;
   // Some printers never say, and 0 would be taken for their word.
   const figure =
-    impressions === undefined ? say("screen.pages", { n: expected }) : say("screen.result.partly", { out: count(out), n: expected });
+    impressions === undefined
+      ? say("screen.pages", { n: expected })
+      : say("screen.result.partly", { out: count(out), n: expected });
   return (
     <div className={parts.output}>
       {expected <= mostSheets && (
@@ -91,7 +105,12 @@ function Sheets({ screen }: { readonly screen: PrintingScreen }) {
         </div>
       )}
       <p className={css.figure}>{figure}</p>
-      <progress className={parts.bar} max={Math.max(1, expected)} value={out} aria-label={say("kiosk.printing.sheets")} />
+      <progress
+        className={parts.bar}
+        max={Math.max(1, expected)}
+        value={out}
+        aria-label={say("kiosk.printing.sheets")}
+      />
     </div>
   );
 }
@@ -106,7 +125,11 @@ function Now({ screen }: { readonly screen: ScreenOf<"releasing"> }) {
     <div className={parts.now} role="status">
       {now !== "" && <Loader aria-hidden color="var(--k-strong)" size="sm" />}
       <p className={css.text}>{now}</p>
-      {held && <p className={css.warning}>{say("screen.releasing.standstill", { reasons: reasons(screen.reasons) })}</p>}
+      {held && (
+        <p className={css.warning}>
+          {say("screen.releasing.standstill", { reasons: reasons(screen.reasons) })}
+        </p>
+      )}
     </div>
   );
 }

@@ -45,7 +45,13 @@ function Choice({ keys, label }: { readonly keys: string; readonly label: string
   );
 }
 
-function Activities({ screen, choices }: { readonly screen: QuestionScreen; readonly choices: readonly string[] }) {
+function Activities({
+  screen,
+  choices,
+}: {
+  readonly screen: QuestionScreen;
+  readonly choices: readonly string[];
+}) {
   const { say, title } = useWording();
   const { total = 0, search } = screen;
   const [texts, setTexts] = useState<{ readonly search: string }>();
@@ -80,7 +86,9 @@ function Activities({ screen, choices }: { readonly screen: QuestionScreen; read
     <>
       <Body>
         <Heading quiet>{question}</Heading>
-        {search !== undefined && choices.length === 0 && <p className={css.text}>{say("kiosk.activity.none", { search })}</p>}
+        {search !== undefined && choices.length === 0 && (
+          <p className={css.text}>{say("kiosk.activity.none", { search })}</p>
+        )}
         <div className={tiles.rows} data-many={choices.length > few} data-full={choices.length > fewAtLarge}>
           {choices.map((choice, i) => (
             <Choice key={choice} keys={String(i + 1)} label={choice} />
@@ -88,9 +96,17 @@ function Activities({ screen, choices }: { readonly screen: QuestionScreen; read
         </div>
       </Body>
       <Rail>
-        <Act keys="*" icon={IconArrowLeft} label={say(screen.copies ? "kiosk.copies.none" : "kiosk.price.keep")} />
-        {total > choices.length && choices.length > 0 && <Act keys="0" icon={IconDots} label={say("kiosk.activity.more")} />}
-        {isLong && <Act keys="" kind="main" icon={IconSearch} label={find} act={() => setTexts({ search: "" })} />}
+        <Act
+          keys="*"
+          icon={IconArrowLeft}
+          label={say(screen.copies ? "kiosk.copies.none" : "kiosk.price.keep")}
+        />
+        {total > choices.length && choices.length > 0 && (
+          <Act keys="0" icon={IconDots} label={say("kiosk.activity.more")} />
+        )}
+        {isLong && (
+          <Act keys="" kind="main" icon={IconSearch} label={find} act={() => setTexts({ search: "" })} />
+        )}
       </Rail>
     </>
   );

@@ -10,7 +10,8 @@ import { useWording } from "./wording.ts";
 
 type ResultScreen = ScreenOf<"result">;
 
-const isWhole = ({ problem, waits, impressions = 0, expected }: EndedJob): boolean => !problem && !waits && impressions >= expected;
+const isWhole = ({ problem, waits, impressions = 0, expected }: EndedJob): boolean =>
+  !problem && !waits && impressions >= expected;
 
 export function Result({ screen }: { readonly screen: ResultScreen }) {
   const { say } = useWording();
@@ -52,7 +53,10 @@ function Sum({ screen, whole }: { readonly screen: ResultScreen; readonly whole:
   const { impressions, charged, ended } = screen;
   const unknown = ended.filter(isUnknown).length;
   // Only for pages of which it is known that they did not come out; of a job that waits again nothing was taken.
-  const refunded = ended.reduce((sum, each) => sum + (each.waits || isUnknown(each) ? 0 : (each.refunded ?? 0)), 0);
+  const refunded = ended.reduce(
+    (sum, each) => sum + (each.waits || isUnknown(each) ? 0 : (each.refunded ?? 0)),
+    0,
+  );
   const nothing = impressions === 0 && charged === 0;
   return (
     <>
@@ -66,7 +70,9 @@ function Sum({ screen, whole }: { readonly screen: ResultScreen; readonly whole:
           {say("kiosk.result.pages", { n: impressions })} · {money(charged)}
         </p>
       )}
-      {refunded > 0 && <p className={css.good}>{say("screen.result.refunded", { refunded: money(refunded) })}</p>}
+      {refunded > 0 && (
+        <p className={css.good}>{say("screen.result.refunded", { refunded: money(refunded) })}</p>
+      )}
     </>
   );
 }
@@ -79,7 +85,9 @@ function Line({ ended }: { readonly ended: EndedJob }) {
     : isUnknown(ended)
       ? say("screen.result.unsure")
       : say("screen.result.partly", { out: count(impressions ?? 0), n: expected });
-  const told = ended.problem ? problem(ended.problem) : [came, review(ended)].filter((text) => text !== "").join(" · ");
+  const told = ended.problem
+    ? problem(ended.problem)
+    : [came, review(ended)].filter((text) => text !== "").join(" · ");
   return (
     <li className={parts.line}>
       <span className={parts.name} dir="auto">

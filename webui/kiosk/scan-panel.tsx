@@ -30,7 +30,9 @@ export default function ScanPanel({ scan, close }: Props) {
       {stage === undefined && <Choices scan={scan} close={close} begun={() => setFresh(false)} />}
       {stage === "scanning" && <Running scan={scan} />}
       {stage === "ready" && <Ready scan={scan} />}
-      {(stage === "done" || stage === "failed") && <Ended scan={scan} close={close} again={() => setFresh(true)} />}
+      {(stage === "done" || stage === "failed") && (
+        <Ended scan={scan} close={close} again={() => setFresh(true)} />
+      )}
     </div>,
     document.body,
   );
@@ -41,7 +43,12 @@ export function CutUploadPanel({ close }: Pick<Props, "close">) {
   const { say } = useWording();
   useOwnKeys(close);
   return createPortal(
-    <div className={`${css.base} ${panel.panel}`} role="alertdialog" aria-modal="true" aria-label={say("kiosk.scan.cut")}>
+    <div
+      className={`${css.base} ${panel.panel}`}
+      role="alertdialog"
+      aria-modal="true"
+      aria-label={say("kiosk.scan.cut")}
+    >
       <Body center>
         <Heading>{say("kiosk.scan.cut")}</Heading>
         <p className={css.warning}>{say("scan.cut.transfer")}</p>
@@ -88,7 +95,8 @@ function Choices({ scan, close, begun }: Props & { readonly begun: () => void })
   const [to, setTo] = useState<Target>(scan.to ?? targets[0] ?? "portal");
   const client = useQueryClient();
   const starting = useAct(
-    () => ask("POST /api/v1/kiosk/scan", { body: { scanner, color, duplex: side === "two-sided", size, to } }),
+    () =>
+      ask("POST /api/v1/kiosk/scan", { body: { scanner, color, duplex: side === "two-sided", size, to } }),
     (now) => {
       client.setQueryData(["kiosk", "scan"], now);
       begun();
@@ -106,14 +114,29 @@ function Choices({ scan, close, begun }: Props & { readonly begun: () => void })
             choose={setScanner}
           />
         )}
-        <Choice options={colors.map((value) => ({ value, label: say(`kiosk.scan.${value}`) }))} value={color} choose={setColor} />
-        <Choice options={sides.map((value) => ({ value, label: say(`kiosk.scan.${value}`) }))} value={side} choose={setSide} />
-        <Choice<Size> narrow options={[{ value: "any", label: say("kiosk.scan.any-size") }, ...papers]} value={size} choose={setSize} />
+        <Choice
+          options={colors.map((value) => ({ value, label: say(`kiosk.scan.${value}`) }))}
+          value={color}
+          choose={setColor}
+        />
+        <Choice
+          options={sides.map((value) => ({ value, label: say(`kiosk.scan.${value}`) }))}
+          value={side}
+          choose={setSide}
+        />
+        <Choice<Size>
+          narrow
+          options={[{ value: "any", label: say("kiosk.scan.any-size") }, ...papers]}
+          value={size}
+          choose={setSize}
+        />
         <Choice
           options={targets.map((target) => ({
             value: target,
             label: say(`scan.to.${target}`),
-            ...(target === "mail" ? { note: say("kiosk.scan.mail.most", { size: formatBytes(language, mailBytes) }) } : {}),
+            ...(target === "mail"
+              ? { note: say("kiosk.scan.mail.most", { size: formatBytes(language, mailBytes) }) }
+              : {}),
           }))}
           value={to}
           choose={setTo}
@@ -172,7 +195,13 @@ function Running({ scan: { pages = 0 } }: Pick<Props, "scan">) {
         <Heading>{say("kiosk.scan.running", { n: pages })}</Heading>
       </Body>
       <Rail>
-        <Act keys="" icon={IconPlayerStop} label={say("kiosk.scan.stop")} disabled={stopping.isPending} act={() => stopping.mutate()} />
+        <Act
+          keys=""
+          icon={IconPlayerStop}
+          label={say("kiosk.scan.stop")}
+          disabled={stopping.isPending}
+          act={() => stopping.mutate()}
+        />
       </Rail>
     </>
   );
@@ -193,7 +222,9 @@ function Ready({ scan }: Pick<Props, "scan">) {
     <>
       <Body center>
         <Heading>{say("kiosk.scan.done", { n: pages, size: formatBytes(language, bytes) })}</Heading>
-        {(cut || isTooLarge) && <p className={css.warning}>{say(cut ? `scan.cut.${cut}` : "kiosk.scan.ready.large")}</p>}
+        {(cut || isTooLarge) && (
+          <p className={css.warning}>{say(cut ? `scan.cut.${cut}` : "kiosk.scan.ready.large")}</p>
+        )}
         <p className={css.text}>{say(`kiosk.scan.ready.${goesTo}`)}</p>
         {counted && price > 0 && <p className={css.text}>{say("kiosk.scan.ready.counted")}</p>}
         {answering.error && <p className={css.warning}>{answering.error.message}</p>}
@@ -231,7 +262,11 @@ function Ended({ scan, close, again }: Props & { readonly again: () => void }) {
           <>
             <Heading>{say("kiosk.scan.done", { n: pages, size: formatBytes(language, bytes) })}</Heading>
             <p className={css.text}>
-              {cut ? say(`scan.cut.${cut}`) : isTooLarge ? say("kiosk.scan.done.large") : say(`kiosk.scan.done.${to}`)}
+              {cut
+                ? say(`scan.cut.${cut}`)
+                : isTooLarge
+                  ? say("kiosk.scan.done.large")
+                  : say(`kiosk.scan.done.${to}`)}
             </p>
           </>
         ) : (

@@ -9,7 +9,14 @@ export type Problem = ScreenOf<"message">["problem"];
 
 /** Before anybody is signed in: one page, so that the pad stays where the finger is. */
 export type DoorScreen = ScreenOf<"idle" | "identify" | "code" | "checking" | "pin" | "message">;
-const door: ReadonlySet<KioskScreen["state"]> = new Set(["idle", "identify", "code", "checking", "pin", "message"]);
+const door: ReadonlySet<KioskScreen["state"]> = new Set([
+  "idle",
+  "identify",
+  "code",
+  "checking",
+  "pin",
+  "message",
+]);
 /** Says whether a screen is one of those before a user is signed in. */
 export const isDoor = (screen: KioskScreen): screen is DoorScreen => door.has(screen.state);
 

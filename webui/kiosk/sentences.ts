@@ -2,6 +2,12 @@
 import type { Catalogues } from "../shared/words.tsx";
 
 export const catalogues: Catalogues = {
-  fr: { first: () => import("../../daemon/words/fr.ts?first=kiosk"), rest: () => import("../../daemon/words/fr.ts?rest=kiosk") },
-  en: { first: () => import("../../daemon/words/en.ts?first=kiosk"), rest: () => import("../../daemon/words/en.ts?rest=kiosk") },
+  fr: {
+    first: () => import("../../daemon/words/fr.ts?first=kiosk"),
+    rest: () => import("../../daemon/words/fr.ts?rest=kiosk"),
+  },
+  en: {
+    first: () => import("../../daemon/words/en.ts?first=kiosk"),
+    rest: () => import("../../daemon/words/en.ts?rest=kiosk"),
+  },
 };

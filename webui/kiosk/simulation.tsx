@@ -15,7 +15,9 @@ export interface SimulationState {
 
 /** Keeps whether the strip is open, also over a reload; at first it is open where the window has room. */
 export function useSimulation(): SimulationState {
-  const [open, setOpen] = useState(() => (localStorage.getItem(keptOpen) ?? (matchMedia(roomy).matches ? "yes" : "no")) === "yes");
+  const [open, setOpen] = useState(
+    () => (localStorage.getItem(keptOpen) ?? (matchMedia(roomy).matches ? "yes" : "no")) === "yes",
+  );
   const toggle = (): void => {
     localStorage.setItem(keptOpen, open ? "no" : "yes");
     setOpen(!open);

@@ -17,7 +17,9 @@ import { legible, useWording } from "./wording.ts";
 const Code = lazyComponent(() => import("../shared/code.tsx").then((file) => file.default), {
   coming: <svg className={phone.code} aria-hidden />,
 });
-const ProblemText = lazyComponent(() => import("./problem-text.tsx").then((file) => file.default), { early: true });
+const ProblemText = lazyComponent(() => import("./problem-text.tsx").then((file) => file.default), {
+  early: true,
+});
 const Login = lazyComponent(() => import("./login.tsx").then((file) => file.default));
 
 export function Door({ screen, portal }: { readonly screen: DoorScreen; readonly portal: string }) {
@@ -34,11 +36,16 @@ export function Door({ screen, portal }: { readonly screen: DoorScreen; readonly
     <div className={door.door}>
       <div className={door.aside}>
         <Said screen={screen} />
-        {state === "idle" && screen.sellsCards !== undefined && <Act keys="#" icon={IconCoins} label={say("kiosk.buy-card")} />}
+        {state === "idle" && screen.sellsCards !== undefined && (
+          <Act keys="#" icon={IconCoins} label={say("kiosk.buy-card")} />
+        )}
         {open && <WithLogin act={() => setTyping(true)} />}
         {open && <Send portal={portal} />}
       </div>
-      <Pad disabled={state === "checking"} begun={(state === "code" || state === "pin") && screen.digits > 0} />
+      <Pad
+        disabled={state === "checking"}
+        begun={(state === "code" || state === "pin") && screen.digits > 0}
+      />
     </div>
   );
 }
@@ -87,7 +94,13 @@ function WithLogin({ act }: { readonly act: () => void }) {
   );
 }
 
-function Invitation({ screen, notice }: { readonly screen: ScreenOf<"idle" | "identify">; readonly notice?: string }) {
+function Invitation({
+  screen,
+  notice,
+}: {
+  readonly screen: ScreenOf<"idle" | "identify">;
+  readonly notice?: string;
+}) {
   const { say } = useWording();
   return (
     <div className={`${door.said} ${door.invites}`}>

@@ -77,7 +77,12 @@ function Cards({ cards, acted }: { readonly cards: SimulationView["cards"]; read
             spellCheck={false}
             required
           />
-          <UnstyledButton {...still} type="submit" className={css.chip} aria-label={say("kiosk.simulation.hold")}>
+          <UnstyledButton
+            {...still}
+            type="submit"
+            className={css.chip}
+            aria-label={say("kiosk.simulation.hold")}
+          >
             <IconId aria-hidden />
           </UnstyledButton>
         </form>
@@ -109,7 +114,9 @@ const coins = [1_000, 2_000, 5_000, 10_000, 20_000, 50_000];
 
 function Coins() {
   const { say, money } = useWording();
-  const { mutate, error } = useMutation({ mutationFn: (amount: number) => ask("POST /api/v1/kiosk/coins", { body: { amount } }) });
+  const { mutate, error } = useMutation({
+    mutationFn: (amount: number) => ask("POST /api/v1/kiosk/coins", { body: { amount } }),
+  });
   return (
     <fieldset className={css.part}>
       <legend>{say("kiosk.simulation.coins")}</legend>
@@ -131,7 +138,8 @@ const panel = ["copy", "copy-color", "scan", "fax"] as const;
 function Copier() {
   const { say } = useWording();
   const { mutate, error } = useMutation({
-    mutationFn: (pressed: (typeof panel)[number]) => ask("POST /api/v1/kiosk/copies", { body: { function: pressed, pages: 1 } }),
+    mutationFn: (pressed: (typeof panel)[number]) =>
+      ask("POST /api/v1/kiosk/copies", { body: { function: pressed, pages: 1 } }),
   });
   return (
     <fieldset className={css.part}>

@@ -34,7 +34,17 @@ interface TypingProps<N extends string> {
   readonly back: () => void;
 }
 
-export function Typing<N extends string>({ title, fields, texts, set, sure, busy, error = null, send, back }: TypingProps<N>) {
+export function Typing<N extends string>({
+  title,
+  fields,
+  texts,
+  set,
+  sure,
+  busy,
+  error = null,
+  send,
+  back,
+}: TypingProps<N>) {
   const { say } = useWording();
   const [inputs] = useState(() => new Map<N, HTMLInputElement>());
   const [at, setAt] = useState(fields[0]?.name as N);
@@ -49,7 +59,9 @@ export function Typing<N extends string>({ title, fields, texts, set, sure, busy
   const field = ({ name, label, hidden, most }: Field<N>, place: number): ReactNode => (
     <TextInput
       key={name}
-      ref={((input: HTMLInputElement | null) => void (input && inputs.set(name, input))) as Ref<HTMLInputElement>}
+      ref={
+        ((input: HTMLInputElement | null) => void (input && inputs.set(name, input))) as Ref<HTMLInputElement>
+      }
       type={hidden ? "password" : "text"}
       aria-label={label}
       placeholder={label}

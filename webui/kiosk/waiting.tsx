@@ -5,7 +5,15 @@ import cover from "./cover.module.css";
 import css from "./kiosk.module.css";
 import head from "./head.module.css";
 
-export function Waiting({ title, hint, busy = false }: { readonly title: string; readonly hint?: string; readonly busy?: boolean }) {
+export function Waiting({
+  title,
+  hint,
+  busy = false,
+}: {
+  readonly title: string;
+  readonly hint?: string;
+  readonly busy?: boolean;
+}) {
   return (
     <main className={`${css.base} ${cover.alone}`} role={busy ? "status" : undefined}>
       <span className={head.mark}>

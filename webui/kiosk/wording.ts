@@ -9,7 +9,8 @@ export interface Wording extends Words {
 }
 
 /** Titles come from strangers: no control character and no direction override reaches the screen. */
-export const legible = (text: string): string => text.replaceAll(/[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Cn}]+/gu, " ").trim();
+export const legible = (text: string): string =>
+  text.replaceAll(/[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Cn}]+/gu, " ").trim();
 
 /** Translates a printer's reasons, and leaves out those without a text. */
 export const inWords = (language: Words["language"], reasons: readonly string[]): string[] =>
@@ -29,6 +30,9 @@ export const wordingOf = (words: Words): Wording => ({
     // A printer adds keywords for programs to the one that tells: they are shown only where no reason has a text.
     const said = given.filter((reason) => reason !== "none");
     const told = inWords(words.language, said);
-    return [...new Set(told.length > 0 ? told : said.map(legible))].join(", ") || words.say("screen.stopped.unsaid");
+    return (
+      [...new Set(told.length > 0 ? told : said.map(legible))].join(", ") ||
+      words.say("screen.stopped.unsaid")
+    );
   },
 });

@@ -58,7 +58,12 @@ export function Account({ me }: { readonly me: MeView | undefined }) {
       <TwoSteps />
       <Browsers />
       <MyData />
-      <Button variant="default" size="md" leftSection={<IconLogout size={20} aria-hidden />} onClick={() => void signOut()}>
+      <Button
+        variant="default"
+        size="md"
+        leftSection={<IconLogout size={20} aria-hidden />}
+        onClick={() => void signOut()}
+      >
         {say("portal.leave")}
       </Button>
       <Untrusted />

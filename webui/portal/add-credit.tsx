@@ -11,7 +11,10 @@ import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { GiveCredit } from "./give-credit.tsx";
 
-const paymentsAsked = { queryKey: ["me", "payments"], queryFn: () => ask("GET /api/v1/me/payments") } as const;
+const paymentsAsked = {
+  queryKey: ["me", "payments"],
+  queryFn: () => ask("GET /api/v1/me/payments"),
+} as const;
 /** The box hears of a payment within seconds. */
 const lookEveryMs = 2_000;
 const shownPayments = 5;
@@ -28,7 +31,8 @@ function takeReturn(): boolean {
 export function AddCredit() {
   const { say } = useWords();
   const [isBack] = useState(takeReturn);
-  const isAwaited = (payment: MyPaymentView | undefined): boolean => isBack && (payment?.state === "open" || payment?.state === "pending");
+  const isAwaited = (payment: MyPaymentView | undefined): boolean =>
+    isBack && (payment?.state === "open" || payment?.state === "pending");
   const { data } = useQuery({
     ...paymentsAsked,
     refetchInterval: ({ state }) => (isAwaited(state.data?.payments[0]) ? lookEveryMs : false),
@@ -89,7 +93,8 @@ function Ways({ ways, coins }: { readonly ways: readonly Way[]; readonly coins: 
   const [amount, setAmount] = useState<number>();
   const way = ways.find(({ contract }) => contract === chosen) ?? ways[0];
   const pay = useMutation({
-    mutationFn: (cents: number) => ask("POST /api/v1/me/payments", { body: { contract: way?.contract ?? "", amount: cents } }),
+    mutationFn: (cents: number) =>
+      ask("POST /api/v1/me/payments", { body: { contract: way?.contract ?? "", amount: cents } }),
     onSuccess: ({ page }) => location.assign(page),
   });
   if (!way) return null;
@@ -106,7 +111,13 @@ function Ways({ ways, coins }: { readonly ways: readonly Way[]; readonly coins: 
       )}
       <Group gap="xs">
         {way.amounts.map((each) => (
-          <Button key={each} className="figures" variant="light" disabled={pay.isPending} onClick={() => pay.mutate(each)}>
+          <Button
+            key={each}
+            className="figures"
+            variant="light"
+            disabled={pay.isPending}
+            onClick={() => pay.mutate(each)}
+          >
             {say("pay.add", { amount: money(each) })}
           </Button>
         ))}
@@ -132,7 +143,9 @@ function Ways({ ways, coins }: { readonly ways: readonly Way[]; readonly coins: 
         </form>
       )}
       <Text size="sm" c="dimmed" className="figures">
-        {way.trial ? say("pay.trial") : say(coins ? "pay.less.coins" : "pay.less", { amount: money(way.least) })}
+        {way.trial
+          ? say("pay.trial")
+          : say(coins ? "pay.less.coins" : "pay.less", { amount: money(way.least) })}
       </Text>
       <ProblemNotice error={pay.error} />
     </>

@@ -1,5 +1,19 @@
 // Page that adds a printer, for everybody: to one's own device, to a shared computer, to managed ones.
-import { Accordion, Anchor, Button, Card, Center, Group, List, Select, Skeleton, Stack, Table, Text, Title } from "@mantine/core";
+import {
+  Accordion,
+  Anchor,
+  Button,
+  Card,
+  Center,
+  Group,
+  List,
+  Select,
+  Skeleton,
+  Stack,
+  Table,
+  Text,
+  Title,
+} from "@mantine/core";
 import { IconArrowLeft } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
@@ -15,7 +29,10 @@ import { reachedBy, systemOf, systems } from "./systems.ts";
 
 export function AddPrinter() {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({ queryKey: ["queue-addresses"], queryFn: () => ask("GET /api/v1/queues/addresses") });
+  const { data, error, refetch } = useQuery({
+    queryKey: ["queue-addresses"],
+    queryFn: () => ask("GET /api/v1/queues/addresses"),
+  });
   if (error && !data) return <Lost again={() => void refetch()} />;
   return (
     <Center p="md" component="main">
@@ -105,7 +122,12 @@ function ForEverybody({ queues }: { readonly queues: readonly Queue[] }) {
             <Accordion.Item key={system} value={system}>
               <Accordion.Control>{say(`trust.${system}`)}</Accordion.Control>
               <Accordion.Panel>
-                <DeviceSteps system={system} uri={reachedBy(location.hostname, queue.uri)} name={queue.name} files={files} />
+                <DeviceSteps
+                  system={system}
+                  uri={reachedBy(location.hostname, queue.uri)}
+                  name={queue.name}
+                  files={files}
+                />
               </Accordion.Panel>
             </Accordion.Item>
           ))}
@@ -115,7 +137,14 @@ function ForEverybody({ queues }: { readonly queues: readonly Queue[] }) {
         <List spacing="sm">
           {fleet.map(({ key, file }) => (
             <List.Item key={key}>
-              <Anchor href={`${folder}/${file}`} download underline="always" py={8} display="inline-block" style={{ verticalAlign: "top" }}>
+              <Anchor
+                href={`${folder}/${file}`}
+                download
+                underline="always"
+                py={8}
+                display="inline-block"
+                style={{ verticalAlign: "top" }}
+              >
                 {say(key)}
               </Anchor>
             </List.Item>
@@ -135,7 +164,16 @@ const fleet = [
   { key: "adding.fleet.windows", file: "group-policy.ps1" },
 ] as const;
 
-const ways = ["windows", "windows-10", "windows-old", "apple", "linux", "android", "chromeos", "other"] as const;
+const ways = [
+  "windows",
+  "windows-10",
+  "windows-old",
+  "apple",
+  "linux",
+  "android",
+  "chromeos",
+  "other",
+] as const;
 
 function Ways() {
   const { say } = useWords();

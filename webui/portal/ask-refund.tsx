@@ -10,7 +10,10 @@ import { useWords } from "../shared/words.tsx";
 export function AskRefund({ job, printed }: { readonly job: string; readonly printed: number }) {
   const { say, money } = useWords();
   const [isOpen, setOpen] = useState(false);
-  const { data } = useQuery({ queryKey: ["me", "refund-requests"], queryFn: () => ask("GET /api/v1/me/refund-requests") });
+  const { data } = useQuery({
+    queryKey: ["me", "refund-requests"],
+    queryFn: () => ask("GET /api/v1/me/refund-requests"),
+  });
   const request = data?.requests.find((each) => each.job === job);
   if (request) {
     const { decision, pages } = request;
@@ -18,7 +21,10 @@ export function AskRefund({ job, printed }: { readonly job: string; readonly pri
       ? say("pay.refund.asked", { n: pages })
       : decision.amount > 0
         ? say("pay.refund.given", { amount: money(decision.amount), reason: decision.reason })
-        : say(decision.granted ? "pay.refund.given-pages" : "pay.refund.refused", { n: decision.pages ?? pages, reason: decision.reason });
+        : say(decision.granted ? "pay.refund.given-pages" : "pay.refund.refused", {
+            n: decision.pages ?? pages,
+            reason: decision.reason,
+          });
     return (
       <Text size="sm" className="figures">
         {told}
@@ -38,7 +44,9 @@ function Form({ job, printed }: { readonly job: string; readonly printed: number
   const [pages, setPages] = useState<number | string>(printed);
   const [reason, setReason] = useState("");
   const { mutate, error, isPending } = useAct(() =>
-    ask("POST /api/v1/me/refund-requests", { body: { job, reason, ...(typeof pages === "number" ? { pages } : {}) } }),
+    ask("POST /api/v1/me/refund-requests", {
+      body: { job, reason, ...(typeof pages === "number" ? { pages } : {}) },
+    }),
   );
   return (
     <Stack

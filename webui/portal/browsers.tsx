@@ -44,7 +44,10 @@ export function Browsers() {
 function nameOf(agent: string): string {
   const program = /(Firefox|Edg|OPR|Chrome|Safari)\//.exec(agent)?.[1] ?? "";
   const system = /(Android|iPhone|iPad|Windows|Mac OS X|CrOS|Linux)/.exec(agent)?.[1] ?? "";
-  return [program.replace("Edg", "Edge").replace("OPR", "Opera"), system.replace("Mac OS X", "macOS").replace("CrOS", "ChromeOS")]
+  return [
+    program.replace("Edg", "Edge").replace("OPR", "Opera"),
+    system.replace("Mac OS X", "macOS").replace("CrOS", "ChromeOS"),
+  ]
     .filter((part) => part !== "")
     .join(" · ");
 }

@@ -11,13 +11,19 @@ import { Folded } from "./folded.tsx";
 /** Refresh interval while a user waits at a reader: an unknown card sends no news. */
 const readEveryMs = 1_000;
 
-type CardChange = { readonly add: string } | { readonly remove: string } | { readonly wait: string } | { readonly is: "mine" | "not-mine" };
+type CardChange =
+  | { readonly add: string }
+  | { readonly remove: string }
+  | { readonly wait: string }
+  | { readonly is: "mine" | "not-mine" };
 
 const act = (change: CardChange): Promise<unknown> => {
   if ("add" in change) return ask("POST /api/v1/me/cards", { body: { number: change.add } });
   if ("remove" in change) return ask("DELETE /api/v1/me/cards/{card}", { params: { card: change.remove } });
   if ("wait" in change) return ask("POST /api/v1/me/cards/reading", { body: { terminal: change.wait } });
-  return change.is === "mine" ? ask("POST /api/v1/me/cards", { body: {} }) : ask("DELETE /api/v1/me/cards/reading");
+  return change.is === "mine"
+    ? ask("POST /api/v1/me/cards", { body: {} })
+    : ask("DELETE /api/v1/me/cards/reading");
 };
 
 export function Cards() {
@@ -85,7 +91,9 @@ function One({ card: { ends, addedAt }, remove }: OneProps) {
       <Group gap="sm" wrap="nowrap">
         <IconCreditCard aria-hidden />
         <div>
-          <Text className="figures">{ends === undefined ? say("portal.card.plain") : say("portal.card", { ends })}</Text>
+          <Text className="figures">
+            {ends === undefined ? say("portal.card.plain") : say("portal.card", { ends })}
+          </Text>
           {addedAt !== undefined && (
             <Text size="sm" c="dimmed">
               {say("portal.card.since", { date: when(addedAt) })}
@@ -112,7 +120,10 @@ function One({ card: { ends, addedAt }, remove }: OneProps) {
 }
 
 interface ReaderProps {
-  readonly data: { readonly terminals: readonly string[]; readonly reading?: { readonly terminal: string; readonly ends?: string } };
+  readonly data: {
+    readonly terminals: readonly string[];
+    readonly reading?: { readonly terminal: string; readonly ends?: string };
+  };
   readonly act: (change: CardChange) => void;
 }
 
@@ -145,7 +156,9 @@ function Reader({ data: { terminals, reading }, act: go }: ReaderProps) {
           ? say("portal.card.waiting", { terminal: reading.terminal })
           : say("portal.card.read", { terminal: reading.terminal, ends })}
         <Group gap="xs">
-          {ends !== undefined && <Button onClick={() => go({ is: "mine" })}>{say("portal.card.mine")}</Button>}
+          {ends !== undefined && (
+            <Button onClick={() => go({ is: "mine" })}>{say("portal.card.mine")}</Button>
+          )}
           <Button variant="default" onClick={() => go({ is: "not-mine" })}>
             {say(ends === undefined ? "portal.card.stop" : "portal.card.not-mine")}
           </Button>

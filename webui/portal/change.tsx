@@ -1,5 +1,15 @@
 // Options of a waiting job: each change is priced at once.
-import { Input, NumberInput, SegmentedControl, Select, SimpleGrid, Stack, Switch, TextInput, UnstyledButton } from "@mantine/core";
+import {
+  Input,
+  NumberInput,
+  SegmentedControl,
+  Select,
+  SimpleGrid,
+  Stack,
+  Switch,
+  TextInput,
+  UnstyledButton,
+} from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/api/contract/my-jobs.ts";
@@ -53,12 +63,24 @@ export function Change({ job }: { readonly job: MyJobView }) {
           <Choice
             label={say("ticket.layout")}
             value={job.layout}
-            options={{ 1: "1", 2: "2", 4: "4", 6: "6", 9: "9", 16: "16", booklet: say("ticket.layout.booklet") }}
+            options={{
+              1: "1",
+              2: "2",
+              4: "4",
+              6: "6",
+              9: "9",
+              16: "16",
+              booklet: say("ticket.layout.booklet"),
+            }}
             choose={(layout) => mutate({ layout })}
           />
         )}
-        {job.papers.length > 1 && <Paper job={job} choose={(paper) => paper !== "other" && mutate({ paper })} />}
-        {job.finishings.length > 1 && !hasFinishPlaces(job) && <Finishing job={job} choose={(finishing) => mutate({ finishing })} />}
+        {job.papers.length > 1 && (
+          <Paper job={job} choose={(paper) => paper !== "other" && mutate({ paper })} />
+        )}
+        {job.finishings.length > 1 && !hasFinishPlaces(job) && (
+          <Finishing job={job} choose={(finishing) => mutate({ finishing })} />
+        )}
       </SimpleGrid>
       <PrintOptions job={job} onChange={(options) => mutate({ options })} />
       {job.extras && !job.asked?.fields && <JobFields job={job} />}
@@ -73,17 +95,37 @@ export function Change({ job }: { readonly job: MyJobView }) {
   );
 }
 
-function Sides({ job, choose }: { readonly job: MyJobView; readonly choose: (sides: MyJobView["sides"]) => void }) {
+function Sides({
+  job,
+  choose,
+}: {
+  readonly job: MyJobView;
+  readonly choose: (sides: MyJobView["sides"]) => void;
+}) {
   const { say } = useWords();
   const options = {
     "one-sided": say("portal.one-sided"),
     "two-sided-long-edge": say("portal.two-sided"),
     "two-sided-short-edge": say("portal.two-sided-short"),
   };
-  return <Choice label={say("portal.sides")} value={job.sides} disabled={job.layout === "booklet"} options={options} choose={choose} />;
+  return (
+    <Choice
+      label={say("portal.sides")}
+      value={job.sides}
+      disabled={job.layout === "booklet"}
+      options={options}
+      choose={choose}
+    />
+  );
 }
 
-function Finishing({ job, choose }: { readonly job: MyJobView; readonly choose: (finishing: MyJobView["finishing"]) => void }) {
+function Finishing({
+  job,
+  choose,
+}: {
+  readonly job: MyJobView;
+  readonly choose: (finishing: MyJobView["finishing"]) => void;
+}) {
   const { say } = useWords();
   const options = {
     none: say("ticket.finishing.none"),
@@ -91,7 +133,15 @@ function Finishing({ job, choose }: { readonly job: MyJobView; readonly choose: 
     punch: say("ticket.finishing.punch"),
     "staple-punch": say("ticket.finishing.staple-punch"),
   };
-  return <Choice label={say("ticket.finishing")} value={job.finishing} options={options} offered={job.finishings} choose={choose} />;
+  return (
+    <Choice
+      label={say("ticket.finishing")}
+      value={job.finishing}
+      options={options}
+      offered={job.finishings}
+      choose={choose}
+    />
+  );
 }
 
 interface ChoiceProps<Value extends string> {
@@ -108,11 +158,24 @@ function Choice<Value extends string>({ options, offered, choose, ...props }: Ch
   const data = Object.entries<string>(options)
     .filter(([value]) => offered?.includes(value as Value) ?? true)
     .map(([value, label]) => ({ value, label }));
-  return <Select {...props} data={data} allowDeselect={false} onChange={(value) => value !== null && choose(value as Value)} />;
+  return (
+    <Select
+      {...props}
+      data={data}
+      allowDeselect={false}
+      onChange={(value) => value !== null && choose(value as Value)}
+    />
+  );
 }
 
 /** Two choices, so one tap. */
-function Ink({ job, choose }: { readonly job: MyJobView; readonly choose: (color: "auto" | "monochrome") => void }) {
+function Ink({
+  job,
+  choose,
+}: {
+  readonly job: MyJobView;
+  readonly choose: (color: "auto" | "monochrome") => void;
+}) {
   const { say } = useWords();
   return (
     <Input.Wrapper size="md" label={say("portal.color")} labelElement="div">
@@ -130,11 +193,25 @@ function Ink({ job, choose }: { readonly job: MyJobView; readonly choose: (color
   );
 }
 
-function Paper({ job, choose }: { readonly job: MyJobView; readonly choose: (paper: MyJobView["paper"]) => void }) {
+function Paper({
+  job,
+  choose,
+}: {
+  readonly job: MyJobView;
+  readonly choose: (paper: MyJobView["paper"]) => void;
+}) {
   const { say } = useWords();
   const names = { a5: "A5", a4: "A4", a3: "A3", letter: "Letter", legal: "Legal", ledger: "Tabloid" };
   const options = { own: say("portal.paper.own"), ...names, other: say("portal.paper.other") };
-  return <Choice label={say("portal.paper")} value={job.paper} options={options} offered={job.papers} choose={choose} />;
+  return (
+    <Choice
+      label={say("portal.paper")}
+      value={job.paper}
+      options={options}
+      offered={job.papers}
+      choose={choose}
+    />
+  );
 }
 
 /** Most pages that are shown as tiles. More are typed: users do not look for one tile among hundreds. */

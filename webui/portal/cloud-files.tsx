@@ -37,7 +37,10 @@ function Permission({ kind }: { readonly kind: Kind }) {
   const asked = useQuery({
     queryKey: ["cloud-permission", ticket],
     queryFn: async () => {
-      const answer = await ask("POST /api/v1/me/clouds/{cloud}/permission", { params, body: { ticket: ticket ?? "" } });
+      const answer = await ask("POST /api/v1/me/clouds/{cloud}/permission", {
+        params,
+        body: { ticket: ticket ?? "" },
+      });
       if (answer.given) await client.invalidateQueries({ queryKey });
       return answer;
     },
@@ -51,7 +54,13 @@ function Permission({ kind }: { readonly kind: Kind }) {
       <ProblemNotice error={begin.error ?? asked.error} />
       <Group>
         {begin.data && !asked.error ? (
-          <Button component="a" href={begin.data.page} target="_blank" rel="noreferrer" leftSection={<IconCloud size={18} aria-hidden />}>
+          <Button
+            component="a"
+            href={begin.data.page}
+            target="_blank"
+            rel="noreferrer"
+            leftSection={<IconCloud size={18} aria-hidden />}
+          >
             {say("cloud.open", { cloud: names[kind] })}
           </Button>
         ) : (
@@ -60,7 +69,9 @@ function Permission({ kind }: { readonly kind: Kind }) {
           </Button>
         )}
       </Group>
-      <div role="status">{begin.data && !asked.error && <Text size="sm">{say("cloud.waits", { cloud: names[kind] })}</Text>}</div>
+      <div role="status">
+        {begin.data && !asked.error && <Text size="sm">{say("cloud.waits", { cloud: names[kind] })}</Text>}
+      </div>
     </>
   );
 }
@@ -76,7 +87,8 @@ function Files({ kind, login }: { readonly kind: Kind; readonly login: string })
     retry: false,
   });
   const send = useMutation({
-    mutationFn: (name: string) => ask("POST /api/v1/me/clouds/{cloud}/documents", { params, body: { path: [...path, name] } }),
+    mutationFn: (name: string) =>
+      ask("POST /api/v1/me/clouds/{cloud}/documents", { params, body: { path: [...path, name] } }),
     onSuccess: () => client.invalidateQueries({ queryKey: ["me", "jobs"] }),
   });
   const end = useMutation({
@@ -87,17 +99,30 @@ function Files({ kind, login }: { readonly kind: Kind; readonly login: string })
     <>
       {path.length > 0 && (
         <Group gap="xs" wrap="nowrap">
-          <Button variant="default" leftSection={<IconArrowLeft size={18} aria-hidden />} onClick={() => setPath(path.slice(0, -1))}>
+          <Button
+            variant="default"
+            leftSection={<IconArrowLeft size={18} aria-hidden />}
+            onClick={() => setPath(path.slice(0, -1))}
+          >
             {say("cloud.back")}
           </Button>
           <Text lineClamp={1}>{path.at(-1)}</Text>
         </Group>
       )}
       <ProblemNotice error={error ?? send.error ?? end.error} />
-      <div role="status">{send.data && <Text>{say("cloud.sent", { name: namedInside(send.variables ?? "") })}</Text>}</div>
+      <div role="status">
+        {send.data && <Text>{say("cloud.sent", { name: namedInside(send.variables ?? "") })}</Text>}
+      </div>
       {!data && !error && <Skeleton h={120} />}
       {data?.files.length === 0 && <Text c="dimmed">{say("cloud.empty")}</Text>}
-      <Stack gap={0} mah={420} style={{ overflowY: "auto" }} tabIndex={0} role="group" aria-label={path.at(-1) ?? names[kind]}>
+      <Stack
+        gap={0}
+        mah={420}
+        style={{ overflowY: "auto" }}
+        tabIndex={0}
+        role="group"
+        aria-label={path.at(-1) ?? names[kind]}
+      >
         {data?.files.map(({ name, folder, bytes }) => (
           <UnstyledButton
             key={name}
@@ -116,7 +141,11 @@ function Files({ kind, login }: { readonly kind: Kind; readonly login: string })
                 </Text>
               )}
               {!folder &&
-                (send.isPending && send.variables === name ? <Loader size="xs" aria-hidden /> : <Text c="teal">{say("cloud.send")}</Text>)}
+                (send.isPending && send.variables === name ? (
+                  <Loader size="xs" aria-hidden />
+                ) : (
+                  <Text c="teal">{say("cloud.send")}</Text>
+                ))}
             </Group>
           </UnstyledButton>
         ))}

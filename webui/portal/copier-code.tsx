@@ -7,7 +7,10 @@ import { useWords } from "../shared/words.tsx";
 /** Shows the digits that the site's copiers ask for: a code, or an id with its PIN. */
 export function CopierCode() {
   const { say } = useWords();
-  const { data: { code, department } = {} } = useQuery({ queryKey: ["copier-code"], queryFn: () => ask("GET /api/v1/me/copier-code") });
+  const { data: { code, department } = {} } = useQuery({
+    queryKey: ["copier-code"],
+    queryFn: () => ask("GET /api/v1/me/copier-code"),
+  });
   if (code === undefined && department === undefined) return null;
   return (
     <Paper withBorder p="md">

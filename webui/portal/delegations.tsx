@@ -4,7 +4,10 @@ import { ask } from "../shared/api.ts";
 import { Delegations } from "../shared/delegations.tsx";
 
 export function MyDelegations() {
-  const { data } = useQuery({ queryKey: ["me", "delegations"], queryFn: () => ask("GET /api/v1/me/delegations") });
+  const { data } = useQuery({
+    queryKey: ["me", "delegations"],
+    queryFn: () => ask("GET /api/v1/me/delegations"),
+  });
   return (
     <Delegations
       delegations={data}

@@ -31,7 +31,10 @@ export function DeviceSteps({ system, uri, name, files }: StepsProps) {
   const { say } = useWords();
   const byProfile = system === "ios" || system === "mac";
   const isHere = systemOf(navigator) === system;
-  const steps = say(`adding.${system}.steps`, { name, scheme: uri.startsWith("ipps") ? "IPPS" : "IPP" }).split("\n");
+  const steps = say(`adding.${system}.steps`, {
+    name,
+    scheme: uri.startsWith("ipps") ? "IPPS" : "IPP",
+  }).split("\n");
   return (
     <Stack gap="md">
       <Trust system={system} uri={uri} />
@@ -45,7 +48,12 @@ export function DeviceSteps({ system, uri, name, files }: StepsProps) {
       ))}
       {byProfile && (
         <Group>
-          <Button component="a" href={files.profile} variant="default" leftSection={<IconDownload size={18} aria-hidden />}>
+          <Button
+            component="a"
+            href={files.profile}
+            variant="default"
+            leftSection={<IconDownload size={18} aria-hidden />}
+          >
             {say("adding.profile")}
           </Button>
         </Group>
@@ -53,7 +61,12 @@ export function DeviceSteps({ system, uri, name, files }: StepsProps) {
       {(system === "windows" || system === "mac" || system === "linux") && (
         <div>
           <Text size="sm">{say(`adding.script.${system}`)}</Text>
-          <Anchor href={system === "windows" ? files.scripts.powershell : files.scripts.shell} download size="sm" underline="always">
+          <Anchor
+            href={system === "windows" ? files.scripts.powershell : files.scripts.shell}
+            download
+            size="sm"
+            underline="always"
+          >
             {say("adding.script")}
           </Anchor>
         </div>

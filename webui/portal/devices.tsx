@@ -56,7 +56,8 @@ function OneSystem({ system, queue }: { readonly system: System; readonly queue:
   const { say } = useWords();
   const client = useQueryClient();
   const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () => ask("POST /api/v1/me/addresses", { body: { queue: queue as never, device: say(`trust.${system}`) } }),
+    mutationFn: () =>
+      ask("POST /api/v1/me/addresses", { body: { queue: queue as never, device: say(`trust.${system}`) } }),
     onSuccess: () => client.invalidateQueries({ queryKey: ["me", "addresses"] }),
   });
   if (!data)
@@ -70,7 +71,12 @@ function OneSystem({ system, queue }: { readonly system: System; readonly queue:
     );
   return (
     <>
-      <DeviceSteps system={system} uri={reachedBy(window.location.hostname, data.uri)} name={data.name} files={data} />
+      <DeviceSteps
+        system={system}
+        uri={reachedBy(window.location.hostname, data.uri)}
+        name={data.name}
+        files={data}
+      />
       <Alert color="teal" icon={<IconKey aria-hidden />} mt="md">
         {say("adding.once")}
       </Alert>

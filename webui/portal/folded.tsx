@@ -15,7 +15,11 @@ export function Folded({ title, open = false, children }: Props) {
   // The box is asked only for what is looked at.
   const [wasOpen, setWasOpen] = useState(open);
   return (
-    <details className={classes.part} open={open} onToggle={(event) => event.currentTarget.open && setWasOpen(true)}>
+    <details
+      className={classes.part}
+      open={open}
+      onToggle={(event) => event.currentTarget.open && setWasOpen(true)}
+    >
       <summary className={classes.summary}>
         <Title order={2} size="h4">
           {title}

@@ -8,7 +8,10 @@ import { useWords } from "../shared/words.tsx";
 
 export function FromHere() {
   const { say, when } = useWords();
-  const { data } = useQuery({ queryKey: ["me", "unclaimed"], queryFn: () => ask("GET /api/v1/me/unclaimed") });
+  const { data } = useQuery({
+    queryKey: ["me", "unclaimed"],
+    queryFn: () => ask("GET /api/v1/me/unclaimed"),
+  });
   const claiming = useAct((job: string) => ask("POST /api/v1/me/unclaimed/{job}", { params: { job } }));
   return (
     <>

@@ -1,5 +1,17 @@
 // History of a user: prints, and every row of their account, with a link for each state and a file to download.
-import { Anchor, Button, Card, Group, SegmentedControl, Select, Skeleton, Stack, Text, TextInput, Title } from "@mantine/core";
+import {
+  Anchor,
+  Button,
+  Card,
+  Group,
+  SegmentedControl,
+  Select,
+  Skeleton,
+  Stack,
+  Text,
+  TextInput,
+  Title,
+} from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconDownload, IconSearch } from "@tabler/icons-react";
 import { keepPreviousData, useInfiniteQuery, useMutation } from "@tanstack/react-query";
@@ -15,7 +27,15 @@ import { useWords } from "../shared/words.tsx";
 import { Lines } from "../shared/lines.tsx";
 import { AskRefund } from "./ask-refund.tsx";
 import classes from "./history.module.css";
-import { endedKey, historyFile, movementOf, statementFile, stoppedBy, wholeHistory, wholeStatement } from "./statement-file.ts";
+import {
+  endedKey,
+  historyFile,
+  movementOf,
+  statementFile,
+  stoppedBy,
+  wholeHistory,
+  wholeStatement,
+} from "./statement-file.ts";
 
 const atOnce = 25;
 /** Pause in typing before the box is asked. */
@@ -50,11 +70,16 @@ function Printed() {
   const [typed, setTyped] = useState("");
   const [search] = useDebouncedValue(typed.trim().slice(0, 100), pauseMs);
   const [which, setWhich] = useState<"all" | "printed" | "not">("all");
-  const asked = { ...(search === "" ? {} : { search }), ...(which === "all" ? {} : { printed: which === "printed" }) };
+  const asked = {
+    ...(search === "" ? {} : { search }),
+    ...(which === "all" ? {} : { printed: which === "printed" }),
+  };
   const { data, error, refetch, hasNextPage, fetchNextPage, isFetchingNextPage } = useInfiniteQuery({
     queryKey: ["me", "history", asked],
     queryFn: ({ pageParam }) =>
-      ask("GET /api/v1/me/history", { query: { ...asked, ...(pageParam === "" ? {} : { before: pageParam }), limit: atOnce } }),
+      ask("GET /api/v1/me/history", {
+        query: { ...asked, ...(pageParam === "" ? {} : { before: pageParam }), limit: atOnce },
+      }),
     initialPageParam: "",
     getNextPageParam: ({ jobs }) => (jobs.length < atOnce ? undefined : jobs.at(-1)?.id),
     placeholderData: keepPreviousData,
@@ -78,7 +103,10 @@ function Printed() {
           value={which}
           allowDeselect={false}
           onChange={(chosen) => setWhich(chosen as typeof which)}
-          data={(["all", "printed", "not"] as const).map((value) => ({ value, label: say(`portal.history.which.${value}`) }))}
+          data={(["all", "printed", "not"] as const).map((value) => ({
+            value,
+            label: say(`portal.history.which.${value}`),
+          }))}
         />
       </Group>
       {!jobs && <Skeleton h={200} />}
@@ -89,7 +117,10 @@ function Printed() {
           <Empty title={say("table.none")}>{say("table.none.hint")}</Empty>
         ))}
       {jobs && jobs.length > 0 && (
-        <TakeAlong name={say("portal.history.file.jobs")} file={async (loaded) => historyFile(words, await wholeHistory(asked, loaded))} />
+        <TakeAlong
+          name={say("portal.history.file.jobs")}
+          file={async (loaded) => historyFile(words, await wholeHistory(asked, loaded))}
+        />
       )}
       {jobs?.map((job) => (
         <EndedJob key={job.id} job={job} />
@@ -139,7 +170,9 @@ function Statement() {
   const { data, error, refetch, hasNextPage, fetchNextPage, isFetchingNextPage } = useInfiniteQuery({
     queryKey: ["me", "statement"],
     queryFn: ({ pageParam }) =>
-      ask("GET /api/v1/me/statement", { query: { ...(pageParam === "" ? {} : { before: pageParam }), limit: atOnce } }),
+      ask("GET /api/v1/me/statement", {
+        query: { ...(pageParam === "" ? {} : { before: pageParam }), limit: atOnce },
+      }),
     initialPageParam: "",
     getNextPageParam: ({ rows }) => (rows.length < atOnce ? undefined : rows.at(-1)?.id),
   });
@@ -148,9 +181,14 @@ function Statement() {
   return (
     <>
       {!rows && <Skeleton h={200} />}
-      {rows?.length === 0 && <Empty title={say("portal.statement.none")}>{say("portal.statement.none.hint")}</Empty>}
+      {rows?.length === 0 && (
+        <Empty title={say("portal.statement.none")}>{say("portal.statement.none.hint")}</Empty>
+      )}
       {rows && rows.length > 0 && (
-        <TakeAlong name={say("portal.history.file")} file={async (loaded) => statementFile(words, await wholeStatement(loaded))} />
+        <TakeAlong
+          name={say("portal.history.file")}
+          file={async (loaded) => statementFile(words, await wholeStatement(loaded))}
+        />
       )}
       {rows?.map((row) => (
         <Movement key={row.id} row={row} />
@@ -195,7 +233,12 @@ function TakeAlong({ name, file }: TakeAlongProps) {
 function Movement({ row }: { readonly row: MyStatementRow }) {
   const { say, money, when, printerName } = useWords();
   const { at, kind, amount, balance, reason, title, printer } = row;
-  const facts = [when(at), title === undefined ? undefined : title || say("portal.untitled"), printer && printerName(printer), reason];
+  const facts = [
+    when(at),
+    title === undefined ? undefined : title || say("portal.untitled"),
+    printer && printerName(printer),
+    reason,
+  ];
   return (
     <Entry
       head={say(`money.${movementOf(row)}`)}
@@ -210,7 +253,14 @@ function Movement({ row }: { readonly row: MyStatementRow }) {
 }
 
 const ToReceipt = ({ of }: { readonly of: string }) => (
-  <Anchor component={Link} href={`/my/receipt/${encodeURIComponent(of)}`} size="sm" py={10} mb={-10} display="inline-block">
+  <Anchor
+    component={Link}
+    href={`/my/receipt/${encodeURIComponent(of)}`}
+    size="sm"
+    py={10}
+    mb={-10}
+    display="inline-block"
+  >
     {useWords().say("portal.receipt")}
   </Anchor>
 );
@@ -228,7 +278,13 @@ function Entry({ head, facts, amount, after, children }: EntryProps) {
     <Card bg="var(--quoin-card)" p="sm" withBorder component="article">
       <Group justify="space-between" wrap="nowrap" align="flex-start">
         <div style={{ minWidth: 0 }}>
-          <Text fw={550} lineClamp={1} dir="auto" className={classes.begins} style={{ overflowWrap: "anywhere" }}>
+          <Text
+            fw={550}
+            lineClamp={1}
+            dir="auto"
+            className={classes.begins}
+            style={{ overflowWrap: "anywhere" }}
+          >
             {head}
           </Text>
           <Text size="sm" c="dimmed" lineClamp={2} dir="auto" style={{ overflowWrap: "anywhere" }}>

@@ -12,7 +12,8 @@ export function JobFields({ job }: { readonly job: MyJobView }) {
   const client = useQueryClient();
   const [typed, type] = useState<Readonly<Record<string, string>>>({});
   const { mutate, error, isPending } = useMutation({
-    mutationFn: () => ask("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body: { fields: typed } }),
+    mutationFn: () =>
+      ask("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body: { fields: typed } }),
     onSuccess: () => type({}),
     onSettled: () => client.invalidateQueries({ queryKey: ["me"] }),
   });
@@ -52,7 +53,13 @@ export function JobFields({ job }: { readonly job: MyJobView }) {
             />
           ),
         )}
-        <Button type="submit" size="md" variant="default" loading={isPending} disabled={isMissing || Object.keys(typed).length === 0}>
+        <Button
+          type="submit"
+          size="md"
+          variant="default"
+          loading={isPending}
+          disabled={isMissing || Object.keys(typed).length === 0}
+        >
           {say("job.fields.save")}
         </Button>
         <ProblemNotice error={error} />

@@ -12,7 +12,14 @@ import { Needs, State, ProblemNotice, toneOfPrinter } from "../shared/states.tsx
 import { useUndo } from "../shared/undo.tsx";
 import { useWords } from "../shared/words.tsx";
 import { FirstPage } from "./first-page.tsx";
-import { codeOf, labelOf, type PrinterPlace, useChosenPrinter, wordOfPrinter, wrapped } from "./printer-choice.tsx";
+import {
+  codeOf,
+  labelOf,
+  type PrinterPlace,
+  useChosenPrinter,
+  wordOfPrinter,
+  wrapped,
+} from "./printer-choice.tsx";
 import classes from "./waiting.module.css";
 
 /** Its fields weigh as much as the rest of the page. */
@@ -62,7 +69,13 @@ export function Job({ job, remove, chosen, fixed = false }: Props) {
               <FirstPage job={job} />
             )}
             <Box miw={0}>
-              <Text fw={600} lineClamp={2} style={{ overflowWrap: "anywhere" }} dir="auto" {...(job.away ? { c: "dimmed" } : {})}>
+              <Text
+                fw={600}
+                lineClamp={2}
+                style={{ overflowWrap: "anywhere" }}
+                dir="auto"
+                {...(job.away ? { c: "dimmed" } : {})}
+              >
                 {title}
               </Text>
               <Facts job={job} />
@@ -70,7 +83,9 @@ export function Job({ job, remove, chosen, fixed = false }: Props) {
           </Group>
           {job.held && (
             <Group gap={4} wrap="nowrap">
-              {job.impressions !== undefined && !fixed && job.order === undefined && <Changing is={changing} set={setChanging} />}
+              {job.impressions !== undefined && !fixed && job.order === undefined && (
+                <Changing is={changing} set={setChanging} />
+              )}
               {remove && (
                 <ActionIcon
                   variant="subtle"
@@ -88,7 +103,13 @@ export function Job({ job, remove, chosen, fixed = false }: Props) {
         </Group>
         <Noted job={job} />
         {changing && job.order === undefined && <Change job={job} />}
-        {!job.held ? <Printing job={job} /> : job.order === undefined ? <Release job={job} explained={changing} /> : <OrderOf job={job} />}
+        {!job.held ? (
+          <Printing job={job} />
+        ) : job.order === undefined ? (
+          <Release job={job} explained={changing} />
+        ) : (
+          <OrderOf job={job} />
+        )}
         {changing && job.order === undefined && <ToPrintRoom job={job} />}
       </Stack>
     </Card>
@@ -196,24 +217,36 @@ function Release({ job, explained }: { readonly job: MyJobView; readonly explain
         key: key.current,
       }),
     onSuccess: ({ impressions, reserved }, { printer }) =>
-      tell({ sentence: say("portal.printing", { n: impressions, printer: printerName(printer), price: money(reserved) }) }),
+      tell({
+        sentence: say("portal.printing", {
+          n: impressions,
+          printer: printerName(printer),
+          price: money(reserved),
+        }),
+      }),
     onError: (error) => {
       if (error instanceof Problem) key.current = newKey();
     },
     onSettled: () => client.invalidateQueries({ queryKey: ["me"] }),
   });
   if (job.lock) return <Unlock job={{ ...job, lock: job.lock }} />;
-  if (place?.inBlack !== undefined) return <InBlack job={job} sentence={place.sentence} price={place.inBlack} />;
+  if (place?.inBlack !== undefined)
+    return <InBlack job={job} sentence={place.sentence} price={place.inBlack} />;
   if (job.sentence !== undefined && job.places.every(({ price }) => price === undefined))
-    return <ProblemNotice error={new Problem({ code: job.problem ?? "", status: 0, detail: job.sentence })} />;
+    return (
+      <ProblemNotice error={new Problem({ code: job.problem ?? "", status: 0, detail: job.sentence })} />
+    );
   if (job.asked) return <Asked job={job} />;
   if (job.places.length === 0 || wanted === null) return <State tone="waiting">{say("job.checking")}</State>;
-  if (place?.price === undefined) return <Elsewhere job={job} wanted={wanted} place={place} choose={choose} />;
+  if (place?.price === undefined)
+    return <Elsewhere job={job} wanted={wanted} place={place} choose={choose} />;
   const { printer, price, effect = "none", missing, state } = place;
   const name = printerName(printer);
   return (
     <Stack gap="sm">
-      {state !== "idle" && <State tone={toneOfPrinter(state)}>{`${name} · ${say(`printer.${wordOfPrinter(state)}`)}`}</State>}
+      {state !== "idle" && (
+        <State tone={toneOfPrinter(state)}>{`${name} · ${say(`printer.${wordOfPrinter(state)}`)}`}</State>
+      )}
       {place.otherwise?.map((sentence) => (
         <Text key={sentence} size="sm">
           {sentence}
@@ -229,7 +262,13 @@ function Release({ job, explained }: { readonly job: MyJobView; readonly explain
       <ProblemNotice error={error} />
       {(explained || missing !== undefined) && <Why job={job} printer={printer} price={price} />}
       {missing === undefined ? (
-        <Button {...wrapped} size="lg" loading={isPending} className="figures" onClick={() => mutate({ printer, shown: price, effect })}>
+        <Button
+          {...wrapped}
+          size="lg"
+          loading={isPending}
+          className="figures"
+          onClick={() => mutate({ printer, shown: price, effect })}
+        >
           {say("portal.print", { n: job.impressions ?? 0, printer: name, price: money(price) })}
         </Button>
       ) : (
@@ -252,7 +291,9 @@ function Elsewhere({ job, wanted, place, choose }: ElsewhereProps) {
   const others = job.places.filter(({ price }) => price !== undefined);
   return (
     <Stack gap="sm">
-      <Text size="sm">{place?.sentence ?? say("portal.printer.not-there", { printer: printerName(wanted) })}</Text>
+      <Text size="sm">
+        {place?.sentence ?? say("portal.printer.not-there", { printer: printerName(wanted) })}
+      </Text>
       <NativeSelect
         aria-label={say("portal.where")}
         size="md"
@@ -289,7 +330,12 @@ function Printing({ job }: { readonly job: MyJobView }) {
       </State>
       {isStopped && job.sentence !== undefined && <Text size="sm">{job.sentence}</Text>}
       <ProblemNotice error={error} />
-      <Button variant="default" leftSection={<IconPlayerStop size={18} aria-hidden />} loading={isPending} onClick={() => mutate()}>
+      <Button
+        variant="default"
+        leftSection={<IconPlayerStop size={18} aria-hidden />}
+        loading={isPending}
+        onClick={() => mutate()}
+      >
         {say("job.stop")}
       </Button>
     </Stack>

@@ -15,7 +15,12 @@ export function MyData() {
         {say("portal.data.hint")} {data && say("portal.data.titles", { n: data.titles })}
       </Text>
       <Group>
-        <Button component="a" variant="default" href={address("GET /api/v1/me/data")} leftSection={<IconDownload size={18} aria-hidden />}>
+        <Button
+          component="a"
+          variant="default"
+          href={address("GET /api/v1/me/data")}
+          leftSection={<IconDownload size={18} aria-hidden />}
+        >
           {say("portal.data.get")}
         </Button>
       </Group>

@@ -30,10 +30,15 @@ export function Notices() {
             value={own ? notice : "usual"}
             allowDeselect={false}
             data={[
-              { value: "usual", label: say("portal.notice.usual", { notice: say(`portal.notice.is.${usual}`) }) },
+              {
+                value: "usual",
+                label: say("portal.notice.usual", { notice: say(`portal.notice.is.${usual}`) }),
+              },
               ...choices.map((value) => ({ value, label: say(`portal.notice.is.${value}`) })),
             ]}
-            onChange={(chosen) => chosen !== null && mutate({ event, notice: chosen as NoticeChoices["notice"] })}
+            onChange={(chosen) =>
+              chosen !== null && mutate({ event, notice: chosen as NoticeChoices["notice"] })
+            }
           />
           {data.mailTo !== undefined && (
             <Checkbox
@@ -41,7 +46,9 @@ export function Notices() {
               label={say("portal.notice.mail")}
               aria-label={`${say(`portal.notice.${event}`)}: ${say("portal.notice.mail")}`}
               checked={mail}
-              onChange={({ currentTarget }) => mutate({ event, notice: own ? notice : "usual", mail: currentTarget.checked })}
+              onChange={({ currentTarget }) =>
+                mutate({ event, notice: own ? notice : "usual", mail: currentTarget.checked })
+              }
             />
           )}
         </div>

@@ -1,5 +1,15 @@
 // Order of the print room for one waiting document: the wish, the quote, and what became of it.
-import { Anchor, Button, Group, NativeSelect, NumberInput, Stack, Text, Textarea, TextInput } from "@mantine/core";
+import {
+  Anchor,
+  Button,
+  Group,
+  NativeSelect,
+  NumberInput,
+  Stack,
+  Text,
+  Textarea,
+  TextInput,
+} from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/api/contract/my-jobs.ts";
@@ -17,7 +27,10 @@ export function ToPrintRoom({ job }: { readonly job: MyJobView }) {
   const { data } = useQuery(ordersAsked);
   const [isOpen, setOpen] = useState(false);
   if (!data?.room.open) return null;
-  if (isOpen) return <Wish job={job} papers={data.room.papers} bindings={data.room.bindings} cancel={() => setOpen(false)} />;
+  if (isOpen)
+    return (
+      <Wish job={job} papers={data.room.papers} bindings={data.room.bindings} cancel={() => setOpen(false)} />
+    );
   return (
     <Anchor component="button" type="button" size="sm" mih={32} onClick={() => setOpen(true)}>
       {say("order.to-print-room")}
@@ -38,7 +51,9 @@ function Wish({ job, papers, bindings, cancel }: WishProps) {
   const [{ paper, binding, due, note }, set] = useState({ paper: "", binding: "", due: "", note: "" });
   const change = (part: Partial<{ paper: string; binding: string; due: string; note: string }>): void =>
     set((before) => ({ ...before, ...part }));
-  const given = Object.fromEntries(Object.entries({ paper, binding, due, note: note.trim() }).filter(([, text]) => text !== ""));
+  const given = Object.fromEntries(
+    Object.entries({ paper, binding, due, note: note.trim() }).filter(([, text]) => text !== ""),
+  );
   const { mutate, error, isPending } = useAct(() =>
     ask("POST /api/v1/me/orders", { body: { job: job.id, copies: Number(copies), ...given } }),
   );
@@ -51,8 +66,20 @@ function Wish({ job, papers, bindings, cancel }: WishProps) {
     >
       <Stack gap="xs">
         <Group grow align="flex-end">
-          <NumberInput label={say("portal.copies")} value={copies} onChange={setCopies} min={1} max={9_999} allowDecimal={false} />
-          <TextInput type="date" label={say("orders.due")} value={due} onChange={(event) => change({ due: event.currentTarget.value })} />
+          <NumberInput
+            label={say("portal.copies")}
+            value={copies}
+            onChange={setCopies}
+            min={1}
+            max={9_999}
+            allowDecimal={false}
+          />
+          <TextInput
+            type="date"
+            label={say("orders.due")}
+            value={due}
+            onChange={(event) => change({ due: event.currentTarget.value })}
+          />
         </Group>
         {papers.length > 0 && (
           <NativeSelect

@@ -23,7 +23,9 @@ export async function asSendable(file: File): Promise<Blob> {
     sheet.fillRect(0, 0, canvas.width, canvas.height);
     sheet.drawImage(picture, 0, 0, canvas.width, canvas.height);
     picture.close();
-    return (await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, "image/jpeg", quality))) ?? file;
+    return (
+      (await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, "image/jpeg", quality))) ?? file
+    );
   } catch {
     return file;
   }

@@ -31,8 +31,18 @@ const tabs = [
 ] as const;
 
 /** Control sizes for thumbs: nothing to press below 40 px. */
-const sized = ["Button", "NativeSelect", "NumberInput", "PasswordInput", "SegmentedControl", "Select", "TextInput"];
-const forThumbs = { components: Object.fromEntries(sized.map((name) => [name, { defaultProps: { size: "md" } }])) };
+const sized = [
+  "Button",
+  "NativeSelect",
+  "NumberInput",
+  "PasswordInput",
+  "SegmentedControl",
+  "Select",
+  "TextInput",
+];
+const forThumbs = {
+  components: Object.fromEntries(sized.map((name) => [name, { defaultProps: { size: "md" } }])),
+};
 
 export function Portal() {
   const { visit } = useSession();
@@ -108,7 +118,9 @@ function Head({ me, isReading, read }: HeadProps) {
         </UnstyledButton>
       )}
       <Bell isOpen={isReading} toggle={read} />
-      <HelpButton place={tabs.some(({ at }) => at === here) ? helpOf[here as keyof typeof helpOf] : "portal"} />
+      <HelpButton
+        place={tabs.some(({ at }) => at === here) ? helpOf[here as keyof typeof helpOf] : "portal"}
+      />
     </header>
   );
 }
@@ -131,11 +143,25 @@ function Bell({ isOpen, toggle }: { readonly isOpen: boolean; readonly toggle: (
   );
 }
 
-function Tab({ at, label, Icon }: { readonly at: string; readonly label: string; readonly Icon: typeof IconPrinter }) {
+function Tab({
+  at,
+  label,
+  Icon,
+}: {
+  readonly at: string;
+  readonly label: string;
+  readonly Icon: typeof IconPrinter;
+}) {
   const [here] = useLocation();
   const isHere = here === at;
   return (
-    <UnstyledButton component={Link} href={at} className={classes.tab} data-here={isHere} aria-current={isHere ? "page" : undefined}>
+    <UnstyledButton
+      component={Link}
+      href={at}
+      className={classes.tab}
+      data-here={isHere}
+      aria-current={isHere ? "page" : undefined}
+    >
       <Icon aria-hidden size={24} stroke={isHere ? 2.2 : 1.6} />
       <span>{label}</span>
     </UnstyledButton>

@@ -41,7 +41,11 @@ export function PrintOptions({ job, onChange }: Props) {
       {isOpen && (
         <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="md">
           {choices.map((choice) => (
-            <OptionSelect key={choice.name} choice={choice} onChange={(value) => onChange({ [choice.name]: value })} />
+            <OptionSelect
+              key={choice.name}
+              choice={choice}
+              onChange={(value) => onChange({ [choice.name]: value })}
+            />
           ))}
         </SimpleGrid>
       )}

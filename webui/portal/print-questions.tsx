@@ -14,7 +14,8 @@ export function PrintQuestions({ job }: { readonly job: MyJobView }) {
   const client = useQueryClient();
   const { activities, agree, fields } = job.asked ?? {};
   const { mutate, error, isPending } = useMutation({
-    mutationFn: (body: { activity: string } | { agreed: true }) => ask("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body }),
+    mutationFn: (body: { activity: string } | { agreed: true }) =>
+      ask("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body }),
     onSettled: () => client.invalidateQueries({ queryKey: ["me"] }),
   });
   return (
@@ -56,7 +57,12 @@ function Activity({ choose, isChoosing }: ActivityProps) {
       size="md"
       label={say("job.activity.ask")}
       placeholder={say("job.activity.choose")}
-      data={data?.activities.map(({ name, title }) => ({ value: name, label: title === undefined ? name : `${name} · ${title}` })) ?? []}
+      data={
+        data?.activities.map(({ name, title }) => ({
+          value: name,
+          label: title === undefined ? name : `${name} · ${title}`,
+        })) ?? []
+      }
       filter={({ options }) => options}
       searchable
       searchValue={typed}

@@ -24,7 +24,10 @@ let chosen: string | null = localStorage.getItem(kept);
 
 /** Sent along with a release at the printer whose code was read. */
 export function codeOf(printer: string): { readonly code?: string } {
-  const { printer: read, code } = JSON.parse(sessionStorage.getItem(keptCode) ?? "{}") as { printer?: string; code?: string };
+  const { printer: read, code } = JSON.parse(sessionStorage.getItem(keptCode) ?? "{}") as {
+    printer?: string;
+    code?: string;
+  };
   return read === printer && code !== undefined ? { code } : {};
 }
 
@@ -53,9 +56,11 @@ export type PrinterPlace = MyJobView["places"][number];
 
 /** Printers for these documents, by name. */
 const printersOf = (jobs: readonly MyJobView[]): PrinterPlace[] =>
-  [...new Map(jobs.flatMap(({ held, places }) => (held ? places : [])).map((place) => [place.printer, place])).values()].sort((a, b) =>
-    a.printer.localeCompare(b.printer, undefined, { numeric: true }),
-  );
+  [
+    ...new Map(
+      jobs.flatMap(({ held, places }) => (held ? places : [])).map((place) => [place.printer, place]),
+    ).values(),
+  ].sort((a, b) => a.printer.localeCompare(b.printer, undefined, { numeric: true }));
 
 /** Printer at the top of the page. Without a choice it is the box's first proposal, which stays. */
 export function PrinterChoice({ jobs }: { readonly jobs: readonly MyJobView[] }) {
@@ -66,7 +71,12 @@ export function PrinterChoice({ jobs }: { readonly jobs: readonly MyJobView[] })
   useEffect(() => {
     if (chosen === null && proposed !== undefined) set(proposed);
   }, [proposed]);
-  if (printer === null || printers.length === 0 || (printers.length === 1 && printers[0]?.printer === printer)) return null;
+  if (
+    printer === null ||
+    printers.length === 0 ||
+    (printers.length === 1 && printers[0]?.printer === printer)
+  )
+    return null;
   const isThere = printers.some((place) => place.printer === printer);
   return (
     <NativeSelect
@@ -76,7 +86,10 @@ export function PrinterChoice({ jobs }: { readonly jobs: readonly MyJobView[] })
       onChange={(event) => choosePrinter(event.currentTarget.value)}
       data={[
         ...(isThere ? [] : [{ value: "", label: say("portal.printer.choose"), disabled: true }]),
-        ...printers.map(({ printer: name, state }) => ({ value: name, label: labelOf(printerName(name), state, say) })),
+        ...printers.map(({ printer: name, state }) => ({
+          value: name,
+          label: labelOf(printerName(name), state, say),
+        })),
       ]}
     />
   );
@@ -93,8 +106,11 @@ export const wrapped = {
 
 const states = ["idle", "processing", "stopped", "unreachable"] as const;
 /** Returns a printer's state where the portal has a word for it, else "unknown". */
-export const wordOfPrinter = (state: string): (typeof states)[number] | "unknown" => states.find((each) => each === state) ?? "unknown";
+export const wordOfPrinter = (state: string): (typeof states)[number] | "unknown" =>
+  states.find((each) => each === state) ?? "unknown";
 
 /** Name of a printer, with its state where that matters. */
 export const labelOf = (printer: string, state: string, say: ReturnType<typeof useWords>["say"]): string =>
-  state === "idle" || state === "processing" ? printer : `${printer} · ${say(`printer.${wordOfPrinter(state)}`)}`;
+  state === "idle" || state === "processing"
+    ? printer
+    : `${printer} · ${say(`printer.${wordOfPrinter(state)}`)}`;

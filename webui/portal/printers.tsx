@@ -23,31 +23,37 @@ export function Printers() {
         {say("portal.printers")}
       </Title>
       {!data && <Skeleton h={100} />}
-      {data?.printers.length === 0 && <Empty title={say("portal.printers.none")}>{say("portal.printers.none.hint")}</Empty>}
-      {data?.printers.map(({ name, title = name, makeModel, color, duplex, state, reasons, mono, colorPrice, sheet }) => (
-        <Card key={name} bg="var(--quoin-card)" p="md" withBorder>
-          <Group justify="space-between" wrap="nowrap" align="flex-start">
-            <div>
-              <Text fw={600}>{title}</Text>
-              <Text size="sm" c="dimmed">
-                {makeModel}
-              </Text>
-              <Text size="sm" className="figures">
-                {mono !== undefined && say("portal.price.black", { price: money(mono) })}
-                {color && colorPrice !== undefined && ` · ${say("portal.price.color", { price: money(colorPrice) })}`}
-                {sheet !== undefined && ` · ${say("portal.price.sheet", { price: money(sheet) })}`}
-                {duplex && ` · ${say("portal.two-sided")}`}
-              </Text>
-              {state === "stopped" && (
-                <Text size="sm" c="red">
-                  {reasons.flatMap((reason) => reasonSentence(language, reason) ?? []).join(", ")}
+      {data?.printers.length === 0 && (
+        <Empty title={say("portal.printers.none")}>{say("portal.printers.none.hint")}</Empty>
+      )}
+      {data?.printers.map(
+        ({ name, title = name, makeModel, color, duplex, state, reasons, mono, colorPrice, sheet }) => (
+          <Card key={name} bg="var(--quoin-card)" p="md" withBorder>
+            <Group justify="space-between" wrap="nowrap" align="flex-start">
+              <div>
+                <Text fw={600}>{title}</Text>
+                <Text size="sm" c="dimmed">
+                  {makeModel}
                 </Text>
-              )}
-            </div>
-            <State tone={toneOfPrinter(state)}>{say(`printer.${wordOfPrinter(state)}`)}</State>
-          </Group>
-        </Card>
-      ))}
+                <Text size="sm" className="figures">
+                  {mono !== undefined && say("portal.price.black", { price: money(mono) })}
+                  {color &&
+                    colorPrice !== undefined &&
+                    ` · ${say("portal.price.color", { price: money(colorPrice) })}`}
+                  {sheet !== undefined && ` · ${say("portal.price.sheet", { price: money(sheet) })}`}
+                  {duplex && ` · ${say("portal.two-sided")}`}
+                </Text>
+                {state === "stopped" && (
+                  <Text size="sm" c="red">
+                    {reasons.flatMap((reason) => reasonSentence(language, reason) ?? []).join(", ")}
+                  </Text>
+                )}
+              </div>
+              <State tone={toneOfPrinter(state)}>{say(`printer.${wordOfPrinter(state)}`)}</State>
+            </Group>
+          </Card>
+        ),
+      )}
       {data && data.queues.length > 0 && (
         <>
           <Devices queues={data.queues} />

@@ -14,8 +14,11 @@ export function Profile({ me }: { readonly me: MeView }) {
   const client = useQueryClient();
   const [email, setEmail] = useState(me.email ?? "");
   const change = useMutation({
-    mutationFn: (body: Partial<Pick<MeView, "release" | "titlesHidden" | "moreTime" | "email">> & { language?: "fr" | "en" }) =>
-      ask("PATCH /api/v1/me", { body }),
+    mutationFn: (
+      body: Partial<Pick<MeView, "release" | "titlesHidden" | "moreTime" | "email">> & {
+        language?: "fr" | "en";
+      },
+    ) => ask("PATCH /api/v1/me", { body }),
     onSuccess: (now: MeView) => client.setQueryData(["me"], now),
   });
   return (
@@ -40,7 +43,12 @@ export function Profile({ me }: { readonly me: MeView }) {
             autoComplete="email"
             maxLength={254}
           />
-          <Button type="submit" variant="default" disabled={email.trim() === (me.email ?? "")} loading={change.isPending}>
+          <Button
+            type="submit"
+            variant="default"
+            disabled={email.trim() === (me.email ?? "")}
+            loading={change.isPending}
+          >
             {say("page.save")}
           </Button>
         </Group>
@@ -51,7 +59,10 @@ export function Profile({ me }: { readonly me: MeView }) {
         description={me.release === "manual" ? say("portal.mine.release.manual.hint") : undefined}
         value={me.release}
         allowDeselect={false}
-        data={(["default", "manual", "automatic"] as const).map((value) => ({ value, label: say(`portal.mine.release.${value}`) }))}
+        data={(["default", "manual", "automatic"] as const).map((value) => ({
+          value,
+          label: say(`portal.mine.release.${value}`),
+        }))}
         onChange={(release) => release !== null && change.mutate({ release: release as MeView["release"] })}
       />
       <Switch

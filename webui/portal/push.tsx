@@ -7,7 +7,8 @@ import { ask } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
-const canPush = (): boolean => window.isSecureContext && "serviceWorker" in navigator && "PushManager" in window;
+const canPush = (): boolean =>
+  window.isSecureContext && "serviceWorker" in navigator && "PushManager" in window;
 
 export function DeviceMessages() {
   return canPush() ? <PushSwitch /> : null;
@@ -20,7 +21,9 @@ function PushSwitch() {
   useEffect(() => {
     void subscriptionHere().then((found) => setEndpoint(found?.endpoint));
   }, []);
-  const { mutate, error, isPending } = useAct(async (isOn: boolean) => setEndpoint(await (isOn ? begin(data?.key ?? "") : end())));
+  const { mutate, error, isPending } = useAct(async (isOn: boolean) =>
+    setEndpoint(await (isOn ? begin(data?.key ?? "") : end())),
+  );
   return (
     <>
       <Switch
@@ -34,7 +37,8 @@ function PushSwitch() {
   );
 }
 
-const subscriptionHere = async (): Promise<PushSubscription | null> => (await navigator.serviceWorker.ready).pushManager.getSubscription();
+const subscriptionHere = async (): Promise<PushSubscription | null> =>
+  (await navigator.serviceWorker.ready).pushManager.getSubscription();
 
 async function begin(applicationServerKey: string): Promise<string> {
   const { pushManager } = await navigator.serviceWorker.ready;

@@ -7,7 +7,10 @@ import { useWords } from "../shared/words.tsx";
 
 export function Quotas() {
   const { say, money, count, language } = useWords();
-  const { data } = useQuery({ queryKey: ["me", "quotas"], queryFn: () => ask("GET /api/v1/me/quotas", { query: {} }) });
+  const { data } = useQuery({
+    queryKey: ["me", "quotas"],
+    queryFn: () => ask("GET /api/v1/me/quotas", { query: {} }),
+  });
   if (!data || data.lines.length === 0) return null;
   return (
     <Card bg="var(--quoin-card)" shadow="sm" p="md">

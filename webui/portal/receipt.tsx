@@ -13,14 +13,26 @@ import classes from "./portal.module.css";
 
 export function Receipt({ of }: { readonly of: string }) {
   const { say } = useWords();
-  const { data, error } = useQuery({ queryKey: ["me", "receipt", of], queryFn: () => ask("GET /api/v1/me/receipt", { query: { of } }) });
+  const { data, error } = useQuery({
+    queryKey: ["me", "receipt", of],
+    queryFn: () => ask("GET /api/v1/me/receipt", { query: { of } }),
+  });
   return (
     <Stack component="section" gap="sm">
       <Group justify="space-between" className={classes.unprinted}>
-        <Button component={Link} href="/my/history?show=account" variant="subtle" leftSection={<IconArrowLeft size={18} aria-hidden />}>
+        <Button
+          component={Link}
+          href="/my/history?show=account"
+          variant="subtle"
+          leftSection={<IconArrowLeft size={18} aria-hidden />}
+        >
           {say("portal.receipt.back")}
         </Button>
-        <Button leftSection={<IconPrinter size={18} aria-hidden />} disabled={!data} onClick={() => window.print()}>
+        <Button
+          leftSection={<IconPrinter size={18} aria-hidden />}
+          disabled={!data}
+          onClick={() => window.print()}
+        >
           {say("portal.receipt.print")}
         </Button>
       </Group>
@@ -32,9 +44,29 @@ export function Receipt({ of }: { readonly of: string }) {
 
 function Sheet({ receipt }: { readonly receipt: ReceiptView }) {
   const { say, money, date, language, printerName } = useWords();
-  const { number, till, at, kind, issuer, name, login, title, printer, by, reason, total, owed, uncovered, givenBack, vat, lines } =
-    receipt;
-  const what = kind === "charge" ? [title || say("portal.untitled"), printer && printerName(printer)] : [say("money.top-up"), reason];
+  const {
+    number,
+    till,
+    at,
+    kind,
+    issuer,
+    name,
+    login,
+    title,
+    printer,
+    by,
+    reason,
+    total,
+    owed,
+    uncovered,
+    givenBack,
+    vat,
+    lines,
+  } = receipt;
+  const what =
+    kind === "charge"
+      ? [title || say("portal.untitled"), printer && printerName(printer)]
+      : [say("money.top-up"), reason];
   const facts: [string, string][] = [
     [say("portal.receipt.at"), date(at)],
     [say("portal.receipt.for"), name === login ? name : `${name} (${login})`],
@@ -74,7 +106,9 @@ function Sheet({ receipt }: { readonly receipt: ReceiptView }) {
         </Table>
         <div>
           <Lines lines={lines} refunded={undefined} />
-          {uncovered !== undefined && <Text size="sm">{say("portal.receipt.uncovered", { amount: money(uncovered) })}</Text>}
+          {uncovered !== undefined && (
+            <Text size="sm">{say("portal.receipt.uncovered", { amount: money(uncovered) })}</Text>
+          )}
           {kind === "top-up" && <Text size="sm">{say("portal.receipt.top-up")}</Text>}
         </div>
         <Table className="figures" horizontalSpacing={0}>
@@ -90,7 +124,9 @@ function Sheet({ receipt }: { readonly receipt: ReceiptView }) {
           </Table.Tbody>
         </Table>
         {owed !== undefined && <Text size="sm">{say("portal.receipt.owed", { amount: money(owed) })}</Text>}
-        {givenBack !== undefined && <Text size="sm">{say("portal.receipt.given-back", { amount: money(givenBack) })}</Text>}
+        {givenBack !== undefined && (
+          <Text size="sm">{say("portal.receipt.given-back", { amount: money(givenBack) })}</Text>
+        )}
       </Stack>
     </Card>
   );

@@ -14,7 +14,8 @@ const undoWithinS = 10;
 /** Returns the act that deletes the user's jobs one after the other, each with time for an undo. */
 export const useRemove = () =>
   useAct(async (ids: readonly string[]) => {
-    for (const job of ids) await ask("DELETE /api/v1/me/jobs/{job}", { params: { job }, query: { undo: undoWithinS } });
+    for (const job of ids)
+      await ask("DELETE /api/v1/me/jobs/{job}", { params: { job }, query: { undo: undoWithinS } });
   });
 
 /** Shows a waiting job, or the undo in its place while it is being deleted. */
@@ -41,7 +42,12 @@ function Deleted({ title, undo }: { readonly title: string; readonly undo: () =>
         <Text lineClamp={2} style={{ overflowWrap: "anywhere" }}>
           {say("portal.deleted", { title: namedInside(title) || say("portal.untitled") })}
         </Text>
-        <Button variant="light" flex="none" leftSection={<IconArrowBackUp size={18} aria-hidden />} onClick={undo}>
+        <Button
+          variant="light"
+          flex="none"
+          leftSection={<IconArrowBackUp size={18} aria-hidden />}
+          onClick={undo}
+        >
           {say("page.undo")}
         </Button>
       </Group>

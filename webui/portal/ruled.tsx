@@ -58,13 +58,20 @@ export function Ruled({ job, place, move }: Props) {
         <Group key={change} gap="sm">
           <Text size="sm">{say(`rule.becomes.${change}`)}</Text>
           {change === "black" && keepsColor && (
-            <Button size="compact-md" variant="default" loading={keeping.isPending} onClick={() => keeping.mutate()}>
+            <Button
+              size="compact-md"
+              variant="default"
+              loading={keeping.isPending}
+              onClick={() => keeping.mutate()}
+            >
               {say("rule.keep-color")}
             </Button>
           )}
         </Group>
       ))}
-      {ruledActivity !== undefined && <Text size="sm">{say("rule.becomes.activity", { activity: ruledActivity })}</Text>}
+      {ruledActivity !== undefined && (
+        <Text size="sm">{say("rule.becomes.activity", { activity: ruledActivity })}</Text>
+      )}
       {cheaper && (
         <Group gap="sm">
           <Button variant="default" className="figures" onClick={() => move(cheaper)}>

@@ -22,7 +22,11 @@ type MyScans = ClientAnswer<Contract["GET /api/v1/me/scans"]>;
 
 export function Scans() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["me", "scans"], queryFn: () => ask("GET /api/v1/me/scans"), refetchInterval: refreshMs });
+  const { data } = useQuery({
+    queryKey: ["me", "scans"],
+    queryFn: () => ask("GET /api/v1/me/scans"),
+    refetchInterval: refreshMs,
+  });
   if (!data || data.scans.length + data.unclaimed.length === 0) return null;
   return (
     <Stack component="section" gap="sm" mt="md">
@@ -83,13 +87,19 @@ function Scan({ scan, mine }: { readonly scan: ScanView; readonly mine: MyScans 
   );
 }
 
-function Whereabouts({ scan: { to: target, faxTo, problem, nextAt, arrivedAt } }: { readonly scan: ScanView }) {
+function Whereabouts({
+  scan: { to: target, faxTo, problem, nextAt, arrivedAt },
+}: {
+  readonly scan: ScanView;
+}) {
   const { say } = useWords();
   const to = faxTo === undefined ? target : "fax";
   if (to === undefined || to === "portal") return null;
   const values = { address: faxTo ?? "" };
   if (arrivedAt !== undefined) return <State tone="ready">{say(`portal.scans.arrived.${to}`, values)}</State>;
-  return nextAt === undefined || problem !== undefined ? null : <State tone="waiting">{say(`portal.scans.sending.${to}`, values)}</State>;
+  return nextAt === undefined || problem !== undefined ? null : (
+    <State tone="waiting">{say(`portal.scans.sending.${to}`, values)}</State>
+  );
 }
 
 function Acts({
@@ -101,7 +111,9 @@ function Acts({
 }) {
   const { say, language } = useWords();
   const params = { scan: id };
-  const sending = useAct((target: "mail" | "folder") => ask("PUT /api/v1/me/scans/{scan}", { params, body: { to: target } }));
+  const sending = useAct((target: "mail" | "folder") =>
+    ask("PUT /api/v1/me/scans/{scan}", { params, body: { to: target } }),
+  );
   const isOnWay = (target: string): boolean => nextAt !== undefined && to === target;
   const isTooLarge = bytes > mailBytes;
   return (

@@ -25,7 +25,8 @@ const endings: Readonly<Record<string, string>> = {
   "text/plain": "text/plain,.txt,.log,.csv,.md",
 };
 /** Returns the `accept` attribute of a file field for the formats that the box takes. */
-export const accepted = (formats: readonly string[] = []): string => [always, ...formats.flatMap((format) => endings[format] ?? [])].join();
+export const accepted = (formats: readonly string[] = []): string =>
+  [always, ...formats.flatMap((format) => endings[format] ?? [])].join();
 
 export interface FileChoice {
   /** Has to stay on the page while a person chooses, also when the button that opened it goes: the files come to this element. */
@@ -42,13 +43,21 @@ export function useFileChoice(me: MeView | undefined): FileChoice {
     currentTarget.value = ""; // the same file may be chosen again
   };
   return {
-    field: <input ref={input} type="file" multiple hidden accept={accepted(me?.documentFormats)} onChange={send} />,
+    field: (
+      <input ref={input} type="file" multiple hidden accept={accepted(me?.documentFormats)} onChange={send} />
+    ),
     open: () => input.current?.click(),
   };
 }
 
 /** `size`: large where the page has nothing else. */
-export function SendButton({ choice, size = "md" }: { readonly choice: FileChoice; readonly size?: "md" | "lg" }) {
+export function SendButton({
+  choice,
+  size = "md",
+}: {
+  readonly choice: FileChoice;
+  readonly size?: "md" | "lg";
+}) {
   const { say } = useWords();
   return (
     <Button

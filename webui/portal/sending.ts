@@ -40,7 +40,8 @@ function change(all: readonly Sending[], refused = now.refused): void {
   for (const told of listeners) told();
 }
 
-const become = (key: number, state: Sending["state"]): void => change(now.all.map((one) => (one.key === key ? { ...one, state } : one)));
+const become = (key: number, state: Sending["state"]): void =>
+  change(now.all.map((one) => (one.key === key ? { ...one, state } : one)));
 
 /** Returns the uploads of this page, and draws the component again when they change. */
 export const useSendings = (): Sendings =>
@@ -55,7 +56,12 @@ export const useSendings = (): Sendings =>
 /** Queues files for upload. `most`: the largest document the box takes, where it is known. */
 export function add(files: readonly File[], most: number | undefined, client: QueryClient): void {
   const taken = files.slice(0, mostAtOnce);
-  const added = taken.map((file) => ({ key: keys++, file, name: plainName(file.name), state: judged(file, most) }));
+  const added = taken.map((file) => ({
+    key: keys++,
+    file,
+    name: plainName(file.name),
+    state: judged(file, most),
+  }));
   change([...now.all, ...added], files.length - taken.length);
   void next(client);
 }
@@ -64,7 +70,8 @@ function judged(file: File, most: number | undefined): Sending["state"] {
   if (file.size === 0) return { is: "empty" };
   if (most !== undefined && file.size > most) return { is: "too-large", most };
   const sent = now.all.some(
-    ({ file: other, state }) => isSame(file, other) && (state.is === "done" || state.is === "sends" || state.is === "waits"),
+    ({ file: other, state }) =>
+      isSame(file, other) && (state.is === "done" || state.is === "sends" || state.is === "waits"),
   );
   return { is: sent ? "again" : "waits" };
 }
@@ -99,9 +106,12 @@ async function next(client: QueryClient): Promise<void> {
   current = { key, stop: () => request.abort() };
   become(key, { is: "sends", percent: 0 });
   const to = address("POST /api/v1/me/documents", {}, { title: shortened(name, longestTitle) || "document" });
-  const ended = await sendFile(request, to, await asSendable(file), (percent) => become(key, { is: "sends", percent })).then(
+  const ended = await sendFile(request, to, await asSendable(file), (percent) =>
+    become(key, { is: "sends", percent }),
+  ).then(
     (): Sending["state"] => ({ is: "done" }),
-    (error: unknown): Sending["state"] => (error instanceof Problem ? { is: "refused", error } : { is: "cut" }),
+    (error: unknown): Sending["state"] =>
+      error instanceof Problem ? { is: "refused", error } : { is: "cut" },
   );
   current = undefined;
   if (now.all.some((one) => one.key === key && one.state.is === "sends")) become(key, ended);

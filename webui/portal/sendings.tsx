@@ -14,7 +14,9 @@ export function Sendings() {
   return (
     <>
       <div role="status">{refused > 0 && <Text>{say("portal.send.too-many", { n: refused })}</Text>}</div>
-      {all.toReversed().map((sending) => sending.state.is !== "done" && <OnItsWay key={sending.key} sending={sending} />)}
+      {all
+        .toReversed()
+        .map((sending) => sending.state.is !== "done" && <OnItsWay key={sending.key} sending={sending} />)}
     </>
   );
 }
@@ -38,7 +40,11 @@ function OnItsWay({ sending }: { readonly sending: Sending }) {
             {say("portal.send.cancel")}
           </Button>
         </Group>
-        <Progress mt="xs" value={percent} aria-label={say("portal.send.sending", { name: namedInside(name), percent })} />
+        <Progress
+          mt="xs"
+          value={percent}
+          aria-label={say("portal.send.sending", { name: namedInside(name), percent })}
+        />
       </Card>
     );
   }
@@ -70,7 +76,11 @@ function sentenceOf({ name: called, file, state }: Sending, { say, language }: W
     case "refused":
       return say("portal.send.refused", { name, sentence: state.error.message });
     case "too-large":
-      return say("portal.send.too-large", { name, size: formatBytes(language, file.size), most: formatBytes(language, state.most) });
+      return say("portal.send.too-large", {
+        name,
+        size: formatBytes(language, file.size),
+        most: formatBytes(language, state.most),
+      });
     case "again":
       return say("portal.send.twice", { name });
     case "empty":

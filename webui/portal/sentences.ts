@@ -2,6 +2,12 @@
 import type { Catalogues } from "../shared/words.tsx";
 
 export const catalogues: Catalogues = {
-  fr: { first: () => import("../../daemon/words/fr.ts?first=portal"), rest: () => import("../../daemon/words/fr.ts?rest=portal") },
-  en: { first: () => import("../../daemon/words/en.ts?first=portal"), rest: () => import("../../daemon/words/en.ts?rest=portal") },
+  fr: {
+    first: () => import("../../daemon/words/fr.ts?first=portal"),
+    rest: () => import("../../daemon/words/fr.ts?rest=portal"),
+  },
+  en: {
+    first: () => import("../../daemon/words/en.ts?first=portal"),
+    rest: () => import("../../daemon/words/en.ts?rest=portal"),
+  },
 };

@@ -43,12 +43,28 @@ export const wholeStatement = (loaded: (rows: number) => void): Promise<readonly
   whole(async (page) => (await ask("GET /api/v1/me/statement", { query: page })).rows, loaded);
 
 /** Fetches all pages of the user's history. `asked`: what the page searches for. */
-export const wholeHistory = (asked: StatementQuery, loaded: (rows: number) => void): Promise<readonly MyEndedJobView[]> =>
+export const wholeHistory = (
+  asked: StatementQuery,
+  loaded: (rows: number) => void,
+): Promise<readonly MyEndedJobView[]> =>
   whole(async (page) => (await ask("GET /api/v1/me/history", { query: { ...asked, ...page } })).jobs, loaded);
 
 /** Writes the rows of a statement as CSV, with amounts in whole units of the currency. */
-export function statementFile({ say, date, language, printerName }: Words, rows: readonly MyStatementRow[]): string {
-  const heads = ["at", "kind", "document", "printer", "pages", "reason", "amount", "refunded", "balance"] as const;
+export function statementFile(
+  { say, date, language, printerName }: Words,
+  rows: readonly MyStatementRow[],
+): string {
+  const heads = [
+    "at",
+    "kind",
+    "document",
+    "printer",
+    "pages",
+    "reason",
+    "amount",
+    "refunded",
+    "balance",
+  ] as const;
   const cells = ({
     at,
     kind,
@@ -89,20 +105,32 @@ export function historyFile(words: Words, jobs: readonly MyEndedJobView[]): stri
     (job.refunded ?? 0) / 10_000,
     ...fields.map((name) => job.fields?.[name] ?? ""),
   ];
-  return csvOf(language, [[...heads.map((head) => say(`portal.file.${head}`)), ...fields], ...jobs.map(cells)]);
+  return csvOf(language, [
+    [...heads.map((head) => say(`portal.file.${head}`)), ...fields],
+    ...jobs.map(cells),
+  ]);
 }
 
 /** Text for documents that did not come out, of which the ledger keeps no title. */
 export const endedKey = ({ state, reason }: MyEndedJobView) =>
-  reason === "retention" ? "portal.history.too-late" : state === "canceled" ? "job.deleted" : "job.not-printed";
+  reason === "retention"
+    ? "portal.history.too-late"
+    : state === "canceled"
+      ? "job.deleted"
+      : "job.not-printed";
 
 /** Reason why a print stopped on the way. */
-export const stoppedBy = (language: Words["language"], { reason, impressions = 0 }: MyEndedJobView): string =>
-  impressions === 0 ? "" : stoppedSentence(language, reason);
+export const stoppedBy = (
+  language: Words["language"],
+  { reason, impressions = 0 }: MyEndedJobView,
+): string => (impressions === 0 ? "" : stoppedSentence(language, reason));
 
 function howEnded({ say, language }: Words, job: MyEndedJobView): string {
   if ((job.impressions ?? 0) === 0) return say(endedKey(job));
-  return [stoppedBy(language, job), job.review === undefined ? "" : (reviewSentence(language, job.review) ?? "")]
+  return [
+    stoppedBy(language, job),
+    job.review === undefined ? "" : (reviewSentence(language, job.review) ?? ""),
+  ]
     .filter((text) => text !== "")
     .join("; ");
 }

@@ -1,6 +1,13 @@
 // Systems of users' devices, with the printer's address in the form of each.
 /** Patterns of user agents, tried in this order: Android calls itself Linux, too. */
-const agents = { windows: /Windows/, ios: /iPhone|iPad/, mac: /Mac OS X/, android: /Android/, chromeos: /CrOS/, linux: /Linux/ } as const;
+const agents = {
+  windows: /Windows/,
+  ios: /iPhone|iPad/,
+  mac: /Mac OS X/,
+  android: /Android/,
+  chromeos: /CrOS/,
+  linux: /Linux/,
+} as const;
 
 export type System = keyof typeof agents;
 export const systems = Object.keys(agents) as readonly System[];
@@ -45,4 +52,5 @@ export function toldTo(system: System, uri: string): readonly AddressField[] {
 }
 
 /** The box by the name that brought this page: it works from here. */
-export const reachedBy = (hostname: string, uri: string): string => uri.replace(/^(ipps?:\/\/)(\[[^\]]*\]|[^:/]+)/, `$1${hostname}`);
+export const reachedBy = (hostname: string, uri: string): string =>
+  uri.replace(/^(ipps?:\/\/)(\[[^\]]*\]|[^:/]+)/, `$1${hostname}`);

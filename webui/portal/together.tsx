@@ -33,11 +33,18 @@ export function Together({ jobs, remove, done }: Props) {
         const key = keys.current.get(of) ?? newKey();
         keys.current.set(of, key);
         const body = { printer: at.printer, shown: price, effect, ...codeOf(at.printer) };
-        await ask("POST /api/v1/me/jobs/{job}/release", { params: { job: id }, body: body as never, key }).catch((error) => {
+        await ask("POST /api/v1/me/jobs/{job}/release", {
+          params: { job: id },
+          body: body as never,
+          key,
+        }).catch((error) => {
           if (!(error instanceof Problem)) throw error;
           keys.current.delete(of);
           const title = jobs.find((job) => job.id === id)?.title ?? "";
-          refused ??= new Problem({ ...error, detail: say("portal.together.refused", { title, why: error.message }) });
+          refused ??= new Problem({
+            ...error,
+            detail: say("portal.together.refused", { title, why: error.message }),
+          });
         });
       }
       if (refused) throw refused; // the others are printed, and this one is still chosen
@@ -64,10 +71,15 @@ export function Together({ jobs, remove, done }: Props) {
             onChange={(event) => choosePrinter(event.currentTarget.value)}
             data={[
               ...(place ? [] : [{ value: "", label: say("portal.printer.choose"), disabled: true }]),
-              ...(data?.places.map(({ printer, total }) => ({ value: printer, label: `${printerName(printer)} · ${money(total)}` })) ?? []),
+              ...(data?.places.map(({ printer, total }) => ({
+                value: printer,
+                label: `${printerName(printer)} · ${money(total)}`,
+              })) ?? []),
             ]}
           />
-          {place && <State tone={toneOfPrinter(place.state)}>{say(`printer.${wordOfPrinter(place.state)}`)}</State>}
+          {place && (
+            <State tone={toneOfPrinter(place.state)}>{say(`printer.${wordOfPrinter(place.state)}`)}</State>
+          )}
           <Remove label={say("portal.together.delete", { n: jobs.length })} remove={remove} />
         </Group>
         {place && place.jobs.length < jobs.length && (
@@ -75,9 +87,20 @@ export function Together({ jobs, remove, done }: Props) {
         )}
         {place && <RuleEffects effects={place.jobs.flatMap(({ effect }) => effect ?? [])} />}
         {place?.missing === undefined ? (
-          <Button {...wrapped} size="lg" className="figures" disabled={!place} loading={isPending} onClick={() => place && mutate(place)}>
+          <Button
+            {...wrapped}
+            size="lg"
+            className="figures"
+            disabled={!place}
+            loading={isPending}
+            onClick={() => place && mutate(place)}
+          >
             {place
-              ? say("portal.together.print", { n: place.jobs.length, printer: printerName(place.printer), price: money(place.total) })
+              ? say("portal.together.print", {
+                  n: place.jobs.length,
+                  printer: printerName(place.printer),
+                  price: money(place.total),
+                })
               : say(data ? "portal.printer.choose" : "job.checking")}
           </Button>
         ) : (
@@ -104,7 +127,10 @@ function RuleEffects({ effects }: { readonly effects: readonly string[] }) {
   const { say, language } = useWords();
   return [...new Set(effects)].map((effect) => (
     <Text key={effect} size="sm">
-      {say("portal.together.ruled", { n: effects.filter((each) => each === effect).length, effect: effectText(language, effect) })}
+      {say("portal.together.ruled", {
+        n: effects.filter((each) => each === effect).length,
+        effect: effectText(language, effect),
+      })}
     </Text>
   ));
 }

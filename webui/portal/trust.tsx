@@ -1,5 +1,18 @@
 // Helps a device to trust a box that signs its own certificate: compare, install, open again. For all visitors, signed in or not.
-import { Accordion, Anchor, Box, Button, Card, Center, Group, List, Skeleton, Stack, Text, Title } from "@mantine/core";
+import {
+  Accordion,
+  Anchor,
+  Box,
+  Button,
+  Card,
+  Center,
+  Group,
+  List,
+  Skeleton,
+  Stack,
+  Text,
+  Title,
+} from "@mantine/core";
 import { IconArrowLeft, IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";

@@ -4,7 +4,9 @@ import { useSession } from "../shared/session.tsx";
 import { useWords } from "../shared/words.tsx";
 import { Folded } from "./folded.tsx";
 
-const SecondFactor = lazyComponent(() => import("../shared/own-second-factor.tsx").then((file) => file.OwnSecondFactor));
+const SecondFactor = lazyComponent(() =>
+  import("../shared/own-second-factor.tsx").then((file) => file.OwnSecondFactor),
+);
 
 export function TwoSteps() {
   const { say } = useWords();

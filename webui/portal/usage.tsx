@@ -12,7 +12,9 @@ import classes from "./use.module.css";
 const periods = ["month", "days", "year"] as const;
 const services = ["copy", "print", "scan", "fax"] as const;
 type Period = (typeof periods)[number];
-type Services = Readonly<Record<(typeof services)[number], { readonly impressions: number; readonly percent: number }>>;
+type Services = Readonly<
+  Record<(typeof services)[number], { readonly impressions: number; readonly percent: number }>
+>;
 
 export function Usage() {
   const { say, money } = useWords();
@@ -117,7 +119,10 @@ function Paper({ trees, sheetsPerTree, source, sheets, spared }: PaperProps) {
       <IconLeaf aria-hidden color="var(--mantine-color-teal-text)" style={{ flexShrink: 0 }} />
       <div>
         <Text className="figures">
-          {say("portal.paper.trees", { sheets: say("portal.use.sheets", { n: sheets }), trees: formatDecimal(language, trees, 2) })}
+          {say("portal.paper.trees", {
+            sheets: say("portal.use.sheets", { n: sheets }),
+            trees: formatDecimal(language, trees, 2),
+          })}
         </Text>
         {spared > 0 && <Text className="figures">{say("portal.paper.spared", { n: spared })}</Text>}
         <Text size="sm" c="dimmed" className="figures">

@@ -21,7 +21,8 @@ export function VisitPayment({ missing }: { readonly missing: number }) {
     refetchInterval: isBack ? lookEveryMs : false,
   });
   const pay = useMutation({
-    mutationFn: (way: { readonly contract: string; readonly amount: number }) => ask("POST /api/v1/me/payments", { body: way as never }),
+    mutationFn: (way: { readonly contract: string; readonly amount: number }) =>
+      ask("POST /api/v1/me/payments", { body: way as never }),
     onSuccess: ({ page }) => location.assign(page),
   });
   useEffect(() => {
@@ -42,12 +43,19 @@ export function VisitPayment({ missing }: { readonly missing: number }) {
         ways.map(({ contract, title, least: most }) => {
           const amount = Math.max(missing, most);
           return (
-            <Button key={contract} size="lg" loading={pay.isPending} onClick={() => pay.mutate({ contract, amount })}>
+            <Button
+              key={contract}
+              size="lg"
+              loading={pay.isPending}
+              onClick={() => pay.mutate({ contract, amount })}
+            >
               {`${say("visit.pay", { amount: money(amount) })}${ways.length > 1 ? ` · ${title}` : ""}`}
             </Button>
           );
         })}
-      {ways.length > 0 && least > missing && <Text size="sm">{say("visit.pay.least", { amount: money(least) })}</Text>}
+      {ways.length > 0 && least > missing && (
+        <Text size="sm">{say("visit.pay.least", { amount: money(least) })}</Text>
+      )}
       <ProblemNotice error={pay.error} />
       <Text size="sm">{say("visit.pay.desk")}</Text>
       <Button variant="subtle" aria-expanded={hasVoucher} onClick={() => setVoucher(!hasVoucher)}>

@@ -14,7 +14,10 @@ import { add } from "./sending.ts";
 export function VisitStart({ entered }: { readonly entered: (session: SessionView) => void }) {
   const { say } = useWords();
   const client = useQueryClient();
-  const { data, error, refetch } = useQuery({ queryKey: ["visits"], queryFn: () => ask("GET /api/v1/visits") });
+  const { data, error, refetch } = useQuery({
+    queryKey: ["visits"],
+    queryFn: () => ask("GET /api/v1/visits"),
+  });
   const begin = useMutation({
     mutationFn: (_files: readonly File[]) => ask("POST /api/v1/visits"),
     onSuccess: (session, files) => {
@@ -37,9 +40,18 @@ export function VisitStart({ entered }: { readonly entered: (session: SessionVie
             <Text>{data?.open === false ? say("visit.off") : say("visit.hint")}</Text>
             <ProblemNotice error={begin.error} />
             {data?.open && (
-              <FileButton onChange={(files) => files.length > 0 && begin.mutate(files)} accept={accepted(data.documentFormats)} multiple>
+              <FileButton
+                onChange={(files) => files.length > 0 && begin.mutate(files)}
+                accept={accepted(data.documentFormats)}
+                multiple
+              >
                 {(props) => (
-                  <Button {...props} size="lg" loading={begin.isPending} leftSection={<IconPlus size={20} aria-hidden />}>
+                  <Button
+                    {...props}
+                    size="lg"
+                    loading={begin.isPending}
+                    leftSection={<IconPlus size={20} aria-hidden />}
+                  >
                     {say("visit.choose")}
                   </Button>
                 )}

@@ -31,7 +31,10 @@ const mostCopies = 99;
 function Documents() {
   const { say } = useWords();
   const { data: me } = useQuery({ queryKey: ["me"], queryFn: () => ask("GET /api/v1/me") });
-  const { data, error, refetch } = useQuery({ queryKey: ["me", "jobs"], queryFn: () => ask("GET /api/v1/me/jobs") });
+  const { data, error, refetch } = useQuery({
+    queryKey: ["me", "jobs"],
+    queryFn: () => ask("GET /api/v1/me/jobs"),
+  });
   const choice = useFileChoice(me);
   if (error && !data) return <Lost again={() => void refetch()} />;
   const waiting = data?.jobs.filter(({ held }) => held) ?? [];
@@ -68,7 +71,9 @@ function Document({ job }: { readonly job: MyJobView }) {
   const { say, money } = useWords();
   const printer = useChosenPrinter();
   const place = job.places.find((each) => each.printer === printer) ?? job.places[0];
-  const change = useAct((copies: number) => ask("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body: { copies } }));
+  const change = useAct((copies: number) =>
+    ask("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body: { copies } }),
+  );
   const remove = useAct(() => ask("DELETE /api/v1/me/jobs/{job}", { params: { job: job.id } }));
   const isRead = job.impressions !== undefined || job.sentence !== undefined;
   return (
@@ -105,7 +110,9 @@ function Document({ job }: { readonly job: MyJobView }) {
               clampBehavior="strict"
               allowDecimal={false}
               value={job.copies ?? 1}
-              onChange={(copies) => typeof copies === "number" && copies >= 1 && copies !== job.copies && change.mutate(copies)}
+              onChange={(copies) =>
+                typeof copies === "number" && copies >= 1 && copies !== job.copies && change.mutate(copies)
+              }
             />
           )}
           <ProblemNotice error={change.error ?? remove.error} />
@@ -155,12 +162,30 @@ function Due({ jobs }: { readonly jobs: readonly MyJobView[] }) {
           {missing > 0 && <VisitPayment missing={missing} />}
         </Stack>
       </Card>
-      <Card bg="var(--quoin-card)" shadow="sm" p="md" ta="center" component="section" aria-label={say("visit.code")}>
+      <Card
+        bg="var(--quoin-card)"
+        shadow="sm"
+        p="md"
+        ta="center"
+        component="section"
+        aria-label={say("visit.code")}
+      >
         <Text>{say("visit.code")}</Text>
-        <Text fz={44} fw={700} lh={1.3} className="figures" style={{ letterSpacing: "0.12em" }} {...(missing > 0 ? { c: "dimmed" } : {})}>
+        <Text
+          fz={44}
+          fw={700}
+          lh={1.3}
+          className="figures"
+          style={{ letterSpacing: "0.12em" }}
+          {...(missing > 0 ? { c: "dimmed" } : {})}
+        >
           {visit.code}
         </Text>
-        <Text>{missing > 0 ? say("visit.code.later") : say("visit.code.at", { printer: printerName(place.printer) })}</Text>
+        <Text>
+          {missing > 0
+            ? say("visit.code.later")
+            : say("visit.code.at", { printer: printerName(place.printer) })}
+        </Text>
         <Text size="sm" c="dimmed">
           {say("visit.until", { at: formatTime(language, visit.endsAt, zone) })}
         </Text>

@@ -24,7 +24,10 @@ const SharedJobs = lazySection(() => import("./shared-jobs.tsx").then((file) => 
 
 export function Waiting({ me }: { readonly me: MeView | undefined }) {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({ queryKey: ["me", "jobs"], queryFn: () => ask("GET /api/v1/me/jobs") });
+  const { data, error, refetch } = useQuery({
+    queryKey: ["me", "jobs"],
+    queryFn: () => ask("GET /api/v1/me/jobs"),
+  });
   const dropped = useDrop(me);
   const choice = useFileChoice(me);
   const sendings = useSendings();
@@ -32,7 +35,9 @@ export function Waiting({ me }: { readonly me: MeView | undefined }) {
   const removing = useRemove();
   if (error && !data) return <Lost again={() => void refetch()} />;
   const choosable =
-    data?.jobs.filter(({ held, impressions, deleting, lock }) => held && impressions !== undefined && !deleting && !lock) ?? [];
+    data?.jobs.filter(
+      ({ held, impressions, deleting, lock }) => held && impressions !== undefined && !deleting && !lock,
+    ) ?? [];
   const together = choosable.filter(({ id }) => chosen.has(id));
   // Jobs sent twice are chosen singly only, so that no user pays twice by accident.
   const all = choosable.filter(({ sentTwice }) => !sentTwice);
@@ -97,7 +102,11 @@ export function Waiting({ me }: { readonly me: MeView | undefined }) {
 function Nothing({ me, choice }: { readonly me: MeView | undefined; readonly choice: FileChoice }) {
   const { say } = useWords();
   const formats = me?.documentFormats ?? [];
-  const taken = formats.includes("application/msword") ? "office" : formats.includes("text/plain") ? "text" : "pdf";
+  const taken = formats.includes("application/msword")
+    ? "office"
+    : formats.includes("text/plain")
+      ? "text"
+      : "pdf";
   return (
     <Card bg="var(--quoin-card)" p="xl" withBorder>
       <Stack gap="sm" align="center" ta="center">

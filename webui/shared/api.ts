@@ -16,7 +16,8 @@ export class Problem extends Error {
     status,
     detail,
     ...rest
-  }: Pick<Problem, "code" | "status"> & Partial<Pick<Problem, "with" | "errors">> & { readonly detail: string }) {
+  }: Pick<Problem, "code" | "status"> &
+    Partial<Pick<Problem, "with" | "errors">> & { readonly detail: string }) {
     super(detail);
     this.code = code;
     this.status = status;
@@ -46,7 +47,10 @@ export const headers = (): Record<string, string> => ({
 /** Revision of the box when this page first asked it: later changes may be missing from the page. */
 export const firstRevision = (): number | undefined => firstSeen;
 
-type Options<N extends RouteName> = ClientInput<Contract[N]> & { readonly key?: string; readonly signal?: AbortSignal };
+type Options<N extends RouteName> = ClientInput<Contract[N]> & {
+  readonly key?: string;
+  readonly signal?: AbortSignal;
+};
 
 /** Calls a route of the API. Throws {@link Problem} where the box refuses, {@link OutOfReach} where it does not answer. */
 export async function ask<N extends RouteName>(
@@ -93,12 +97,18 @@ export function address(
   params: Readonly<Record<string, string>> = {},
   query: Readonly<Record<string, string | number | boolean | undefined>> = {},
 ): string {
-  const path = (name.split(" ")[1] ?? "").replaceAll(/\{(\w+)\}/g, (_, of: string) => encodeURIComponent(params[of] ?? ""));
-  const search = new URLSearchParams(Object.entries(query).flatMap(([of, value]) => (value === undefined ? [] : [[of, String(value)]])));
+  const path = (name.split(" ")[1] ?? "").replaceAll(/\{(\w+)\}/g, (_, of: string) =>
+    encodeURIComponent(params[of] ?? ""),
+  );
+  const search = new URLSearchParams(
+    Object.entries(query).flatMap(([of, value]) => (value === undefined ? [] : [[of, String(value)]])),
+  );
   return search.size === 0 ? path : `${path}?${search}`;
 }
 
 /** Key for one act: pressed twice or sent again, it is done once. */
 export const newKey = (): string =>
   // Not randomUUID: a browser gives that only to pages of a trusted name.
-  Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
+  Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join(
+    "",
+  );

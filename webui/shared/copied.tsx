@@ -30,7 +30,13 @@ export function Copied({ label, value, long = false }: Props) {
   return (
     <Group align="flex-end" wrap={long ? "wrap" : "nowrap"}>
       {long ? (
-        <Textarea ref={lines} autosize maxRows={14} styles={{ input: { fontFamily: "var(--mantine-font-family-monospace)" } }} {...shown} />
+        <Textarea
+          ref={lines}
+          autosize
+          maxRows={14}
+          styles={{ input: { fontFamily: "var(--mantine-font-family-monospace)" } }}
+          {...shown}
+        />
       ) : (
         <TextInput ref={line} {...shown} />
       )}

@@ -4,7 +4,11 @@ import type { MeView } from "../../daemon/api/contract/people.ts";
 import { formatDay } from "../../daemon/words/format.ts";
 import { useWords } from "./words.tsx";
 
-export function CreditParts({ credit }: { readonly credit: Pick<MeView, "own" | "grants" | "nextGrant" | "debt" | "limited"> }) {
+export function CreditParts({
+  credit,
+}: {
+  readonly credit: Pick<MeView, "own" | "grants" | "nextGrant" | "debt" | "limited">;
+}) {
   const { say, money, language } = useWords();
   const { own, grants, nextGrant } = credit;
   // The balance of an unlimited user shows what they owe, unless a grant hides it.
@@ -23,7 +27,9 @@ export function CreditParts({ credit }: { readonly credit: Pick<MeView, "own" | 
           {say("debts.owed", { amount: money(debt) })}
         </Text>
       )}
-      {nextGrant && <div>{say("grant.coming", { amount: money(nextGrant.amount), day: day(nextGrant.day) })}</div>}
+      {nextGrant && (
+        <div>{say("grant.coming", { amount: money(nextGrant.amount), day: day(nextGrant.day) })}</div>
+      )}
     </Text>
   );
 }

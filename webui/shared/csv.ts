@@ -10,7 +10,11 @@ const byteOrderMark = "\uFEFF";
 
 export function csvOf(language: Language, rows: readonly (readonly Cell[])[]): string {
   const separator = separators[language];
-  return byteOrderMark + rows.map((row) => row.map((cell) => field(language, cell)).join(separator)).join("\r\n") + "\r\n";
+  return (
+    byteOrderMark +
+    rows.map((row) => row.map((cell) => field(language, cell)).join(separator)).join("\r\n") +
+    "\r\n"
+  );
 }
 
 function field(language: Language, cell: Cell): string {

@@ -61,7 +61,12 @@ export function Delegations({ delegations, give, end }: Props) {
             autoComplete="off"
             spellCheck={false}
           />
-          <TextInput type="date" label={say("delegation.until")} value={until} onChange={(event) => setUntil(event.currentTarget.value)} />
+          <TextInput
+            type="date"
+            label={say("delegation.until")}
+            value={until}
+            onChange={(event) => setUntil(event.currentTarget.value)}
+          />
           <Button type="submit" variant="default" loading={giving.isPending} disabled={!isReady}>
             {say("delegation.give")}
           </Button>

@@ -3,7 +3,11 @@ import { SegmentedControl } from "@mantine/core";
 import { languageNames } from "./language-names.ts";
 import { languages, useWords } from "./words.tsx";
 
-export function LanguageChoice({ chosen }: { readonly chosen?: (language: (typeof languages)[number]) => void }) {
+export function LanguageChoice({
+  chosen,
+}: {
+  readonly chosen?: (language: (typeof languages)[number]) => void;
+}) {
   const { language, choose, say } = useWords();
   return (
     <SegmentedControl

@@ -32,7 +32,13 @@ export function lazyComponent<Props extends object>(
   return (props) => <Later source={source} props={props} />;
 }
 
-function Later<Props extends object>({ source, props }: { readonly source: Source<Props>; readonly props: Props }) {
+function Later<Props extends object>({
+  source,
+  props,
+}: {
+  readonly source: Source<Props>;
+  readonly props: Props;
+}) {
   const [state, setState] = useState<"coming" | "here" | "lost">(source.Part ? "here" : "coming");
   useEffect(() => {
     // An early part may arrive between the render and this effect, and still needs another render.

@@ -5,5 +5,8 @@ import { lazyComponent } from "./lazy-component.tsx";
 import { Lost } from "./states.tsx";
 
 /** Loads a section when it is first shown. `height`: about what it will have, so that nothing jumps. */
-export const lazySection = <Props extends object>(load: () => Promise<ComponentType<Props>>, height = 320): ComponentType<Props> =>
+export const lazySection = <Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+  height = 320,
+): ComponentType<Props> =>
   lazyComponent(load, { coming: <Skeleton h={height} />, lost: (again) => <Lost again={again} /> });

@@ -7,20 +7,52 @@ import { optionLabel, optionValueLabel } from "../../daemon/words/option-labels.
 import { useWords, type Words } from "./words.tsx";
 
 const sizes: Readonly<Record<string, string>> = {
-  ...{ a0: "A0", a1: "A1", a2: "A2", a3: "A3", a4: "A4", a5: "A5" },
-  ...{ letter: "Letter", legal: "Legal", ledger: "Tabloid" },
+  a0: "A0",
+  a1: "A1",
+  a2: "A2",
+  a3: "A3",
+  a4: "A4",
+  a5: "A5",
+  letter: "Letter",
+  legal: "Legal",
+  ledger: "Tabloid",
 };
 
-const times = (language: Language, permille: number): string[] => (permille === 1000 ? [] : [formatCount(language, permille / 1000)]);
+const times = (language: Language, permille: number): string[] =>
+  permille === 1000 ? [] : [formatCount(language, permille / 1000)];
 
 function sentenceOf({ say, money, language }: Words, line: PriceLineView): string {
-  const { color, size, impressions, unitPrice, permille, duplex = 1000, sheets, paperType, finished, finish, group } = line;
+  const {
+    color,
+    size,
+    impressions,
+    unitPrice,
+    permille,
+    duplex = 1000,
+    sheets,
+    paperType,
+    finished,
+    finish,
+    group,
+  } = line;
   const amount = money(line.amount);
   const price = [money(unitPrice), ...times(language, permille), ...times(language, duplex)].join(" × ");
-  if (group !== undefined) return say("portal.line.group", { group, price, total: money(unitPrice + line.amount), amount });
+  if (group !== undefined)
+    return say("portal.line.group", { group, price, total: money(unitPrice + line.amount), amount });
   if (paperType !== undefined)
-    return say("portal.line.paper-type", { paper: optionValueLabel(language, "paperType", paperType), n: sheets ?? 0, price, amount });
-  if (finish !== undefined) return say("portal.line.finish", { finish: optionLabel(language, finish), n: finished ?? 0, price, amount });
+    return say("portal.line.paper-type", {
+      paper: optionValueLabel(language, "paperType", paperType),
+      n: sheets ?? 0,
+      price,
+      amount,
+    });
+  if (finish !== undefined)
+    return say("portal.line.finish", {
+      finish: optionLabel(language, finish),
+      n: finished ?? 0,
+      price,
+      amount,
+    });
   if (sheets !== undefined) return say("portal.line.paper", { n: sheets, price, amount });
   if (finished !== undefined) return say("portal.line.finished", { n: finished, price, amount });
   return say("portal.line", {

@@ -27,7 +27,13 @@ export function MoneyInput({ first, suggested, onAmount, ...rest }: Props) {
         onAmount(readAmount(event.currentTarget.value));
       }}
       onBlur={() => setLeft(true)}
-      error={wrong ? (clear ? say("page.amount.unclear", { typed, ...clear }) : say("page.amount.wrong")) : undefined}
+      error={
+        wrong
+          ? clear
+            ? say("page.amount.unclear", { typed, ...clear })
+            : say("page.amount.wrong")
+          : undefined
+      }
       rightSection={currency}
       rightSectionWidth={52}
       inputMode="decimal"

@@ -47,10 +47,20 @@ interface PendingAccount {
 
 function Steps({ domains, entered }: Props & { readonly domains: readonly string[] }) {
   const [sent, setSent] = useState<PendingAccount>();
-  return sent ? <Proof sent={sent} entered={entered} back={() => setSent(undefined)} /> : <Wish domains={domains} sent={setSent} />;
+  return sent ? (
+    <Proof sent={sent} entered={entered} back={() => setSent(undefined)} />
+  ) : (
+    <Wish domains={domains} sent={setSent} />
+  );
 }
 
-function Wish({ domains, sent }: { readonly domains: readonly string[]; readonly sent: (sent: PendingAccount) => void }) {
+function Wish({
+  domains,
+  sent,
+}: {
+  readonly domains: readonly string[];
+  readonly sent: (sent: PendingAccount) => void;
+}) {
   const { say } = useWords();
   const [wish, setWish] = useState({ name: "", email: "", login: "" });
   const { mutate, error, isPending } = useMutation({
@@ -59,7 +69,8 @@ function Wish({ domains, sent }: { readonly domains: readonly string[]; readonly
   });
   const field = (key: keyof typeof wish) => ({
     value: wish[key],
-    onChange: (event: { currentTarget: HTMLInputElement }) => setWish({ ...wish, [key]: event.currentTarget.value }),
+    onChange: (event: { currentTarget: HTMLInputElement }) =>
+      setWish({ ...wish, [key]: event.currentTarget.value }),
     size: "md" as const,
     required: true,
     withAsterisk: false,
@@ -72,11 +83,19 @@ function Wish({ domains, sent }: { readonly domains: readonly string[]; readonly
       }}
     >
       <Stack>
-        <TextInput label={say("register.name")} {...field("name")} autoComplete="name" maxLength={200} data-autofocus />
+        <TextInput
+          label={say("register.name")}
+          {...field("name")}
+          autoComplete="name"
+          maxLength={200}
+          data-autofocus
+        />
         <TextInput
           type="email"
           label={say("register.email")}
-          {...(domains.length > 0 ? { description: say("register.domains", { domains: domains.join(", ") }) } : {})}
+          {...(domains.length > 0
+            ? { description: say("register.domains", { domains: domains.join(", ") }) }
+            : {})}
           {...field("email")}
           autoComplete="email"
           maxLength={254}
@@ -99,12 +118,19 @@ function Wish({ domains, sent }: { readonly domains: readonly string[]; readonly
   );
 }
 
-function Proof({ sent, entered, back }: Props & { readonly sent: PendingAccount; readonly back: () => void }) {
+function Proof({
+  sent,
+  entered,
+  back,
+}: Props & { readonly sent: PendingAccount; readonly back: () => void }) {
   const { say } = useWords();
   const [code, setCode] = useState("");
   const [password, setPassword] = useState("");
   const { mutate, error, isPending } = useMutation({
-    mutationFn: () => ask("POST /api/v1/registration/confirmation", { body: { token: sent.token, code: code.trim(), password } }),
+    mutationFn: () =>
+      ask("POST /api/v1/registration/confirmation", {
+        body: { token: sent.token, code: code.trim(), password },
+      }),
     onSuccess: entered,
   });
   return (

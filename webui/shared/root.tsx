@@ -3,7 +3,13 @@ import "@fontsource-variable/inter/index.css";
 import "@mantine/core/styles.css";
 import "./page.css";
 import { MantineProvider } from "@mantine/core";
-import { type FetchQueryOptions, MutationCache, QueryCache, QueryClient, QueryClientProvider } from "@tanstack/react-query";
+import {
+  type FetchQueryOptions,
+  MutationCache,
+  QueryCache,
+  QueryClient,
+  QueryClientProvider,
+} from "@tanstack/react-query";
 import { type ReactNode, StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { askIn, OutOfReach, Problem } from "./api.ts";
@@ -13,7 +19,8 @@ import { type Catalogues, firstLanguage, learnPart, WordsProvider } from "./word
 
 /** Signed out, or with fewer rights, by another browser: who is here is asked anew, and the page shows what is left. */
 const askWho = (error: unknown): void => {
-  if (error instanceof Problem && (error.status === 401 || error.status === 403)) void client.invalidateQueries({ queryKey: ["session"] });
+  if (error instanceof Problem && (error.status === 401 || error.status === 403))
+    void client.invalidateQueries({ queryKey: ["session"] });
 };
 
 const client: QueryClient = new QueryClient({
@@ -51,7 +58,11 @@ const unpaintedMs = 3_000;
 const answerMs = 400;
 
 /** Renders a page. `asked`: what the first view needs to know. The box is asked while the sentences come. */
-export async function show(page: ReactNode, catalogues: Catalogues, asked: readonly FetchQueryOptions[] = []): Promise<void> {
+export async function show(
+  page: ReactNode,
+  catalogues: Catalogues,
+  asked: readonly FetchQueryOptions[] = [],
+): Promise<void> {
   const language = firstLanguage();
   askIn(language);
   const answers = Promise.all(asked.map((each) => client.prefetchQuery(each)));

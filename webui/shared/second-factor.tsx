@@ -24,7 +24,9 @@ export function SecondFactor({ done }: { readonly done?: ReactNode }) {
     isPending,
     error,
     reset,
-  } = useMutation({ mutationFn: () => withProof(() => ask("POST /api/v1/me/second-factor", { body: {} } as never)) });
+  } = useMutation({
+    mutationFn: () => withProof(() => ask("POST /api/v1/me/second-factor", { body: {} } as never)),
+  });
   if (!data) return null;
   const set = (codes: readonly string[]): void => {
     setRecovery(codes);
@@ -60,7 +62,8 @@ function NewApp({ secret, address, isOn, done }: NewAppProps) {
   const [code, setCode] = useState("");
   const [before, setBefore] = useState("");
   const { mutate, error, isPending } = useMutation({
-    mutationFn: () => ask("PUT /api/v1/me/second-factor", { body: { secret, code, ...(isOn ? { before } : {}) } }),
+    mutationFn: () =>
+      ask("PUT /api/v1/me/second-factor", { body: { secret, code, ...(isOn ? { before } : {}) } }),
     onSuccess: ({ recovery }) => done(recovery),
     onError: () => setCode(""),
   });

@@ -14,8 +14,10 @@ export function sendFile(
 ): Promise<unknown> {
   return new Promise((resolve, reject) => {
     request.open("POST", to);
-    for (const [header, value] of Object.entries({ ...headers(), ...more })) request.setRequestHeader(header, value);
-    request.upload.onprogress = ({ loaded, total }) => told(total === 0 ? 0 : Math.floor((100 * loaded) / total));
+    for (const [header, value] of Object.entries({ ...headers(), ...more }))
+      request.setRequestHeader(header, value);
+    request.upload.onprogress = ({ loaded, total }) =>
+      told(total === 0 ? 0 : Math.floor((100 * loaded) / total));
     request.onerror = request.onabort = () => reject(new OutOfReach("cut"));
     request.onload = () => {
       try {

@@ -3,7 +3,15 @@
 import { Alert } from "@mantine/core";
 import { IconCloudOff } from "@tabler/icons-react";
 import { type QueryClient, useQuery, useQueryClient } from "@tanstack/react-query";
-import { type ComponentType, createContext, type ReactNode, useContext, useEffect, useRef, useState } from "react";
+import {
+  type ComponentType,
+  createContext,
+  type ReactNode,
+  useContext,
+  useEffect,
+  useRef,
+  useState,
+} from "react";
 import type { SessionView } from "../../daemon/api/contract/people.ts";
 import { ask, Problem, keepWord } from "./api.ts";
 import { useLive } from "./live.ts";
@@ -15,7 +23,9 @@ import { Currency, languages, PrinterTitles, useWords, Zone } from "./words.tsx"
 const Context = createContext<SessionView | undefined>(undefined);
 const sessionKey = ["session"];
 /** All that was asked for but who is signed in. */
-const others = { predicate: ({ queryKey }: { queryKey: readonly unknown[] }) => queryKey[0] !== sessionKey[0] };
+const others = {
+  predicate: ({ queryKey }: { queryKey: readonly unknown[] }) => queryKey[0] !== sessionKey[0],
+};
 
 /** Question who is signed in; null without anybody. */
 export const sessionAsked = {
@@ -104,7 +114,8 @@ function Reads({ language }: { readonly language: string | undefined }) {
   // The box's own sentences came in the language that was read when they were asked for.
   useEffect(() => {
     // Also those on their way: a first answer is waited for otherwise, in the language it was asked in.
-    if (asked.current !== read) void client.cancelQueries(others).then(() => client.invalidateQueries(others));
+    if (asked.current !== read)
+      void client.cancelQueries(others).then(() => client.invalidateQueries(others));
     asked.current = read;
   }, [read, client]);
   return null;

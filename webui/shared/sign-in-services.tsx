@@ -8,7 +8,10 @@ import { useWords } from "./words.tsx";
 
 export function SignInServices() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["session", "services"], queryFn: () => ask("GET /api/v1/session/services") });
+  const { data } = useQuery({
+    queryKey: ["session", "services"],
+    queryFn: () => ask("GET /api/v1/session/services"),
+  });
   if (!data || data.services.length === 0) return null;
   const purpose = location.pathname.startsWith("/admin") ? "admin" : "portal";
   return (

@@ -24,13 +24,15 @@ export function ArrivalStep({ entered, children }: ArrivalProps) {
     return arrived;
   });
   const proof = arrival?.proof;
-  const enter = (code?: string) => ask("POST /api/v1/session/entry", { body: { proof: proof ?? "", ...defined({ code }) } });
+  const enter = (code?: string) =>
+    ask("POST /api/v1/session/entry", { body: { proof: proof ?? "", ...defined({ code }) } });
   const { mutate, error } = useMutation({ mutationFn: () => enter(), onSuccess: entered });
   const begin = useEffectEvent(() => {
     if (proof !== undefined) mutate();
   });
   useEffect(() => begin(), []);
-  if (error instanceof Problem && error.code === "second-factor-needed") return <CodeStep send={enter} entered={entered} />;
+  if (error instanceof Problem && error.code === "second-factor-needed")
+    return <CodeStep send={enter} entered={entered} />;
   if (proof !== undefined && !error)
     return (
       <Center mih={240}>
@@ -55,7 +57,11 @@ interface CodeProps {
 export function CodeStep({ send, entered }: CodeProps) {
   const { say } = useWords();
   const [code, setCode] = useState("");
-  const { mutate, error, isPending } = useMutation({ mutationFn: () => send(code), onSuccess: entered, onError: () => setCode("") });
+  const { mutate, error, isPending } = useMutation({
+    mutationFn: () => send(code),
+    onSuccess: entered,
+    onError: () => setCode(""),
+  });
   return (
     <form
       onSubmit={(event) => {

@@ -1,5 +1,16 @@
 // The form that opens a page.
-import { Alert, Button, Card, Center, Group, PasswordInput, Stack, Text, TextInput, Title } from "@mantine/core";
+import {
+  Alert,
+  Button,
+  Card,
+  Center,
+  Group,
+  PasswordInput,
+  Stack,
+  Text,
+  TextInput,
+  Title,
+} from "@mantine/core";
 import { IconCircleCheck, IconDoorExit } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
@@ -15,8 +26,12 @@ import { useWords } from "./words.tsx";
 
 const ArrivalStep = lazyComponent(() => import("./sign-in-steps.tsx").then((file) => file.ArrivalStep));
 const CodeStep = lazyComponent(() => import("./sign-in-steps.tsx").then((file) => file.CodeStep));
-const SignInServices = lazyComponent(() => import("./sign-in-services.tsx").then((file) => file.SignInServices));
-const WithoutAccount = lazyComponent(() => import("./without-account.tsx").then((file) => file.WithoutAccount));
+const SignInServices = lazyComponent(() =>
+  import("./sign-in-services.tsx").then((file) => file.SignInServices),
+);
+const WithoutAccount = lazyComponent(() =>
+  import("./without-account.tsx").then((file) => file.WithoutAccount),
+);
 const Register = lazyComponent(() => import("./register.tsx").then((file) => file.Register));
 
 interface Props {
@@ -71,9 +86,16 @@ export function SignIn({ entered, why, ended }: Props) {
   );
 }
 
-const needsCode = (error: unknown): boolean => error instanceof Problem && error.code === "second-factor-needed";
+const needsCode = (error: unknown): boolean =>
+  error instanceof Problem && error.code === "second-factor-needed";
 
-function Form({ entered, login: known }: { readonly entered: (session: SessionView) => void; readonly login: string }) {
+function Form({
+  entered,
+  login: known,
+}: {
+  readonly entered: (session: SessionView) => void;
+  readonly login: string;
+}) {
   const { say } = useWords();
   const [login, setLogin] = useState(known);
   const [password, setPassword] = useState("");
@@ -85,7 +107,12 @@ function Form({ entered, login: known }: { readonly entered: (session: SessionVi
     },
   });
   if (needsCode(error))
-    return <CodeStep send={(code) => ask("POST /api/v1/session", { body: { login, password, code } })} entered={entered} />;
+    return (
+      <CodeStep
+        send={(code) => ask("POST /api/v1/session", { body: { login, password, code } })}
+        entered={entered}
+      />
+    );
   return (
     <form
       onSubmit={(event) => {

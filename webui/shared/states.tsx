@@ -1,6 +1,13 @@
 // States of a page while it waits for the box, and when the box does not answer.
 import { Alert, Badge, Button, Center, Loader, Stack } from "@mantine/core";
-import { IconAlertTriangle, IconCircleCheck, IconCloudOff, IconHelpCircle, IconHourglass, IconPlugConnectedX } from "@tabler/icons-react";
+import {
+  IconAlertTriangle,
+  IconCircleCheck,
+  IconCloudOff,
+  IconHelpCircle,
+  IconHourglass,
+  IconPlugConnectedX,
+} from "@tabler/icons-react";
 import { type ReactNode, useEffect, useEffectEvent } from "react";
 import { OutOfReach, Problem } from "./api.ts";
 import { type Tone, toneColor } from "./theme.ts";
@@ -44,7 +51,12 @@ export function Lost({ again }: { readonly again: () => void }) {
 export function ProblemNotice({ error }: { readonly error: unknown }) {
   const { say } = useWords();
   if (error === null || error === undefined) return null;
-  const sentence = error instanceof Problem ? error.message : error instanceof OutOfReach ? say("page.lost.hint") : say("page.bug");
+  const sentence =
+    error instanceof Problem
+      ? error.message
+      : error instanceof OutOfReach
+        ? say("page.lost.hint")
+        : say("page.bug");
   return <Needs role="alert">{sentence}</Needs>;
 }
 
@@ -85,7 +97,12 @@ export function State({ tone, children }: { readonly tone: Tone; readonly childr
   );
 }
 
-const printerTones: Readonly<Record<string, Tone>> = { idle: "ready", processing: "ready", stopped: "needs", unreachable: "cutoff" };
+const printerTones: Readonly<Record<string, Tone>> = {
+  idle: "ready",
+  processing: "ready",
+  stopped: "needs",
+  unreachable: "cutoff",
+};
 /**
  * Returns the tone of a printer's state.
  * `uri`: its address, where it is at hand: the state of a printer that is only counted says nothing.

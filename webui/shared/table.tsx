@@ -84,8 +84,15 @@ export function DataTable<Row>(props: TableProps<Row>) {
   const view = useView();
   const [most, setMost] = useState(atOnce);
   const shownColumns = useMemo(() => columnsShown(columns, rows, view.hidden), [columns, rows, view.hidden]);
-  const found = useMemo(() => (partial ? rows : arranged(rows, columns, view, language)), [partial, rows, columns, view, language]);
-  const more = partial ? partial.more : found && found.length > most ? () => setMost(most + atOnce) : undefined;
+  const found = useMemo(
+    () => (partial ? rows : arranged(rows, columns, view, language)),
+    [partial, rows, columns, view, language],
+  );
+  const more = partial
+    ? partial.more
+    : found && found.length > most
+      ? () => setMost(most + atOnce)
+      : undefined;
   return (
     <Stack gap="sm">
       <Tools {...props} columns={columns} view={view} found={found ?? []} />
@@ -99,17 +106,32 @@ export function DataTable<Row>(props: TableProps<Row>) {
       {found !== undefined && found.length > 0 && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
         <section className={classes.frame} aria-label={name} tabIndex={0}>
-          <Table className={classes.table} highlightOnHover verticalSpacing={8} horizontalSpacing="clamp(6px, 0.7vw, 12px)">
+          <Table
+            className={classes.table}
+            highlightOnHover
+            verticalSpacing={8}
+            horizontalSpacing="clamp(6px, 0.7vw, 12px)"
+          >
             <Heads columns={shownColumns} view={view} keys={found.map(keyOf)} selection={selection} />
             <Table.Tbody>
               {(partial ? found : found.slice(0, most)).map((row) => (
-                <Line key={keyOf(row)} {...{ row, selection, of: keyOf(row), columns: shownColumns, isUrgent: isUrgent?.(row) ?? false }} />
+                <Line
+                  key={keyOf(row)}
+                  row={row}
+                  selection={selection}
+                  of={keyOf(row)}
+                  columns={shownColumns}
+                  isUrgent={isUrgent?.(row) ?? false}
+                />
               ))}
             </Table.Tbody>
           </Table>
         </section>
       )}
-      <Count shown={partial ? found?.length : Math.min(found?.length ?? 0, most)} found={partial ? partial.total : found?.length} />
+      <Count
+        shown={partial ? found?.length : Math.min(found?.length ?? 0, most)}
+        found={partial ? partial.total : found?.length}
+      />
       {!partial && rows !== undefined && (props.total ?? 0) > rows.length && (
         <Text role="status">{say("table.capped", { n: rows.length, total: props.total ?? 0 })}</Text>
       )}
@@ -128,14 +150,21 @@ const smallScreen = "(min-width: 701px) and (max-width: 900px)";
 /** Returns the columns, the spare ones as seldom on a small screen. */
 function useFitted<Row>(columns: readonly Column<Row>[]): readonly Column<Row>[] {
   const isSmall = useMediaQuery(smallScreen, false, { getInitialValueInEffect: false });
-  return useMemo(() => columns.map((column) => (isSmall && column.spare ? { ...column, seldom: true } : column)), [columns, isSmall]);
+  return useMemo(
+    () => columns.map((column) => (isSmall && column.spare ? { ...column, seldom: true } : column)),
+    [columns, isSmall],
+  );
 }
 
 const hiddenOf = <Row,>(columns: readonly Column<Row>[], hidden: View["hidden"]): readonly string[] =>
   hidden ?? columns.flatMap(({ key, seldom }) => (seldom ? [key] : []));
 
 /** Chosen columns that say something of any row. */
-function columnsShown<Row>(columns: readonly Column<Row>[], rows: readonly Row[] | undefined, hidden: View["hidden"]): Column<Row>[] {
+function columnsShown<Row>(
+  columns: readonly Column<Row>[],
+  rows: readonly Row[] | undefined,
+  hidden: View["hidden"],
+): Column<Row>[] {
   const without = hiddenOf(columns, hidden);
   const isTold = ({ act, text }: Column<Row>, place: number): boolean =>
     place === 0 || act === true || !rows?.length || rows.some((row) => text(row) !== "");
@@ -173,7 +202,8 @@ function arranged<Row>(
   const { compare } = collatorOf(language);
   const way = sort.down ? -1 : 1;
   return kept.toSorted((a, b) => {
-    const [x, y] = [value(a), value(b)];
+    const x = value(a);
+    const y = value(b);
     return way * (typeof x === "number" && typeof y === "number" ? x - y : compare(String(x), String(y)));
   });
 }
@@ -207,7 +237,13 @@ function Tools<Row>({
       />
       <Columns columns={columns} view={view} />
       <Tooltip label={say("table.csv")}>
-        <ActionIcon variant="default" size={36} aria-label={say("table.csv")} disabled={!rows?.length} onClick={() => void write()}>
+        <ActionIcon
+          variant="default"
+          size={36}
+          aria-label={say("table.csv")}
+          disabled={!rows?.length}
+          onClick={() => void write()}
+        >
           <IconDownload size={18} aria-hidden />
         </ActionIcon>
       </Tooltip>
@@ -240,7 +276,9 @@ function Columns<Row>({ columns, view }: { readonly columns: readonly Column<Row
                 role="menuitemcheckbox"
                 aria-checked={!hidden}
                 leftSection={<Checkbox.Indicator checked={!hidden} size="xs" />}
-                onClick={() => view.hide(hidden ? without.filter((other) => other !== key) : [...without, key])}
+                onClick={() =>
+                  view.hide(hidden ? without.filter((other) => other !== key) : [...without, key])
+                }
               >
                 {head}
               </Menu.Item>
@@ -315,11 +353,22 @@ function Line<Row>({ row, of, columns, selection, isUrgent }: LineProps<Row>) {
   const changed = useChanged(row, columns);
   // Elements of their own: fifty rows of the library's components take as long to draw as the rest of the page.
   return (
-    <tr className={classes.row} data-selected={selected || undefined} data-changed={changed} data-urgent={isUrgent || undefined}>
+    <tr
+      className={classes.row}
+      data-selected={selected || undefined}
+      data-changed={changed}
+      data-urgent={isUrgent || undefined}
+    >
       {selection && (
         <td className={classes.check}>
           <label className={classes.corner}>
-            <input type="checkbox" className={classes.box} aria-label={selection.label(of)} checked={selected} onChange={toggle} />
+            <input
+              type="checkbox"
+              className={classes.box}
+              aria-label={selection.label(of)}
+              checked={selected}
+              onChange={toggle}
+            />
           </label>
         </td>
       )}
@@ -352,7 +401,15 @@ function useChanged<Row>(row: Row, columns: readonly Column<Row>[]): "once" | "a
 }
 
 /** Link to the page of what a row tells of. */
-export function RowLink({ to, quiet, children }: { readonly to: string; readonly quiet?: boolean | undefined; readonly children: string }) {
+export function RowLink({
+  to,
+  quiet,
+  children,
+}: {
+  readonly to: string;
+  readonly quiet?: boolean | undefined;
+  readonly children: string;
+}) {
   return (
     <Link href={to} className={classes.link} dir="auto" data-line-clamp data-quiet={quiet || undefined}>
       {children}

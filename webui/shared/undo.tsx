@@ -28,7 +28,9 @@ export function Undoing({ children }: { readonly children: ReactNode }) {
   return (
     <Context value={setUndoable}>
       {children}
-      <div role="status">{undoable && <Bar key={undoable.sentence} undoable={undoable} close={() => setUndoable(undefined)} />}</div>
+      <div role="status">
+        {undoable && <Bar key={undoable.sentence} undoable={undoable} close={() => setUndoable(undefined)} />}
+      </div>
     </Context>
   );
 }
@@ -47,7 +49,12 @@ function Bar({ undoable, close }: { readonly undoable: UndoableAct; readonly clo
       <Group wrap="nowrap">
         <Text flex={1}>{undoable.sentence}</Text>
         {undoable.undo && (
-          <Button variant="light" leftSection={<IconArrowBackUp size={18} aria-hidden />} loading={isPending} onClick={() => mutate()}>
+          <Button
+            variant="light"
+            leftSection={<IconArrowBackUp size={18} aria-hidden />}
+            loading={isPending}
+            onClick={() => mutate()}
+          >
             {say("page.undo")}
           </Button>
         )}

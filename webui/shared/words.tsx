@@ -1,8 +1,24 @@
 // Language of a page: the daemon's own catalogues, so that a page and the box never say one thing in two ways.
-import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo, useRef, useState } from "react";
+import {
+  createContext,
+  type ReactNode,
+  useCallback,
+  useContext,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+} from "react";
 import { type AwayBox, awayText } from "../../daemon/words/away.ts";
 import { formatCount, formatDate, formatWhen, formatMoment, formatMoney } from "../../daemon/words/format.ts";
-import { type Key, type Language, languageOf, languages, say, type Values } from "../../daemon/words/index.ts";
+import {
+  type Key,
+  type Language,
+  languageOf,
+  languages,
+  say,
+  type Values,
+} from "../../daemon/words/index.ts";
 import { askIn } from "./api.ts";
 import { learn } from "./catalogues.ts";
 import { beginAnew } from "./anew.ts";
@@ -55,7 +71,13 @@ export const learnPart = (language: Language, part: Part): Promise<boolean> =>
 export const firstLanguage = (): Language => languageOf(localStorage.getItem(kept) ?? navigator.language);
 
 /** Provider for {@link useWords}: keeps the page's language, and loads a catalogue before it switches to it. */
-export function WordsProvider({ catalogues, children }: { readonly catalogues: Catalogues; readonly children: ReactNode }) {
+export function WordsProvider({
+  catalogues,
+  children,
+}: {
+  readonly catalogues: Catalogues;
+  readonly children: ReactNode;
+}) {
   const [own, setOwn] = useState(firstLanguage);
   const [lent, setLent] = useState<Language | undefined>();
   const language = lent ?? own;

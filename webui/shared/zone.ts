@@ -46,4 +46,5 @@ function aheadOf(timeZone: string | undefined, at: number): number {
 }
 
 /** Wall clock of a zone as a `datetime-local` field has it: `2026-11-26T14:30`. */
-export const wallClock = (zone: string | undefined, at: number): string => new Date(at + aheadOf(zone, at)).toISOString().slice(0, 16);
+export const wallClock = (zone: string | undefined, at: number): string =>
+  new Date(at + aheadOf(zone, at)).toISOString().slice(0, 16);

@@ -23,11 +23,17 @@ export const aboutView = z
   .meta({ id: "About" });
 export type AboutView = z.output<typeof aboutView>;
 
-const packageView = z.object({ name: z.string(), version: z.string(), license: z.string() }).meta({ id: "Package" });
+const packageView = z
+  .object({ name: z.string(), version: z.string(), license: z.string() })
+  .meta({ id: "Package" });
 export type PackageView = z.output<typeof packageView>;
 
 export const aboutRoutes = routes({
-  "GET /api/v1/about": { who: "operator", summary: "Which Quoin runs here, on what, and where its data lies", answer: aboutView },
+  "GET /api/v1/about": {
+    who: "operator",
+    summary: "Which Quoin runs here, on what, and where its data lies",
+    answer: aboutView,
+  },
   "GET /api/v1/about/packages": {
     who: "operator",
     summary: "The packages that are installed with it, with their licences",
@@ -35,7 +41,8 @@ export const aboutRoutes = routes({
   },
   "POST /api/v1/backup": {
     who: "operator",
-    summary: "A backup to take away, sealed under a passphrase: without it nobody opens the file, nor does the box",
+    summary:
+      "A backup to take away, sealed under a passphrase: without it nobody opens the file, nor does the box",
     body: z.strictObject({ passphrase }),
     answer: z.object({}),
     file: true,

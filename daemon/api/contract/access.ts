@@ -307,14 +307,20 @@ export function permissionFor(name: RouteName, report?: string): Permission | un
 
 /** Routes for signed-in people that a visit may use. */
 export const routesOfVisits: ReadonlySet<RouteName> = new Set<RouteName>([
-  ...(["GET /api/v1/session", "DELETE /api/v1/session", "GET /api/v1/me", "GET /api/v1/me/visit"] as const),
-  ...(["POST /api/v1/me/documents", "GET /api/v1/me/jobs", "GET /api/v1/me/quote", "GET /api/v1/me/jobs/{job}/picture"] as const),
-  ...(["PATCH /api/v1/me/jobs/{job}", "DELETE /api/v1/me/jobs/{job}"] as const),
-  ...([
-    "GET /api/v1/me/payments",
-    "POST /api/v1/me/payments",
-    "POST /api/v1/me/payments/return",
-    "POST /api/v1/me/vouchers",
-    "POST /api/v1/me/visit/voucher",
-  ] as const),
+  "GET /api/v1/session",
+  "DELETE /api/v1/session",
+  "GET /api/v1/me",
+  "GET /api/v1/me/visit",
+  "POST /api/v1/me/documents",
+  "GET /api/v1/me/jobs",
+  "GET /api/v1/me/quote",
+  "GET /api/v1/me/jobs/{job}/picture",
+  "PATCH /api/v1/me/jobs/{job}",
+  "DELETE /api/v1/me/jobs/{job}",
+
+  "GET /api/v1/me/payments",
+  "POST /api/v1/me/payments",
+  "POST /api/v1/me/payments/return",
+  "POST /api/v1/me/vouchers",
+  "POST /api/v1/me/visit/voucher",
 ]);

@@ -2,7 +2,16 @@
 import { z } from "zod";
 import { routes } from "./route.ts";
 import { unitKinds } from "../../domain/unit.ts";
-import { amount, groupNames, moneyOut, printerName, queueName, text, typedLogin, undoSeconds } from "./shapes.ts";
+import {
+  amount,
+  groupNames,
+  moneyOut,
+  printerName,
+  queueName,
+  text,
+  typedLogin,
+  undoSeconds,
+} from "./shapes.ts";
 
 const operator = { who: "operator" as const };
 
@@ -24,7 +33,11 @@ const done = z
 export type DoneView = z.output<typeof done>;
 
 const jobAct = z.discriminatedUnion("act", [
-  z.strictObject({ act: z.literal("delete"), reason: text.exactOptional(), undo: undoSeconds.exactOptional() }),
+  z.strictObject({
+    act: z.literal("delete"),
+    reason: text.exactOptional(),
+    undo: undoSeconds.exactOptional(),
+  }),
   /** Takes back a deletion. */
   z.strictObject({ act: z.literal("keep") }),
   z.strictObject({ act: z.literal("release"), printer: printerName }),

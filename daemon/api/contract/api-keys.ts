@@ -23,12 +23,21 @@ const apiKey = z
 export type ApiKeyView = z.output<typeof apiKey>;
 
 export const apiKeyRoutes = routes({
-  "GET /api/v1/api-keys": { ...operator, summary: "API keys, with their last use", answer: z.object({ keys: z.array(apiKey) }) },
+  "GET /api/v1/api-keys": {
+    ...operator,
+    summary: "API keys, with their last use",
+    answer: z.object({ keys: z.array(apiKey) }),
+  },
   "POST /api/v1/api-keys": {
     ...operator,
     summary: "Make an API key. Its token is in this answer only",
     body: z.strictObject({ name, scopes, endsAt: time.min(0).exactOptional() }),
     answer: apiKey.extend({ token: z.string() }),
   },
-  "DELETE /api/v1/api-keys/{key}": { ...operator, summary: "Take an API key back, at once", params: z.object({ key: name }), answer: done },
+  "DELETE /api/v1/api-keys/{key}": {
+    ...operator,
+    summary: "Take an API key back, at once",
+    params: z.object({ key: name }),
+    answer: done,
+  },
 });

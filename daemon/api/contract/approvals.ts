@@ -31,18 +31,21 @@ export type LargeActView = z.output<typeof largeAct>;
 export const approvalRoutes = routes({
   "GET /api/v1/approvals": {
     ...operator,
-    summary: "Acts that need a second administrator, newest first, and the limits above which they do; 0: none",
+    summary:
+      "Acts that need a second administrator, newest first, and the limits above which they do; 0: none",
     answer: z.object({ rule, acts: z.array(largeAct) }),
   },
   "PUT /api/v1/approvals": {
     ...operator,
-    summary: "Set the limits: money given in one act, and people in one act. Higher ones wait for approval themselves",
+    summary:
+      "Set the limits: money given in one act, and people in one act. Higher ones wait for approval themselves",
     body: z.strictObject({ amount, people: z.int().min(0).max(1_000_000) }),
     answer: rule,
   },
   "POST /api/v1/approvals/{act}": {
     ...operator,
-    summary: "Approve the act of another administrator, which is then carried out; or refuse it, as its author may, too",
+    summary:
+      "Approve the act of another administrator, which is then carried out; or refuse it, as its author may, too",
     params: z.object({ act: z.string().max(64) }),
     body: z.strictObject({ approved: z.boolean() }),
     answer: largeAct,

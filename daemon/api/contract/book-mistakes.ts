@@ -26,8 +26,12 @@ export type MistakeView = z.output<typeof mistake>;
 export const bookMistakeRoutes = routes({
   "GET /api/v1/ledger/mistakes": {
     who: "operator",
-    summary: "Rows with wrong VAT or a doubled receipt number, oldest first, with the correcting entry that is offered",
-    query: z.strictObject({ skip: z.coerce.number().int().min(0).default(0), limit: count(1_000).default(100) }),
+    summary:
+      "Rows with wrong VAT or a doubled receipt number, oldest first, with the correcting entry that is offered",
+    query: z.strictObject({
+      skip: z.coerce.number().int().min(0).default(0),
+      limit: count(1_000).default(100),
+    }),
     answer: z.object({
       mistakes: z.array(mistake),
       total: z.int(),

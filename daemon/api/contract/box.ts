@@ -30,7 +30,11 @@ export const statementRow = z
   .meta({ id: "StatementRow" });
 export type StatementRow = z.output<typeof statementRow>;
 
-const verification = z.object({ ok: z.boolean(), rows: z.int().exactOptional(), sentence: z.string().exactOptional() });
+const verification = z.object({
+  ok: z.boolean(),
+  rows: z.int().exactOptional(),
+  sentence: z.string().exactOptional(),
+});
 
 const verificationView = z
   .object({
@@ -40,7 +44,12 @@ const verificationView = z
   .meta({ id: "Verification" });
 
 export const ledgerRoutes = routes({
-  "GET /api/v1/ledger/rows": { ...operator, summary: "Every row of the books, oldest first", answer: lineOfBooks, lines: true },
+  "GET /api/v1/ledger/rows": {
+    ...operator,
+    summary: "Every row of the books, oldest first",
+    answer: lineOfBooks,
+    lines: true,
+  },
   "GET /api/v1/ledger/verification": {
     ...operator,
     summary: "Whether the books add up, and the first break where they do not",
@@ -77,7 +86,13 @@ export const statusView = z
     https: z.string().exactOptional(),
     ipp: z.string(),
     ipps: z.string().exactOptional(),
-    store: z.object({ engine: z.string(), revision: z.int(), keys: z.int(), bytes: z.int(), breaches: z.array(z.string()) }),
+    store: z.object({
+      engine: z.string(),
+      revision: z.int(),
+      keys: z.int(),
+      bytes: z.int(),
+      breaches: z.array(z.string()),
+    }),
     books: z.object({
       rows: z.int(),
       behind: z.int(),
@@ -117,11 +132,21 @@ export type FindingView = z.output<typeof finding>;
 
 export const boxRoutes = routes({
   "GET /api/v1/status": { ...operator, summary: "How the box is", answer: statusView },
-  "GET /api/v1/findings": { ...operator, summary: "What is wrong, and what to do", answer: z.object({ findings: z.array(finding) }) },
+  "GET /api/v1/findings": {
+    ...operator,
+    summary: "What is wrong, and what to do",
+    answer: z.object({ findings: z.array(finding) }),
+  },
   "POST /api/v1/backups": {
     who: "owner",
-    summary: "Write a backup to a file of this machine; without a passphrase its key is drawn, and stands in a file beside it",
+    summary:
+      "Write a backup to a file of this machine; without a passphrase its key is drawn, and stands in a file beside it",
     body: z.strictObject({ file: longText, passphrase: passphrase.exactOptional() }),
-    answer: z.object({ file: z.string(), bytes: z.int(), authority: z.string(), key: z.string().exactOptional() }),
+    answer: z.object({
+      file: z.string(),
+      bytes: z.int(),
+      authority: z.string(),
+      key: z.string().exactOptional(),
+    }),
   },
 });

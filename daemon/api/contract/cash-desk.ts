@@ -22,7 +22,11 @@ const payment = z
 const form = z.enum(payForms);
 const forms = z.object({ cash: moneyOut, cheque: moneyOut, card: moneyOut });
 /** Absent: nothing. */
-const amounts = { cash: amount.exactOptional(), cheque: amount.exactOptional(), card: amount.exactOptional() };
+const amounts = {
+  cash: amount.exactOptional(),
+  cheque: amount.exactOptional(),
+  card: amount.exactOptional(),
+};
 const totals = { receipts: z.int(), taken: moneyOut, back: moneyOut };
 
 const receiptLine = z.object({
@@ -55,7 +59,9 @@ const tillView = z
     box: z.string(),
     /** This box is its box: only there it takes money. */
     here: z.boolean(),
-    open: z.object({ by: z.string(), name: z.string(), at: time, float: moneyOut, ...totals }).exactOptional(),
+    open: z
+      .object({ by: z.string(), name: z.string(), at: time, float: moneyOut, ...totals })
+      .exactOptional(),
     held: forms,
     /** Cash beyond what it may hold. */
     beyond: moneyOut,
@@ -65,7 +71,9 @@ const tillView = z
     /** Filled by coin acceptors of a terminal: no cashier opens it. */
     automatic: z.boolean(),
     /** Money in it without an owner, since it was counted. */
-    unclaimed: z.array(z.object({ at: time, amount: moneyOut.exactOptional(), coins: z.int().exactOptional() })),
+    unclaimed: z.array(
+      z.object({ at: time, amount: moneyOut.exactOptional(), coins: z.int().exactOptional() }),
+    ),
     /** Since it was set up. */
     ever: z.object(totals),
     /** The last first. */
@@ -132,8 +140,13 @@ const line = z
     late: z.literal(true).exactOptional(),
     closing: z
       .object({
-        ...{ span: z.enum(closingSpans), start: z.iso.date(), first: z.int(), last: z.int() },
-        ...{ ...totals, forms, ever: z.object(totals) },
+        span: z.enum(closingSpans),
+        start: z.iso.date(),
+        first: z.int(),
+        last: z.int(),
+        ...totals,
+        forms,
+        ever: z.object(totals),
       })
       .exactOptional(),
     counted: z.object({ at: time, first: z.int(), float: moneyOut, ...totals }).exactOptional(),
@@ -141,10 +154,18 @@ const line = z
   .meta({ id: "TillLine" });
 export type TillLineView = z.output<typeof line>;
 
-const vatRule = z.object({ due: z.enum(["print", "payment"]), permille: z.int().min(0).max(1_000), version: version.exactOptional() });
+const vatRule = z.object({
+  due: z.enum(["print", "payment"]),
+  permille: z.int().min(0).max(1_000),
+  version: version.exactOptional(),
+});
 
 export const cashDeskRoutes = routes({
-  "GET /api/v1/tills": { ...operator, summary: "Tills, with their last receipts", answer: z.object({ tills: z.array(tillView) }) },
+  "GET /api/v1/tills": {
+    ...operator,
+    summary: "Tills, with their last receipts",
+    answer: z.object({ tills: z.array(tillView) }),
+  },
   "PUT /api/v1/tills/{till}": {
     ...operator,
     summary: "Add or change a till. A new one stands at this box",
@@ -164,7 +185,12 @@ export const cashDeskRoutes = routes({
     }),
     answer: tillView,
   },
-  "DELETE /api/v1/tills/{till}": { ...operator, summary: "Remove a till. Its numbers go on if it comes back", params, answer: done },
+  "DELETE /api/v1/tills/{till}": {
+    ...operator,
+    summary: "Remove a till. Its numbers go on if it comes back",
+    params,
+    answer: done,
+  },
   "GET /api/v1/tills/{till}/people": {
     ...operator,
     summary: "People to pay for, by card or by part of their name",
@@ -194,7 +220,8 @@ export const cashDeskRoutes = routes({
   },
   "POST /api/v1/tills/{till}/reversals": {
     ...operator,
-    summary: "Take a payment back: the cashier until the till is counted, later an administrator with a reason",
+    summary:
+      "Take a payment back: the cashier until the till is counted, later an administrator with a reason",
     params,
     body: z.strictObject({ payment, reason: text.exactOptional() }),
     answer: paid,
@@ -239,7 +266,8 @@ export const cashDeskRoutes = routes({
   },
   "GET /api/v1/tills/{till}/lines": {
     ...operator,
-    summary: "Lines of a till, the last first; `closings`: only counts, and days, months and years that were closed",
+    summary:
+      "Lines of a till, the last first; `closings`: only counts, and days, months and years that were closed",
     params,
     query: z.strictObject({
       closings: z.stringbool().default(false),
@@ -248,7 +276,11 @@ export const cashDeskRoutes = routes({
     }),
     answer: z.object({ lines: z.array(line), next: z.string().exactOptional() }),
   },
-  "GET /api/v1/ledger/vat-rule": { ...operator, summary: "When VAT is due, and the rate of payments", answer: vatRule },
+  "GET /api/v1/ledger/vat-rule": {
+    ...operator,
+    summary: "When VAT is due, and the rate of payments",
+    answer: vatRule,
+  },
   "PUT /api/v1/ledger/vat-rule": {
     ...operator,
     summary: "Make VAT due with prints or with payments, from now on",

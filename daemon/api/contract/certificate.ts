@@ -53,16 +53,22 @@ export type CertificateView = z.output<typeof certificateView>;
 const file = z.base64().min(1).max(60_000);
 
 export const certificateRoutes = routes({
-  "GET /api/v1/certificate": { ...operator, summary: "Which certificate is in force, and what is under way", answer: certificateView },
+  "GET /api/v1/certificate": {
+    ...operator,
+    summary: "Which certificate is in force, and what is under way",
+    answer: certificateView,
+  },
   "PUT /api/v1/certificate": {
     ...operator,
-    summary: "Put a certificate of one's own in force: files with it, its chain and its key, in any order, PEM, DER or PFX",
+    summary:
+      "Put a certificate of one's own in force: files with it, its chain and its key, in any order, PEM, DER or PFX",
     body: z.strictObject({ files: z.array(file).min(1).max(8), passphrase: z.string().max(256).default("") }),
     answer: certificateView,
   },
   "DELETE /api/v1/certificate": {
     ...operator,
-    summary: "Back to the box's own certificate; one that was brought is destroyed with its key, one that was ordered is ordered no more",
+    summary:
+      "Back to the box's own certificate; one that was brought is destroyed with its key, one that was ordered is ordered no more",
     answer: certificateView,
   },
   "PUT /api/v1/certificate/acme": {

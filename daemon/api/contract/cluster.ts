@@ -80,7 +80,11 @@ export const clusterRoutes = routes({
     summary: "Since when this box is cut off from those that decide; `since` is absent while it is not",
     answer: z.object({ since: time.exactOptional() }),
   },
-  "GET /api/v1/cluster": { ...operator, summary: "Every box, as it is seen from this one", answer: clusterView },
+  "GET /api/v1/cluster": {
+    ...operator,
+    summary: "Every box, as it is seen from this one",
+    answer: clusterView,
+  },
   "POST /api/v1/cluster": {
     ...operator,
     summary: "Begin a cluster with this box: its store moves to etcd, nothing is lost, and it starts again",
@@ -88,13 +92,15 @@ export const clusterRoutes = routes({
   },
   "POST /api/v1/cluster/tokens": {
     ...operator,
-    summary: "Make a token that lets one box in, within 15 minutes; `replaces`: in the place of that box, which is removed",
+    summary:
+      "Make a token that lets one box in, within 15 minutes; `replaces`: in the place of that box, which is removed",
     body: z.strictObject({ replaces: text.max(100).exactOptional() }),
     answer: z.object({ token: z.string(), until: time }),
   },
   "POST /api/v1/cluster/membership": {
     ...operator,
-    summary: "Join the cluster that the token is of. This box must be new: it takes over everything, and starts again",
+    summary:
+      "Join the cluster that the token is of. This box must be new: it takes over everything, and starts again",
     body: z.strictObject({ token: longText }),
     answer: begun,
   },
@@ -119,14 +125,16 @@ export const clusterRoutes = routes({
   },
   "DELETE /api/v1/cluster/boxes/{box}": {
     ...operator,
-    summary: "Remove a box for ever: whatever it shows, it is heard no more. What it had printed and not told goes to suspense",
+    summary:
+      "Remove a box for ever: whatever it shows, it is heard no more. What it had printed and not told goes to suspense",
     params: named,
     query: z.strictObject({ reason: text.max(200) }),
     answer: done,
   },
   "POST /api/v1/cluster/boxes/{box}/passed-over": {
     ...operator,
-    summary: "Let upgrades go on without a box that said nothing for 30 days. It works again once it is upgraded itself",
+    summary:
+      "Let upgrades go on without a box that said nothing for 30 days. It works again once it is upgraded itself",
     params: named,
     answer: done,
   },
@@ -140,7 +148,8 @@ export const clusterRoutes = routes({
   },
   "POST /api/v1/cluster/recovery": {
     who: "owner",
-    summary: "Go on with this box alone after most voters are lost for good. What only they knew in the last moment is lost",
+    summary:
+      "Go on with this box alone after most voters are lost for good. What only they knew in the last moment is lost",
     body: z.strictObject({ name: text.max(100) }),
     answer: begun,
   },
@@ -152,7 +161,8 @@ export const clusterRoutes = routes({
   },
   "POST /api/v1/cluster/resumption": {
     ...operator,
-    summary: "Let this box go on whose data is an older copy: what it did alone and the others do not know is set aside on its disk",
+    summary:
+      "Let this box go on whose data is an older copy: what it did alone and the others do not know is set aside on its disk",
     body: z.strictObject({ reason: text.max(200) }),
     answer: done,
   },

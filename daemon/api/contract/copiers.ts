@@ -17,7 +17,9 @@ import { done, priceName, printerName, terminalName, time, version } from "./sha
 const operator = { who: "operator" as const };
 
 const support = {
-  proof: z.enum(proofs).meta({ description: "evidence for the profile: a recording of a real device, other programs, or none" }),
+  proof: z
+    .enum(proofs)
+    .meta({ description: "evidence for the profile: a recording of a real device, other programs, or none" }),
   counters: z
     .record(z.enum(counterFeatures), z.enum([...proofs, "unknown"]))
     .meta({ description: "what is counted apart, each with its evidence; unknown: it is not" }),
@@ -57,7 +59,9 @@ export const copierView = z
     price: z.string().exactOptional(),
     /** Box that counts it. */
     box: z.string().exactOptional(),
-    control: z.enum(copierControls).meta({ description: "how far it is controlled, as its trial copies showed" }),
+    control: z
+      .enum(copierControls)
+      .meta({ description: "how far it is controlled, as its trial copies showed" }),
     ignoreScans: z.boolean().exactOptional(),
     ...support,
     /** True once `counters` come from the machine or its file; until then they are those of most models. */
@@ -82,7 +86,12 @@ const params = z.object({
 });
 /** Empty: none. */
 const orNone = <T extends z.ZodType>(name: T) => z.union([z.literal(""), name]).exactOptional();
-const address = z.string().trim().min(1).max(253).meta({ description: "name or address at which it answers SNMP" });
+const address = z
+  .string()
+  .trim()
+  .min(1)
+  .max(253)
+  .meta({ description: "name or address at which it answers SNMP" });
 
 export const copierRoutes = routes({
   "GET /api/v1/copiers": {
@@ -117,7 +126,10 @@ export const copierRoutes = routes({
       profile: z.string().trim().max(64).exactOptional(),
       module: z.string().trim().max(253).exactOptional(),
       price: orNone(priceName),
-      ignoreScans: z.boolean().exactOptional().meta({ description: "leave its scan counter out, where copies move it too" }),
+      ignoreScans: z
+        .boolean()
+        .exactOptional()
+        .meta({ description: "leave its scan counter out, where copies move it too" }),
       box: z
         .uuid()
         .transform((value) => value as BoxId)
@@ -139,10 +151,10 @@ export const copierRoutes = routes({
       "Compare copies that somebody makes now with what is counted; answers when they are. `stopped`: it is closed with the first, to see whether that locks it",
     params,
     body: z.strictObject({
-      part: z
-        .enum(trialParts)
-        .default("counted")
-        .meta({ description: "counted: black copies on A4; color: colour copies; scan: scanned pages; a3: black copies on A3" }),
+      part: z.enum(trialParts).default("counted").meta({
+        description:
+          "counted: black copies on A4; color: colour copies; scan: scanned pages; a3: black copies on A3",
+      }),
       made: z.int().min(1).max(50).default(3),
     }),
     answer: copierView,
@@ -187,7 +199,8 @@ export const copierRoutes = routes({
   },
   "POST /api/v1/kiosk/copies": {
     who: "kiosk",
-    summary: "Press the panel of the simulated copier beside this screen; refused where no card has opened it",
+    summary:
+      "Press the panel of the simulated copier beside this screen; refused where no card has opened it",
     body: z.strictObject({ function: z.enum(copierFunctions), pages: z.int().min(1).max(100) }),
     answer: done,
   },

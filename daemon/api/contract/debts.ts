@@ -27,7 +27,8 @@ const maxSettled = 200;
 export const debtRoutes = routes({
   "GET /api/v1/debts": {
     ...operator,
-    summary: "Debts of guests and of people who left, the largest first. `all`: also of limited users who are still here",
+    summary:
+      "Debts of guests and of people who left, the largest first. `all`: also of limited users who are still here",
     query: z.object({ all: yes.default(false) }),
     answer: z.object({ people: z.array(debtorView), count: z.int(), total: moneyOut }),
   },
@@ -43,6 +44,10 @@ export const debtRoutes = routes({
       how: z.enum(["paid", "written-off"]),
       reason: text,
     }),
-    answer: z.object({ settled: z.int(), amount: moneyOut, failed: z.array(z.object({ name: z.string(), sentence: z.string() })) }),
+    answer: z.object({
+      settled: z.int(),
+      amount: moneyOut,
+      failed: z.array(z.object({ name: z.string(), sentence: z.string() })),
+    }),
   },
 });

@@ -26,7 +26,13 @@ const rowBase = {
   box: z.string(),
 };
 
-const leg = z.object({ account: z.string(), currency: z.enum(["money", "impressions"]), amount: z.int(), n: some, balance: some });
+const leg = z.object({
+  account: z.string(),
+  currency: z.enum(["money", "impressions"]),
+  amount: z.int(),
+  n: some,
+  balance: some,
+});
 
 const totals = { receipts: z.int(), taken: moneyOut, back: moneyOut };
 const amounts = z.object({ cash: moneyOut, cheque: moneyOut, card: moneyOut });
@@ -40,8 +46,13 @@ const tillLine = z.object({
   late: yes,
   closing: z
     .object({
-      ...{ span: z.enum(closingSpans), start: z.string(), first: z.int(), last: z.int() },
-      ...{ ...totals, forms: amounts, ever: z.object(totals) },
+      span: z.enum(closingSpans),
+      start: z.string(),
+      first: z.int(),
+      last: z.int(),
+      ...totals,
+      forms: amounts,
+      ever: z.object(totals),
     })
     .exactOptional(),
   session: session.exactOptional(),
@@ -69,7 +80,13 @@ const moneyRow = z.object({
 });
 
 const tillRow = z.object({
-  ...{ ...rowBase, kind: z.literal("till"), legs: z.array(leg), user: words, login: z.string(), reason: words, till: tillLine },
+  ...rowBase,
+  kind: z.literal("till"),
+  legs: z.array(leg),
+  user: words,
+  login: z.string(),
+  reason: words,
+  till: tillLine,
 });
 
 const evidence = z.object({
@@ -118,7 +135,14 @@ const jobRow = z.object({
   reason: words,
 });
 
-const auditRow = z.object({ ...rowBase, kind: z.literal("audit"), act: z.string(), subject: z.string(), reason: words, detail: words });
+const auditRow = z.object({
+  ...rowBase,
+  kind: z.literal("audit"),
+  act: z.string(),
+  subject: z.string(),
+  reason: words,
+  detail: words,
+});
 
 const facts = z.record(z.string(), z.union([z.string(), z.number()]));
 const refusal = z.object({ refused: z.string(), with: facts.exactOptional() });
@@ -226,11 +250,22 @@ const message = z.object({
   facts: facts.exactOptional(),
 });
 
-const behind = z.object({ printer: z.string(), impressions: z.int(), expected: z.int(), stopped: z.boolean() });
+const behind = z.object({
+  printer: z.string(),
+  impressions: z.int(),
+  expected: z.int(),
+  stopped: z.boolean(),
+});
 const atPrinters = { printers: z.array(z.string()), behind: z.array(behind).exactOptional() };
 const coins = z.object({ amount: moneyOut, returnable: z.boolean() });
 const copied = z.object({ pages: z.int(), amount: moneyOut });
-const person = { person: z.string(), credit: money, coins: coins.exactOptional(), cards: yes, copied: copied.exactOptional() };
+const person = {
+  person: z.string(),
+  credit: money,
+  coins: coins.exactOptional(),
+  cards: yes,
+  copied: copied.exactOptional(),
+};
 const titled = { ...person, title: z.string() };
 const state = <const S extends string>(name: S) => ({ state: z.literal(name) });
 const covered = z.object({ count: z.int(), impressions: z.int(), total: moneyOut });
@@ -243,7 +278,15 @@ const plainScreens = [
   z.object({ ...state("pin"), digits: z.int(), problem: problem.exactOptional() }),
   z.object({ ...state("message"), problem }),
   z.object({ ...state("opening"), ...person }),
-  z.object({ ...state("told"), ...person, message, place: z.int(), of: z.int(), busy: z.boolean(), jobs: z.int() }),
+  z.object({
+    ...state("told"),
+    ...person,
+    message,
+    place: z.int(),
+    of: z.int(),
+    busy: z.boolean(),
+    jobs: z.int(),
+  }),
   z.object({
     ...state("list"),
     ...person,
@@ -257,7 +300,16 @@ const plainScreens = [
     pages: z.int(),
     unchosen: yes,
   }),
-  z.object({ ...state("job"), ...person, row: listed, options, more: yes, missing: money, repriced: z.boolean(), takesCard: yes }),
+  z.object({
+    ...state("job"),
+    ...person,
+    row: listed,
+    options,
+    more: yes,
+    missing: money,
+    repriced: z.boolean(),
+    takesCard: yes,
+  }),
   z.object({ ...state("copies"), ...titled, now: z.int(), digits: z.string() }),
   z.object({ ...state("pages"), ...titled, now: z.int(), digits: z.string(), from: some }),
   z.object({
@@ -291,7 +343,15 @@ const plainScreens = [
     digitsChoose: yes,
   }),
   z.object({ ...state("change"), ...person, code: words, amount: money, problem: problem.exactOptional() }),
-  z.object({ ...state("card-sale"), ...person, price: moneyOut, ready: z.boolean(), busy: z.boolean(), login: words, balance: money }),
+  z.object({
+    ...state("card-sale"),
+    ...person,
+    price: moneyOut,
+    ready: z.boolean(),
+    busy: z.boolean(),
+    login: words,
+    balance: money,
+  }),
   z.object({ ...state("paying"), ...person, amount: moneyOut }),
   z.object({ ...state("deleting"), ...person, titles: z.array(z.string()), busy: z.boolean() }),
   z.object({ ...state("notice"), ...person, problem, jobs: z.int() }),
@@ -313,7 +373,10 @@ const plainScreens = [
     before: moneyOut,
     total: moneyOut,
     effect: z
-      .object({ becomes: z.array(z.enum(["black", "two-sided", "confidential"])), activity: z.string().exactOptional() })
+      .object({
+        becomes: z.array(z.enum(["black", "two-sided", "confidential"])),
+        activity: z.string().exactOptional(),
+      })
       .exactOptional(),
   }),
   z.object({

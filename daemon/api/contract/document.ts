@@ -61,7 +61,12 @@ export interface Operation {
 
 export type SecurityScheme =
   | { readonly type: "http"; readonly scheme: "bearer"; readonly description: string }
-  | { readonly type: "apiKey"; readonly in: "cookie" | "header"; readonly name: string; readonly description: string };
+  | {
+      readonly type: "apiKey";
+      readonly in: "cookie" | "header";
+      readonly name: string;
+      readonly description: string;
+    };
 
 export type Method = "get" | "post" | "put" | "patch" | "delete";
 

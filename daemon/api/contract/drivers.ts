@@ -12,12 +12,18 @@ const driverFields = {
 };
 
 export const queueDriver = z
-  .object({ ...driverFields, printers: z.array(z.string()).describe("printers that get its files unconverted") })
+  .object({
+    ...driverFields,
+    printers: z.array(z.string()).describe("printers that get its files unconverted"),
+  })
   .meta({ id: "QueueDriver" });
 export type QueueDriverView = z.output<typeof queueDriver>;
 
 export const queueDriverIn = z.union([
-  z.strictObject({ ...driverFields, printers: z.array(printerName).max(64).exactOptional().describe("absent: all printers of the queue") }),
+  z.strictObject({
+    ...driverFields,
+    printers: z.array(printerName).max(64).exactOptional().describe("absent: all printers of the queue"),
+  }),
   z.literal(false),
 ]);
 
@@ -41,14 +47,17 @@ export const driverRoutes = routes({
       format: z.string(),
       impressions: z.int(),
       options: z.array(z.enum(driverOptions)),
-      removed: z.array(z.enum(removedCommands)).describe("kinds of commands that would not reach the printer"),
+      removed: z
+        .array(z.enum(removedCommands))
+        .describe("kinds of commands that would not reach the printer"),
       original: z.boolean().describe("a queue that is tied to the driver would pass it on unconverted"),
     }),
     document: ["application/octet-stream"],
   },
   "GET /api/v1/overruns": {
     who: "operator",
-    summary: "Originals of which a printer counted more pages than were reserved. The files of these users are converted",
+    summary:
+      "Originals of which a printer counted more pages than were reserved. The files of these users are converted",
     answer: z.object({ overruns: z.array(overrun) }),
   },
   "DELETE /api/v1/overruns/{job}": {

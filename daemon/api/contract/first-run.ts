@@ -25,18 +25,24 @@ export const firstRunRoutes = routes({
   "PUT /api/v1/first-run": {
     ...operator,
     summary: "A step is reached, or all is done. Reaching an earlier one again changes nothing",
-    body: z.strictObject({ step: step.or(z.literal("done")), printer: printerName.exactOptional(), person: login.exactOptional() }),
+    body: z.strictObject({
+      step: step.or(z.literal("done")),
+      printer: printerName.exactOptional(),
+      person: login.exactOptional(),
+    }),
     answer: firstRunView,
   },
   "POST /api/v1/first-run/terminal": {
     ...operator,
-    summary: "Let a card reader that is plugged in serve this printer. `restarts`: the box starts again for it",
+    summary:
+      "Let a card reader that is plugged in serve this printer. `restarts`: the box starts again for it",
     body: z.strictObject({ printer: printerName }),
     answer: z.object({ terminal: z.string().exactOptional(), restarts: z.boolean() }),
   },
   "POST /api/v1/first-run/test-print": {
     ...operator,
-    summary: "A test page in three sides, as a job of this person: it waits like any other until it is released",
+    summary:
+      "A test page in three sides, as a job of this person: it waits like any other until it is released",
     body: z.strictObject({ login }),
     answer: z.object({ job: z.int() }),
   },

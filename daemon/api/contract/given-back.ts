@@ -31,11 +31,19 @@ const request = {
 
 export const myRefundRequestView = z.object(request).meta({ id: "MyRefundRequest" });
 export type MyRefundRequestView = z.output<typeof myRefundRequestView>;
-const refundRequestView = z.object({ ...request, login: z.string(), name: z.string() }).meta({ id: "RefundRequest" });
+const refundRequestView = z
+  .object({ ...request, login: z.string(), name: z.string() })
+  .meta({ id: "RefundRequest" });
 export type RefundRequestView = z.output<typeof refundRequestView>;
 
 const leaverView = z
-  .object({ id: z.string(), login: z.string(), name: z.string(), department: z.string().exactOptional(), amount: moneyOut })
+  .object({
+    id: z.string(),
+    login: z.string(),
+    name: z.string(),
+    department: z.string().exactOptional(),
+    amount: moneyOut,
+  })
   .meta({ id: "Leaver" });
 export type LeaverView = z.output<typeof leaverView>;
 
@@ -58,7 +66,11 @@ export const givenBackRoutes = routes({
   "POST /api/v1/me/refund-requests": {
     ...person,
     summary: "Ask for a refund of a print of mine. `pages`: of so many; absent: of all",
-    body: z.strictObject({ job: z.uuid().transform((id) => id as JobId), pages: pages.exactOptional(), reason: text }),
+    body: z.strictObject({
+      job: z.uuid().transform((id) => id as JobId),
+      pages: pages.exactOptional(),
+      reason: text,
+    }),
     answer: myRefundRequestView,
   },
   "POST /api/v1/me/transfers": {
@@ -96,7 +108,11 @@ export const givenBackRoutes = routes({
         .max(mostPaid),
       reference: text,
     }),
-    answer: z.object({ paid: z.int(), amount: moneyOut, failed: z.array(z.object({ name: z.string(), sentence: z.string() })) }),
+    answer: z.object({
+      paid: z.int(),
+      amount: moneyOut,
+      failed: z.array(z.object({ name: z.string(), sentence: z.string() })),
+    }),
   },
   "GET /api/v1/transfers": {
     ...operator,

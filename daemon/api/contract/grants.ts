@@ -40,7 +40,11 @@ export const grantRoutes = routes({
     summary: "Give credit that ends: it is spent first, and never paid out",
     params: z.object({ login: typedLogin }),
     once: true,
-    body: z.strictObject({ amount, until: z.iso.date().describe("last day on which it can be spent"), reason: text }),
+    body: z.strictObject({
+      amount,
+      until: z.iso.date().describe("last day on which it can be spent"),
+      reason: text,
+    }),
     answer: z.object({ balance: moneyOut }),
   },
   "GET /api/v1/grants": { ...operator, summary: "Credit that groups are given regularly", answer: plans },
@@ -51,5 +55,10 @@ export const grantRoutes = routes({
     body: z.strictObject({ amount, span: z.enum(spans).default("month"), adds: z.boolean().default(false) }),
     answer: plans,
   },
-  "DELETE /api/v1/grants/{group}": { ...operator, summary: "Stop giving a group credit", params: group, answer: done },
+  "DELETE /api/v1/grants/{group}": {
+    ...operator,
+    summary: "Stop giving a group credit",
+    params: group,
+    answer: done,
+  },
 });

@@ -85,7 +85,9 @@ const accountCounts = {
 
 export const accountsPreview = z
   .object({
-    columns: z.array(z.object({ head: z.string(), field: accountField.exactOptional(), example: z.string() })),
+    columns: z.array(
+      z.object({ head: z.string(), field: accountField.exactOptional(), example: z.string() }),
+    ),
     ...accountCounts,
   })
   .meta({ id: "SharedAccountsPreview" });
@@ -118,7 +120,8 @@ export type PriceListPreview = z.output<typeof priceListPreview>;
 export const importRoutes = routes({
   "POST /api/v1/imports/preview": {
     ...operator,
-    summary: "Read a list of people (CSV or XLSX; the body is the file itself) and say what it would do. Changes nothing",
+    summary:
+      "Read a list of people (CSV or XLSX; the body is the file itself) and say what it would do. Changes nothing",
     query: importQuery,
     answer: importPreview,
     document,
@@ -148,14 +151,16 @@ export const importRoutes = routes({
   },
   "POST /api/v1/imports/accounts": {
     ...operator,
-    summary: "Make a department or an activity of each shared account, with its credit as a budget and its people as members",
+    summary:
+      "Make a department or an activity of each shared account, with its credit as a budget and its people as members",
     query: accountsQuery,
     answer: z.object({ id: z.string(), ...accountCounts }),
     document,
   },
   "POST /api/v1/prices/preview": {
     ...operator,
-    summary: "Read a list of prices (CSV or XLSX; the body is the file itself), one profile a row. Changes nothing",
+    summary:
+      "Read a list of prices (CSV or XLSX; the body is the file itself), one profile a row. Changes nothing",
     query: z.strictObject({
       columns: z
         .string()
@@ -177,7 +182,10 @@ export const importRoutes = routes({
           at: time,
           added: z.int(),
           changed: z.int(),
-          units: z.int().exactOptional().describe("Departments or activities, where it brought shared accounts"),
+          units: z
+            .int()
+            .exactOptional()
+            .describe("Departments or activities, where it brought shared accounts"),
           partial: z.boolean().describe("It broke off, and a part of the list was taken in"),
         }),
       ),
@@ -186,9 +194,12 @@ export const importRoutes = routes({
   },
   "DELETE /api/v1/imports/{import}": {
     ...operator,
-    summary: "Take one of the last five imports back. `kept`: people who printed, have credit or were changed since, and stay as they are",
+    summary:
+      "Take one of the last five imports back. `kept`: people who printed, have credit or were changed since, and stay as they are",
     params: z.object({ import: z.uuid() }),
-    query: z.strictObject({ login: typedLogin.exactOptional().describe("Only of this person; the rest can still be taken back") }),
+    query: z.strictObject({
+      login: typedLogin.exactOptional().describe("Only of this person; the rest can still be taken back"),
+    }),
     answer: z.object({ undone: z.int(), kept: z.int() }),
   },
 });

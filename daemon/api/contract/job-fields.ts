@@ -17,7 +17,12 @@ export const jobField = z
     name,
     title: text,
     required: z.boolean().describe("Jobs print only with a value"),
-    choices: z.array(value.min(1)).min(1).max(mostChoices).exactOptional().describe("Only these values; absent: any text"),
+    choices: z
+      .array(value.min(1))
+      .min(1)
+      .max(mostChoices)
+      .exactOptional()
+      .describe("Only these values; absent: any text"),
   })
   .meta({ id: "JobField" });
 export type JobFieldView = z.output<typeof jobField>;
@@ -25,6 +30,15 @@ export type JobFieldView = z.output<typeof jobField>;
 const fields = z.object({ fields: z.array(jobField).max(mostJobFields) });
 
 export const jobFieldRoutes = routes({
-  "GET /api/v1/job-fields": { ...operator, summary: "Extra fields that people fill in before they print", answer: fields },
-  "PUT /api/v1/job-fields": { ...operator, summary: "Set all extra fields, in their order", body: fields, answer: fields },
+  "GET /api/v1/job-fields": {
+    ...operator,
+    summary: "Extra fields that people fill in before they print",
+    answer: fields,
+  },
+  "PUT /api/v1/job-fields": {
+    ...operator,
+    summary: "Set all extra fields, in their order",
+    body: fields,
+    answer: fields,
+  },
 });

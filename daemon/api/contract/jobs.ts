@@ -107,7 +107,9 @@ export const jobPlace = z.object({
   /** Its owner may have the colours back. */
   keepsColor: z.literal(true).exactOptional(),
   /** Cheaper printer that a rule suggests, with the price there. */
-  cheaper: z.object({ printer: z.string(), price: moneyOut, effect: z.string().exactOptional() }).exactOptional(),
+  cheaper: z
+    .object({ printer: z.string(), price: moneyOut, effect: z.string().exactOptional() })
+    .exactOptional(),
   /** Price in black, where only colour is refused. */
   inBlack: moneyOut.exactOptional(),
   /** Reason why it cannot be printed there, in the reader's language. */
@@ -129,7 +131,9 @@ const jobMoney = z.object({
   /** Pages that were refunded. */
   pagesGivenBack: z.int().exactOptional(),
   /** Pages of the charge that can still be refunded, also where they cost nothing. `colorPrice`: part of the amount for those in colour. */
-  refundablePages: z.object({ charge: z.string(), pages: z.int(), colorPages: z.int(), colorPrice: moneyOut }).exactOptional(),
+  refundablePages: z
+    .object({ charge: z.string(), pages: z.int(), colorPages: z.int(), colorPrice: moneyOut })
+    .exactOptional(),
 });
 export type JobMoney = z.output<typeof jobMoney>;
 
@@ -141,7 +145,8 @@ const operator = { who: "operator" as const };
 export const jobRoutes = routes({
   "GET /api/v1/jobs": {
     ...operator,
-    summary: "Jobs that wait or print, oldest first; or those that ended, or of these the ones to be looked at, newest first",
+    summary:
+      "Jobs that wait or print, oldest first; or those that ended, or of these the ones to be looked at, newest first",
     query: z.strictObject({
       held: yes.exactOptional(),
       unclaimed: yes.exactOptional(),
@@ -157,7 +162,11 @@ export const jobRoutes = routes({
       from: whole.exactOptional(),
       to: whole.exactOptional(),
       /** Only ended jobs with these facts, as reports know them; empty: without one. */
-      ...{ group: fact, department: fact, activity: fact, format: fact, source: fact },
+      group: fact,
+      department: fact,
+      activity: fact,
+      format: fact,
+      source: fact,
       /** Only ended jobs that saved something, by this cause or by any. */
       saved: z.enum(savedBys).exactOptional(),
       ...listQuery(["number", "title", "user", "state", "queue", "since"], "since"),
@@ -166,7 +175,8 @@ export const jobRoutes = routes({
   },
   "GET /api/v1/jobs/{job}": {
     ...operator,
-    summary: "One job, also after it ended. `printer`: what it would cost there, instead of where it is cheapest",
+    summary:
+      "One job, also after it ended. `printer`: what it would cost there, instead of where it is cheapest",
     params,
     query: z.strictObject({ printer: printerName.exactOptional() }),
     answer: jobView.extend({ places: z.array(jobPlace).exactOptional(), ...jobMoney.shape }),
@@ -232,14 +242,16 @@ export const jobRoutes = routes({
   },
   "POST /api/v1/jobs/{job}/assignment": {
     ...operator,
-    summary: "Say whose waiting job it is: nobody's until now, or somebody else's, who is no longer charged for it",
+    summary:
+      "Say whose waiting job it is: nobody's until now, or somebody else's, who is no longer charged for it",
     params,
     body: z.strictObject({ login: typedLogin, reason: text }),
     answer: jobView,
   },
   "POST /api/v1/jobs/{job}/queue": {
     ...operator,
-    summary: "Move a waiting job to another queue, or to a printer and its queue: its printers and prices hold from now on",
+    summary:
+      "Move a waiting job to another queue, or to a printer and its queue: its printers and prices hold from now on",
     params,
     /** Either names the queue. */
     body: z.strictObject({ queue: queueName.exactOptional(), printer: printerName.exactOptional() }),

@@ -10,10 +10,17 @@ const operator = { who: "operator" as const };
 const kiosk = { who: "kiosk" as const };
 
 /** The session's state as data, drawn by the page: see `Screen` in daemon/terminals/screen.ts. Holds no secret and no digit of a code. */
-const screen = z.custom<Screen>((value) => typeof value === "object" && value !== null).meta({ id: "KioskScreen", type: "object" });
+const screen = z
+  .custom<Screen>((value) => typeof value === "object" && value !== null)
+  .meta({ id: "KioskScreen", type: "object" });
 
 const printers = z.array(
-  z.object({ name: z.string(), title: z.string().exactOptional(), state: z.string(), reasons: z.array(z.string()) }),
+  z.object({
+    name: z.string(),
+    title: z.string().exactOptional(),
+    state: z.string(),
+    reasons: z.array(z.string()),
+  }),
 );
 
 /** Number of cards that were shown at the terminal so far. */

@@ -67,10 +67,18 @@ const rightsRow = z.object({
 const count = z.int().min(0).max(1_000_000);
 const names = z.array(text).min(1).max(50);
 const clock = z.string().regex(timePattern);
-export const hours = z.strictObject({ from: clock, to: clock, days: z.array(z.int().min(1).max(7)).min(1).max(7).exactOptional() });
+export const hours = z.strictObject({
+  from: clock,
+  to: clock,
+  days: z.array(z.int().min(1).max(7)).min(1).max(7).exactOptional(),
+});
 
 /** Conditions and actions with the shapes of names and money: what is read is turned into them, and answers are plain. */
-const conditionOf = <Q extends z.ZodType, P extends z.ZodType, M extends z.ZodType>(queue: Q, printer: P, money: M) => ({
+const conditionOf = <Q extends z.ZodType, P extends z.ZodType, M extends z.ZodType>(
+  queue: Q,
+  printer: P,
+  money: M,
+) => ({
   groups: names.exactOptional(),
   departments: names.exactOptional(),
   logins: names.exactOptional(),
@@ -104,21 +112,38 @@ const actionOf = <P extends z.ZodType>(printer: P) =>
     z.strictObject({ do: z.literal("price"), permille: z.int().min(0).max(10_000) }),
   ]);
 
-const named = { id: z.string().min(1).max(64), title: text.exactOptional(), off: z.literal(true).exactOptional() };
+const named = {
+  id: z.string().min(1).max(64),
+  title: text.exactOptional(),
+  off: z.literal(true).exactOptional(),
+};
 const rule = z.strictObject({
   ...named,
   when: z.strictObject(conditionOf(queueName, printerName, amount)),
   action: actionOf(printerName),
 });
-const ruleView = z.object({ ...named, when: z.object(conditionOf(z.string(), z.string(), moneyOut)), action: actionOf(z.string()) });
+const ruleView = z.object({
+  ...named,
+  when: z.object(conditionOf(z.string(), z.string(), moneyOut)),
+  action: actionOf(z.string()),
+});
 const rulesView = z
   .object({ rules: z.array(ruleView), version, at: time.exactOptional(), by: z.string().exactOptional() })
   .meta({ id: "PrintRules" });
 export type RulesView = z.output<typeof rulesView>;
 
 export const limitRoutes = routes({
-  "GET /api/v1/quotas": { ...operator, summary: "Every quota", answer: z.object({ quotas: z.array(quotaView) }) },
-  "GET /api/v1/quotas/{kind}/{name}": { ...operator, summary: "What is left of the quotas of one owner", params, answer: lines },
+  "GET /api/v1/quotas": {
+    ...operator,
+    summary: "Every quota",
+    answer: z.object({ quotas: z.array(quotaView) }),
+  },
+  "GET /api/v1/quotas/{kind}/{name}": {
+    ...operator,
+    summary: "What is left of the quotas of one owner",
+    params,
+    answer: lines,
+  },
   "PUT /api/v1/quotas/{kind}/{name}": {
     ...operator,
     summary: "Set a quota. That of a group holds for each of its people",
@@ -134,7 +159,12 @@ export const limitRoutes = routes({
     answer: quotaView,
   },
   "DELETE /api/v1/quotas/{kind}/{name}": { ...operator, summary: "Remove a quota", params, answer: done },
-  "POST /api/v1/quotas/{kind}/{name}/reset": { ...operator, summary: "Count from 0 again", params, answer: done },
+  "POST /api/v1/quotas/{kind}/{name}/reset": {
+    ...operator,
+    summary: "Count from 0 again",
+    params,
+    answer: done,
+  },
   "GET /api/v1/me/quotas": {
     who: "person",
     summary: "What is left of my quotas",
@@ -144,8 +174,14 @@ export const limitRoutes = routes({
   "GET /api/v1/me/activities": {
     who: "person",
     summary: "What I may print for: the one chosen last comes first",
-    query: z.strictObject({ search: z.string().max(100).exactOptional(), limit: z.coerce.number().int().min(1).max(200).default(50) }),
-    answer: z.object({ activities: z.array(z.object({ name: z.string(), title: z.string().exactOptional() })), total: z.int() }),
+    query: z.strictObject({
+      search: z.string().max(100).exactOptional(),
+      limit: z.coerce.number().int().min(1).max(200).default(50),
+    }),
+    answer: z.object({
+      activities: z.array(z.object({ name: z.string(), title: z.string().exactOptional() })),
+      total: z.int(),
+    }),
   },
   "POST /api/v1/rules/trial": {
     ...operator,
@@ -157,7 +193,9 @@ export const limitRoutes = routes({
       touched: z.int(),
       saved: z.object({ amount: moneyOut, sheets: z.int() }),
       /** The newest of them. */
-      jobs: z.array(z.object({ number: z.int(), title: z.string(), at: time, login: z.string().exactOptional() })),
+      jobs: z.array(
+        z.object({ number: z.int(), title: z.string(), at: time, login: z.string().exactOptional() }),
+      ),
     }),
   },
   "GET /api/v1/rights": {

@@ -10,7 +10,10 @@ const longestCursor = 1_024;
 type Sort<C extends string> = C | `-${C}`;
 
 /** `first`: how it is sorted where nothing else is asked for. */
-export function listQuery<const C extends readonly [string, ...string[]]>(columns: C, first: Sort<C[number]>) {
+export function listQuery<const C extends readonly [string, ...string[]]>(
+  columns: C,
+  first: Sort<C[number]>,
+) {
   const sorts = columns.flatMap((column: C[number]): Sort<C[number]>[] => [column, `-${column}`]);
   return {
     sort: z
@@ -22,11 +25,9 @@ export function listQuery<const C extends readonly [string, ...string[]]>(column
       .max(64)
       .exactOptional()
       .meta({ description: "words that all stand in a row; accents and capitals count for nothing" }),
-    after: z
-      .string()
-      .max(longestCursor)
-      .exactOptional()
-      .meta({ description: "`next` of the page before, asked with the same sort; nothing else can be read from it" }),
+    after: z.string().max(longestCursor).exactOptional().meta({
+      description: "`next` of the page before, asked with the same sort; nothing else can be read from it",
+    }),
     limit: count(mostAtOnce).default(200),
   };
 }

@@ -56,7 +56,8 @@ export const logRoutes = routes({
   },
   "GET /api/v1/diagnostics": {
     who: "operator",
-    summary: "State, findings, versions, settings without secrets, printers, machine and log, as a .tar.gz for whoever helps",
+    summary:
+      "State, findings, versions, settings without secrets, printers, machine and log, as a .tar.gz for whoever helps",
     answer: z.unknown(),
     file: true,
   },

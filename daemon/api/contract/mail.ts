@@ -44,5 +44,9 @@ export const mailRoutes = routes({
     body: z.strictObject({ to: z.email().max(254), server: serverNumber.exactOptional() }),
     answer: done,
   },
-  "POST /api/v1/mail/retry": { ...operator, summary: "Try again all mails that were not delivered", answer: done },
+  "POST /api/v1/mail/retry": {
+    ...operator,
+    summary: "Try again all mails that were not delivered",
+    answer: done,
+  },
 });

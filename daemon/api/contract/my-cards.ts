@@ -34,5 +34,9 @@ export const myCardRoutes = routes({
     body: z.strictObject({ terminal: terminalName }),
     answer: done,
   },
-  "DELETE /api/v1/me/cards/reading": { ...person, summary: "Wait no longer; what was read is forgotten", answer: done },
+  "DELETE /api/v1/me/cards/reading": {
+    ...person,
+    summary: "Wait no longer; what was read is forgotten",
+    answer: done,
+  },
 });

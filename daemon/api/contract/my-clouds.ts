@@ -54,7 +54,9 @@ export const myCloudRoutes = routes({
     summary: "Files of a folder of mine, folders first. Changes nothing",
     params,
     body: z.strictObject({ path }),
-    answer: z.object({ files: z.array(z.object({ name: z.string(), folder: z.boolean(), bytes: z.number().exactOptional() })) }),
+    answer: z.object({
+      files: z.array(z.object({ name: z.string(), folder: z.boolean(), bytes: z.number().exactOptional() })),
+    }),
   },
   "POST /api/v1/me/clouds/{cloud}/documents": {
     ...person,

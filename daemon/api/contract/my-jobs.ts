@@ -9,7 +9,18 @@ import { jobPlace, jobView, shownEffect } from "./jobs.ts";
 import { priceLine } from "./price-line.ts";
 import { optionChoice, optionValues } from "./print-options.ts";
 import { routes } from "./route.ts";
-import { done, jobRef, jobSecret, moneyOut, printerName, queueName, stopped, text, time, undoSeconds } from "./shapes.ts";
+import {
+  done,
+  jobRef,
+  jobSecret,
+  moneyOut,
+  printerName,
+  queueName,
+  stopped,
+  text,
+  time,
+  undoSeconds,
+} from "./shapes.ts";
 
 const person = { who: "person" as const };
 
@@ -81,10 +92,18 @@ export const myJobRoutes = routes({
   },
   "GET /api/v1/me/unclaimed": {
     ...person,
-    summary: "Documents from this very device that are nobody's yet: when they came and how long they are, never their titles",
-    answer: z.object({ jobs: z.array(z.object({ id: z.string(), createdAt: time, impressions: z.int().exactOptional() })) }),
+    summary:
+      "Documents from this very device that are nobody's yet: when they came and how long they are, never their titles",
+    answer: z.object({
+      jobs: z.array(z.object({ id: z.string(), createdAt: time, impressions: z.int().exactOptional() })),
+    }),
   },
-  "POST /api/v1/me/unclaimed/{job}": { ...person, summary: "Say that a document from this device is mine", params, answer: myJobView },
+  "POST /api/v1/me/unclaimed/{job}": {
+    ...person,
+    summary: "Say that a document from this device is mine",
+    params,
+    answer: myJobView,
+  },
   "GET /api/v1/me/quote": {
     ...person,
     summary: "What several waiting jobs of mine cost together, at each printer that takes any of them",
@@ -188,19 +207,33 @@ export const myJobRoutes = routes({
   },
   "POST /api/v1/me/jobs/{job}/stop": {
     ...person,
-    summary: "Stop a job of mine that is being printed: I pay for the pages that came out. It waits again if there are none",
+    summary:
+      "Stop a job of mine that is being printed: I pay for the pages that came out. It waits again if there are none",
     params,
     answer: stopped,
   },
-  "POST /api/v1/me/jobs/{job}/keep": { ...person, summary: "Undo the deletion of a job of mine", params, answer: myJobView },
+  "POST /api/v1/me/jobs/{job}/keep": {
+    ...person,
+    summary: "Undo the deletion of a job of mine",
+    params,
+    answer: myJobView,
+  },
   "POST /api/v1/me/documents": {
     ...person,
-    summary: "Send a document: the body is the file itself, in any format that `GET /api/v1/me` names. It waits like any other job",
+    summary:
+      "Send a document: the body is the file itself, in any format that `GET /api/v1/me` names. It waits like any other job",
     query: z.strictObject({ title: text, queue: queueName.exactOptional() }),
     answer: myJobView,
     document: [
-      ...(["application/pdf", "application/postscript", "image/heic", "image/jpeg", "image/png"] as const),
-      ...(["image/pwg-raster", "image/tiff", "image/urf", "text/plain"] as const),
+      "application/pdf",
+      "application/postscript",
+      "image/heic",
+      "image/jpeg",
+      "image/png",
+      "image/pwg-raster",
+      "image/tiff",
+      "image/urf",
+      "text/plain",
     ],
   },
 });

@@ -16,7 +16,9 @@ export const myMessageRoutes = routes({
   "GET /api/v1/me/messages": {
     ...person,
     summary: "What I was told and have not closed or confirmed, oldest first",
-    answer: z.object({ messages: z.array(z.object({ id: z.string(), at: time, event, notice, sentence: z.string() })) }),
+    answer: z.object({
+      messages: z.array(z.object({ id: z.string(), at: time, event, notice, sentence: z.string() })),
+    }),
   },
   "DELETE /api/v1/me/messages/{message}": {
     ...person,
@@ -28,7 +30,11 @@ export const myMessageRoutes = routes({
   "PUT /api/v1/me/notices": {
     ...person,
     summary: "How I want to be told of an event; `usual`: as the box is set",
-    body: z.strictObject({ event, notice: z.enum(["none", "info", "confirm", "usual"]), mail: z.boolean().exactOptional() }),
+    body: z.strictObject({
+      event,
+      notice: z.enum(["none", "info", "confirm", "usual"]),
+      mail: z.boolean().exactOptional(),
+    }),
     answer: notices,
   },
 });

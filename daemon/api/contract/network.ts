@@ -33,7 +33,9 @@ const networkView = z
     /** Settings of an appliance as they were saved, in the form in which they are changed. */
     plan: z
       .object({
-        fixed: z.object({ address: z.string(), prefix: z.int(), gateway: z.string().exactOptional() }).exactOptional(),
+        fixed: z
+          .object({ address: z.string(), prefix: z.int(), gateway: z.string().exactOptional() })
+          .exactOptional(),
         vlan: z.int().exactOptional(),
         nameServers: z.array(z.string()),
         timeServers: z.array(z.string()),
@@ -51,21 +53,33 @@ export type NetworkView = z.output<typeof networkView>;
 const host = z.string().trim().min(1).max(255);
 
 export const networkRoutes = routes({
-  "GET /api/v1/network": { ...operator, summary: "The network and the clock of the box", answer: networkView },
+  "GET /api/v1/network": {
+    ...operator,
+    summary: "The network and the clock of the box",
+    answer: networkView,
+  },
   "PUT /api/v1/network": {
     ...operator,
     summary:
       "Change the network of an appliance. A new address goes back by itself unless it is confirmed from there: `confirm` says where and how",
     body: z.strictObject({
       fixed: z
-        .strictObject({ address: host, prefix: z.int(), gateway: host.exactOptional(), vlan: z.int().exactOptional() })
+        .strictObject({
+          address: host,
+          prefix: z.int(),
+          gateway: host.exactOptional(),
+          vlan: z.int().exactOptional(),
+        })
         .exactOptional(),
       /** VLAN id, with a fixed address or with DHCP. */
       vlan: z.int().exactOptional(),
       nameServers: z.array(host).max(16),
       timeServers: z.array(host).max(16),
     }),
-    answer: z.object({ done: z.literal(true), confirm: z.object({ page: z.string(), withinMs: z.int() }).exactOptional() }),
+    answer: z.object({
+      done: z.literal(true),
+      confirm: z.object({ page: z.string(), withinMs: z.int() }).exactOptional(),
+    }),
   },
   "POST /api/v1/network/confirmation": {
     who: "anyone",
@@ -75,7 +89,8 @@ export const networkRoutes = routes({
   },
   "POST /api/v1/network/trial": {
     ...operator,
-    summary: "Try a name server, a time server, a proxy, a syslog server or the name of the boxes. Changes nothing",
+    summary:
+      "Try a name server, a time server, a proxy, a syslog server or the name of the boxes. Changes nothing",
     body: z.strictObject({
       /** A name to look for, by `server` or by the machine's own; a time server; a proxy; a syslog server; a name of the boxes. */
       try: z.enum(["name", "time", "proxy", "syslog", "box-name"]),
@@ -86,7 +101,8 @@ export const networkRoutes = routes({
   },
   "POST /api/v1/clock/confirmation": {
     ...operator,
-    summary: "Somebody compared the box's clock with another, which says `now`: it can be trusted from here on",
+    summary:
+      "Somebody compared the box's clock with another, which says `now`: it can be trusted from here on",
     body: z.strictObject({ now: time }),
     answer: clockView,
   },

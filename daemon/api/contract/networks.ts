@@ -11,7 +11,8 @@ export function isOneSite(network: string): boolean {
   const [address = "", length] = network.split("/", 2);
   if (!address.includes(":")) return Number(length ?? 32) >= widest.v4;
   const prefix = Number(length ?? 128);
-  const isShared = (bits: number): boolean => bitsOf(address) >> BigInt(128 - bits) === mapped >> BigInt(128 - bits);
+  const isShared = (bits: number): boolean =>
+    bitsOf(address) >> BigInt(128 - bits) === mapped >> BigInt(128 - bits);
   if (!isShared(Math.min(prefix, mappedPrefix))) return prefix >= widest.v6;
   return prefix >= mappedPrefix + widest.v4;
 }
@@ -20,7 +21,10 @@ export function isOneSite(network: string): boolean {
 function bitsOf(address: string): bigint {
   // URLs write each address in one way: hexadecimal groups, with one gap at most.
   const [head = "", tail = ""] = new URL(`http://[${address}]`).hostname.slice(1, -1).split("::", 2);
-  const [first, last] = [head, tail].map((part) => (part === "" ? [] : part.split(":"))) as [string[], string[]];
+  const [first, last] = [head, tail].map((part) => (part === "" ? [] : part.split(":"))) as [
+    string[],
+    string[],
+  ];
   const gap = Array.from({ length: 8 - first.length - last.length }, () => "0");
   return [...first, ...gap, ...last].reduce((bits, group) => (bits << 16n) | BigInt(`0x${group}`), 0n);
 }

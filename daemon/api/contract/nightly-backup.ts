@@ -29,13 +29,19 @@ const nightlyBackup = z
     /** The last one that is safe in its folder, and how many are there. */
     last: z.object({ at: time, name: z.string(), bytes: z.int(), files: z.int() }).exactOptional(),
     /** Failure of the last try. */
-    failure: z.object({ at: time, problem: z.string(), sentence: z.string(), remedy: z.string() }).exactOptional(),
+    failure: z
+      .object({ at: time, problem: z.string(), sentence: z.string(), remedy: z.string() })
+      .exactOptional(),
   })
   .meta({ id: "NightlyBackup" });
 export type NightlyBackupView = z.output<typeof nightlyBackup>;
 
 export const nightlyBackupRoutes = routes({
-  "GET /api/v1/nightly-backup": { ...operator, summary: "When and where the box backs itself up, and how it went", answer: nightlyBackup },
+  "GET /api/v1/nightly-backup": {
+    ...operator,
+    summary: "When and where the box backs itself up, and how it went",
+    answer: nightlyBackup,
+  },
   "PUT /api/v1/nightly-backup": {
     ...operator,
     summary: "Back up every night. `key`: drawn where no passphrase was ever given, and told only here",
@@ -52,7 +58,11 @@ export const nightlyBackupRoutes = routes({
     }),
     answer: nightlyBackup.extend({ key: z.string().exactOptional() }),
   },
-  "DELETE /api/v1/nightly-backup": { ...operator, summary: "Back up no more by itself; the backups stay", answer: done },
+  "DELETE /api/v1/nightly-backup": {
+    ...operator,
+    summary: "Back up no more by itself; the backups stay",
+    answer: done,
+  },
   "POST /api/v1/nightly-backup/run": {
     ...operator,
     summary: "Make tonight's backup now, and answer when it is safe in its folder",

@@ -59,10 +59,15 @@ export type OrderView = z.output<typeof orderView>;
 const params = z.object({ order: z.uuid().transform((value) => value as OrderId) });
 
 export const orderRoutes = routes({
-  "GET /api/v1/print-room": { ...operator, summary: "What the print room offers, and whether it takes orders", answer: roomView },
+  "GET /api/v1/print-room": {
+    ...operator,
+    summary: "What the print room offers, and whether it takes orders",
+    answer: roomView,
+  },
   "PUT /api/v1/print-room": {
     ...operator,
-    summary: "Set what the print room offers: papers with their price for a sheet, bindings with theirs for a copy",
+    summary:
+      "Set what the print room offers: papers with their price for a sheet, bindings with theirs for a copy",
     body: z.strictObject({ ...room, version: version.exactOptional() }),
     answer: roomView,
   },
@@ -75,7 +80,10 @@ export const orderRoutes = routes({
     ...operator,
     summary: "Quote an order, or without a price refuse it. The person reads `answer`",
     params,
-    body: z.strictObject({ price: amount.exactOptional(), answer: z.string().trim().max(500).exactOptional() }),
+    body: z.strictObject({
+      price: amount.exactOptional(),
+      answer: z.string().trim().max(500).exactOptional(),
+    }),
     answer: myOrderView,
   },
   "PUT /api/v1/orders/{order}/state": {
@@ -101,7 +109,8 @@ export const orderRoutes = routes({
   },
   "PUT /api/v1/me/orders/{order}": {
     ...person,
-    summary: "Accept the quote that I was shown, which sets its price aside, or without a price cancel the order",
+    summary:
+      "Accept the quote that I was shown, which sets its price aside, or without a price cancel the order",
     params,
     body: z.strictObject({ price: amount.exactOptional() }),
     answer: myOrderView,

@@ -177,7 +177,12 @@ export const paymentRoutes = routes({
     }),
     answer: contractView,
   },
-  "DELETE /api/v1/payment-contracts/{contract}": { ...operator, summary: "Remove a contract", params, answer: done },
+  "DELETE /api/v1/payment-contracts/{contract}": {
+    ...operator,
+    summary: "Remove a contract",
+    params,
+    answer: done,
+  },
   "POST /api/v1/payment-contracts/{contract}/trial": {
     ...operator,
     summary: "Try a contract without paying: order a page, read it back, end it, and say what stays unproven",
@@ -186,7 +191,8 @@ export const paymentRoutes = routes({
   },
   "GET /api/v1/payments": {
     ...operator,
-    summary: "Payments on the web, newest first: credited ones for as long as the ledger is kept, others for some weeks",
+    summary:
+      "Payments on the web, newest first: credited ones for as long as the ledger is kept, others for some weeks",
     query: z.strictObject({
       state: z.enum(paymentStates).exactOptional(),
       /** Only the payment with this id: ours, or the provider's. */
@@ -229,7 +235,8 @@ export const paymentRoutes = routes({
   },
   "POST /api/v1/payments/{payment}/reversal": {
     ...operator,
-    summary: "Take back credit that the provider took back: what is spent already is owed. `total`: of this payment in all",
+    summary:
+      "Take back credit that the provider took back: what is spent already is owed. `total`: of this payment in all",
     params: ofPayment,
     body: z.strictObject({ total: amount, reason: text }),
     answer: z.object({ balance: moneyOut }),

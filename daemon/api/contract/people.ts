@@ -39,7 +39,11 @@ export const sessionRoutes = routes({
   "POST /api/v1/session": {
     who: "anyone",
     summary: "Sign in. Sets a cookie no script can read",
-    body: z.strictObject({ login: typedLogin, password: z.string().min(1).max(256), code: factorCode.exactOptional() }),
+    body: z.strictObject({
+      login: typedLogin,
+      password: z.string().min(1).max(256),
+      code: factorCode.exactOptional(),
+    }),
     answer: sessionView,
   },
   "POST /api/v1/session/entry": {
@@ -70,7 +74,14 @@ export const sessionRoutes = routes({
 });
 
 const browserView = z
-  .object({ id: z.string(), createdAt: time, seenAt: time, address: z.string(), agent: z.string(), current: z.boolean() })
+  .object({
+    id: z.string(),
+    createdAt: time,
+    seenAt: time,
+    address: z.string(),
+    agent: z.string(),
+    current: z.boolean(),
+  })
   .meta({ id: "Browser" });
 
 export const meView = z
@@ -150,7 +161,11 @@ export const myRoutes = routes({
     body: z.strictObject({ pin: digits }),
     answer: meView,
   },
-  "GET /api/v1/me/browsers": { ...person, summary: "Where I am signed in", answer: z.object({ browsers: z.array(browserView) }) },
+  "GET /api/v1/me/browsers": {
+    ...person,
+    summary: "Where I am signed in",
+    answer: z.object({ browsers: z.array(browserView) }),
+  },
   "DELETE /api/v1/me/browsers/{browser}": {
     ...person,
     summary: "Sign out a browser of mine",

@@ -16,10 +16,15 @@ const placeView = z
 export type LocaleView = z.output<typeof placeView>;
 
 export const placeRoutes = routes({
-  "GET /api/v1/place": { ...operator, summary: "Language, currency and time zone of the place", answer: placeView },
+  "GET /api/v1/place": {
+    ...operator,
+    summary: "Language, currency and time zone of the place",
+    answer: placeView,
+  },
   "PUT /api/v1/place": {
     ...operator,
-    summary: "Change them. `restarts`: the box starts again with it. The currency is fixed once money has moved",
+    summary:
+      "Change them. `restarts`: the box starts again with it. The currency is fixed once money has moved",
     body: z.strictObject({
       language: z.enum(["fr", "en"]),
       currency: z.string().regex(/^[A-Z]{3}$/),

@@ -7,7 +7,11 @@ import { moneyOut, text } from "./shapes.ts";
 
 const operator = { who: "operator" as const };
 const job = z.object({ job: z.uuid().transform((id) => id as JobId) });
-const state = z.object({ state: z.enum(["waiting", "taken", "declined"]).describe("taken: it prints, or printed, at the other printer") });
+const state = z.object({
+  state: z
+    .enum(["waiting", "taken", "declined"])
+    .describe("taken: it prints, or printed, at the other printer"),
+});
 
 export const printOfferRoutes = routes({
   "POST /api/v1/print-offers": {
@@ -21,12 +25,25 @@ export const printOfferRoutes = routes({
       title: text,
       copies: z.coerce.number().int().min(1).max(mostCopies).default(1),
       sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).default("one-sided"),
-      options: z.string().max(4000).default("").describe("options of the job, as CUPS hands them to a backend"),
+      options: z
+        .string()
+        .max(4000)
+        .default("")
+        .describe("options of the job, as CUPS hands them to a backend"),
     }),
-    answer: z.object({ job: z.string().exactOptional(), printer: z.string().exactOptional(), saved: moneyOut.exactOptional() }),
+    answer: z.object({
+      job: z.string().exactOptional(),
+      printer: z.string().exactOptional(),
+      saved: moneyOut.exactOptional(),
+    }),
     document: ["application/octet-stream"],
   },
-  "GET /api/v1/print-offers/{job}": { ...operator, summary: "What became of an offer", params: job, answer: state },
+  "GET /api/v1/print-offers/{job}": {
+    ...operator,
+    summary: "What became of an offer",
+    params: job,
+    answer: state,
+  },
   "DELETE /api/v1/print-offers/{job}": {
     ...operator,
     summary: "Take an offer back, unless it is taken: the computer prints the document itself",

@@ -14,7 +14,11 @@ export const optionValues = z.partialRecord(optionName, optionValue);
 export const optionChoice = z.object({ name: optionName, value: z.string(), values: z.array(z.string()) });
 export type OptionChoiceView = z.output<typeof optionChoice>;
 
-export const loadedTray = z.object({ tray: z.string(), media: z.string().exactOptional(), paperType: z.string().exactOptional() });
+export const loadedTray = z.object({
+  tray: z.string(),
+  media: z.string().exactOptional(),
+  paperType: z.string().exactOptional(),
+});
 
 export const queueDefaults = z.strictObject({
   color: z.enum(["auto", "monochrome"]).exactOptional(),

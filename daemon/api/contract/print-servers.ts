@@ -37,7 +37,9 @@ const printLogAnswer = z.object({
         reason: z.enum(skipReasons),
         count: z.int(),
         sentence: z.string(),
-        lines: z.array(z.object({ line: z.int(), text: z.string() })).describe("the first twenty; in XML, events are numbered"),
+        lines: z
+          .array(z.object({ line: z.int(), text: z.string() }))
+          .describe("the first twenty; in XML, events are numbered"),
       }),
     )
     .describe("lines that were not counted, by reason"),
@@ -50,7 +52,8 @@ const windowsName = z.string().min(1).max(256);
 export const printServerRoutes = routes({
   "POST /api/v1/print-servers/windows/preview": {
     ...operator,
-    summary: "Read the queues of a Windows print server out of what Get-Printer and Get-PrinterPort say (CSV or JSON). Changes nothing",
+    summary:
+      "Read the queues of a Windows print server out of what Get-Printer and Get-PrinterPort say (CSV or JSON). Changes nothing",
     answer: z.object({
       queues: z.array(windowsQueue),
       lpdPort: z.int().exactOptional().describe("where the box takes LPR; absent: it does not"),
@@ -59,7 +62,8 @@ export const printServerRoutes = routes({
   },
   "POST /api/v1/print-servers/windows/scripts": {
     ...operator,
-    summary: "PowerShell scripts that point printers of a Windows print server at this box, and back. Changes nothing",
+    summary:
+      "PowerShell scripts that point printers of a Windows print server at this box, and back. Changes nothing",
     body: z.strictObject({
       host: z
         .string()
@@ -83,7 +87,9 @@ export const printServerRoutes = routes({
     ...operator,
     summary:
       "Count what a print server or a computer printed by itself: its log with event 307 (XML), or the page_log of CUPS. Nothing is charged, and a log that comes twice counts once",
-    query: z.strictObject({ server: text.exactOptional().describe("name of the server, for logs that do not say it") }),
+    query: z.strictObject({
+      server: text.exactOptional().describe("name of the server, for logs that do not say it"),
+    }),
     answer: printLogAnswer,
     document,
   },

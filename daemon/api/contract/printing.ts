@@ -47,7 +47,12 @@ const authentication = z.enum(["sha256", "sha1", "md5"]);
 
 /** The name that people read; empty: the one of addresses. */
 const title = z.string().meta({ description: "name for people" });
-const titleIn = z.string().trim().max(64).exactOptional().meta({ description: "name for people; empty: the one of its address" });
+const titleIn = z
+  .string()
+  .trim()
+  .max(64)
+  .exactOptional()
+  .meta({ description: "name for people; empty: the one of its address" });
 
 const trustedComputer = z.union([z.ipv4(), z.ipv6(), z.cidrv4(), z.cidrv6()]).refine(isOneSite);
 
@@ -69,7 +74,9 @@ export const printerView = z
     /** A card prints nothing at its terminals without its owner's PIN or password. */
     pinNeeded: z.literal(true).exactOptional(),
     /** Its jobs carry an accounting code: its own, or with `payers` that of the person who pays. */
-    accounting: z.object({ make: z.enum(codeMakes), payers: z.literal(true).exactOptional() }).exactOptional(),
+    accounting: z
+      .object({ make: z.enum(codeMakes), payers: z.literal(true).exactOptional() })
+      .exactOptional(),
     version,
     makeModel: z.string().exactOptional(),
     formats: z.array(z.string()).exactOptional(),
@@ -86,9 +93,15 @@ export const printerView = z
     passesOn: z.literal(true).exactOptional(),
     /** Its own user for SNMP version 3. */
     snmp: z
-      .object({ user: z.string(), authentication: authentication.exactOptional(), encrypts: z.literal(true).exactOptional() })
+      .object({
+        user: z.string(),
+        authentication: authentication.exactOptional(),
+        encrypts: z.literal(true).exactOptional(),
+      })
       .exactOptional(),
-    evidence: z.object({ perCopy: z.boolean(), countsBlankBacks: z.boolean(), calibratedAt: time }).exactOptional(),
+    evidence: z
+      .object({ perCopy: z.boolean(), countsBlankBacks: z.boolean(), calibratedAt: time })
+      .exactOptional(),
     /** Its calibration did not see a second copy come out: the box makes all copies. */
     singleCopies: z.literal(true).exactOptional(),
     /** Calibrated, it told of no page: what is sent is charged. */
@@ -109,8 +122,17 @@ const printer = z.object({ printer: printerName });
 const removed = done.extend({ kept: z.string() });
 
 export const printerRoutes = routes({
-  "GET /api/v1/printers": { ...operator, summary: "Every printer, and how it is", answer: z.object({ printers: z.array(printerView) }) },
-  "GET /api/v1/printers/{printer}": { ...operator, summary: "One printer", params: printer, answer: printerView },
+  "GET /api/v1/printers": {
+    ...operator,
+    summary: "Every printer, and how it is",
+    answer: z.object({ printers: z.array(printerView) }),
+  },
+  "GET /api/v1/printers/{printer}": {
+    ...operator,
+    summary: "One printer",
+    params: printer,
+    answer: printerView,
+  },
   "PUT /api/v1/printers/{printer}": {
     ...operator,
     summary: "Add or change a printer, and ask it what it can do",
@@ -120,15 +142,27 @@ export const printerRoutes = routes({
       price: priceName.exactOptional(),
       title: titleIn,
       comment: z.string().trim().max(200).exactOptional(),
-      site: z.string().trim().max(200).exactOptional().meta({ description: "site where it stands; empty: none" }),
-      hours: z.array(hours).max(20).exactOptional().meta({ description: "times at which it prints; empty: always" }),
+      site: z
+        .string()
+        .trim()
+        .max(200)
+        .exactOptional()
+        .meta({ description: "site where it stands; empty: none" }),
+      hours: z
+        .array(hours)
+        .max(20)
+        .exactOptional()
+        .meta({ description: "times at which it prints; empty: always" }),
       cleared: z.boolean().exactOptional().meta({ description: "it prints confidential documents" }),
       groups: z
         .array(z.string().trim().min(1).max(64))
         .max(20)
         .exactOptional()
         .meta({ description: "groups of printers that it is in, to which access rights apply" }),
-      pinNeeded: z.boolean().exactOptional().meta({ description: "a card prints nothing here without its owner's PIN or password" }),
+      pinNeeded: z
+        .boolean()
+        .exactOptional()
+        .meta({ description: "a card prints nothing here without its owner's PIN or password" }),
       accounting: z
         .strictObject({
           make: z.enum([...codeMakes, "none"]),
@@ -142,7 +176,8 @@ export const printerRoutes = routes({
         })
         .exactOptional()
         .meta({
-          description: "code that it wants with each job; with `payers`, people's jobs carry their copier code. No answer tells a code",
+          description:
+            "code that it wants with each job; with `payers`, people's jobs carry their copier code. No answer tells a code",
         }),
       snmp: z
         .strictObject({
@@ -152,7 +187,10 @@ export const printerRoutes = routes({
           encryption: snmpPassword,
         })
         .exactOptional()
-        .meta({ description: "as whom it is read by SNMP version 3; without a user as the settings say. No answer tells the passwords" }),
+        .meta({
+          description:
+            "as whom it is read by SNMP version 3; without a user as the settings say. No answer tells the passwords",
+        }),
       kept: z.string().max(10_000).exactOptional(),
       version: version.exactOptional(),
     }),
@@ -171,11 +209,17 @@ export const printerRoutes = routes({
   },
   "GET /api/v1/printers/{printer}/ways-in": {
     ...operator,
-    summary: "Ports at which a printer takes documents beside the one this box uses: whoever reaches them prints past it",
+    summary:
+      "Ports at which a printer takes documents beside the one this box uses: whoever reaches them prints past it",
     params: printer,
     answer: z.object({ open: z.array(z.object({ port: z.int(), protocol: z.enum(["IPP", "LPD", "RAW"]) })) }),
   },
-  "DELETE /api/v1/printers/{printer}": { ...operator, summary: "Remove a printer no queue uses", params: printer, answer: removed },
+  "DELETE /api/v1/printers/{printer}": {
+    ...operator,
+    summary: "Remove a printer no queue uses",
+    params: printer,
+    answer: removed,
+  },
   "POST /api/v1/printers/{printer}/test-page": {
     ...operator,
     summary: "Print one page, charged to nobody; answers when it came out",
@@ -190,9 +234,9 @@ export const printerRoutes = routes({
   },
 });
 
-const release = z
-  .enum(["manual", "automatic"])
-  .meta({ description: "what a card does for users who leave it to the queue: list their documents, or print them" });
+const release = z.enum(["manual", "automatic"]).meta({
+  description: "what a card does for users who leave it to the queue: list their documents, or print them",
+});
 
 export const queueView = z
   .object({
@@ -200,12 +244,16 @@ export const queueView = z
     mode: z.enum(["direct", "pull", "tracked"]),
     printers: z.array(z.string()),
     title: title.exactOptional(),
-    trustedComputers: z.array(z.string()).meta({ description: "addresses and networks whose user names are trusted" }),
+    trustedComputers: z
+      .array(z.string())
+      .meta({ description: "addresses and networks whose user names are trusted" }),
     release,
     least: z.enum(["none", "named", "bound", "proven"]),
     tell: z.enum(["auto", "held", "completed"]),
     closed: z.boolean().meta({ description: "takes nothing until it is opened again" }),
-    paused: z.boolean().meta({ description: "nothing of it, or nothing that came lately, is printed until it goes on" }),
+    paused: z
+      .boolean()
+      .meta({ description: "nothing of it, or nothing that came lately, is printed until it goes on" }),
     driver: queueDriver.exactOptional(),
     raw: z.boolean().exactOptional(),
     default: z.boolean(),
@@ -226,28 +274,42 @@ const dnsName = z
   .regex(/^(?:[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?\.)*[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/);
 
 export const queueRoutes = routes({
-  "GET /api/v1/queues": { ...operator, summary: "Every queue, with its address", answer: z.object({ queues: z.array(queueView) }) },
+  "GET /api/v1/queues": {
+    ...operator,
+    summary: "Every queue, with its address",
+    answer: z.object({ queues: z.array(queueView) }),
+  },
   "PUT /api/v1/queues/{queue}": {
     ...operator,
-    summary: "Add or change a queue. What is optional stays as it is where it is not given; a new queue has named and auto",
+    summary:
+      "Add or change a queue. What is optional stays as it is where it is not given; a new queue has named and auto",
     params: queue,
     body: z.strictObject({
       mode: z.enum(["direct", "pull", "tracked"]),
-      printers: z.array(printerName).min(1).max(64).meta({ description: "several make a direct or tracked queue a pool" }),
-      title: titleIn,
-      trustedComputers: z
-        .array(trustedComputer)
+      printers: z
+        .array(printerName)
+        .min(1)
         .max(64)
-        .exactOptional()
-        .meta({ description: "computers that sign people in: the user name they give is trusted as a sign-in" }),
+        .meta({ description: "several make a direct or tracked queue a pool" }),
+      title: titleIn,
+      trustedComputers: z.array(trustedComputer).max(64).exactOptional().meta({
+        description: "computers that sign people in: the user name they give is trusted as a sign-in",
+      }),
       least: z.enum(["none", "named", "bound", "proven"]).exactOptional(),
       tell: z.enum(["auto", "held", "completed"]).exactOptional(),
       release: release.exactOptional(),
       closed: z.boolean().exactOptional(),
       paused: z.boolean().exactOptional(),
-      defaults: queueDefaults.exactOptional().meta({ description: "all options that its jobs start from; empty: none" }),
-      driver: queueDriverIn.exactOptional().describe("the files of this driver pass to its printers unconverted; false: all are converted"),
-      raw: z.boolean().exactOptional().describe("documents pass byte for byte, also those that cannot be counted"),
+      defaults: queueDefaults
+        .exactOptional()
+        .meta({ description: "all options that its jobs start from; empty: none" }),
+      driver: queueDriverIn
+        .exactOptional()
+        .describe("the files of this driver pass to its printers unconverted; false: all are converted"),
+      raw: z
+        .boolean()
+        .exactOptional()
+        .describe("documents pass byte for byte, also those that cannot be counted"),
       makeDefault: z.boolean().default(false),
       version: version.exactOptional(),
     }),
@@ -255,19 +317,26 @@ export const queueRoutes = routes({
   },
   "GET /api/v1/queues/zone": {
     ...operator,
-    summary: "Lines for the zone file of a name server: by them devices find the queues from networks that multicast does not reach",
+    summary:
+      "Lines for the zone file of a name server: by them devices find the queues from networks that multicast does not reach",
     answer: z.object({ zone: z.string() }),
   },
   "POST /api/v1/queues/zone/check": {
     ...operator,
-    summary: "Ask this network's name server for those lines, in the domain that devices search. Changes nothing",
+    summary:
+      "Ask this network's name server for those lines, in the domain that devices search. Changes nothing",
     body: z.strictObject({ domain: dnsName }),
-    answer: z.object({ found: z.boolean(), lines: z.array(z.object({ ok: z.boolean(), sentence: z.string() })) }),
+    answer: z.object({
+      found: z.boolean(),
+      lines: z.array(z.object({ ok: z.boolean(), sentence: z.string() })),
+    }),
   },
   "GET /api/v1/queues/addresses": {
     who: "anyone",
     summary: "Addresses to print to, for the page that adds a printer",
-    answer: z.object({ queues: z.array(z.object({ name: z.string(), uri: z.string(), default: z.boolean() })) }),
+    answer: z.object({
+      queues: z.array(z.object({ name: z.string(), uri: z.string(), default: z.boolean() })),
+    }),
   },
   "DELETE /api/v1/queues/{queue}": {
     ...operator,
@@ -279,12 +348,16 @@ export const queueRoutes = routes({
 });
 
 const sizesOf = (size: z.ZodExactOptional<z.ZodInt>) =>
-  z.object({ a3: size, a4: size, a5: size, letter: size, other: size }).meta({ description: "permille of the price of A4" });
+  z
+    .object({ a3: size, a4: size, a5: size, letter: size, other: size })
+    .meta({ description: "permille of the price of A4" });
 /** A size is never free: a page that costs nothing is a price of 0, which lists show. */
 const sizesIn = sizesOf(z.int().min(1).max(100_000).exactOptional());
 const sizesOut = sizesOf(z.int().min(0).exactOptional());
 /** 0: they pay nothing. */
-const groups = z.record(groupName, z.int().min(0).max(100_000)).meta({ description: "permille of the price, by group" });
+const groups = z
+  .record(groupName, z.int().min(0).max(100_000))
+  .meta({ description: "permille of the price, by group" });
 /** VAT in the prices, in permille of the net amount: 200 is 20 %. 0: receipts show none. */
 const vat = z.int().min(0).max(1000);
 const ofCopier = <T extends z.ZodType>(price: T) => {
@@ -292,7 +365,12 @@ const ofCopier = <T extends z.ZodType>(price: T) => {
   return z.object({ mono: each, color: each, scan: each, fax: each });
 };
 const pricesOut = {
-  ...{ mono: moneyOut, color: moneyOut, sizes: sizesOut, duplex: z.int(), sheet: moneyOut, finishing: moneyOut },
+  mono: moneyOut,
+  color: moneyOut,
+  sizes: sizesOut,
+  duplex: z.int(),
+  sheet: moneyOut,
+  finishing: moneyOut,
   finishes: finishPrices(moneyOut),
   paperTypes: paperTypePrices(moneyOut),
   /** Prices at copiers, where they are others than those of prints. */
@@ -313,7 +391,11 @@ export const priceView = z
 export type PriceView = z.output<typeof priceView>;
 
 export const priceRoutes = routes({
-  "GET /api/v1/prices": { ...operator, summary: "Every price profile", answer: z.object({ prices: z.array(priceView) }) },
+  "GET /api/v1/prices": {
+    ...operator,
+    summary: "Every price profile",
+    answer: z.object({ prices: z.array(priceView) }),
+  },
   "PUT /api/v1/prices/{price}": {
     ...operator,
     summary:
@@ -370,7 +452,13 @@ const terminalDevice = z.object({
 });
 
 export const terminalView = z
-  .object({ name: z.string(), printers: z.array(z.string()), version, screens: z.int(), devices: z.array(terminalDevice) })
+  .object({
+    name: z.string(),
+    printers: z.array(z.string()),
+    version,
+    screens: z.int(),
+    devices: z.array(terminalDevice),
+  })
   .meta({ id: "Terminal" });
 export type TerminalView = z.output<typeof terminalView>;
 /** Current screen of a terminal, rendered by the box in the caller's language. */
@@ -405,7 +493,12 @@ export const terminalRoutes = routes({
     params: terminal,
     answer: done,
   },
-  "GET /api/v1/terminals/{terminal}/screen": { ...operator, summary: "What the terminal shows", params: terminal, answer: screenView },
+  "GET /api/v1/terminals/{terminal}/screen": {
+    ...operator,
+    summary: "What the terminal shows",
+    params: terminal,
+    answer: screenView,
+  },
   "GET /api/v1/terminals/{terminal}/live": {
     ...operator,
     summary: "What the terminal shows, each time it changes",

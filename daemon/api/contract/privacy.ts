@@ -18,13 +18,19 @@ const kinds = {
 export const privacyView = z
   .object({
     ...kinds,
-    clear: z.object({ rows: z.int(), last: time.exactOptional() }).describe("Lines of the ledger from which no name can be deleted"),
+    clear: z
+      .object({ rows: z.int(), last: time.exactOptional() })
+      .describe("Lines of the ledger from which no name can be deleted"),
   })
   .meta({ id: "Privacy" });
 export type PrivacyView = z.output<typeof privacyView>;
 
 export const privacyRoutes = routes({
-  "GET /api/v1/privacy": { ...operator, summary: "How many days each kind of personal data is kept", answer: privacyView },
+  "GET /api/v1/privacy": {
+    ...operator,
+    summary: "How many days each kind of personal data is kept",
+    answer: privacyView,
+  },
   "PATCH /api/v1/privacy": {
     ...operator,
     summary: "Change how long personal data is kept. What is older is deleted within six hours, on every box",
@@ -46,7 +52,8 @@ export const privacyRoutes = routes({
   },
   "DELETE /api/v1/users/{login}/data": {
     ...operator,
-    summary: "Erase a person for good; pages and amounts stay without a name. `backupsEnd`: until then a backup may still hold them",
+    summary:
+      "Erase a person for good; pages and amounts stay without a name. `backupsEnd`: until then a backup may still hold them",
     params,
     answer: z.object({ backupsEnd: time }),
   },

@@ -47,7 +47,12 @@ export const readerRoutes = routes({
     body: z.strictObject({ form: cardForm }),
     answer: readerProfile,
   },
-  "DELETE /api/v1/reader-profiles/{profile}": { ...operator, summary: "Remove a reader profile", params: profile, answer: done },
+  "DELETE /api/v1/reader-profiles/{profile}": {
+    ...operator,
+    summary: "Remove a reader profile",
+    params: profile,
+    answer: done,
+  },
   "POST /api/v1/terminals/{terminal}/forms": {
     ...operator,
     summary:
@@ -58,11 +63,20 @@ export const readerRoutes = routes({
   },
   "POST /api/v1/terminals/{terminal}/devices": {
     ...operator,
-    summary: "Let a terminal use a device that is plugged in, or a reader on the network: a line of its settings, in effect at once",
+    summary:
+      "Let a terminal use a device that is plugged in, or a reader on the network: a line of its settings, in effect at once",
     params: terminal,
     body: z.strictObject({
-      ...pluggedIn.pick({ driver: true, vendorId: true, productId: true, serialNumber: true, port: true }).partial().shape,
-      address: z.string().trim().min(3).max(260).exactOptional().meta({ description: "`host:port` of a reader on the network" }),
+      ...pluggedIn
+        .pick({ driver: true, vendorId: true, productId: true, serialNumber: true, port: true })
+        .partial().shape,
+      address: z
+        .string()
+        .trim()
+        .min(3)
+        .max(260)
+        .exactOptional()
+        .meta({ description: "`host:port` of a reader on the network" }),
       profile: profileName.exactOptional(),
     }),
     answer: done,

@@ -20,7 +20,11 @@ export const registrationRoutes = routes({
   "POST /api/v1/registration/confirmation": {
     who: "anyone",
     summary: "Make the account with the code from the mail, and sign in. Sets a cookie no script can read",
-    body: z.strictObject({ token: longText, code: z.string().trim().min(1).max(16), password: z.string().min(8).max(256) }),
+    body: z.strictObject({
+      token: longText,
+      code: z.string().trim().min(1).max(16),
+      password: z.string().min(8).max(256),
+    }),
     answer: sessionView,
   },
 });

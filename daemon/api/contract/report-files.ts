@@ -32,8 +32,18 @@ export const reportFileRoutes = routes({
   "POST /api/v1/report-files": {
     ...operator,
     summary: "Make the file of a report in the background",
-    body: z.strictObject({ report: z.enum(reportNames), as: z.enum(reportFormats), query: z.strictObject(reportQuery).exactOptional() }),
+    body: z.strictObject({
+      report: z.enum(reportNames),
+      as: z.enum(reportFormats),
+      query: z.strictObject(reportQuery).exactOptional(),
+    }),
     answer: reportFileView,
   },
-  "GET /api/v1/report-files/{file}": { ...operator, summary: "One of these files", params, answer: z.any(), file: true },
+  "GET /api/v1/report-files/{file}": {
+    ...operator,
+    summary: "One of these files",
+    params,
+    answer: z.any(),
+    file: true,
+  },
 });

@@ -40,7 +40,12 @@ export const reportMailRoutes = routes({
     body: z.strictObject({ ...fields, heads: z.boolean().exactOptional() }),
     answer: reportMail,
   },
-  "DELETE /api/v1/report-mails/{mail}": { ...operator, summary: "Mail this report no more", params, answer: done },
+  "DELETE /api/v1/report-mails/{mail}": {
+    ...operator,
+    summary: "Mail this report no more",
+    params,
+    answer: done,
+  },
   "POST /api/v1/report-mails/{mail}/send": {
     ...operator,
     summary: "Mail the report of the last period now",

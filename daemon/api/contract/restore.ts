@@ -58,15 +58,21 @@ export const restoreRoutes = routes({
   },
   "POST /api/v1/restore": {
     ...operator,
-    summary: "Bring a backup: the body is the file itself. It is verified whole beside the data, which is not touched",
+    summary:
+      "Bring a backup: the body is the file itself. It is verified whole beside the data, which is not touched",
     answer: restoreView,
     document: ["application/octet-stream"],
     sealed: true,
   },
-  "DELETE /api/v1/restore": { ...operator, summary: "Throw the backup that was brought away", answer: z.object({ done: z.literal(true) }) },
+  "DELETE /api/v1/restore": {
+    ...operator,
+    summary: "Throw the backup that was brought away",
+    answer: z.object({ done: z.literal(true) }),
+  },
   "POST /api/v1/restore/start": {
     ...operator,
-    summary: "Put it in the place of everything: `name` is this box's, `password` the person's own. The box starts again with it",
+    summary:
+      "Put it in the place of everything: `name` is this box's, `password` the person's own. The box starts again with it",
     body: z.strictObject({ id: text, name: text, password: z.string().max(1024).exactOptional() }),
     answer: z.object({ startedAt: time }),
   },

@@ -33,8 +33,12 @@ export type RouteKey = `${"GET" | "POST" | "PUT" | "PATCH" | "DELETE"} /${string
 /** Declares routes: returns them unchanged, with their literal types. */
 export const routes = <const R extends Record<RouteKey, Route>>(all: R): R => all;
 
-type ParsedPart<R, Part extends string> = R extends { readonly [P in Part]: infer S extends z.ZodType } ? z.output<S> : undefined;
-type GivenPart<R, Part extends "params" | "query" | "body"> = R extends { readonly [P in Part]: infer S extends z.ZodType }
+type ParsedPart<R, Part extends string> = R extends { readonly [P in Part]: infer S extends z.ZodType }
+  ? z.output<S>
+  : undefined;
+type GivenPart<R, Part extends "params" | "query" | "body"> = R extends {
+  readonly [P in Part]: infer S extends z.ZodType;
+}
   ? object extends z.input<S>
     ? { readonly [P in Part]?: z.input<S> }
     : { readonly [P in Part]: z.input<S> }

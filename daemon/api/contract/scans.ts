@@ -101,7 +101,8 @@ export const scanRoutes = routes({
   "GET /api/v1/scanning": { ...operator, summary: "Scanners, and where scans go", answer: scanningView },
   "PUT /api/v1/scanning": {
     ...operator,
-    summary: "Set where scans go, for everybody and for groups, and the account for folders. What is not given stays as it is",
+    summary:
+      "Set where scans go, for everybody and for groups, and the account for folders. What is not given stays as it is",
     body: z.strictObject({
       to: target.exactOptional(),
       groups: z.record(groupName, target).exactOptional(),
@@ -137,7 +138,12 @@ export const scanRoutes = routes({
     }),
     answer: scannerView,
   },
-  "DELETE /api/v1/scanning/scanners/{scanner}": { ...operator, summary: "Remove a scanner", params: scannerParams, answer: done },
+  "DELETE /api/v1/scanning/scanners/{scanner}": {
+    ...operator,
+    summary: "Remove a scanner",
+    params: scannerParams,
+    answer: done,
+  },
   "POST /api/v1/scanning/trial": {
     ...operator,
     summary: "Write a small file into a person's folder, as a scan would be",
@@ -168,7 +174,13 @@ export const scanRoutes = routes({
       mailBytes: z.int(),
     }),
   },
-  "GET /api/v1/me/scans/{scan}/document": { ...person, summary: "Download a scan of mine", params, file: true, answer: z.unknown() },
+  "GET /api/v1/me/scans/{scan}/document": {
+    ...person,
+    summary: "Download a scan of mine",
+    params,
+    file: true,
+    answer: z.unknown(),
+  },
   "PUT /api/v1/me/scans/{scan}": {
     ...person,
     summary: "Send a scan of mine to my mail address or my folder, or once more",
@@ -176,17 +188,28 @@ export const scanRoutes = routes({
     body: z.strictObject({ to: target }),
     answer: scanView,
   },
-  "POST /api/v1/me/scans/{scan}/claim": { ...person, summary: "Say that a scan of nobody is mine", params, answer: scanView },
+  "POST /api/v1/me/scans/{scan}/claim": {
+    ...person,
+    summary: "Say that a scan of nobody is mine",
+    params,
+    answer: scanView,
+  },
   "DELETE /api/v1/me/scans/{scan}": {
     ...person,
     summary: "Delete a scan of mine. It can be had back for ten seconds",
     params,
     answer: done,
   },
-  "POST /api/v1/me/scans/{scan}/keep": { ...person, summary: "Have back a scan that I just deleted", params, answer: scanView },
+  "POST /api/v1/me/scans/{scan}/keep": {
+    ...person,
+    summary: "Have back a scan that I just deleted",
+    params,
+    answer: scanView,
+  },
   "GET /api/v1/kiosk/scan": {
     ...kiosk,
-    summary: "Scanners beside this screen, destinations of the person who is signed in, and how their scan goes on",
+    summary:
+      "Scanners beside this screen, destinations of the person who is signed in, and how their scan goes on",
     answer: kioskScanView,
   },
   "POST /api/v1/kiosk/scan": {
@@ -208,5 +231,9 @@ export const scanRoutes = routes({
     body: z.strictObject({ act: z.enum(["send", "discard"]) }),
     answer: kioskScanView,
   },
-  "DELETE /api/v1/kiosk/scan": { ...kiosk, summary: "Stop the scan. Pages that came already are kept", answer: done },
+  "DELETE /api/v1/kiosk/scan": {
+    ...kiosk,
+    summary: "Stop the scan. Pages that came already are kept",
+    answer: done,
+  },
 });

@@ -11,8 +11,13 @@ const positive = z.coerce.number().int().min(1);
 
 const query = importQuery.extend({
   group: groupName.describe("Only people of this group leave, and everybody in the list joins it"),
-  leave: positive.exactOptional().describe("Last moment of those who are not in the list, ms since 1970; absent: nobody leaves"),
-  amount: positive.max(1e8).exactOptional().describe("Credit for each person of the list, in ten-thousandths; with `until`"),
+  leave: positive
+    .exactOptional()
+    .describe("Last moment of those who are not in the list, ms since 1970; absent: nobody leaves"),
+  amount: positive
+    .max(1e8)
+    .exactOptional()
+    .describe("Credit for each person of the list, in ten-thousandths; with `until`"),
   until: z.iso.date().exactOptional().describe("Last day of that credit"),
   pages: positive.max(1e6).exactOptional().describe("Pages for each person of the group; with `span`"),
   span: z.enum(spans).default("year"),
@@ -34,7 +39,12 @@ export type SchoolYearPreview = z.output<typeof preview>;
 
 const result = z
   .object({
-    ...{ id: z.string(), added: z.int(), changed: z.int(), unchanged: z.int(), refused: z.array(refusedRow), pins: z.int() },
+    id: z.string(),
+    added: z.int(),
+    changed: z.int(),
+    unchanged: z.int(),
+    refused: z.array(refusedRow),
+    pins: z.int(),
     ...counts,
     left: z.int(),
   })
@@ -44,7 +54,8 @@ export type SchoolYearResult = z.output<typeof result>;
 export const schoolYearRoutes = routes({
   "POST /api/v1/school-year/preview": {
     ...operator,
-    summary: "Read the list of a new school year and say what it would do, with the sums before and after. Changes nothing",
+    summary:
+      "Read the list of a new school year and say what it would do, with the sums before and after. Changes nothing",
     query,
     document,
     answer: preview,

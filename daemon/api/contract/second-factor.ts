@@ -20,7 +20,11 @@ export const secondFactorRoutes = routes({
   "PUT /api/v1/me/second-factor": {
     ...person,
     summary: "Switch my second factor on. Tells recovery codes, this once; every other browser is signed out",
-    body: z.strictObject({ secret: z.string().min(16).max(64), code: factorCode, before: factorCode.exactOptional() }),
+    body: z.strictObject({
+      secret: z.string().min(16).max(64),
+      code: factorCode,
+      before: factorCode.exactOptional(),
+    }),
     answer: z.object({ recovery: z.array(z.string()) }),
   },
   "POST /api/v1/me/second-factor/remove": {

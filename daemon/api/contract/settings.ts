@@ -58,7 +58,8 @@ export const settingsRoutes = routes({
   },
   "PATCH /api/v1/settings": {
     who: "operator",
-    summary: "Change settings, all of them or none; null is the default. What a file or the command line fixes is refused",
+    summary:
+      "Change settings, all of them or none; null is the default. What a file or the command line fixes is refused",
     body: z.strictObject({
       /** The revision that was looked at: a setting that was changed since then is refused. */
       since: z.int().min(0).exactOptional(),

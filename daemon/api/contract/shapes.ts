@@ -1,7 +1,14 @@
 // Shapes that several routes share. Lengths limit what one request may store; the state checks the rest.
 import { z } from "zod";
 import { defined } from "../../domain/defined.ts";
-import { type JobId, namePattern, type PriceName, type PrinterName, type QueueName, type TerminalName } from "../../domain/ids.ts";
+import {
+  type JobId,
+  namePattern,
+  type PriceName,
+  type PrinterName,
+  type QueueName,
+  type TerminalName,
+} from "../../domain/ids.ts";
 import { loginOf, longestLogin, longestName } from "../../domain/login.ts";
 import { type Money, money } from "../../domain/money.ts";
 

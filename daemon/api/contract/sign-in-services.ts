@@ -78,7 +78,12 @@ export const signInServiceRoutes = routes({
     }),
     answer: signInServiceView,
   },
-  "DELETE /api/v1/sign-in-services/{service}": { ...operator, summary: "Remove a sign-in service", params, answer: done },
+  "DELETE /api/v1/sign-in-services/{service}": {
+    ...operator,
+    summary: "Remove a sign-in service",
+    params,
+    answer: done,
+  },
   "GET /api/v1/sign-in-services/{service}/trial": {
     ...operator,
     summary: "Answer of the service to the trial that this browser has just made",

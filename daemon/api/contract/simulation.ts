@@ -42,6 +42,10 @@ export const simulationRoutes = routes({
     ...kiosk,
     summary: "The picture of a side that came out of a simulated printer",
     params: z.object({ side: z.string().min(1).max(200) }),
-    answer: z.object({ type: z.enum(["image/png", "image/jpeg"]), data: z.base64(), monochrome: z.literal(true).exactOptional() }),
+    answer: z.object({
+      type: z.enum(["image/png", "image/jpeg"]),
+      data: z.base64(),
+      monochrome: z.literal(true).exactOptional(),
+    }),
   },
 });

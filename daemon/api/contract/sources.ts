@@ -27,7 +27,10 @@ const problem = z
   .object({
     code: z.string(),
     sentence: z.string(),
-    fingerprint: z.string().exactOptional().describe("SHA-256 of the certificate that the server shows, to be trusted by it"),
+    fingerprint: z
+      .string()
+      .exactOptional()
+      .describe("SHA-256 of the certificate that the server shows, to be trusted by it"),
   })
   .meta({ id: "SourceProblem" });
 export type SourceProblemView = z.output<typeof problem>;
@@ -48,7 +51,10 @@ const run = z
     progress: z.object({ read: z.int(), done: z.int(), total: z.int().exactOptional() }).exactOptional(),
     counts: counts.exactOptional(),
     problem: problem.exactOptional(),
-    awaits: z.int().exactOptional().describe("people who left the source and stay here until an administrator says yes"),
+    awaits: z
+      .int()
+      .exactOptional()
+      .describe("people who left the source and stay here until an administrator says yes"),
   })
   .meta({ id: "SourceRun" });
 
@@ -108,7 +114,13 @@ export const sourceRoutes = routes({
     answer: z.object({
       sources: z.array(sourceView),
       presets: z
-        .array(z.object({ name: z.enum(presets), filter: z.string(), attributes: z.record(z.enum(mappedFields), z.string()) }))
+        .array(
+          z.object({
+            name: z.enum(presets),
+            filter: z.string(),
+            attributes: z.record(z.enum(mappedFields), z.string()),
+          }),
+        )
         .describe("filter and attributes of each kind of directory, where a source names no others"),
     }),
   },
@@ -120,7 +132,8 @@ export const sourceRoutes = routes({
   },
   "PUT /api/v1/sources/{source}": {
     ...operator,
-    summary: "Add or change a source. What is not given stays as it is; a new one needs `directory` or `list`",
+    summary:
+      "Add or change a source. What is not given stays as it is; a new one needs `directory` or `list`",
     params,
     body: z.strictObject({
       title: z.string().trim().max(200).exactOptional(),
@@ -129,7 +142,11 @@ export const sourceRoutes = routes({
       paused: z.boolean().exactOptional(),
       directory: directoryOptions.exactOptional(),
       list: listOptions.exactOptional(),
-      password: z.string().max(longestPassword).exactOptional().describe("of the account that reads; empty: none"),
+      password: z
+        .string()
+        .max(longestPassword)
+        .exactOptional()
+        .describe("of the account that reads; empty: none"),
       version: version.exactOptional(),
     }),
     answer: sourceView,
@@ -142,7 +159,8 @@ export const sourceRoutes = routes({
   },
   "POST /api/v1/sources/trial": {
     ...operator,
-    summary: "Read ten people of a directory with these options, and the attributes they have. Saves and changes nothing",
+    summary:
+      "Read ten people of a directory with these options, and the attributes they have. Saves and changes nothing",
     body: z.strictObject({
       directory: directoryOptions,
       password: z.string().max(longestPassword).exactOptional(),
@@ -166,13 +184,18 @@ export const sourceRoutes = routes({
     params,
     body: z.strictObject({
       full: z.boolean().default(true),
-      leavers: z.int().min(1).exactOptional().describe("the number of leavers that an administrator has seen and says yes to"),
+      leavers: z
+        .int()
+        .min(1)
+        .exactOptional()
+        .describe("the number of leavers that an administrator has seen and says yes to"),
     }),
     answer: sourceView,
   },
   "POST /api/v1/sources/{source}/file": {
     ...operator,
-    summary: "Bring the list of a source (CSV or XLSX; the body is the file itself) and read it. A new source is made where there is none",
+    summary:
+      "Bring the list of a source (CSV or XLSX; the body is the file itself) and read it. A new source is made where there is none",
     params,
     document: ["application/octet-stream"],
     answer: sourceView,

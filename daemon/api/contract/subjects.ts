@@ -22,7 +22,11 @@ export const subjects = [
 export type Subject = (typeof subjects)[number];
 
 /** "users" of "GET /api/v1/users/{login}". */
-type Noun = RouteName extends `${string} /api/v1/${infer Path}` ? (Path extends `${infer First}/${string}` ? First : Path) : never;
+type Noun = RouteName extends `${string} /api/v1/${infer Path}`
+  ? Path extends `${infer First}/${string}`
+    ? First
+    : Path
+  : never;
 
 /** Every first noun of a path: a route with another one does not compile before it is listed here. */
 const subjectOfNoun: Readonly<Record<Noun, Subject>> = {

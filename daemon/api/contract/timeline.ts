@@ -34,7 +34,9 @@ const timelineEntry = z
     /**
      * Act that helps: more credit, a release, taking back a deletion, a stop at the printer, a refund; or the setting that was in the way.
      */
-    remedy: z.enum(["credit", "release", "keep", "stop", "refund", "quota", "right", "rule", "hours", "queue"]).exactOptional(),
+    remedy: z
+      .enum(["credit", "release", "keep", "stop", "refund", "quota", "right", "rule", "hours", "queue"])
+      .exactOptional(),
   })
   .meta({ id: "TimelineEntry" });
 export type TimelineEntry = z.output<typeof timelineEntry>;
@@ -42,7 +44,8 @@ export type TimelineEntry = z.output<typeof timelineEntry>;
 export const timelineRoutes = routes({
   "GET /api/v1/users/{login}/timeline": {
     who: "operator",
-    summary: "What happened to a person's documents and credit, newest first, each with its reason and what mends it",
+    summary:
+      "What happened to a person's documents and credit, newest first, each with its reason and what mends it",
     params: z.object({ login: typedLogin }),
     query: z.strictObject({
       from: whole.exactOptional(),
@@ -53,6 +56,11 @@ export const timelineRoutes = routes({
       before: whole.exactOptional(),
       limit: count(200).default(50),
     }),
-    answer: z.object({ login: z.string(), name: z.string(), entries: z.array(timelineEntry), next: z.int().exactOptional() }),
+    answer: z.object({
+      login: z.string(),
+      name: z.string(),
+      entries: z.array(timelineEntry),
+      next: z.int().exactOptional(),
+    }),
   },
 });

@@ -25,7 +25,11 @@ const updateView = z
 export type UpdateView = z.output<typeof updateView>;
 
 export const updateRoutes = routes({
-  "GET /api/v1/update": { ...operator, summary: "The release of an appliance, and what came of its last update", answer: updateView },
+  "GET /api/v1/update": {
+    ...operator,
+    summary: "The release of an appliance, and what came of its last update",
+    answer: updateView,
+  },
   "POST /api/v1/update": {
     ...operator,
     summary:

@@ -60,7 +60,9 @@ export const userView = z
     /** Left at this time: nothing of theirs opens anything. */
     leavingSince: time.exactOptional(),
     /** Directories and lists that know this person, and the fields that each gives. */
-    sources: z.array(z.object({ name: z.string(), title: z.string(), fields: z.array(z.string()) })).exactOptional(),
+    sources: z
+      .array(z.object({ name: z.string(), title: z.string(), fields: z.array(z.string()) }))
+      .exactOptional(),
     cards: z.int(),
     code: z.boolean(),
     pin: z.boolean(),
@@ -216,7 +218,9 @@ export const userRoutes = routes({
       alone: z
         .literal(true)
         .optional()
-        .describe("The box is cut off: it tells the balance as far as it knows, and books it when it is linked again"),
+        .describe(
+          "The box is cut off: it tells the balance as far as it knows, and books it when it is linked again",
+        ),
     }),
   },
   "POST /api/v1/users/{login}/adjustments": {

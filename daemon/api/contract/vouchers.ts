@@ -62,7 +62,11 @@ const listPreview = z
 export type VoucherListPreview = z.output<typeof listPreview>;
 
 export const voucherRoutes = routes({
-  "GET /api/v1/vouchers": { ...operator, summary: "Batches of vouchers, the last first", answer: z.object({ batches: z.array(batch) }) },
+  "GET /api/v1/vouchers": {
+    ...operator,
+    summary: "Batches of vouchers, the last first",
+    answer: z.object({ batches: z.array(batch) }),
+  },
   "POST /api/v1/vouchers": {
     ...operator,
     summary: "Make a batch of vouchers",
@@ -96,7 +100,12 @@ export const voucherRoutes = routes({
     answer: z.any(),
     file: true,
   },
-  "DELETE /api/v1/vouchers/{batch}": { ...operator, summary: "End a batch: its cards are worth nothing any more", params, answer: batch },
+  "DELETE /api/v1/vouchers/{batch}": {
+    ...operator,
+    summary: "End a batch: its cards are worth nothing any more",
+    params,
+    answer: batch,
+  },
   "POST /api/v1/users/{login}/vouchers": {
     ...operator,
     summary: "Redeem a voucher for somebody",

@@ -33,11 +33,17 @@ export const webhookRoutes = routes({
   },
   "POST /api/v1/webhooks": {
     ...operator,
-    summary: "Send each event from now on to this address, in order and signed. The secret is in this answer only",
+    summary:
+      "Send each event from now on to this address, in order and signed. The secret is in this answer only",
     body: z.strictObject({ url: z.url({ protocol: /^https?$/ }).max(500), topics }),
     answer: webhook.extend({ secret: z.string() }),
   },
-  "DELETE /api/v1/webhooks/{hook}": { ...operator, summary: "Send no more events there", params, answer: done },
+  "DELETE /api/v1/webhooks/{hook}": {
+    ...operator,
+    summary: "Send no more events there",
+    params,
+    answer: done,
+  },
   "POST /api/v1/webhooks/{hook}/send": {
     ...operator,
     summary: "Send one of the last events again, or without one a test",

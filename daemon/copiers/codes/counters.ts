@@ -26,7 +26,10 @@ const searchedRows = 20;
 const maxColumns = 500;
 
 /** undefined: no line has this maker's head for codes beside that of a counter. */
-export function readCounterFile(lines: readonly (readonly string[])[], { codeHead }: CodeMaker): CounterFile | undefined {
+export function readCounterFile(
+  lines: readonly (readonly string[])[],
+  { codeHead }: CodeMaker,
+): CounterFile | undefined {
   for (const [at, line] of lines.slice(0, searchedRows).entries()) {
     const texts = line.slice(0, maxColumns).map(clean);
     const codePlace = texts.findIndex((text) => codeHead.test(text));
@@ -50,8 +53,14 @@ export function readCounterFile(lines: readonly (readonly string[])[], { codeHea
 
 /** Sums the columns of one row. A total and its parts stand side by side: only one of the two is taken. */
 function countsIn(columns: readonly Column[], valueAt: (place: number) => number): Counts {
-  const cell = (kind: Column["function"], color: HeadColor | undefined, size: Column["size"]): number | undefined => {
-    const column = columns.find((each) => each.function === kind && each.color === color && each.size === size);
+  const cell = (
+    kind: Column["function"],
+    color: HeadColor | undefined,
+    size: Column["size"],
+  ): number | undefined => {
+    const column = columns.find(
+      (each) => each.function === kind && each.color === color && each.size === size,
+    );
     return column && valueAt(column.place);
   };
   const byColor = (read: (color: HeadColor | undefined) => number | undefined) => {
@@ -73,7 +82,8 @@ function countsIn(columns: readonly Column[], valueAt: (place: number) => number
   };
   const copies = pages("copy");
   const large = byColor((color) => cell("copy", color, "large"));
-  const black = copies.black ?? (copies.any === undefined ? undefined : Math.max(0, copies.any - (copies.color ?? 0)));
+  const black =
+    copies.black ?? (copies.any === undefined ? undefined : Math.max(0, copies.any - (copies.color ?? 0)));
   return defined({
     copy: black,
     "copy-color": copies.color,

@@ -19,20 +19,27 @@ const functionWords: Readonly<Record<"copy" | "scan" | "fax", RegExp>> = {
   fax: /\b(fax|facsimile)\b/g,
 };
 const colorWords: Readonly<Record<HeadColor, RegExp>> = {
-  black: /\b(black (& |and )?white|noir (& |et )blanc|[bn] (& )?[wb]|bw|black|noir|monochrome|mono(?! colou?r))\b/g,
+  black:
+    /\b(black (& |and )?white|noir (& |et )blanc|[bn] (& )?[wb]|bw|black|noir|monochrome|mono(?! colou?r))\b/g,
   full: /\b(full colou?r|quadrichromie)\b/g,
   single: /\b(single|mono) colou?r\b/g,
   two: /\b(two|2) ?colou?rs?\b/g,
   color: /\b(colou?r|couleurs?)\b/g,
 };
-const sizeWords: Readonly<Record<"large" | "small", RegExp>> = { large: /\b(large|grand|a3)\b/g, small: /\b(small|petit|a4)\b/g };
+const sizeWords: Readonly<Record<"large" | "small", RegExp>> = {
+  large: /\b(large|grand|a3)\b/g,
+  small: /\b(small|petit|a4)\b/g,
+};
 const sentWords: Readonly<Record<"sent", RegExp>> = { sent: /\b(transmissions?|tx|send|sent)\b/g };
-const fillers = /\b(totals?|pages?|prints|impressions|count|counter|size|format|paper|document server|serveur de documents)\b/g;
+const fillers =
+  /\b(totals?|pages?|prints|impressions|count|counter|size|format|paper|document server|serveur de documents)\b/g;
 
 /** Columns that say more about the same pages, or hold no pages. */
-const notCharged = /\b(2 sided|duplex|combined|charge|limit|limitation|development|rx|received?|originals?)\b/;
+const notCharged =
+  /\b(2 sided|duplex|combined|charge|limit|limitation|development|rx|received?|originals?)\b/;
 /** Columns without a function of the copier: prints are charged as jobs, and totals include them. */
-const otherColumn = /\b(prints?|printer|imprimante|impressions?|total|name|nom|no|number|index|password|pin|date)\b/;
+const otherColumn =
+  /\b(prints?|printer|imprimante|impressions?|total|name|nom|no|number|index|password|pin|date)\b/;
 
 /** `other`: understood, and nothing to charge. undefined: not understood. */
 export function readHead(head: string): CounterHead | "other" | undefined {

@@ -4,7 +4,10 @@ import type { CodeMaker } from "./contract.ts";
 export const konicaMinoltaCodes: CodeMaker = {
   name: "konica-minolta",
   title: "Konica Minolta",
-  list: (people) => [["No.", "Account Name", "Password"], ...people.map(({ code, login }, i) => [String(i + 1), login, code])],
+  list: (people) => [
+    ["No.", "Account Name", "Password"],
+    ...people.map(({ code, login }, i) => [String(i + 1), login, code]),
+  ],
   // The password is not told again.
   keyOf: ({ login }) => login,
   codeHead: /^account name$/i,

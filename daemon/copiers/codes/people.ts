@@ -18,13 +18,27 @@ const attempts = [0, 1, 2, 3, 4, 5];
 /** Users in one command: a transaction compares every key that it read. */
 const givenAtOnce = 50;
 
-const withDigits = (digits: number, random: number): string => String((random % (9 * 10 ** (digits - 1))) + 10 ** (digits - 1));
+const withDigits = (digits: number, random: number): string =>
+  String((random % (9 * 10 ** (digits - 1))) + 10 ** (digits - 1));
 
-function candidate({ mac }: CodeParts["secrets"], user: UserId, attempt: number): CopierCode & { readonly index: string } {
-  const bytes = hash("sha256", mac(attempt === 0 ? `copier code ${user}` : `copier code ${user} ${attempt}`), "buffer");
+function candidate(
+  { mac }: CodeParts["secrets"],
+  user: UserId,
+  attempt: number,
+): CopierCode & { readonly index: string } {
+  const bytes = hash(
+    "sha256",
+    mac(attempt === 0 ? `copier code ${user}` : `copier code ${user} ${attempt}`),
+    "buffer",
+  );
   const code = withDigits(8, bytes.readUInt32BE(0));
   const id = code.slice(0, 7);
-  return { code, id, pin: withDigits(7, bytes.readUInt32BE(4)), index: hash("sha256", mac(`copier id ${id}`), "hex") };
+  return {
+    code,
+    id,
+    pin: withDigits(7, bytes.readUInt32BE(4)),
+    index: hash("sha256", mac(`copier id ${id}`), "hex"),
+  };
 }
 
 /** Code of a user. undefined: they were on no list yet. */

@@ -29,26 +29,42 @@ export function afterCodes(
 ): { readonly record: CopierRecord; readonly outcome: ReadingOutcome } {
   const { rows } = reading;
   const { alarm: _cleared, files = [], ...kept } = record;
-  const file = hash("sha256", JSON.stringify(rows.map(({ code, counts }) => JSON.stringify([code, counts])).sort()), "base64url");
+  const file = hash(
+    "sha256",
+    JSON.stringify(rows.map(({ code, counts }) => JSON.stringify([code, counts])).sort()),
+    "base64url",
+  );
   // Files of nothing but zeros are all the same, after each reset.
-  const isKnown = files.includes(file) && rows.some(({ counts }) => Object.values(counts).some((count) => count !== 0));
+  const isKnown =
+    files.includes(file) && rows.some(({ counts }) => Object.values(counts).some((count) => count !== 0));
   if (isKnown && files.at(-1) !== file) return { record, outcome: "repeat" };
   const reset = isKnown ? undefined : reading.reset;
   const codes: Record<UserId, Counts> = Object.fromEntries(
     Object.entries(record.codes ?? {}).map(([user, counts]) => [user, reset === "all" ? {} : counts]),
   );
-  let [unbooked, pages] = [record.unbooked, 0];
+  let unbooked = record.unbooked;
+  let pages = 0;
   for (const { user, counts } of rows) {
     if (user === undefined) continue;
     const { before, unchecked } = startingPoint(codes[user], counts, reset);
     const made = madeSince(before, counts, reset);
     if (typeof made === "string") return { record: { ...record, alarm: { at, why: made } }, outcome: made };
     codes[user] = reset && isLower(before, counts) ? counts : { ...codes[user], ...counts };
-    unbooked = withPages(withPages(unbooked, made, { user }, at), unchecked, { review: "copied-unchecked" }, at);
+    unbooked = withPages(
+      withPages(unbooked, made, { user }, at),
+      unchecked,
+      { review: "copied-unchecked" },
+      at,
+    );
     pages += made.reduce((sum, { mono, color }) => sum + mono + color, 0);
   }
   return {
-    record: { ...kept, codes, unbooked, files: [...files.filter((each) => each !== file), file].slice(-keptFiles) },
+    record: {
+      ...kept,
+      codes,
+      unbooked,
+      files: [...files.filter((each) => each !== file), file].slice(-keptFiles),
+    },
     outcome: pages,
   };
 }
@@ -67,7 +83,8 @@ function startingPoint(
   const before = { ...counts, ...stored };
   // The second release added the columns of large paper to their totals, so its counters can be too high.
   if (!reset && stored.copy !== undefined && !hasSizes(stored) && hasSizes(counts))
-    for (const name of counterNames) if (name in counts) before[name] = Math.min(before[name] ?? 0, counts[name] ?? 0);
+    for (const name of counterNames)
+      if (name in counts) before[name] = Math.min(before[name] ?? 0, counts[name] ?? 0);
   const isReset = reset !== undefined && isLower(before, counts);
   const added = Object.fromEntries(Object.entries(counts).filter(([name]) => !(name in stored)));
   const unchecked = isReset ? [] : madeBetween(zerosOf(added), added);
@@ -79,7 +96,11 @@ const zerosOf = (counts: Counts): Counts => Object.fromEntries(Object.keys(count
 const isLower = (before: Counts, counts: Counts): boolean =>
   counterNames.some((name) => (counts[name] ?? Number.POSITIVE_INFINITY) < (before[name] ?? 0));
 
-function madeSince(before: Counts, counts: Counts, reset: CodeReset | undefined): ReturnType<typeof madeBetween> {
+function madeSince(
+  before: Counts,
+  counts: Counts,
+  reset: CodeReset | undefined,
+): ReturnType<typeof madeBetween> {
   if (isLower(before, counts)) return reset ? madeBetween(zerosOf(counts), counts) : "backwards";
   return madeBetween(before, { ...before, ...counts });
 }

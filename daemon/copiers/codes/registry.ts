@@ -7,4 +7,5 @@ import { ricohCodes } from "./ricoh.ts";
 export const codeMakers: readonly [CodeMaker, ...CodeMaker[]] = [ricohCodes, konicaMinoltaCodes, canonCodes];
 
 /** Finds a maker of user codes by name; an unknown name gives the first. */
-export const codeMakerNamed = (name: string | undefined): CodeMaker => codeMakers.find((maker) => maker.name === name) ?? codeMakers[0];
+export const codeMakerNamed = (name: string | undefined): CodeMaker =>
+  codeMakers.find((maker) => maker.name === name) ?? codeMakers[0];

@@ -10,7 +10,13 @@ const namedCounters = `${enterprises}.1602.1.11.2.1.1`;
 const numbered = (name: string, table: string): CounterLayout => ({
   name,
   proof: "programs",
-  proofs: { copies: "programs", color: "programs", sizes: "programs", scans: "programs", faxesReceived: "programs" },
+  proofs: {
+    copies: "programs",
+    color: "programs",
+    sizes: "programs",
+    scans: "programs",
+    faxesReceived: "programs",
+  },
   locate: async (source) => ({
     copies: [`${table}.201`],
     // 232 is the sum of 229, large, and 230, small.
@@ -26,13 +32,21 @@ const numbered = (name: string, table: string): CounterLayout => ({
 const named: CounterLayout = {
   name: "canon-named",
   proof: "programs",
-  proofs: { copies: "programs", color: "programs", sizes: "programs", scans: "programs", faxesReceived: "programs" },
+  proofs: {
+    copies: "programs",
+    color: "programs",
+    sizes: "programs",
+    scans: "programs",
+    faxesReceived: "programs",
+  },
   locate: async (source) => {
     const rows = await source.rows([`${namedCounters}.2`]);
     const select = (pattern: RegExp) => selectNamed(rows, `${namedCounters}.3`, pattern);
     return {
       copies: select(/^copy\(total1\)$/),
-      "copy-color": select(/^copy\(fullcolou?r\+singlecolou?r\/?1\)$/) ?? select(/^copy\(fullcolou?r\+singlecolou?r\/(large|small)\)$/),
+      "copy-color":
+        select(/^copy\(fullcolou?r\+singlecolou?r\/?1\)$/) ??
+        select(/^copy\(fullcolou?r\+singlecolou?r\/(large|small)\)$/),
       "copy:a3": select(/^copy\(black\/large\)$/),
       "copy-color:a3": select(/^copy\(fullcolou?r\+singlecolou?r\/large\)$/),
       machine: select(/^total1$/),

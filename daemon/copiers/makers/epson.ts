@@ -16,10 +16,12 @@ const layout: CounterLayout = {
     // Programs disagree whether the column holds a name or a type number: either is understood.
     const select = (column: number, type: number, pattern: RegExp) =>
       selectRows(rows, `${functions}.${column}`, ([name]) => name === type || pattern.test(nameIn(name)));
-    const copies = (column: number) => (rows.size === 0 ? [`${functions}.${column}.1.1.2`] : select(column, 2, /^[ck]op/));
+    const copies = (column: number) =>
+      rows.size === 0 ? [`${functions}.${column}.1.1.2`] : select(column, 2, /^[ck]op/);
     const paperRows = await source.rows([`${papers}.${columns.name}`]);
     const sizes = countedSizes.flatMap((size) => {
-      const instances = (column: number) => selectRows(paperRows, `${papers}.${column}`, ([name]) => sizeNamed(name) === size);
+      const instances = (column: number) =>
+        selectRows(paperRows, `${papers}.${column}`, ([name]) => sizeNamed(name) === size);
       return [
         [`machine:${size}`, instances(columns.total)],
         [`machine-color:${size}`, instances(columns.color)],

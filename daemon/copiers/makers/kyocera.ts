@@ -1,6 +1,12 @@
 // Kyocera TASKalfa and ECOSYS: counters by function, colour and paper size. Black models have only the total of each function.
 import { countedSizes } from "../../domain/copier.ts";
-import { type CounterLayout, type CounterPlaces, type CounterSource, enterprises, type Maker } from "./contract.ts";
+import {
+  type CounterLayout,
+  type CounterPlaces,
+  type CounterSource,
+  enterprises,
+  type Maker,
+} from "./contract.ts";
 import { selectRows, sizeNamed } from "./tables.ts";
 
 const counters = `${enterprises}.1347.42.3.1`;
@@ -12,7 +18,8 @@ const bySize = (color: number): string => `${counters}.6.1.${color}.2`;
 async function locateAllButCopies(source: CounterSource): Promise<CounterPlaces> {
   const papers = await source.rows([paperNames]);
   const sizes = countedSizes.flatMap((size) => {
-    const instances = (color: number) => selectRows(papers, bySize(color), ([name]) => sizeNamed(name) === size);
+    const instances = (color: number) =>
+      selectRows(papers, bySize(color), ([name]) => sizeNamed(name) === size);
     return [
       [`copies:${size}`, instances(1)],
       [`copy:${size}`, instances(2)],
@@ -48,7 +55,13 @@ const byColor: CounterLayout = {
 const blackOnly: CounterLayout = {
   name: "kyocera-black",
   proof: "programs",
-  proofs: { copies: "programs", sizes: "programs", scans: "programs", faxesSent: "programs", faxesReceived: "programs" },
+  proofs: {
+    copies: "programs",
+    sizes: "programs",
+    scans: "programs",
+    faxesSent: "programs",
+    faxesReceived: "programs",
+  },
   unchanged: ["fax", "fax-in"],
   locate: async (source) => ({ copies: [`${counters}.1.1.1.2`], ...(await locateAllButCopies(source)) }),
 };

@@ -14,7 +14,14 @@ const purposes = { fax: [2], scan: [3, 4, 5] } as const;
 const layout: CounterLayout = {
   name: "lexmark",
   proof: "programs",
-  proofs: { copies: "programs", color: "programs", sizes: "programs", scans: "programs", faxesSent: "programs", faxesReceived: "programs" },
+  proofs: {
+    copies: "programs",
+    color: "programs",
+    sizes: "programs",
+    scans: "programs",
+    faxesSent: "programs",
+    faxesReceived: "programs",
+  },
   locate: async (source) => {
     const rows = await source.rows([`${general}.2`, `${general}.3`]);
     // A type can have a row in sides and one in sheets.
@@ -26,9 +33,13 @@ const layout: CounterLayout = {
     const scanRows = await source.freshRows([`${scans}.2`]);
     // A table that lacks the row of some kind has counted none of it so far.
     const sized = (column: number, paper: number) =>
-      sideRows.size === 0 ? undefined : (selectRows(sideRows, `${sides}.${column}`, ([size]) => size === paper) ?? []);
+      sideRows.size === 0
+        ? undefined
+        : (selectRows(sideRows, `${sides}.${column}`, ([size]) => size === paper) ?? []);
     const scanned = (wanted: readonly number[]) =>
-      scanRows.size === 0 ? undefined : (selectRows(scanRows, `${scans}.4`, ([type]) => wanted.includes(Number(type) % 256)) ?? []);
+      scanRows.size === 0
+        ? undefined
+        : (selectRows(scanRows, `${scans}.4`, ([type]) => wanted.includes(Number(type) % 256)) ?? []);
     return {
       copy: typed(types.blackCopies),
       copies: typed(types.copies),

@@ -7,7 +7,13 @@ const instances = (...columns: readonly number[]): readonly string[] =>
 const layout: CounterLayout = {
   name: "oki",
   proof: "programs",
-  proofs: { copies: "programs", color: "programs", sizes: "programs", scans: "programs", faxesReceived: "programs" },
+  proofs: {
+    copies: "programs",
+    color: "programs",
+    sizes: "programs",
+    scans: "programs",
+    faxesReceived: "programs",
+  },
   locate: () => ({
     copy: instances(16, 17),
     "copy-color": instances(14, 15),

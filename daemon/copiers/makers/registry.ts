@@ -35,7 +35,8 @@ export const makers: readonly Maker[] = [
 ];
 
 /** Finds a maker's profile by name; an unknown name gives the standard counter. */
-export const makerNamed = (name: string | undefined): Maker => makers.find((maker) => maker.name === name) ?? standard;
+export const makerNamed = (name: string | undefined): Maker =>
+  makers.find((maker) => maker.name === name) ?? standard;
 
 /** Finds the maker's profile that fits a sysObjectID, or else the standard counter. */
 export const makerOfObjects = (objectId: string): Maker =>

@@ -8,7 +8,14 @@ const values = `${counters}.5.1.9`;
 const layout: CounterLayout = {
   name: "ricoh",
   proof: "programs",
-  proofs: { copies: "programs", color: "programs", sizes: "programs", scans: "programs", faxesSent: "programs", faxesReceived: "programs" },
+  proofs: {
+    copies: "programs",
+    color: "programs",
+    sizes: "programs",
+    scans: "programs",
+    faxesSent: "programs",
+    faxesReceived: "programs",
+  },
   unchanged: ["copy", "copy-color", "scan", "fax", "fax-in"],
   assumedSteps: { total: 2, size: 1 },
   locate: async (source) => {
@@ -26,7 +33,9 @@ const layout: CounterLayout = {
       { copy: typed(811), "copy-color": typed(810, 812, 813) },
     ];
     return {
-      ...(sets.find(({ copy }) => copy) ?? { copies: typed(200) ?? named(/^counter:copy:total$/) ?? [`${counters}.4.0`] }),
+      ...(sets.find(({ copy }) => copy) ?? {
+        copies: typed(200) ?? named(/^counter:copy:total$/) ?? [`${counters}.4.0`],
+      }),
       machine: typed(10),
       "machine-black:a3": typed(672),
       "machine-color:a3": typed(671),

@@ -24,7 +24,14 @@ const paperNumbers: Readonly<Record<CountedSize, readonly Value[]>> = {
 export const samsungLayout: CounterLayout = {
   name: "samsung",
   proof: "programs",
-  proofs: { copies: "programs", color: "programs", sizes: "programs", scans: "programs", faxesSent: "programs", faxesReceived: "programs" },
+  proofs: {
+    copies: "programs",
+    color: "programs",
+    sizes: "programs",
+    scans: "programs",
+    faxesSent: "programs",
+    faxesReceived: "programs",
+  },
   locate: async (source) => {
     const all = [...(await source.rows([2, 3, 4, 6].map((column) => `${table}.${column}`)))];
     /** Rows of some kinds of job. Where they count both sides and sheets, the sides are taken. */
@@ -36,7 +43,11 @@ export const samsungLayout: CounterLayout = {
     const sum = (...kinds: readonly Value[]) => selectRows(rowsOf(...kinds), `${table}.7`, () => true);
     const copyRows = rowsOf(jobs.copy);
     const copies = (isColor: boolean, papers?: readonly Value[]) =>
-      selectRows(copyRows, `${table}.7`, ([, paper, , color]) => colors.includes(color) === isColor && (papers?.includes(paper) ?? true));
+      selectRows(
+        copyRows,
+        `${table}.7`,
+        ([, paper, , color]) => colors.includes(color) === isColor && (papers?.includes(paper) ?? true),
+      );
     const sizes = countedSizes.flatMap((size) => [
       [`copy:${size}`, copies(false, paperNumbers[size])],
       [`copy-color:${size}`, copies(true, paperNumbers[size])],

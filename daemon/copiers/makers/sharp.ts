@@ -8,14 +8,21 @@ const values = `${enterprises}.2385.1.1.19.2.1.3`;
 const layout: CounterLayout = {
   name: "sharp",
   proof: "recording",
-  proofs: { copies: "recording", color: "recording", scans: "recording", faxesSent: "programs", faxesReceived: "programs" },
+  proofs: {
+    copies: "recording",
+    color: "recording",
+    scans: "recording",
+    faxesSent: "programs",
+    faxesReceived: "programs",
+  },
   locate: async (source) => {
     const rows = await source.rows([names]);
     const select = (pattern: RegExp) => selectNamed(rows, values, pattern);
     return {
       // A panel in another language has other names: the recorded models both have their copies at 4.4.
       copy: select(/^black&whitecopycount$/) ?? [`${values}.4.4.61`],
-      "copy-color": select(/^(full|two|single)colou?rcopycount$/) ?? [63, 64, 80].map((kind) => `${values}.4.4.${kind}`),
+      "copy-color":
+        select(/^(full|two|single)colou?rcopycount$/) ?? [63, 64, 80].map((kind) => `${values}.4.4.${kind}`),
       scan: select(/^scantoe-mail\/ftp$/),
       fax: select(/^faxsend$/),
       "fax-in": select(/^faxreceive$/),

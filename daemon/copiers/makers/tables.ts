@@ -15,7 +15,11 @@ export const nameIn = (value: Value): string =>
     : "";
 
 /** Instances in `column` of the rows that match. undefined: no row does. */
-export function selectRows(rows: Rows, column: string, matches: (row: readonly Value[]) => boolean): readonly string[] | undefined {
+export function selectRows(
+  rows: Rows,
+  column: string,
+  matches: (row: readonly Value[]) => boolean,
+): readonly string[] | undefined {
   const instances = [...rows].filter(([, row]) => matches(row)).map(([index]) => `${column}.${index}`);
   return instances.length === 0 ? undefined : instances;
 }
@@ -32,8 +36,14 @@ export function selectNamed(rows: Rows, column: string, pattern: RegExp): readon
 }
 
 /** The same by the type numbers in the first cell: the first row of each type. */
-export function selectTypes(rows: Rows, column: string, types: readonly number[]): readonly string[] | undefined {
-  const instances = types.flatMap((type) => selectRows(rows, column, ([value]) => value === type)?.slice(0, 1) ?? []);
+export function selectTypes(
+  rows: Rows,
+  column: string,
+  types: readonly number[],
+): readonly string[] | undefined {
+  const instances = types.flatMap(
+    (type) => selectRows(rows, column, ([value]) => value === type)?.slice(0, 1) ?? [],
+  );
   return instances.length === 0 ? undefined : instances;
 }
 

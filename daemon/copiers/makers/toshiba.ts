@@ -12,7 +12,14 @@ const instances = (column: number, rows: readonly number[]): readonly string[] =
 const layout: CounterLayout = {
   name: "toshiba",
   proof: "programs",
-  proofs: { copies: "programs", color: "programs", sizes: "programs", scans: "programs", faxesSent: "programs", faxesReceived: "programs" },
+  proofs: {
+    copies: "programs",
+    color: "programs",
+    sizes: "programs",
+    scans: "programs",
+    faxesSent: "programs",
+    faxesReceived: "programs",
+  },
   assumedSteps: { total: 2, size: 2 },
   locate: () => ({
     copy: instances(columns.copies, black),

@@ -3,7 +3,9 @@ import { type CounterLayout, enterprises, type Maker } from "./contract.ts";
 
 /** Instances of counters at each index that the part has on some model. A machine answers at one of them. */
 const instances = (parts: readonly number[], ...counters: readonly number[]): readonly string[] =>
-  parts.flatMap((part) => counters.map((counter) => `${enterprises}.253.8.53.13.2.1.6.${part}.20.${counter}`));
+  parts.flatMap((part) =>
+    counters.map((counter) => `${enterprises}.253.8.53.13.2.1.6.${part}.20.${counter}`),
+  );
 
 const engine = [1];
 const copier = [11, 14, 103];
@@ -13,7 +15,14 @@ const fax = [12, 104];
 const byFunction: CounterLayout = {
   name: "xerox",
   proof: "programs",
-  proofs: { copies: "programs", color: "programs", sizes: "programs", scans: "programs", faxesSent: "programs", faxesReceived: "programs" },
+  proofs: {
+    copies: "programs",
+    color: "programs",
+    sizes: "programs",
+    scans: "programs",
+    faxesSent: "programs",
+    faxesReceived: "programs",
+  },
   locate: () => ({
     copy: instances(copier, 3),
     "copy-color": instances(copier, 25),

@@ -52,7 +52,8 @@ export class CopierAgent {
         freshRows: (columns) => walk(line, columns, emptyTable()),
         has: async (instances) => {
           const key = instances.join();
-          if (!this.#present.has(key)) this.#present.set(key, (await readCounters(line, instances)).size === instances.length);
+          if (!this.#present.has(key))
+            this.#present.set(key, (await readCounters(line, instances)).size === instances.length);
           return this.#present.get(key) === true;
         },
         counters: (instances) => readCounters(line, instances),
@@ -63,7 +64,10 @@ export class CopierAgent {
 
 const emptyTable = (): PartialTable => ({ rows: new Map(), isComplete: false });
 
-async function readCounters(line: SnmpLine, instances: readonly string[]): Promise<ReadonlyMap<string, number>> {
+async function readCounters(
+  line: SnmpLine,
+  instances: readonly string[],
+): Promise<ReadonlyMap<string, number>> {
   const counters = new Map<string, number>();
   for (let from = 0; from < instances.length; from += valuesPerQuestion) {
     const piece = instances.slice(from, from + valuesPerQuestion);
@@ -78,10 +82,13 @@ async function readCounters(line: SnmpLine, instances: readonly string[]): Promi
 
 async function walk(line: SnmpLine, columns: readonly string[], table: PartialTable): Promise<Rows> {
   while (!table.isComplete) {
-    if (table.rows.size > maxRows) throw new Fault("printer-failed", "a table of counters without end", { retry: "later" });
+    if (table.rows.size > maxRows)
+      throw new Fault("printer-failed", "a table of counters without end", { retry: "later" });
     const rows = await line.rows(columns, rowsPerPiece, [...table.rows.keys()].at(-1));
     // The first column has every row. Where another has gaps it runs ahead, and is read again from the last row that is kept.
-    const whole = [...rows].filter(([, [first]]) => first !== undefined).sort(([a], [b]) => a.localeCompare(b, "en", { numeric: true }));
+    const whole = [...rows]
+      .filter(([, [first]]) => first !== undefined)
+      .sort(([a], [b]) => a.localeCompare(b, "en", { numeric: true }));
     for (const [index, row] of whole) table.rows.set(index, row);
     table.isComplete = whole.length < rowsPerPiece;
   }

@@ -23,7 +23,8 @@ const runsOutMs = 3_000;
 export function coinBoxMeter(module: IoModule, profile: string | undefined): CopierMeter {
   const wiring = wirings.find(({ name }) => name === profile) ?? wirings[0];
   return {
-    ...{ lateMs: runsOutMs, lookMs: 250 },
+    lateMs: runsOutMs,
+    lookMs: 250,
     read: async () => {
       const counts = await module.counts(wiring.inputs.length);
       return Object.fromEntries(wiring.inputs.map((counter, input) => [counter, counts[input] ?? 0]));

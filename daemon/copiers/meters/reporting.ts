@@ -26,17 +26,30 @@ const retryMs = 60_000;
 const proposalMs = 20_000;
 
 /** Wraps a meter. Counting never waits for a report. */
-export function reportingMeter(meter: CopierMeter, { copier, accounting, by, proposeMaker, clock, log }: ReportingParts): CopierMeter {
+export function reportingMeter(
+  meter: CopierMeter,
+  { copier, accounting, by, proposeMaker, clock, log }: ReportingParts,
+): CopierMeter {
   let reported: string | undefined;
   let nextTryAt = Number.NEGATIVE_INFINITY;
   const report = async (counts: Counts): Promise<void> => {
-    const seen = { ...defined({ layout: counts.layout }), features: featuresOf(counts, layoutNamed(counts.layout)?.countsPrints) };
+    const seen = {
+      ...defined({ layout: counts.layout }),
+      features: featuresOf(counts, layoutNamed(counts.layout)?.countsPrints),
+    };
     if (JSON.stringify(seen) === reported || clock.monotonic() < nextTryAt) return;
     nextTryAt = clock.monotonic() + retryMs;
-    const best = makerNamed(copier.profile) === standard ? await proposeMaker(clock.timeout(proposalMs)) : standard;
+    const best =
+      makerNamed(copier.profile) === standard ? await proposeMaker(clock.timeout(proposalMs)) : standard;
     const found: FoundCounters = best === standard ? seen : { ...seen, betterProfile: best.name };
     if (reported !== undefined || JSON.stringify(found) !== JSON.stringify(copier.found)) {
-      const outcome = await accounting.propose({ name: "report-copier", by, copier: copier.name, version: copier.version ?? 1, found });
+      const outcome = await accounting.propose({
+        name: "report-copier",
+        by,
+        copier: copier.name,
+        version: copier.version ?? 1,
+        found,
+      });
       if (isRefusal(outcome)) return;
     }
     reported = JSON.stringify(seen);
@@ -49,7 +62,9 @@ export function reportingMeter(meter: CopierMeter, { copier, accounting, by, pro
     },
     read: async (signal) => {
       const counts = await meter.read(signal);
-      report(counts).catch((error: unknown) => log.info("a copier's counters wait to be reported", { copier: copier.name, error }));
+      report(counts).catch((error: unknown) =>
+        log.info("a copier's counters wait to be reported", { copier: copier.name, error }),
+      );
       return counts;
     },
   };

@@ -11,10 +11,17 @@ export interface CopierPanel {
 
 /** `before`: its counters when the box stopped. */
 export function simulatedMeter(before: Counts = {}): CopierMeter & CopierPanel {
-  const counts: Record<CopierFunction, number> = { copy: 1_000, "copy-color": 200, scan: 50, fax: 10, ...before };
+  const counts: Record<CopierFunction, number> = {
+    copy: 1_000,
+    "copy-color": 200,
+    scan: 50,
+    fax: 10,
+    ...before,
+  };
   let opened: ReadonlySet<CopierFunction> = new Set();
   return {
-    ...{ lateMs: 500, lookMs: 250 },
+    lateMs: 500,
+    lookMs: 250,
     read: async () => ({ ...counts }),
     open: async (functions) => {
       opened = functions;

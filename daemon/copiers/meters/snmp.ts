@@ -51,7 +51,9 @@ async function findMaker(look: AgentLook): Promise<Maker> {
   const [id] = [...(await look.rows([objectId])).values()].flat();
   const own = makerOfObjects(typeof id === "string" ? id : "");
   const layoutsOf = (maker: Maker, areTotals: boolean) =>
-    maker.layouts.filter(({ countsPrints = false }) => countsPrints === areTotals).map((layout) => ({ maker, layout }));
+    maker.layouts
+      .filter(({ countsPrints = false }) => countsPrints === areTotals)
+      .map((layout) => ({ maker, layout }));
   const candidates = [
     ...[...new Set([own, ...makers])].flatMap((maker) => layoutsOf(maker, false)),
     ...[own, standard].flatMap((maker) => layoutsOf(maker, true)),
@@ -63,14 +65,17 @@ async function findMaker(look: AgentLook): Promise<Maker> {
 /** undefined: the machine does not have this layout. */
 async function readLayout(look: AgentLook, layout: CounterLayout): Promise<Counts | undefined> {
   const places = Object.entries(await layout.locate(look)) as [MakerCounter, readonly string[] | undefined][];
-  if (!places.some(([counter, instances]) => (counter === "copy" || counter === "copies") && instances)) return undefined;
+  if (!places.some(([counter, instances]) => (counter === "copy" || counter === "copies") && instances))
+    return undefined;
   const values = await look.counters([...new Set(places.flatMap(([, instances = []]) => instances))]);
   const sums: Partial<Record<MakerCounter, number>> = {};
   for (const [counter, instances] of places) {
     const answers = instances?.flatMap((instance) => values.get(instance) ?? []) ?? [];
-    if (answers.length > 0 || instances?.length === 0) sums[counter] = answers.reduce((sum, each) => sum + each, 0);
+    if (answers.length > 0 || instances?.length === 0)
+      sums[counter] = answers.reduce((sum, each) => sum + each, 0);
   }
   const { copies, ...counts } = sums;
-  const copy = counts.copy ?? (copies === undefined ? undefined : Math.max(0, copies - (counts["copy-color"] ?? 0)));
+  const copy =
+    counts.copy ?? (copies === undefined ? undefined : Math.max(0, copies - (counts["copy-color"] ?? 0)));
   return copy === undefined ? undefined : { ...counts, copy, layout: layout.name };
 }

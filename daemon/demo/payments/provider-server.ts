@@ -40,8 +40,10 @@ export interface ProviderPayment {
 }
 
 /** All refunds of a payment. `succeeded`: the provider's word for the one in `refunded`. */
-export const refundsOf = ({ refunded, refunds = [] }: ProviderPayment, succeeded: string): readonly SimulatedRefund[] =>
-  refunded ? [{ cents: refunded, status: succeeded }, ...refunds] : refunds;
+export const refundsOf = (
+  { refunded, refunds = [] }: ProviderPayment,
+  succeeded: string,
+): readonly SimulatedRefund[] => (refunded ? [{ cents: refunded, status: succeeded }, ...refunds] : refunds);
 
 /** Request with which the provider tells of a payment. */
 export interface SentNotification {
@@ -71,7 +73,12 @@ export interface ProviderServer extends AsyncDisposable {
   now?: () => number;
 }
 
-export type ProviderHandler = (request: IncomingMessage, url: URL, body: string, server: ProviderServer) => Answer | undefined;
+export type ProviderHandler = (
+  request: IncomingMessage,
+  url: URL,
+  body: string,
+  server: ProviderServer,
+) => Answer | undefined;
 
 /** Reads the whole body of a request as text. */
 export const textOf = async (request: IncomingMessage): Promise<string> => {
@@ -97,14 +104,24 @@ export async function startProvider(
       ({ reference }) => url.pathname === `/pay/${reference}` || url.searchParams.get("idop") === reference,
     );
     if (server.away) return void response.writeHead(503).end();
-    if (paid && request.method === "GET") return void response.writeHead(200, { "content-type": "text/html" }).end(pageOf(paid));
+    if (paid && request.method === "GET")
+      return void response.writeHead(200, { "content-type": "text/html" }).end(pageOf(paid));
     if (paid && url.searchParams.get("idop") !== null) return void (await finish(paid, body, response));
     if (paid && url.pathname.startsWith("/pay/")) return void (await finish(paid, body, response));
     const plain = answer(request, url, body, server) ?? { status: 404, body: "" };
-    const { status = 200, type = "application/json", headers = {}, body: text } = server.alter?.(plain, url.pathname) ?? plain;
+    const {
+      status = 200,
+      type = "application/json",
+      headers = {},
+      body: text,
+    } = server.alter?.(plain, url.pathname) ?? plain;
     response.writeHead(status, { "content-type": type, ...headers }).end(text);
   });
-  const finish = async (paid: ProviderPayment, body: string, response: import("node:http").ServerResponse): Promise<void> => {
+  const finish = async (
+    paid: ProviderPayment,
+    body: string,
+    response: import("node:http").ServerResponse,
+  ): Promise<void> => {
     paid.end = (new URLSearchParams(body).get("end") ?? "paid") as PaymentEnd;
     await ended(paid);
     response.writeHead(303, { location: paid.back }).end();
@@ -134,7 +151,10 @@ button{font:inherit;padding:.7em 1.5em;margin:.3em;min-height:48px}</style>
 <form method="post"><button name="end" value="paid">Pay</button><button name="end" value="canceled">Cancel</button></form>`;
 
 /** Sends a notification to an address, and answers the status. */
-export async function deliver(to: string, { method, query = "", headers, body }: SentNotification): Promise<number> {
+export async function deliver(
+  to: string,
+  { method, query = "", headers, body }: SentNotification,
+): Promise<number> {
   const address = query === "" ? to : `${to}?${query}`;
   return (await fetch(address, { method, headers, ...defined({ body }) })).status;
 }

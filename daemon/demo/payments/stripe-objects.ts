@@ -5,7 +5,8 @@ import { type ProviderPayment, refundsOf, type SimulatedDispute } from "./provid
 export type StripeObject = Readonly<Record<string, unknown>>;
 
 /** Id of an object that belongs to a payment, such as `pi_…` or `ch_…`. */
-export const stripeId = (prefix: string, { reference }: ProviderPayment): string => `${prefix}_${reference.split("_").at(-1)}`;
+export const stripeId = (prefix: string, { reference }: ProviderPayment): string =>
+  `${prefix}_${reference.split("_").at(-1)}`;
 
 export const stripeList = (data: readonly StripeObject[], limit = 10): StripeObject => ({
   object: "list",
@@ -24,7 +25,10 @@ const metadataOf = ({ asked }: ProviderPayment, prefix: string): Record<string, 
       .map(([name, value]) => [name.slice(prefix.length + 1, -1), value]),
   );
 
-const commonFields = ({ currency, mode }: ProviderPayment): StripeObject => ({ currency, livemode: mode !== "test" });
+const commonFields = ({ currency, mode }: ProviderPayment): StripeObject => ({
+  currency,
+  livemode: mode !== "test",
+});
 
 /** Paths of `expand` below one field; undefined: the field stays an id. */
 function expansionsBelow(expand: readonly string[], field: string): readonly string[] | undefined {
@@ -33,7 +37,11 @@ function expansionsBelow(expand: readonly string[], field: string): readonly str
 }
 
 /** A debit completes the session before the bank has answered, so `complete` and `unpaid` go together, also after its failure. */
-export function sessionObject(payment: ProviderPayment, address: string, expand: readonly string[] = []): StripeObject {
+export function sessionObject(
+  payment: ProviderPayment,
+  address: string,
+  expand: readonly string[] = [],
+): StripeObject {
   const { end, reference, asked } = payment;
   const isComplete = end === "paid" || end === "pending" || end === "refused";
   // A payer who leaves by the page's arrow does not end the session.
@@ -56,7 +64,11 @@ export function sessionObject(payment: ProviderPayment, address: string, expand:
   };
 }
 
-const intentStatuses: Readonly<Record<string, string>> = { paid: "succeeded", pending: "processing", expired: "canceled" };
+const intentStatuses: Readonly<Record<string, string>> = {
+  paid: "succeeded",
+  pending: "processing",
+  expired: "canceled",
+};
 
 export function intentObject(payment: ProviderPayment, expand: readonly string[] = []): StripeObject {
   const below = expansionsBelow(expand, "latest_charge");
@@ -129,7 +141,10 @@ export const disputeObjects = (payment: ProviderPayment): readonly StripeObject[
 const disputeFee = 2_000;
 
 /** An inquiry moves no money. The fee stands beside the amount, not in it. */
-function movementsOf({ cents, status, reinstated = 0 }: SimulatedDispute, currency: string): readonly StripeObject[] {
+function movementsOf(
+  { cents, status, reinstated = 0 }: SimulatedDispute,
+  currency: string,
+): readonly StripeObject[] {
   if (status.startsWith("warning_") || status === "prevented") return [];
   const back = status === "won" ? cents : reinstated;
   const movement = (amount: number, fee: number): StripeObject => ({

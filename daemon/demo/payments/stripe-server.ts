@@ -3,7 +3,13 @@
 import { createHmac } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { systemClock } from "../../runtime/clock.ts";
-import { type Answer, type ProviderPayment, type ProviderServer, type SentNotification, startProvider } from "./provider-server.ts";
+import {
+  type Answer,
+  type ProviderPayment,
+  type ProviderServer,
+  type SentNotification,
+  startProvider,
+} from "./provider-server.ts";
 import {
   chargeObject,
   disputeObjects,
@@ -30,7 +36,11 @@ interface EventOptions {
 
 interface StripeAccount {
   /** Webhook endpoints of the dashboard. */
-  readonly endpoints: { readonly url: string; readonly enabled_events: readonly string[]; readonly status: string }[];
+  readonly endpoints: {
+    readonly url: string;
+    readonly enabled_events: readonly string[];
+    readonly status: string;
+  }[];
   /** Paths that a restricted key may not read. */
   readonly forbidden: string[];
   /** Header `Stripe-Version` of each request. */
@@ -51,22 +61,47 @@ const price = "line_items[0][price_data]";
 const sessionParameters =
   /^(adaptive_pricing\[enabled\]|cancel_url|client_reference_id|customer_email|expires_at|locale|mode|submit_type|success_url|metadata\[\w+\]|payment_intent_data\[(description\]|metadata\]\[\w+\])|line_items\[0\]\[(quantity\]|price_data\]\[(currency|unit_amount|product_data\]\[name)\]))$/;
 /** In the unit of the API. */
-const leastAmounts: Readonly<Record<string, number>> = { eur: 50, usd: 50, chf: 50, gbp: 30, czk: 1_500, huf: 17_500, jpy: 50, sek: 300 };
+const leastAmounts: Readonly<Record<string, number>> = {
+  eur: 50,
+  usd: 50,
+  chf: 50,
+  gbp: 30,
+  czk: 1_500,
+  huf: 17_500,
+  jpy: 50,
+  sek: 300,
+};
 /** Amounts of these currencies end in zeros. */
-const steps: Readonly<Record<string, number>> = { isk: 100, ugx: 100, bhd: 10, jod: 10, kwd: 10, omr: 10, tnd: 10 };
+const steps: Readonly<Record<string, number>> = {
+  isk: 100,
+  ugx: 100,
+  bhd: 10,
+  jod: 10,
+  kwd: 10,
+  omr: 10,
+  tnd: 10,
+};
 
 function checkSession(form: Readonly<Record<string, string>>, now: number | undefined): Answer | undefined {
   const unknown = Object.keys(form).find((name) => !sessionParameters.test(name));
   if (unknown) return failure(400, `Received unknown parameter: ${unknown}`, "parameter_unknown");
-  const absent = ["mode", "success_url", `${price}[currency]`, `${price}[product_data][name]`].find((name) => !form[name]);
+  const absent = ["mode", "success_url", `${price}[currency]`, `${price}[product_data][name]`].find(
+    (name) => !form[name],
+  );
   if (absent) return failure(400, `Missing required param: ${absent}.`, "parameter_missing");
   const currency = form[`${price}[currency]`] ?? "";
   const amount = Number(form[`${price}[unit_amount]`]);
-  if (!Number.isInteger(amount / (steps[currency] ?? 1))) return failure(400, "Invalid amount", "parameter_invalid_integer");
-  if (amount < (leastAmounts[currency] ?? 1)) return failure(400, "The total amount is too small.", "amount_too_small");
-  if (!/^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(form["customer_email"] ?? "a@b.c")) return failure(400, "Invalid email address", "email_invalid");
-  const minutes = now === undefined || !form["expires_at"] ? 60 : (Number(form["expires_at"]) * 1_000 - now) / 60_000;
-  return minutes < 30 || minutes > 24 * 60 ? failure(400, "expires_at must be 30 minutes to 24 hours from creation.") : undefined;
+  if (!Number.isInteger(amount / (steps[currency] ?? 1)))
+    return failure(400, "Invalid amount", "parameter_invalid_integer");
+  if (amount < (leastAmounts[currency] ?? 1))
+    return failure(400, "The total amount is too small.", "amount_too_small");
+  if (!/^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(form["customer_email"] ?? "a@b.c"))
+    return failure(400, "Invalid email address", "email_invalid");
+  const minutes =
+    now === undefined || !form["expires_at"] ? 60 : (Number(form["expires_at"]) * 1_000 - now) / 60_000;
+  return minutes < 30 || minutes > 24 * 60
+    ? failure(400, "expires_at must be 30 minutes to 24 hours from creation.")
+    : undefined;
 }
 
 /** Answers the requests of the API, without a socket. */
@@ -77,9 +112,15 @@ export class StripeApi implements StripeAccount {
   readonly #answersByKey = new Map<string, Answer>();
   #sessions = 0;
 
-  answer(request: Pick<IncomingMessage, "headers" | "method">, url: URL, body: string, server: ProviderServer): Answer {
+  answer(
+    request: Pick<IncomingMessage, "headers" | "method">,
+    url: URL,
+    body: string,
+    server: ProviderServer,
+  ): Answer {
     const key = request.headers.authorization?.replace(/^Bearer /, "") ?? "";
-    if (key !== stripeKey) return failure(401, `Invalid API Key provided: ${key.slice(0, 8)}****${key.slice(-4)}`);
+    if (key !== stripeKey)
+      return failure(401, `Invalid API Key provided: ${key.slice(0, 8)}****${key.slice(-4)}`);
     this.versions.push(request.headers["stripe-version"]?.toString());
     if (this.forbidden.some((path) => url.pathname.startsWith(path)))
       return failure(403, "The provided key does not have the required permissions for this endpoint.");
@@ -91,10 +132,14 @@ export class StripeApi implements StripeAccount {
   }
 
   #write(path: string, body: string, server: ProviderServer): Answer {
-    if (path === "/v1/checkout/sessions") return this.#createSession(Object.fromEntries(new URLSearchParams(body)), server);
-    const payment = server.payments.find(({ reference }) => path === `/v1/checkout/sessions/${reference}/expire`);
+    if (path === "/v1/checkout/sessions")
+      return this.#createSession(Object.fromEntries(new URLSearchParams(body)), server);
+    const payment = server.payments.find(
+      ({ reference }) => path === `/v1/checkout/sessions/${reference}/expire`,
+    );
     if (!payment) return missing(path);
-    if (sessionObject(payment, server.address)["status"] !== "open") return failure(400, "Only open Checkout Sessions can be expired.");
+    if (sessionObject(payment, server.address)["status"] !== "open")
+      return failure(400, "Only open Checkout Sessions can be expired.");
     payment.end = "expired";
     return json(sessionObject(payment, server.address));
   }
@@ -117,13 +162,20 @@ export class StripeApi implements StripeAccount {
 
   #read({ pathname, searchParams }: URL, { payments, address }: ProviderServer): Answer {
     const expand = [...searchParams].filter(([name]) => /^expand\[\d*\]$/.test(name)).map(([, path]) => path);
-    const list = (data: readonly StripeObject[]): Answer => json(stripeList(data, Number(searchParams.get("limit") ?? 10)));
+    const list = (data: readonly StripeObject[]): Answer =>
+      json(stripeList(data, Number(searchParams.get("limit") ?? 10)));
     const matches = (name: string, id: string): boolean => (searchParams.get(name) ?? id) === id;
-    const chosen = payments.filter((each) => matches("payment_intent", stripeId("pi", each)) && matches("charge", stripeId("ch", each)));
-    if (pathname === "/v1/webhook_endpoints") return list(this.endpoints.map((each) => ({ object: "webhook_endpoint", ...each })));
-    if (pathname === "/v1/checkout/sessions") return list(chosen.map((payment) => sessionObject(payment, address)));
+    const chosen = payments.filter(
+      (each) => matches("payment_intent", stripeId("pi", each)) && matches("charge", stripeId("ch", each)),
+    );
+    if (pathname === "/v1/webhook_endpoints")
+      return list(this.endpoints.map((each) => ({ object: "webhook_endpoint", ...each })));
+    if (pathname === "/v1/checkout/sessions")
+      return list(chosen.map((payment) => sessionObject(payment, address)));
     if (pathname === "/v1/payment_intents/search") {
-      const found = payments.filter((each) => hasIntent(each) && searchParams.get("query") === `metadata['payment']:'${each.order}'`);
+      const found = payments.filter(
+        (each) => hasIntent(each) && searchParams.get("query") === `metadata['payment']:'${each.order}'`,
+      );
       return json({
         ...stripeList(
           found.map((payment) => intentObject(payment, [])),
@@ -136,9 +188,11 @@ export class StripeApi implements StripeAccount {
     if (pathname === "/v1/disputes") return list(chosen.flatMap(disputeObjects));
     if (pathname === "/v1/refunds") return list(chosen.flatMap(refundObjects));
     for (const payment of payments) {
-      if (pathname === `/v1/checkout/sessions/${payment.reference}`) return json(sessionObject(payment, address, expand));
+      if (pathname === `/v1/checkout/sessions/${payment.reference}`)
+        return json(sessionObject(payment, address, expand));
       if (!hasIntent(payment)) continue;
-      if (pathname === `/v1/payment_intents/${stripeId("pi", payment)}`) return json(intentObject(payment, expand));
+      if (pathname === `/v1/payment_intents/${stripeId("pi", payment)}`)
+        return json(intentObject(payment, expand));
       if (pathname === `/v1/charges/${stripeId("ch", payment)}`) return json(chargeObject(payment, expand));
     }
     return missing(pathname.split("/").at(-1) ?? "");
@@ -158,11 +212,18 @@ function objectOfEvent(type: string, payment: ProviderPayment, address: string):
   if (type.startsWith("refund.") || type.startsWith("charge.refund.")) return refundObjects(payment)[0];
   if (type.startsWith("charge.")) return chargeObject(payment);
   if (type.startsWith("payment_intent.")) return intentObject(payment);
-  return sessionObject(type === "checkout.session.expired" ? { ...payment, end: "expired" } : payment, address);
+  return sessionObject(
+    type === "checkout.session.expired" ? { ...payment, end: "expired" } : payment,
+    address,
+  );
 }
 
 /** Makes the signed event about a payment as it is now. */
-export function signEvent(payment: ProviderPayment, server: ProviderServer, options: EventOptions): SentNotification {
+export function signEvent(
+  payment: ProviderPayment,
+  server: ProviderServer,
+  options: EventOptions,
+): SentNotification {
   const {
     type = eventsOfEnds[payment.end ?? ""] ?? "checkout.session.completed",
     cents = payment.cents,
@@ -170,18 +231,31 @@ export function signEvent(payment: ProviderPayment, server: ProviderServer, opti
   } = options;
   const created = Math.floor((options.at ?? server.now?.() ?? systemClock.now()) / 1_000);
   const data = { object: objectOfEvent(type, { ...payment, cents }, server.address) };
-  const event = { id: stripeId(`evt_${created}`, payment), object: "event", created, data, livemode: payment.mode !== "test", type };
+  const event = {
+    id: stripeId(`evt_${created}`, payment),
+    object: "event",
+    created,
+    data,
+    livemode: payment.mode !== "test",
+    type,
+  };
   const body = JSON.stringify(event, undefined, 2);
   const signature = createHmac("sha256", secret).update(`${created}.${body}`).digest("hex");
   return {
     method: "POST",
-    headers: { "content-type": "application/json; charset=utf-8", "stripe-signature": `t=${created},v1=${signature}` },
+    headers: {
+      "content-type": "application/json; charset=utf-8",
+      "stripe-signature": `t=${created},v1=${signature}`,
+    },
     body,
   };
 }
 
 /** Starts a simulated Stripe. `notify` gets the event of each payment that a payer ends at its page; `host`: where it listens. */
-export async function startStripe(notify?: (event: SentNotification) => Promise<unknown>, host?: string): Promise<StripeServer> {
+export async function startStripe(
+  notify?: (event: SentNotification) => Promise<unknown>,
+  host?: string,
+): Promise<StripeServer> {
   const api = new StripeApi();
   const server: ProviderServer = await startProvider(
     (...request) => api.answer(...request),

@@ -1,6 +1,15 @@
 // Builds and reads messages in small steps, so that operations read like the RFC's text. Pure.
 import { decodeClientText } from "../../domain/client-text.ts";
-import { type Attribute, type Group, type LocalText, type Message, type Range, type Resolution, tags, type Value } from "./message.ts";
+import {
+  type Attribute,
+  type Group,
+  type LocalText,
+  type Message,
+  type Range,
+  type Resolution,
+  tags,
+  type Value,
+} from "./message.ts";
 
 /** Value of a tag in memory. Out-of-band tags take no value: use {@link outOfBand}. */
 type Plain<T extends number> = T extends 0x21 | 0x23
@@ -20,13 +29,21 @@ type Plain<T extends number> = T extends 0x21 | 0x23
               : Uint8Array;
 
 /** Builds an attribute of any tag, with at least one value: `attribute("copies", tags.integer, 2)`. */
-export const attribute = <T extends number>(name: string, tag: T, ...values: readonly [Plain<T>, ...Plain<T>[]]): Attribute => ({
+export const attribute = <T extends number>(
+  name: string,
+  tag: T,
+  ...values: readonly [Plain<T>, ...Plain<T>[]]
+): Attribute => ({
   name,
   values: values.map((value) => ({ tag, value }) as Value),
 });
 
 /** Builds an attribute from a list of values; undefined when there are none, since an attribute is never empty. */
-export const setOf = <T extends number>(name: string, tag: T, values: readonly Plain<T>[]): Attribute | undefined =>
+export const setOf = <T extends number>(
+  name: string,
+  tag: T,
+  values: readonly Plain<T>[],
+): Attribute | undefined =>
   values.length === 0 ? undefined : { name, values: values.map((value) => ({ tag, value }) as Value) };
 
 /** An attribute without a value: `no-value`, `unknown`, `unsupported`, `not-settable` or `admin-define`. */
@@ -36,28 +53,37 @@ export const outOfBand = (name: string, tag: 0x10 | 0x12 | 0x13 | 0x15 | 0x17): 
 });
 
 /** Builds an attribute of syntax `integer`. */
-export const integer = (name: string, ...values: readonly [number, ...number[]]): Attribute => attribute(name, tags.integer, ...values);
+export const integer = (name: string, ...values: readonly [number, ...number[]]): Attribute =>
+  attribute(name, tags.integer, ...values);
 /** Builds an attribute of syntax `enum`. */
-export const enumeration = (name: string, ...values: readonly [number, ...number[]]): Attribute => attribute(name, tags.enum, ...values);
+export const enumeration = (name: string, ...values: readonly [number, ...number[]]): Attribute =>
+  attribute(name, tags.enum, ...values);
 /** Builds an attribute of syntax `boolean`. */
 export const boolean = (name: string, value: boolean): Attribute => attribute(name, tags.boolean, value);
 /** Builds an attribute of syntax `keyword`. */
-export const keyword = (name: string, ...values: readonly [string, ...string[]]): Attribute => attribute(name, tags.keyword, ...values);
+export const keyword = (name: string, ...values: readonly [string, ...string[]]): Attribute =>
+  attribute(name, tags.keyword, ...values);
 /** Builds an attribute of syntax `text`, without a language. */
 export const text = (name: string, value: string): Attribute => attribute(name, tags.text, value);
 /** Builds an attribute of syntax `name`, without a language. */
 export const nameValue = (name: string, value: string): Attribute => attribute(name, tags.name, value);
 /** Builds an attribute of syntax `uri`. */
-export const uri = (name: string, ...values: readonly [string, ...string[]]): Attribute => attribute(name, tags.uri, ...values);
+export const uri = (name: string, ...values: readonly [string, ...string[]]): Attribute =>
+  attribute(name, tags.uri, ...values);
 /** Builds an attribute of syntax `mimeMediaType`. */
-export const mime = (name: string, ...values: readonly [string, ...string[]]): Attribute => attribute(name, tags.mimeMediaType, ...values);
+export const mime = (name: string, ...values: readonly [string, ...string[]]): Attribute =>
+  attribute(name, tags.mimeMediaType, ...values);
 /** Builds an attribute of syntax `rangeOfInteger`; both ends are included. */
-export const range = (name: string, from: number, to: number): Attribute => attribute(name, tags.rangeOfInteger, { from, to });
+export const range = (name: string, from: number, to: number): Attribute =>
+  attribute(name, tags.rangeOfInteger, { from, to });
 /** Builds an attribute of syntax `collection`; each value is a list of members. */
-export const collection = (name: string, ...values: readonly [readonly Attribute[], ...(readonly Attribute[])[]]): Attribute =>
-  attribute(name, tags.begCollection, ...values);
+export const collection = (
+  name: string,
+  ...values: readonly [readonly Attribute[], ...(readonly Attribute[])[]]
+): Attribute => attribute(name, tags.begCollection, ...values);
 /** Builds an attribute of syntax `dateTime` (RFC 2579 DateAndTime) in UTC, from ms since 1970. */
-export const dateTime = (name: string, at: number): Attribute => attribute(name, tags.dateTime, dateBytes(at));
+export const dateTime = (name: string, at: number): Attribute =>
+  attribute(name, tags.dateTime, dateBytes(at));
 
 /** Civil date from days since 1970 by integer arithmetic (proleptic Gregorian, eras of 400 years from 1 March): no Date object needed. */
 function dateBytes(at: number): Uint8Array {
@@ -66,7 +92,11 @@ function dateBytes(at: number): Uint8Array {
   const era = Math.floor(days / 146_097);
   const dayOfEra = days - era * 146_097;
   const yearOfEra = Math.floor(
-    (dayOfEra - Math.floor(dayOfEra / 1460) + Math.floor(dayOfEra / 36_524) - Math.floor(dayOfEra / 146_096)) / 365,
+    (dayOfEra -
+      Math.floor(dayOfEra / 1460) +
+      Math.floor(dayOfEra / 36_524) -
+      Math.floor(dayOfEra / 146_096)) /
+      365,
   );
   const dayOfYear = dayOfEra - (365 * yearOfEra + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100));
   const shifted = Math.floor((5 * dayOfYear + 2) / 153);
@@ -74,7 +104,19 @@ function dateBytes(at: number): Uint8Array {
   const month = shifted < 10 ? shifted + 3 : shifted - 9;
   const year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0);
   const rest = seconds - Math.floor(seconds / 86_400) * 86_400;
-  return Uint8Array.of(year >> 8, year & 0xff, month, day, Math.floor(rest / 3600), Math.floor(rest / 60) % 60, rest % 60, 0, 0x2b, 0, 0);
+  return Uint8Array.of(
+    year >> 8,
+    year & 0xff,
+    month,
+    day,
+    Math.floor(rest / 3600),
+    Math.floor(rest / 60) % 60,
+    rest % 60,
+    0,
+    0x2b,
+    0,
+    0,
+  );
 }
 
 /** The first two attributes of every request and answer (RFC 8011 §4.1.4). */
@@ -90,15 +132,19 @@ export const group = (tag: number, attributes: readonly (Attribute | undefined)[
 });
 
 /** The first group of a message with this tag. */
-export const groupOf = (message: Message, tag: number): Group | undefined => message.groups.find((each) => each.tag === tag);
+export const groupOf = (message: Message, tag: number): Group | undefined =>
+  message.groups.find((each) => each.tag === tag);
 /** All groups of a message with this tag, in their order. */
-export const groupsOf = (message: Message, tag: number): readonly Group[] => message.groups.filter((each) => each.tag === tag);
+export const groupsOf = (message: Message, tag: number): readonly Group[] =>
+  message.groups.filter((each) => each.tag === tag);
 
 type Attributes = Group | readonly Attribute[] | undefined;
-const listOf = (from: Attributes): readonly Attribute[] => (from === undefined ? [] : "attributes" in from ? from.attributes : from);
+const listOf = (from: Attributes): readonly Attribute[] =>
+  from === undefined ? [] : "attributes" in from ? from.attributes : from;
 
 /** The attribute of that name, from a group or from a collection's members. */
-export const find = (from: Attributes, name: string): Attribute | undefined => listOf(from).find((each) => each.name === name);
+export const find = (from: Attributes, name: string): Attribute | undefined =>
+  listOf(from).find((each) => each.name === name);
 /** The first value of the attribute with this name, with its tag. */
 export const firstOf = (from: Attributes, name: string): Value | undefined => find(from, name)?.values[0];
 
@@ -121,10 +167,14 @@ export const booleanOf = (from: Attributes, name: string): boolean | undefined =
 };
 /** The ranges among the values of the attribute with this name. */
 export const rangesOf = (from: Attributes, name: string): readonly Range[] =>
-  (find(from, name)?.values ?? []).filter((each) => each.tag === tags.rangeOfInteger).map((each) => each.value as Range);
+  (find(from, name)?.values ?? [])
+    .filter((each) => each.tag === tags.rangeOfInteger)
+    .map((each) => each.value as Range);
 /** The collections among the values of the attribute with this name, each as its members. */
 export const collectionsOf = (from: Attributes, name: string): readonly (readonly Attribute[])[] =>
-  (find(from, name)?.values ?? []).filter((each) => each.tag === tags.begCollection).map((each) => each.value as readonly Attribute[]);
+  (find(from, name)?.values ?? [])
+    .filter((each) => each.tag === tags.begCollection)
+    .map((each) => each.value as readonly Attribute[]);
 
 const textTags: ReadonlySet<number> = new Set([
   tags.text,

@@ -7,16 +7,23 @@ import { type Attribute, type Message, tags, type Value } from "./message.ts";
 export function decodeDeclaredCharset(message: Message): Message {
   const charset = textOf(message.groups[0], "attributes-charset") ?? "";
   if (!isLegacyCharset(charset)) return message;
-  const groups = message.groups.map((group) => ({ ...group, attributes: decodeAttributes(group.attributes, charset) }));
+  const groups = message.groups.map((group) => ({
+    ...group,
+    attributes: decodeAttributes(group.attributes, charset),
+  }));
   return { ...message, groups };
 }
 
 function decodeAttributes(attributes: readonly Attribute[], charset: string): readonly Attribute[] {
-  return attributes.map(({ name, values }) => ({ name, values: values.map((value) => decodeValue(value, charset)) }));
+  return attributes.map(({ name, values }) => ({
+    name,
+    values: values.map((value) => decodeValue(value, charset)),
+  }));
 }
 
 function decodeValue(value: Value, charset: string): Value {
-  if (value.tag === tags.begCollection) return { tag: value.tag, value: decodeAttributes(value.value as readonly Attribute[], charset) };
+  if (value.tag === tags.begCollection)
+    return { tag: value.tag, value: decodeAttributes(value.value as readonly Attribute[], charset) };
   const text = value.value instanceof Uint8Array ? plainText(value, charset) : undefined;
   if (text === undefined) return value;
   if (value.tag === tags.textWithLanguage) return { tag: tags.text, value: text };

@@ -72,11 +72,18 @@ const failed = (message: string, retry: Fault["retry"], trouble: PrinterTrouble,
  * hosts.
  */
 function httpFault(status: number): Fault {
-  if (status === 401 || status === 403) return failed(`the printer asks for a password (HTTP ${status})`, "never", "printer-refuses");
-  if (status === 404 || status === 405) return failed(`no printer is at this path (HTTP ${status})`, "never", "printer-refuses");
+  if (status === 401 || status === 403)
+    return failed(`the printer asks for a password (HTTP ${status})`, "never", "printer-refuses");
+  if (status === 404 || status === 405)
+    return failed(`no printer is at this path (HTTP ${status})`, "never", "printer-refuses");
   // Some printers answer 204, without a word, while another job has them.
-  if (status === 204 || status === 503) return failed(`the printer is busy (HTTP ${status})`, "later", "printer-busy");
-  return failed(`the printer answered with HTTP status ${status}`, status >= 500 ? "later" : "never", "printer-refuses");
+  if (status === 204 || status === 503)
+    return failed(`the printer is busy (HTTP ${status})`, "later", "printer-busy");
+  return failed(
+    `the printer answered with HTTP status ${status}`,
+    status >= 500 ? "later" : "never",
+    "printer-refuses",
+  );
 }
 
 interface Target {
@@ -95,24 +102,43 @@ export function authorityOf(uri: string): string | undefined {
 
 function targetOf(uri: string): Target {
   const parsed = URL.canParse(uri) ? new URL(uri) : undefined;
-  if (parsed === undefined || (parsed.protocol !== "ipp:" && parsed.protocol !== "ipps:") || parsed.hostname === "") {
+  if (
+    parsed === undefined ||
+    (parsed.protocol !== "ipp:" && parsed.protocol !== "ipps:") ||
+    parsed.hostname === ""
+  ) {
     throw failed("the printer's address is no ipp: or ipps: URI", "never", "printer-cannot");
   }
   // RFC 3510 §3, RFC 7472 §4.1: both have port 631.
   const port = parsed.port === "" ? 631 : Number(parsed.port);
   const host = parsed.hostname.replace(/^\[|\]$/g, "");
-  return { secure: parsed.protocol === "ipps:", host, port, path: parsed.pathname || "/", authority: `${parsed.hostname}:${port}` };
+  return {
+    secure: parsed.protocol === "ipps:",
+    host,
+    port,
+    path: parsed.pathname || "/",
+    authority: `${parsed.hostname}:${port}`,
+  };
 }
 
-type Answer = { readonly kind: "message"; readonly message: Message } | { readonly kind: "http"; readonly status: number };
+type Answer =
+  | { readonly kind: "message"; readonly message: Message }
+  | { readonly kind: "http"; readonly status: number };
 type NextChunk = () => Promise<IteratorResult<Uint8Array>>;
 
-async function exchange(target: Target, message: Message, call: IppCall, expect: boolean, next: NextChunk | undefined): Promise<Answer> {
+async function exchange(
+  target: Target,
+  message: Message,
+  call: IppCall,
+  expect: boolean,
+  next: NextChunk | undefined,
+): Promise<Answer> {
   const socket = await connect(target, call);
   const stops: (() => void)[] = [];
   try {
     return await new Promise<Answer>((resolve, reject) => {
-      const fail = (error: unknown): void => reject(isFault(error) ? error : silent("the connection to the printer broke", error));
+      const fail = (error: unknown): void =>
+        reject(isFault(error) ? error : silent("the connection to the printer broke", error));
       const abort = (): void => fail(silent("the call was given up", call.signal.reason));
       call.signal.addEventListener("abort", abort, { once: true });
       stops.push(() => call.signal.removeEventListener("abort", abort));
@@ -140,12 +166,16 @@ async function exchange(target: Target, message: Message, call: IppCall, expect:
       if (next === undefined) limit();
       let sending: Promise<void> | undefined;
       const send = (): void => {
-        sending ??= sendBody(request, head, next, call.taken).then(() => (next === undefined ? undefined : limit()));
+        sending ??= sendBody(request, head, next, call.taken).then(() =>
+          next === undefined ? undefined : limit(),
+        );
         sending.catch(fail);
       };
       request.on("error", fail);
       request.on("close", () => fail(silent("the printer closed the connection without an answer")));
-      request.on("upgrade", () => fail(failed("the printer switched to another protocol", "never", "printer-garbled")));
+      request.on("upgrade", () =>
+        fail(failed("the printer switched to another protocol", "never", "printer-garbled")),
+      );
       request.on("continue", send);
       request.on("response", (response) => {
         response.on("error", fail);
@@ -201,11 +231,13 @@ async function readAnswer(response: IncomingMessage, requestId: number, most: nu
       const { message } = decoded;
       if (message.version[0] !== 1 && message.version[0] !== 2)
         throw failed("the printer answered in an unknown version of IPP", "never", "printer-garbled");
-      if (message.requestId !== requestId) throw failed("the printer answered another request", "later", "printer-garbled");
+      if (message.requestId !== requestId)
+        throw failed("the printer answered another request", "later", "printer-garbled");
       return { kind: "message", message };
     }
   } catch (error) {
-    if (error instanceof BadMessage) throw failed("the printer's answer is no IPP message", "later", "printer-garbled", error);
+    if (error instanceof BadMessage)
+      throw failed("the printer's answer is no IPP message", "later", "printer-garbled", error);
     throw error;
   }
   throw failed("the printer's answer ended too early", "later", "printer-garbled");
@@ -216,7 +248,11 @@ async function connect(target: Target, call: IppCall): Promise<Socket> {
   const { host, port } = target;
   const plain = connectPlain({ host, port, blockList: call.guard?.at(port) });
   const socket = target.secure
-    ? connectTls({ socket: plain, ...(isIP(host) === 0 ? { servername: host } : {}), rejectUnauthorized: false })
+    ? connectTls({
+        socket: plain,
+        ...(isIP(host) === 0 ? { servername: host } : {}),
+        rejectUnauthorized: false,
+      })
     : plain;
   // Attributes and document leave in writes of their own: the second must not wait until the first was heard of, 40 ms where that is delayed.
   socket.setNoDelay(true);
@@ -235,7 +271,11 @@ async function connect(target: Target, call: IppCall): Promise<Socket> {
   }
 }
 
-function opened(socket: Socket, event: "connect" | "secureConnect", { clock, signal }: IppCall): Promise<void> {
+function opened(
+  socket: Socket,
+  event: "connect" | "secureConnect",
+  { clock, signal }: IppCall,
+): Promise<void> {
   return new Promise((resolve, reject) => {
     const done = (error?: Fault): void => {
       stopTimer();
@@ -244,7 +284,9 @@ function opened(socket: Socket, event: "connect" | "secureConnect", { clock, sig
       else reject(error);
     };
     const abort = (): void => done(silent("the call was given up", signal.reason));
-    const stopTimer = clock.after(connectTimeoutMs, () => done(silent("the printer did not take the connection in time")));
+    const stopTimer = clock.after(connectTimeoutMs, () =>
+      done(silent("the printer did not take the connection in time")),
+    );
     socket.once(event, () => done());
     // Stays on for the connection's life: an error between two listeners must not end the process.
     socket.on("error", (error) => done(silent("the printer cannot be reached", error)));

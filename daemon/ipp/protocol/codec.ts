@@ -89,7 +89,10 @@ export class MessageReader {
     } else this.#append(room);
     if (this.#read()) {
       assert(this.#opening !== undefined, "a message has an opening");
-      return { message: { ...this.#opening, groups: this.#groups as readonly Group[] }, rest: chunk.subarray(this.#at - before) };
+      return {
+        message: { ...this.#opening, groups: this.#groups as readonly Group[] },
+        rest: chunk.subarray(this.#at - before),
+      };
     }
     if (room.length < chunk.length) throw this.#tooLarge();
     // The chunk is the caller's: keep our own copy of what was not finished.
@@ -118,7 +121,11 @@ export class MessageReader {
     const view = new DataView(this.#bytes.buffer, this.#bytes.byteOffset, this.#used);
     if (this.#opening === undefined) {
       if (this.#used < 8) return false;
-      this.#opening = { version: [view.getUint8(0), view.getUint8(1)], code: view.getUint16(2), requestId: view.getInt32(4) };
+      this.#opening = {
+        version: [view.getUint8(0), view.getUint8(1)],
+        code: view.getUint16(2),
+        requestId: view.getInt32(4),
+      };
       this.#at = 8;
     }
     while (this.#at < this.#used) {
@@ -142,7 +149,8 @@ export class MessageReader {
     const end = valueAt + view.getUint16(valueAt - 2);
     if (end + 1 > this.#most) throw this.#tooLarge();
     if (this.#used < end) return false;
-    const [name, value] = [this.#bytes.subarray(nameAt, valueAt - 2), this.#bytes.subarray(valueAt, end)];
+    const name = this.#bytes.subarray(nameAt, valueAt - 2);
+    const value = this.#bytes.subarray(valueAt, end);
     if (this.#spoiled === "refuse") this.#take(tag, name, value);
     else this.#takeLoosely(tag, name, value);
     this.#at = end;
@@ -165,7 +173,8 @@ export class MessageReader {
       const group = this.#groups.at(-1);
       if (!(error instanceof BadMessage) || group === undefined) throw error;
       const named = name.length > 0 ? readText(name) : undefined;
-      if (named !== undefined && group.attributes.at(-1)?.name !== named) group.attributes.push({ name: named, values: [] });
+      if (named !== undefined && group.attributes.at(-1)?.name !== named)
+        group.attributes.push({ name: named, values: [] });
       if (name.length === 0 || named !== undefined) this.#emptyLast();
       this.#isPassing = true;
     }
@@ -197,7 +206,8 @@ export class MessageReader {
       if (nameBytes.length > 0) throw this.#bad("An attribute begins inside a collection.");
       return this.#takeMember(collection, tag, bytes);
     }
-    if (tag === tags.memberName || tag === tags.endCollection) throw this.#bad("A part of a collection stands outside one.");
+    if (tag === tags.memberName || tag === tags.endCollection)
+      throw this.#bad("A part of a collection stands outside one.");
     if (nameBytes.length === 0) {
       const attribute = group.attributes.at(-1);
       if (attribute === undefined) throw this.#bad("An additional value has no attribute.");
@@ -206,7 +216,8 @@ export class MessageReader {
     }
     const name = this.#name(nameBytes);
     if (group.tag === tags.operation) {
-      if (this.#operationNames.has(name)) throw this.#bad(`The operation attribute ${shown(name)} is there twice.`);
+      if (this.#operationNames.has(name))
+        throw this.#bad(`The operation attribute ${shown(name)} is there twice.`);
       this.#operationNames.add(name);
     }
     group.attributes.push({ name, values: [this.#value(tag, bytes)] });
@@ -214,11 +225,13 @@ export class MessageReader {
 
   #takeMember(collection: OpenCollection, tag: number, bytes: Uint8Array): void {
     if (tag === tags.memberName) {
-      if (collection.waiting !== undefined) throw this.#bad(`The collection member ${shown(collection.waiting)} has no value.`);
+      if (collection.waiting !== undefined)
+        throw this.#bad(`The collection member ${shown(collection.waiting)} has no value.`);
       if (bytes.length === 0) throw this.#bad("A collection member has no name.");
       collection.waiting = this.#name(bytes);
     } else if (tag === tags.endCollection) {
-      if (collection.waiting !== undefined) throw this.#bad(`The collection member ${shown(collection.waiting)} has no value.`);
+      if (collection.waiting !== undefined)
+        throw this.#bad(`The collection member ${shown(collection.waiting)} has no value.`);
       if (bytes.length > 0) throw this.#bad("The end of a collection carries a value.");
       this.#collections.pop();
     } else if (collection.waiting !== undefined) {
@@ -234,11 +247,15 @@ export class MessageReader {
   #value(tag: number, bytes: Uint8Array): Value {
     if (tag !== tags.begCollection) {
       const value = readPlain(tag, bytes);
-      if (value === undefined) throw this.#bad(`A value of tag 0x${tag.toString(16)} has ${bytes.length} bytes that do not make one.`);
+      if (value === undefined)
+        throw this.#bad(
+          `A value of tag 0x${tag.toString(16)} has ${bytes.length} bytes that do not make one.`,
+        );
       return value;
     }
     if (bytes.length > 0) throw this.#bad("The beginning of a collection carries a value.");
-    if (this.#collections.length >= deepestCollection) throw this.#bad(`Collections are nested more than ${deepestCollection} deep.`);
+    if (this.#collections.length >= deepestCollection)
+      throw this.#bad(`Collections are nested more than ${deepestCollection} deep.`);
     const members: OpenAttribute[] = [];
     this.#collections.push({ members, waiting: undefined });
     return { tag: tags.begCollection, value: members };
@@ -255,7 +272,11 @@ export class MessageReader {
   }
 
   #tooLarge(): BadMessage {
-    return new BadMessage(statuses.requestEntityTooLarge, `The attributes take more than ${this.#most} bytes.`, this.#opening);
+    return new BadMessage(
+      statuses.requestEntityTooLarge,
+      `The attributes take more than ${this.#most} bytes.`,
+      this.#opening,
+    );
   }
 }
 
@@ -284,9 +305,13 @@ function readPlain(tag: number, bytes: Uint8Array): Value | undefined {
       return bytes.length === 1 && (byte === 0 || byte === 1) ? { tag, value: byte === 1 } : undefined;
     }
     case tags.resolution:
-      return bytes.length === 9 ? { tag, value: { x: view.getInt32(0), y: view.getInt32(4), units: view.getInt8(8) } } : undefined;
+      return bytes.length === 9
+        ? { tag, value: { x: view.getInt32(0), y: view.getInt32(4), units: view.getInt8(8) } }
+        : undefined;
     case tags.rangeOfInteger:
-      return bytes.length === 8 ? { tag, value: { from: view.getInt32(0), to: view.getInt32(4) } } : undefined;
+      return bytes.length === 8
+        ? { tag, value: { from: view.getInt32(0), to: view.getInt32(4) } }
+        : undefined;
     case tags.dateTime:
       return bytes.length === 11 ? { tag, value: new Uint8Array(bytes) } : undefined;
     case tags.textWithLanguage:
@@ -314,6 +339,7 @@ function readLocalText(bytes: Uint8Array, view: DataView): LocalText | "not-utf8
   if (bytes.length < 4) return undefined;
   const textAt = 4 + view.getUint16(0);
   if (bytes.length < textAt || bytes.length !== textAt + view.getUint16(textAt - 2)) return undefined;
-  const [language, text] = [readText(bytes.subarray(2, textAt - 2)), readText(bytes.subarray(textAt))];
+  const language = readText(bytes.subarray(2, textAt - 2));
+  const text = readText(bytes.subarray(textAt));
   return language === undefined || text === undefined ? "not-utf8" : { language, text };
 }

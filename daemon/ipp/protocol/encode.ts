@@ -1,6 +1,14 @@
 // Writes IPP messages (RFC 8010 §3). A value that cannot be written without loss is our bug, so it is asserted.
 import { assert } from "../../domain/bug.ts";
-import { type Attribute, type LocalText, type Message, type Range, type Resolution, tags, type Value } from "./message.ts";
+import {
+  type Attribute,
+  type LocalText,
+  type Message,
+  type Range,
+  type Resolution,
+  tags,
+  type Value,
+} from "./message.ts";
 
 /** The header of a request or answer, up to and with the end-of-attributes tag; a document follows as it is. */
 export function encode(message: Message): Uint8Array {
@@ -19,7 +27,10 @@ export function encode(message: Message): Uint8Array {
 }
 
 function writeAttribute(out: Bytes, attribute: Attribute): void {
-  assert(attribute.values.length > 0 && attribute.name !== "", `attribute "${attribute.name}" without name or value`);
+  assert(
+    attribute.values.length > 0 && attribute.name !== "",
+    `attribute "${attribute.name}" without name or value`,
+  );
   let name = attribute.name;
   for (const value of attribute.values) {
     writeValue(out, name, value);
@@ -28,7 +39,10 @@ function writeAttribute(out: Bytes, attribute: Attribute): void {
 }
 
 function writeValue(out: Bytes, name: string, { tag, value }: Value): void {
-  assert(tag >= 0x10 && tag <= 0xff && tag !== tags.endCollection && tag !== tags.memberName, `no value tag: ${tag}`);
+  assert(
+    tag >= 0x10 && tag <= 0xff && tag !== tags.endCollection && tag !== tags.memberName,
+    `no value tag: ${tag}`,
+  );
   out.u8(tag);
   out.text(name);
   if (tag === tags.begCollection) {
@@ -96,7 +110,10 @@ class Bytes {
     this.#view.setUint16(at, value);
   }
   i32(value: number): void {
-    assert(Number.isInteger(value) && value >= -0x8000_0000 && value <= 0x7fff_ffff, `no 32-bit integer: ${value}`);
+    assert(
+      Number.isInteger(value) && value >= -0x8000_0000 && value <= 0x7fff_ffff,
+      `no 32-bit integer: ${value}`,
+    );
     const at = this.#reserve(4);
     this.#view.setInt32(at, value);
   }

@@ -15,7 +15,8 @@ export const a4: Media = { name: "iso_a4_210x297mm", width: 21_000, height: 29_7
 /** A printer that lists more is not helped by a longer answer. */
 const mostMedia = 64;
 
-const named = /^(?:iso|jis|jpn|prc|om|na|oe|roc)_[a-z0-9][a-z0-9.-]{0,60}_(\d{1,4}(?:\.\d{1,3})?)x(\d{1,4}(?:\.\d{1,3})?)(mm|in)$/;
+const named =
+  /^(?:iso|jis|jpn|prc|om|na|oe|roc)_[a-z0-9][a-z0-9.-]{0,60}_(\d{1,4}(?:\.\d{1,3})?)x(\d{1,4}(?:\.\d{1,3})?)(mm|in)$/;
 
 /** Reads a paper's size from its name. Custom sizes and rolls are no names here: they could be neither loaded nor priced. */
 export function parseMedia(name: string): Media | undefined {
@@ -40,7 +41,10 @@ export function unionOfMedia(lists: readonly (readonly string[])[]): readonly Me
  */
 export function mediaByName(supported: readonly Media[], name: string): Media | undefined {
   const short = name.toLowerCase().replace(/^(?:iso|jis|na)-/, "");
-  return supported.find((each) => each.name === name) ?? supported.find((each) => each.name.split("_")[1] === short);
+  return (
+    supported.find((each) => each.name === name) ??
+    supported.find((each) => each.name.split("_")[1] === short)
+  );
 }
 
 /** Clients round inches and points differently. */
@@ -48,7 +52,11 @@ const toleranceHundredths = 60;
 
 /** Finds the paper of this width and height, in hundredths of a millimetre, within a tolerance. */
 export const mediaBySize = (supported: readonly Media[], width: number, height: number): Media | undefined =>
-  supported.find((each) => Math.abs(each.width - width) <= toleranceHundredths && Math.abs(each.height - height) <= toleranceHundredths);
+  supported.find(
+    (each) =>
+      Math.abs(each.width - width) <= toleranceHundredths &&
+      Math.abs(each.height - height) <= toleranceHundredths,
+  );
 
 /** 4.23 mm, a sixth of an inch: what lasers cannot print on. Printers say better; Quoin only announces a safe frame. */
 export const margin = 423;
@@ -81,11 +89,19 @@ export const mediaCol = (
 ];
 
 /** Builds a job's `media-col`; undefined where it names neither a tray nor a paper type, for `media` then says it all. */
-export function jobMediaCol({ media, tray, paperType }: PrintOptions & { readonly media?: string }): Attribute | undefined {
+export function jobMediaCol({
+  media,
+  tray,
+  paperType,
+}: PrintOptions & { readonly media?: string }): Attribute | undefined {
   if (tray === undefined && paperType === undefined) return undefined;
   const size = media === undefined ? undefined : parseMedia(media);
   return collection("media-col", [
-    ...(size ? [collection("media-size", mediaSize(size))] : media === undefined ? [] : [keywordOrName("media-size-name", media)]),
+    ...(size
+      ? [collection("media-size", mediaSize(size))]
+      : media === undefined
+        ? []
+        : [keywordOrName("media-size-name", media)]),
     ...(tray === undefined ? [] : [keywordOrName("media-source", tray)]),
     ...(paperType === undefined ? [] : [keywordOrName("media-type", paperType)]),
   ]);

@@ -54,7 +54,12 @@ const largestPaper = (media: QueueOffer["media"]): string =>
 const unsent: ReadonlySet<string> = new Set([...officeFormats, "application/octet-stream"]);
 
 /** Builds a queue's DNS-SD announcement, with its TXT record, for one listener. */
-export function advertised(offer: QueueOffer, identity: string, { type, port }: Endpoint, web: string | undefined): AdvertisedQueue {
+export function advertised(
+  offer: QueueOffer,
+  identity: string,
+  { type, port }: Endpoint,
+  web: string | undefined,
+): AdvertisedQueue {
   const { queue, makeModel, formats, color, duplex, media } = offer;
   const uuid = identityOf(identity, queue.name);
   const asks = type === "ipps" && queue.leastStrength === "proven";
@@ -93,7 +98,8 @@ export function zoneLines(all: readonly AdvertisedQueue[], host: string): string
   for (const { name, type, port, txt } of all) {
     const service = `_${type}._tcp`;
     const instance = `${label(name)}.${service}`;
-    for (const found of [service, ...subtypes.map((subtype) => `_${subtype}._sub.${service}`)]) lines.push(`${found} IN PTR ${instance}`);
+    for (const found of [service, ...subtypes.map((subtype) => `_${subtype}._sub.${service}`)])
+      lines.push(`${found} IN PTR ${instance}`);
     lines.push(`${instance} IN SRV 0 0 ${port} ${host}.`);
     lines.push(
       `${instance} IN TXT ${Object.entries(txt)
@@ -106,7 +112,11 @@ export function zoneLines(all: readonly AdvertisedQueue[], host: string): string
 
 const escaped = (text: string, plain: RegExp): string =>
   [...Buffer.from(text)]
-    .map((byte) => (plain.test(String.fromCharCode(byte)) ? String.fromCharCode(byte) : `\\${String(byte).padStart(3, "0")}`))
+    .map((byte) =>
+      plain.test(String.fromCharCode(byte))
+        ? String.fromCharCode(byte)
+        : `\\${String(byte).padStart(3, "0")}`,
+    )
     .join("");
 
 /** A name of one part: everything else than letters, digits and hyphens by its number. */

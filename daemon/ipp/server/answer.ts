@@ -68,7 +68,8 @@ const statusOfFault: Readonly<Partial<Record<Fault["code"], number>>> = {
 export function failed(error: unknown): { readonly answer: Answer; readonly known: boolean } {
   if (error instanceof DocumentTrouble) return { answer: say(error.status, error.message), known: true };
   const status = isFault(error) ? statusOfFault[error.code] : undefined;
-  if (status !== undefined) return { answer: say(status, "The box cannot take this now. Nothing was lost; try again."), known: true };
+  if (status !== undefined)
+    return { answer: say(status, "The box cannot take this now. Nothing was lost; try again."), known: true };
   return { answer: say(statuses.internalError, "The box made a mistake."), known: false };
 }
 
@@ -82,7 +83,8 @@ export function answerMessage(
   wanted: Language,
 ): Message {
   const operation = [...languageOf(answer.sentence === undefined ? wanted : (answer.language ?? "en"))];
-  if (answer.sentence !== undefined) operation.push(attribute("status-message", tags.text, shorten(answer.sentence, sentenceBytes)));
+  if (answer.sentence !== undefined)
+    operation.push(attribute("status-message", tags.text, shorten(answer.sentence, sentenceBytes)));
   operation.push(...(answer.operation ?? []));
   return {
     version: answeredVersion(request.version),

@@ -98,7 +98,10 @@ export class Body implements AsyncIterable<Uint8Array> {
   }
 
   /** Unlike the limit of `next`, this one does not take the connection away. */
-  async #within(ms: number, chunk: Promise<Uint8Array | undefined>): Promise<Uint8Array | undefined | typeof late> {
+  async #within(
+    ms: number,
+    chunk: Promise<Uint8Array | undefined>,
+  ): Promise<Uint8Array | undefined | typeof late> {
     let cancel = (): void => {};
     const tooLate = new Promise<typeof late>((resolve) => {
       cancel = this.#clock.after(ms, () => resolve(late));

@@ -18,7 +18,10 @@ export interface Caller {
 export type KnownCaller = Pick<PrintService, "ask" | "present">;
 
 /** Says whether the queue takes the user names of this address for those of people who signed in there. */
-export function trustsNamesFrom({ trustedComputers = [] }: Pick<Queue, "trustedComputers">, address: string): boolean {
+export function trustsNamesFrom(
+  { trustedComputers = [] }: Pick<Queue, "trustedComputers">,
+  address: string,
+): boolean {
   if (trustedComputers.length === 0 || isIP(address) === 0) return false;
   const trusted = new BlockList();
   for (const computer of trustedComputers) {
@@ -44,7 +47,9 @@ export function mayTouchAs(caller: Caller, job: Job, service: KnownCaller): bool
   if (caller.user !== undefined && sender.user === caller.user) return true;
   if (sender.address !== caller.address) return false;
   const queue = service.ask({ name: "queue", queue: job.queue });
-  return queue === undefined || !trustsNamesFrom(queue, caller.address) || isSenderThere(caller, job, service);
+  return (
+    queue === undefined || !trustsNamesFrom(queue, caller.address) || isSenderThere(caller, job, service)
+  );
 }
 
 /** Says whether a caller is the job's owner, by the name that a trusted computer gives. A proof of another person outweighs it. */

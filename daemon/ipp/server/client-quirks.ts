@@ -21,7 +21,11 @@ const habits: readonly Habit[] = [
 function isPatient(userAgent: string): boolean {
   for (const { agent, patientFrom } of habits) {
     const match = agent.exec(userAgent);
-    if (match) return Number(match[1]) > patientFrom[0] || (Number(match[1]) === patientFrom[0] && Number(match[2]) >= patientFrom[1]);
+    if (match)
+      return (
+        Number(match[1]) > patientFrom[0] ||
+        (Number(match[1]) === patientFrom[0] && Number(match[2]) >= patientFrom[1])
+      );
   }
   return true;
 }
@@ -32,10 +36,20 @@ export interface ClientJobState {
 }
 
 /** The state as this client hears it. */
-export function stateForClient(view: JobView, queue: Queue | undefined, userAgent: string | undefined): ClientJobState {
-  const asItIs: ClientJobState = { state: view.state, reasons: view.reasons.length > 0 ? view.reasons : ["none"] };
-  if (queue === undefined || queue.tell === "held" || (queue.tell === "auto" && isPatient(userAgent ?? ""))) return asItIs;
-  return wasToldCompleted(view, queue) ? { state: "completed", reasons: ["job-completed-successfully"] } : asItIs;
+export function stateForClient(
+  view: JobView,
+  queue: Queue | undefined,
+  userAgent: string | undefined,
+): ClientJobState {
+  const asItIs: ClientJobState = {
+    state: view.state,
+    reasons: view.reasons.length > 0 ? view.reasons : ["none"],
+  };
+  if (queue === undefined || queue.tell === "held" || (queue.tell === "auto" && isPatient(userAgent ?? "")))
+    return asItIs;
+  return wasToldCompleted(view, queue)
+    ? { state: "completed", reasons: ["job-completed-successfully"] }
+    : asItIs;
 }
 
 /** The job waits for its owner, not for its client; or it waited before, and the former answer is not taken back. */
@@ -61,8 +75,12 @@ const ofDocuments: readonly number[] = [
 export function toldStatus(status: number, operation: number, userAgent = ""): number {
   const isBringing = bringing.includes(operation);
   if (!/\bCUPS\//.test(userAgent) || !(isBringing || announcing.includes(operation))) return status;
-  if (operation === operations.sendDocument && (status === statuses.notFound || status === statuses.notPossible))
+  if (
+    operation === operations.sendDocument &&
+    (status === statuses.notFound || status === statuses.notPossible)
+  )
     return statuses.jobCanceled;
-  if (status === statuses.internalError) return isBringing ? statuses.documentFormatNotSupported : statuses.temporaryError;
+  if (status === statuses.internalError)
+    return isBringing ? statuses.documentFormatNotSupported : statuses.temporaryError;
   return ofDocuments.includes(status) ? statuses.documentFormatNotSupported : status;
 }

@@ -9,7 +9,8 @@ import { peek } from "../../printing/documents/document-stream.ts";
 export const compressions = ["none", "gzip", "deflate"] as const;
 export type Compression = (typeof compressions)[number];
 /** Says whether a keyword names a compression that the box accepts. */
-export const isCompression = (text: string): text is Compression => (compressions as readonly string[]).includes(text);
+export const isCompression = (text: string): text is Compression =>
+  (compressions as readonly string[]).includes(text);
 
 export interface UnpackLimits {
   /** Bytes of one document, unpacked. */
@@ -19,7 +20,11 @@ export interface UnpackLimits {
   readonly freeBytes: number;
 }
 
-export const unpackLimits: UnpackLimits = { documentBytes: 2 * 1024 ** 3, ratio: 300, freeBytes: 64 * 1024 ** 2 };
+export const unpackLimits: UnpackLimits = {
+  documentBytes: 2 * 1024 ** 3,
+  ratio: 300,
+  freeBytes: 64 * 1024 ** 2,
+};
 
 /** Unpacks a document while it arrives; an uncompressed one is held to the same limit on size. */
 export const unpack = (
@@ -47,7 +52,10 @@ async function* unpacked(
     bytes += chunk.length;
     if (bytes > limits.documentBytes) throw tooLarge(limits.documentBytes);
     if (bytes > limits.freeBytes && bytes > packed * limits.ratio) {
-      throw new DocumentTrouble(statuses.compressionError, `The document unpacks to more than ${limits.ratio} times its size.`);
+      throw new DocumentTrouble(
+        statuses.compressionError,
+        `The document unpacks to more than ${limits.ratio} times its size.`,
+      );
     }
     yield chunk;
   }
@@ -63,9 +71,15 @@ async function* capped(document: AsyncIterable<Uint8Array>, most: number): Async
 }
 
 const tooLarge = (most: number): DocumentTrouble =>
-  new DocumentTrouble(statuses.requestEntityTooLarge, `A document may have ${Math.floor(most / 1024 ** 2)} MiB at most.`);
+  new DocumentTrouble(
+    statuses.requestEntityTooLarge,
+    `A document may have ${Math.floor(most / 1024 ** 2)} MiB at most.`,
+  );
 
-async function* opened(document: AsyncIterable<Uint8Array>, compression: Compression): AsyncGenerator<Uint8Array> {
+async function* opened(
+  document: AsyncIterable<Uint8Array>,
+  compression: Compression,
+): AsyncGenerator<Uint8Array> {
   const { start, document: whole, close } = await peek(document, 2);
   if (start.length === 0) return;
   const opener = openerFor(compression, start);
@@ -78,7 +92,9 @@ async function* opened(document: AsyncIterable<Uint8Array>, compression: Compres
     for await (const chunk of opener) yield chunk as Uint8Array;
   } catch (error) {
     if (isZlibError(broken ?? error)) {
-      throw new DocumentTrouble(statuses.compressionError, `The document is not what ${compression} makes.`, { cause: broken ?? error });
+      throw new DocumentTrouble(statuses.compressionError, `The document is not what ${compression} makes.`, {
+        cause: broken ?? error,
+      });
     }
     throw broken ?? error;
   } finally {

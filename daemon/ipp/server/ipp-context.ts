@@ -67,7 +67,11 @@ export interface Call {
 }
 
 /** Operations without a queue: a print server is asked for its list. */
-const ofTheBox: ReadonlySet<number> = new Set([operations.cupsGetDefault, operations.cupsGetPrinters, operations.cupsGetClasses]);
+const ofTheBox: ReadonlySet<number> = new Set([
+  operations.cupsGetDefault,
+  operations.cupsGetPrinters,
+  operations.cupsGetClasses,
+]);
 
 /** Tells a call from the answer that refuses it. */
 export const isCall = (value: Call | Answer): value is Call => "operation" in value;
@@ -107,11 +111,17 @@ export const clean = (text: string): string => text.replace(/\p{Cc}+/gu, " ").tr
 
 function wrongMessage(message: Message): Answer | undefined {
   if (!isVersion(message.version)) return say(statuses.versionNotSupported, "IPP 1 and 2 are spoken here.");
-  if (message.requestId <= 0) return say(statuses.badRequest, "The request-id is not between 1 and 2147483647.");
+  if (message.requestId <= 0)
+    return say(statuses.badRequest, "The request-id is not between 1 and 2147483647.");
   const [first] = message.groups;
-  if (first?.tag !== tags.operation) return say(statuses.badRequest, "The operation attributes do not come first.");
+  if (first?.tag !== tags.operation)
+    return say(statuses.badRequest, "The operation attributes do not come first.");
   const [charset, language] = first.attributes;
-  if (charset?.name !== "attributes-charset" || charset.values.length !== 1 || charset.values[0]?.tag !== tags.charset) {
+  if (
+    charset?.name !== "attributes-charset" ||
+    charset.values.length !== 1 ||
+    charset.values[0]?.tag !== tags.charset
+  ) {
     return say(statuses.badRequest, "The first attribute is not attributes-charset.");
   }
   if (
@@ -126,7 +136,10 @@ function wrongMessage(message: Message): Answer | undefined {
     return say(statuses.charsetNotSupported, "This charset is not supported. Use utf-8.");
   const jobGroups = groupsOf(message, tags.job);
   if (jobGroups.length > 1) return say(statuses.badRequest, "There are two groups of job attributes.");
-  return tooLong([...first.attributes, ...(jobGroups[0]?.attributes ?? [])]) ?? twice(jobGroups[0]?.attributes ?? []);
+  return (
+    tooLong([...first.attributes, ...(jobGroups[0]?.attributes ?? [])]) ??
+    twice(jobGroups[0]?.attributes ?? [])
+  );
 }
 
 /** Bytes a value of a tag may have (RFC 8011 §5.1). */
@@ -152,7 +165,10 @@ function tooLong(attributes: readonly Attribute[]): Answer | undefined {
     for (const value of values) {
       const most = mostBytes.get(value.tag);
       if (most !== undefined && Buffer.byteLength(plainText(value) ?? "") > most) {
-        return say(statuses.requestValueTooLong, `A value of ${clean(name).slice(0, 60)} has more than ${most} bytes.`);
+        return say(
+          statuses.requestValueTooLong,
+          `A value of ${clean(name).slice(0, 60)} has more than ${most} bytes.`,
+        );
       }
     }
   }
@@ -161,7 +177,9 @@ function tooLong(attributes: readonly Attribute[]): Answer | undefined {
 
 function twice(attributes: readonly Attribute[]): Answer | undefined {
   const names = new Set(attributes.map((each) => each.name));
-  return names.size === attributes.length ? undefined : say(statuses.badRequest, "A job attribute is there twice.");
+  return names.size === attributes.length
+    ? undefined
+    : say(statuses.badRequest, "A job attribute is there twice.");
 }
 
 type RequestTarget = Pick<Call, "queue" | "proven" | "token">;
@@ -175,7 +193,9 @@ function placeOf(target: Target, service: PrintService): RequestTarget | undefin
   const person = { proven: user, token: target.token };
   if (target.job !== undefined) return { queue: undefined, ...person };
   const queue =
-    target.queue === undefined ? service.ask({ name: "default-queue" }) : service.ask({ name: "queue-by-name", typed: target.queue });
+    target.queue === undefined
+      ? service.ask({ name: "default-queue" })
+      : service.ask({ name: "queue-by-name", typed: target.queue });
   return queue && { queue, ...person };
 }
 

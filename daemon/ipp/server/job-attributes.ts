@@ -4,7 +4,18 @@ import { finishesOf } from "../../domain/finishes.ts";
 import { isEnded } from "../../domain/job.ts";
 import type { Queue } from "../../domain/printing.ts";
 import { shorten } from "./answer.ts";
-import { dateTime, enumeration, group, integer, keyword, mime, nameValue, outOfBand, setOf, uri } from "../protocol/build.ts";
+import {
+  dateTime,
+  enumeration,
+  group,
+  integer,
+  keyword,
+  mime,
+  nameValue,
+  outOfBand,
+  setOf,
+  uri,
+} from "../protocol/build.ts";
 import { jobStates } from "../protocol/codes.ts";
 import type { JobView } from "./print-service.ts";
 import { collationKeywords, finishingNumbers, orientationNumber } from "../protocol/finishings.ts";
@@ -33,40 +44,98 @@ const seconds = (ms: number): number => Math.floor(ms / 1000);
 /** RFC 8011 §5.3.14: without a value until it happens. */
 const whenever = (name: string, at: number | undefined): Attribute =>
   at === undefined ? outOfBand(name, tags.noValue) : integer(name, seconds(at));
-const dated = (name: string, at: number | undefined): Attribute => (at === undefined ? outOfBand(name, tags.noValue) : dateTime(name, at));
+const dated = (name: string, at: number | undefined): Attribute =>
+  at === undefined ? outOfBand(name, tags.noValue) : dateTime(name, at);
 const endedAt = ({ view, state }: JobSubject): number | undefined =>
   view.endedAt ?? (isEnded(state.state) ? view.job.createdAt : undefined);
 
 /** Attributes that strangers see. */
 const open: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   { name: "job-id", kind: "job-description", tell: ({ view }) => integer("job-id", view.job.number) },
-  { name: "job-uri", kind: "job-description", tell: ({ view, base }) => uri("job-uri", base + jobPath(view.job.number)) },
-  { name: "job-state", kind: "job-description", tell: ({ state }) => enumeration("job-state", jobStates[state.state]) },
+  {
+    name: "job-uri",
+    kind: "job-description",
+    tell: ({ view, base }) => uri("job-uri", base + jobPath(view.job.number)),
+  },
+  {
+    name: "job-state",
+    kind: "job-description",
+    tell: ({ state }) => enumeration("job-state", jobStates[state.state]),
+  },
 ];
 
 const closed: readonly AttributeDeclaration<JobSubject, Kind>[] = [
-  { name: "job-state-reasons", kind: "job-description", tell: ({ state }) => setOf("job-state-reasons", tags.keyword, state.reasons) },
-  { name: "job-printer-uri", kind: "job-description", tell: ({ view, base }) => uri("job-printer-uri", base + queuePath(view.job.queue)) },
-  { name: "job-name", kind: "job-description", tell: ({ view }) => nameValue("job-name", shorten(view.job.title, 255)) },
+  {
+    name: "job-state-reasons",
+    kind: "job-description",
+    tell: ({ state }) => setOf("job-state-reasons", tags.keyword, state.reasons),
+  },
+  {
+    name: "job-printer-uri",
+    kind: "job-description",
+    tell: ({ view, base }) => uri("job-printer-uri", base + queuePath(view.job.queue)),
+  },
+  {
+    name: "job-name",
+    kind: "job-description",
+    tell: ({ view }) => nameValue("job-name", shorten(view.job.title, 255)),
+  },
   {
     name: "job-originating-user-name",
     kind: "job-description",
-    tell: ({ view, login }) => nameValue("job-originating-user-name", login ?? (view.job.sender.named || "anonymous")),
+    tell: ({ view, login }) =>
+      nameValue("job-originating-user-name", login ?? (view.job.sender.named || "anonymous")),
   },
-  { name: "job-uuid", kind: "job-description", tell: ({ view }) => uri("job-uuid", `urn:uuid:${view.job.id}`) },
+  {
+    name: "job-uuid",
+    kind: "job-description",
+    tell: ({ view }) => uri("job-uuid", `urn:uuid:${view.job.id}`),
+  },
   {
     name: "output-device-assigned",
     kind: "job-description",
     tell: ({ view }) => view.job.printer && nameValue("output-device-assigned", view.job.printer),
   },
-  { name: "job-printer-up-time", kind: "job-description", tell: ({ now }) => integer("job-printer-up-time", now) },
-  { name: "time-at-creation", kind: "job-description", tell: ({ view }) => integer("time-at-creation", seconds(view.job.createdAt)) },
-  { name: "time-at-processing", kind: "job-description", tell: (subject) => whenever("time-at-processing", endedAt(subject)) },
-  { name: "time-at-completed", kind: "job-description", tell: (subject) => whenever("time-at-completed", endedAt(subject)) },
-  { name: "date-time-at-creation", kind: "job-description", tell: ({ view }) => dateTime("date-time-at-creation", view.job.createdAt) },
-  { name: "date-time-at-processing", kind: "job-description", tell: (subject) => dated("date-time-at-processing", endedAt(subject)) },
-  { name: "date-time-at-completed", kind: "job-description", tell: (subject) => dated("date-time-at-completed", endedAt(subject)) },
-  { name: "number-of-documents", kind: "job-description", tell: ({ view }) => integer("number-of-documents", view.job.document ? 1 : 0) },
+  {
+    name: "job-printer-up-time",
+    kind: "job-description",
+    tell: ({ now }) => integer("job-printer-up-time", now),
+  },
+  {
+    name: "time-at-creation",
+    kind: "job-description",
+    tell: ({ view }) => integer("time-at-creation", seconds(view.job.createdAt)),
+  },
+  {
+    name: "time-at-processing",
+    kind: "job-description",
+    tell: (subject) => whenever("time-at-processing", endedAt(subject)),
+  },
+  {
+    name: "time-at-completed",
+    kind: "job-description",
+    tell: (subject) => whenever("time-at-completed", endedAt(subject)),
+  },
+  {
+    name: "date-time-at-creation",
+    kind: "job-description",
+    tell: ({ view }) => dateTime("date-time-at-creation", view.job.createdAt),
+  },
+  {
+    name: "date-time-at-processing",
+    kind: "job-description",
+    tell: (subject) => dated("date-time-at-processing", endedAt(subject)),
+  },
+  {
+    name: "date-time-at-completed",
+    kind: "job-description",
+    tell: (subject) => dated("date-time-at-completed", endedAt(subject)),
+  },
+  {
+    name: "number-of-documents",
+    kind: "job-description",
+    tell: ({ view }) => integer("number-of-documents", view.job.document ? 1 : 0),
+  },
   {
     name: "document-format",
     kind: "job-description",
@@ -75,7 +144,8 @@ const closed: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   {
     name: "job-k-octets",
     kind: "job-description",
-    tell: ({ view }) => view.job.document && integer("job-k-octets", Math.ceil(view.job.document.bytes / 1024)),
+    tell: ({ view }) =>
+      view.job.document && integer("job-k-octets", Math.ceil(view.job.document.bytes / 1024)),
   },
   { name: "job-impressions", kind: "job-description", tell: jobImpressions },
   {
@@ -85,8 +155,16 @@ const closed: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   },
   { name: "copies", kind: "job-template", tell: ({ view }) => integer("copies", view.job.ticket.copies) },
   { name: "sides", kind: "job-template", tell: ({ view }) => keyword("sides", view.job.ticket.sides) },
-  { name: "print-color-mode", kind: "job-template", tell: ({ view }) => keyword("print-color-mode", view.job.ticket.color) },
-  { name: "number-up", kind: "job-template", tell: ({ view }) => integer("number-up", view.job.ticket.numberUp) },
+  {
+    name: "print-color-mode",
+    kind: "job-template",
+    tell: ({ view }) => keyword("print-color-mode", view.job.ticket.color),
+  },
+  {
+    name: "number-up",
+    kind: "job-template",
+    tell: ({ view }) => integer("number-up", view.job.ticket.numberUp),
+  },
   {
     name: "page-ranges",
     kind: "job-template",
@@ -100,7 +178,8 @@ const closed: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   {
     name: "media",
     kind: "job-template",
-    tell: ({ view }) => (view.job.ticket.media === undefined ? undefined : keyword("media", view.job.ticket.media)),
+    tell: ({ view }) =>
+      view.job.ticket.media === undefined ? undefined : keyword("media", view.job.ticket.media),
   },
   {
     name: "job-hold-until",
@@ -110,7 +189,10 @@ const closed: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   {
     name: "print-quality",
     kind: "job-template",
-    tell: ({ view }) => (view.job.ticket.quality === undefined ? undefined : enumeration("print-quality", view.job.ticket.quality)),
+    tell: ({ view }) =>
+      view.job.ticket.quality === undefined
+        ? undefined
+        : enumeration("print-quality", view.job.ticket.quality),
   },
   {
     name: "finishings",
@@ -121,12 +203,17 @@ const closed: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   {
     name: "output-bin",
     kind: "job-template",
-    tell: ({ view }) => (view.job.ticket.outputBin === undefined ? undefined : keywordOrName("output-bin", view.job.ticket.outputBin)),
+    tell: ({ view }) =>
+      view.job.ticket.outputBin === undefined
+        ? undefined
+        : keywordOrName("output-bin", view.job.ticket.outputBin),
   },
   {
     name: "orientation-requested",
     kind: "job-template",
-    tell: ({ view }) => view.job.ticket.orientation && enumeration("orientation-requested", orientationNumber(view.job.ticket.orientation)),
+    tell: ({ view }) =>
+      view.job.ticket.orientation &&
+      enumeration("orientation-requested", orientationNumber(view.job.ticket.orientation)),
   },
   {
     name: "print-scaling",
@@ -136,14 +223,20 @@ const closed: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   {
     name: "multiple-document-handling",
     kind: "job-template",
-    tell: ({ view }) => view.job.ticket.uncollated && keyword("multiple-document-handling", collationKeywords.uncollated),
+    tell: ({ view }) =>
+      view.job.ticket.uncollated && keyword("multiple-document-handling", collationKeywords.uncollated),
   },
   {
     name: "job-account-id",
     kind: "job-template",
-    tell: ({ view }) => (view.job.activity === undefined ? undefined : nameValue("job-account-id", view.job.activity)),
+    tell: ({ view }) =>
+      view.job.activity === undefined ? undefined : nameValue("job-account-id", view.job.activity),
   },
-  { name: "job-sheets", kind: "job-template", tell: ({ view }) => keyword("job-sheets", view.job.coverSheet ? "standard" : "none") },
+  {
+    name: "job-sheets",
+    kind: "job-template",
+    tell: ({ view }) => keyword("job-sheets", view.job.coverSheet ? "standard" : "none"),
+  },
 ];
 
 /** Copies are not counted (RFC 8011 §5.3.17.2). */
@@ -155,7 +248,8 @@ function jobImpressions({ view }: JobSubject): Attribute | undefined {
 const everything = [...open, ...closed];
 
 /** The `scheme://authority` of the URIs that this client gets. */
-export const baseOf = (call: Call): string => `${call.connection.secure ? "ipps" : "ipp"}://${call.connection.authority}`;
+export const baseOf = (call: Call): string =>
+  `${call.connection.secure ? "ipps" : "ipp"}://${call.connection.authority}`;
 
 /** Looks up a job's queue; undefined: it is gone. */
 export function queueOf(view: JobView, context: IppContext): Queue | undefined {
@@ -167,10 +261,17 @@ export const stateFor = (call: Call, view: JobView, queue: Queue | undefined): C
   stateForClient(view, queue, call.connection.userAgent);
 
 /** The job group of an answer, as far as this caller may see the job. */
-export function jobGroup(call: Call, context: IppContext, view: JobView, state: ClientJobState, absent: readonly string[]): Group {
+export function jobGroup(
+  call: Call,
+  context: IppContext,
+  view: JobView,
+  state: ClientJobState,
+  absent: readonly string[],
+): Group {
   const { user } = view.job.sender;
   const known = mayTouch(call, view.job, context.service);
-  const login = known && user !== undefined ? context.service.ask({ name: "user", id: user })?.login : undefined;
+  const login =
+    known && user !== undefined ? context.service.ask({ name: "user", id: user })?.login : undefined;
   const subject: JobSubject = { view, state, base: baseOf(call), now: seconds(context.clock.now()), login };
   return group(tags.job, selectAttributes(call.operation, absent, known ? everything : open, subject));
 }

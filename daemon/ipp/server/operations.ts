@@ -5,11 +5,21 @@ import { operations, statuses } from "../protocol/codes.ts";
 import type { Message } from "../protocol/message.ts";
 import { reprocessJob, resubmitJob } from "./operations/reprint.ts";
 import { cancelJob, cancelJobs, cancelMyJobs, holdJob, releaseJob } from "./operations/changes.ts";
-import { cancelDocument, getDocumentAttributes, getDocuments, setDocumentAttributes } from "./operations/documents.ts";
+import {
+  cancelDocument,
+  getDocumentAttributes,
+  getDocuments,
+  setDocumentAttributes,
+} from "./operations/documents.ts";
 import { needsProof } from "./operations/target-job.ts";
 import { getJobAttributes, getJobs } from "./operations/jobs.ts";
 import * as operator from "./operations/operators.ts";
-import { getDefaultPrinter, getPrinterAttributes, getPrinters, identifyPrinter } from "./operations/printer.ts";
+import {
+  getDefaultPrinter,
+  getPrinterAttributes,
+  getPrinters,
+  identifyPrinter,
+} from "./operations/printer.ts";
 import { byReference } from "./operations/reference.ts";
 import { setJobAttributes } from "./operations/set-job.ts";
 import {
@@ -90,11 +100,21 @@ const operators: ReadonlyMap<number, Operation> = new Map<number, Operation>([
 export const challenge = "challenge";
 
 /** Operations that make a job, or ask whether one could be made: they share one policy about senders. */
-const submissions: ReadonlySet<number> = new Set([operations.printJob, operations.printUri, operations.validateJob, operations.createJob]);
+const submissions: ReadonlySet<number> = new Set([
+  operations.printJob,
+  operations.printUri,
+  operations.validateJob,
+  operations.createJob,
+]);
 /** Operations that continue a job, under the proof it was made with. */
-const additions: ReadonlySet<number> = new Set([operations.sendDocument, operations.sendUri, operations.closeJob]);
+const additions: ReadonlySet<number> = new Set([
+  operations.sendDocument,
+  operations.sendUri,
+  operations.closeJob,
+]);
 
-const mayOperate = ({ connection: { signedIn } }: Call): boolean => signedIn !== undefined && isAdministrator(signedIn);
+const mayOperate = ({ connection: { signedIn } }: Call): boolean =>
+  signedIn !== undefined && isAdministrator(signedIn);
 
 /** Checks a request and runs its operation. Throws what the service or the document throws. */
 export async function operate(
@@ -104,7 +124,8 @@ export async function operate(
   context: IppContext,
 ): Promise<Answer | typeof challenge> {
   const operation = table.get(message.code) ?? operators.get(message.code);
-  if (operation === undefined && isVersion(message.version)) return say(statuses.operationNotSupported, "This operation is not there.");
+  if (operation === undefined && isVersion(message.version))
+    return say(statuses.operationNotSupported, "This operation is not there.");
   const call = readCall(message, connection, document, context);
   if (!isCall(call)) return call;
   if (operation === undefined) return say(statuses.operationNotSupported, "This operation is not there.");
@@ -118,10 +139,15 @@ export async function operate(
 }
 
 /** Clients send a password only when asked. Where only proof gives a job an owner, and the line is encrypted, they are asked. */
-function mustSignIn({ message, connection, proven, queue, jobNumber }: Call, { service }: IppContext): boolean {
+function mustSignIn(
+  { message, connection, proven, queue, jobNumber }: Call,
+  { service }: IppContext,
+): boolean {
   if (connection.secure && operators.has(message.code)) return connection.signedIn === undefined;
   if (!connection.secure || proven !== undefined) return false;
-  if (submissions.has(message.code)) return queue?.leastStrength === "proven" && !trustsNamesFrom(queue, connection.address);
-  const job = additions.has(message.code) && jobNumber !== undefined ? service.find(jobNumber)?.job : undefined;
+  if (submissions.has(message.code))
+    return queue?.leastStrength === "proven" && !trustsNamesFrom(queue, connection.address);
+  const job =
+    additions.has(message.code) && jobNumber !== undefined ? service.find(jobNumber)?.job : undefined;
   return job !== undefined && needsProof(job);
 }

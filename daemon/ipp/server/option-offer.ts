@@ -1,7 +1,13 @@
 // The trays, paper types, bins, finishes and other options that a queue announces: those that any of its printers has.
 import type { Ticket } from "../../domain/document.ts";
 import { type Finish, finishesOf } from "../../domain/finishes.ts";
-import { finishesOffered, type OptionName, optionValue, unsetValue, valuesOffered } from "../../domain/option-choices.ts";
+import {
+  finishesOffered,
+  type OptionName,
+  optionValue,
+  unsetValue,
+  valuesOffered,
+} from "../../domain/option-choices.ts";
 import { type LoadedTray, type OptionCapabilities, plainPaper } from "../../domain/print-options.ts";
 
 /** Each list leaves out the value that stands for no choice: `auto`, plain paper, `none`. */
@@ -40,12 +46,24 @@ export function offerOptions(printers: readonly OptionCapabilities[], defaults: 
     orientations: values("orientation"),
     scalings: values("scaling"),
     uncollated: values("collation").length > 0,
-    specialPaper: [...new Map(loaded.map((each) => [JSON.stringify(each), each])).values()].slice(0, maxValues),
+    specialPaper: [...new Map(loaded.map((each) => [JSON.stringify(each), each])).values()].slice(
+      0,
+      maxValues,
+    ),
   };
 }
 
 /** The options of a cluster in which some box still runs an earlier release: a bare staple and punch. */
 export function offerBasicOptions(printers: readonly OptionCapabilities[]): OptionOffer {
   const finishes = finishesOffered(printers).filter((finish) => finish === "staple" || finish === "punch");
-  return { trays: [], paperTypes: [], outputBins: [], finishes, orientations: [], scalings: [], uncollated: false, specialPaper: [] };
+  return {
+    trays: [],
+    paperTypes: [],
+    outputBins: [],
+    finishes,
+    orientations: [],
+    scalings: [],
+    uncollated: false,
+    specialPaper: [],
+  };
 }

@@ -35,13 +35,18 @@ const readOrientation: OptionReader = ({ values: [value, ...more] }, { options }
   const orientation = orientations.find((each) => orientationNumber(each) === value.value);
   if (orientation && options.orientations.includes(orientation)) return { options: { orientation } };
   // Every printer prints upright without being told.
-  return orientation === "portrait" || value.value === noOrientation ? { options: { orientation: "auto" } } : undefined;
+  return orientation === "portrait" || value.value === noOrientation
+    ? { options: { orientation: "auto" } }
+    : undefined;
 };
 
 const readCollation: OptionReader = (attribute, { options }) => {
   const handling = singleText(attribute);
-  if (handling === collationKeywords.uncollated) return options.uncollated ? { options: { collation: "uncollated" } } : undefined;
-  return handling === collationKeywords.collated || handling === "single-document" ? { options: { collation: "collated" } } : undefined;
+  if (handling === collationKeywords.uncollated)
+    return options.uncollated ? { options: { collation: "uncollated" } } : undefined;
+  return handling === collationKeywords.collated || handling === "single-document"
+    ? { options: { collation: "collated" } }
+    : undefined;
 };
 
 /** A requested finish: its keyword, and whether the value says more than the keyword does. */
@@ -72,7 +77,8 @@ const readFinishes =
   };
 
 const isPlaceOf = (bare: Finish, name = ""): boolean =>
-  (bare === "staple" && /^(?:staple|edge-stitch)-/.test(name)) || (bare === "punch" && name.startsWith("punch-"));
+  (bare === "staple" && /^(?:staple|edge-stitch)-/.test(name)) ||
+  (bare === "punch" && name.startsWith("punch-"));
 
 function parseFinishingNumber({ tag, value }: Value): RequestedFinish {
   if (tag !== tags.enum) return { name: undefined };
@@ -85,14 +91,17 @@ function parseFinishingCol({ tag, value }: Value): RequestedFinish {
 }
 
 /** The size is read apart, and the margins are the client's own business. */
-const isAlwaysAccepted = (member: string): boolean => /^media-(?:size|size-name|(?:bottom|left|right|top)-margin)$/.test(member);
+const isAlwaysAccepted = (member: string): boolean =>
+  /^media-(?:size|size-name|(?:bottom|left|right|top)-margin)$/.test(member);
 
 const readMediaCol: OptionReader = (attribute, offer) => {
   // Android writes one collection for the tray and another for the paper in it.
   const members = collectionsOf([attribute], attribute.name).flat();
   if (members.length === 0) return undefined;
   const tray = ["auto", ...offer.options.trays].find((each) => each === textOf(members, "media-source"));
-  const paperType = ["auto", plainPaper, ...offer.options.paperTypes].find((each) => each === textOf(members, "media-type"));
+  const paperType = ["auto", plainPaper, ...offer.options.paperTypes].find(
+    (each) => each === textOf(members, "media-type"),
+  );
   const media = readSize(members, offer);
   if (media === "unavailable" && tray === undefined && paperType === undefined) return undefined;
   const rest = members.filter(({ name }) => {
@@ -108,11 +117,18 @@ const readMediaCol: OptionReader = (attribute, offer) => {
 };
 
 /** A queue's default tray and paper type belong together: a client that changes one and omits the other gets neither default. */
-function paperOptions(tray: string | undefined, paperType: string | undefined, defaults: Ticket): OptionValues {
+function paperOptions(
+  tray: string | undefined,
+  paperType: string | undefined,
+  defaults: Ticket,
+): OptionValues {
   if (tray !== undefined && paperType !== undefined) return { tray, paperType };
-  if (tray !== undefined) return defaults.paperType && tray !== (defaults.tray ?? "auto") ? { tray, paperType: "auto" } : { tray };
+  if (tray !== undefined)
+    return defaults.paperType && tray !== (defaults.tray ?? "auto") ? { tray, paperType: "auto" } : { tray };
   if (paperType === undefined) return {};
-  return defaults.tray && paperType !== (defaults.paperType ?? plainPaper) ? { tray: "auto", paperType } : { paperType };
+  return defaults.tray && paperType !== (defaults.paperType ?? plainPaper)
+    ? { tray: "auto", paperType }
+    : { paperType };
 }
 
 /** Returns the PWG name of the requested size; undefined when none is requested. */
@@ -124,7 +140,9 @@ function readSize(members: readonly Attribute[], offer: QueueOffer): string | "u
   if (find(members, "media-size") === undefined) return undefined;
   const x = numberOf(dimensions, "x-dimension");
   const y = numberOf(dimensions, "y-dimension");
-  return (x === undefined || y === undefined ? undefined : mediaBySize(offer.media, x, y))?.name ?? "unavailable";
+  return (
+    (x === undefined || y === undefined ? undefined : mediaBySize(offer.media, x, y))?.name ?? "unavailable"
+  );
 }
 
 /** Readers by attribute name. */

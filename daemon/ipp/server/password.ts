@@ -25,12 +25,22 @@ export function passwordOf(operation: Group, queue: Queue): string | undefined |
   const [value] = asked.values;
   const how = textOf(operation, "job-password-encryption") ?? "none";
   const octets =
-    asked.values.length === 1 && value?.tag === tags.octetString && value.value instanceof Uint8Array ? value.value : undefined;
+    asked.values.length === 1 && value?.tag === tags.octetString && value.value instanceof Uint8Array
+      ? value.value
+      : undefined;
   if (octets !== undefined && takesPasswords(queue)) {
-    if (how === "none" && octets.length >= 1 && octets.length <= longestPassword) return createHash("sha256").update(octets).digest("hex");
+    if (how === "none" && octets.length >= 1 && octets.length <= longestPassword)
+      return createHash("sha256").update(octets).digest("hex");
     if (how === "sha2-256" && octets.length === hashBytes) return Buffer.from(octets).toString("hex");
   }
   // Not the PIN itself: clients write answers to their logs.
-  const given = [outOfBand("job-password", tags.unsupportedValue), ...[find(operation, "job-password-encryption") ?? []].flat()];
-  return unsupported(statuses.attributesOrValuesNotSupported, given, "This queue cannot keep the job until that PIN is typed.");
+  const given = [
+    outOfBand("job-password", tags.unsupportedValue),
+    ...[find(operation, "job-password-encryption") ?? []].flat(),
+  ];
+  return unsupported(
+    statuses.attributesOrValuesNotSupported,
+    given,
+    "This queue cannot keep the job until that PIN is typed.",
+  );
 }

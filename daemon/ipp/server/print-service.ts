@@ -23,11 +23,20 @@ export interface PrintService {
   ask: Accounting["ask"];
   propose: Accounting["propose"];
   /** Print-Job. Durable when it resolves. Whatever `document` throws is thrown on, and nothing is left of the job. */
-  submit(submission: IppSubmission, format: string, document: AsyncIterable<Uint8Array>): Promise<Job | Refusal>;
+  submit(
+    submission: IppSubmission,
+    format: string,
+    document: AsyncIterable<Uint8Array>,
+  ): Promise<Job | Refusal>;
   /** Create-Job. The job's record is on disk when it resolves; its reasons hold `job-incoming` until it is closed. */
   open(submission: IppSubmission): Promise<Job | Refusal>;
   /** Send-Document. */
-  receive(job: JobId, format: string, document: AsyncIterable<Uint8Array>, last: boolean): Promise<Job | Refusal>;
+  receive(
+    job: JobId,
+    format: string,
+    document: AsyncIterable<Uint8Array>,
+    last: boolean,
+  ): Promise<Job | Refusal>;
   closeJob(job: JobId): Promise<Job | Refusal>;
   /** A document that was refused before it came: its sender is told. */
   notTaken(whose: Pick<Job, "sender" | "title">, refusal: Refusal): void;
@@ -71,7 +80,10 @@ export interface OperatorService {
 }
 
 /** `number`: of a job of this box, which is now as `find` says. */
-export type ServiceEvent = { readonly kind: "job"; readonly number: number } | { readonly kind: "printers" } | { readonly kind: "queues" };
+export type ServiceEvent =
+  | { readonly kind: "job"; readonly number: number }
+  | { readonly kind: "printers" }
+  | { readonly kind: "queues" };
 
 export interface JobChange {
   readonly heldByClient?: boolean;

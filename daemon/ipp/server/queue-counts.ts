@@ -13,7 +13,10 @@ export interface QueueCount {
 const countedEveryMs = 1_000;
 
 /** Creates the cache: a function that answers a queue's count, and counts all queues anew once the counts are old. */
-export function queueCounts(service: Pick<PrintService, "list">, clock: Clock): (queue: QueueName) => QueueCount {
+export function queueCounts(
+  service: Pick<PrintService, "list">,
+  clock: Clock,
+): (queue: QueueName) => QueueCount {
   let counted: ReadonlyMap<QueueName, QueueCount> = new Map();
   let until = Number.NEGATIVE_INFINITY;
   return (queue) => {
@@ -29,7 +32,10 @@ function count(service: Pick<PrintService, "list">): ReadonlyMap<QueueName, Queu
   const counts = new Map<QueueName, QueueCount>();
   for (const { job, state } of service.list({ ended: false })) {
     const before = counts.get(job.queue);
-    counts.set(job.queue, { queued: (before?.queued ?? 0) + 1, processing: before?.processing === true || state === "processing" });
+    counts.set(job.queue, {
+      queued: (before?.queued ?? 0) + 1,
+      processing: before?.processing === true || state === "processing",
+    });
   }
   return counts;
 }

@@ -57,14 +57,23 @@ const unknownPrinter: Capabilities = {
 const layouts: readonly number[] = [1, 2, 4, 6, 9, 16];
 
 /** The last offer of each queue, for as long as it and its printers are the same records: every request asks for it. */
-const offers = new WeakMap<Queue, { readonly printers: readonly Printer[]; readonly level: number; readonly offer: QueueOffer }>();
+const offers = new WeakMap<
+  Queue,
+  { readonly printers: readonly Printer[]; readonly level: number; readonly offer: QueueOffer }
+>();
 
 /** The capabilities that a queue announces; cached until the record of the queue or of one of its printers changes. */
 export function offerOf(queue: Queue, { ask, reads }: Pick<PrintService, "ask" | "reads">): QueueOffer {
-  const printers = queue.printers.map((printer) => ask({ name: "printer", printer })).filter((printer) => printer !== undefined);
+  const printers = queue.printers
+    .map((printer) => ask({ name: "printer", printer }))
+    .filter((printer) => printer !== undefined);
   const known = offers.get(queue);
   const level = ask({ name: "level" });
-  if (known?.printers.length === printers.length && known.level === level && printers.every((printer, i) => printer === known.printers[i]))
+  if (
+    known?.printers.length === printers.length &&
+    known.level === level &&
+    printers.every((printer, i) => printer === known.printers[i])
+  )
     return known.offer;
   const offer = unionOf(queue, printers, reads, ask({ name: "engines" }), level);
   offers.set(queue, { printers, level, offer });
@@ -84,7 +93,9 @@ function unionOf(
   const able = printers.map((printer) => printer.capabilities ?? unknownPrinter);
   /** Says whether a printer can print this, by itself or after a conversion here. */
   const can = (more: Partial<Ticket>, format: DocumentFormat = "application/pdf"): boolean =>
-    able.some((each) => !("lacks" in wayToPrint({ ...plainTicket, ...more }, anyPage, format, each, engines)));
+    able.some(
+      (each) => !("lacks" in wayToPrint({ ...plainTicket, ...more }, anyPage, format, each, engines)),
+    );
   const formats = reads.filter((format) => can({}, printedAs(format)));
   const color = able.some((each) => each.color);
   const media = unionOfMedia(able.map((each) => each.media));
@@ -101,14 +112,23 @@ function unionOf(
     oldFormats: drawnByPrinters.filter((format) => can({}, format)),
     color,
     duplex,
-    colorModes: ["auto", ...(monochrome ? ["monochrome" as const] : []), ...(color ? ["color" as const] : [])],
-    numberUp: layouts.filter((pages) => pages === 1 || able.some((each) => each.numberUp?.includes(pages)) || can({ numberUp: pages })),
+    colorModes: [
+      "auto",
+      ...(monochrome ? ["monochrome" as const] : []),
+      ...(color ? ["color" as const] : []),
+    ],
+    numberUp: layouts.filter(
+      (pages) =>
+        pages === 1 || able.some((each) => each.numberUp?.includes(pages)) || can({ numberUp: pages }),
+    ),
     pageRanges: able.some((each) => each.pageRanges === true) || can({ pageRanges: [[1, 1]] }),
     // iOS repeats the pages in the document when it is announced fewer copies than it wants, and each would be counted.
     copies: mostCopies,
     media,
     ...mediaInside(able, media),
-    qualities: ([3, 4, 5] as const).filter((quality) => quality === 4 || able.some((each) => each.qualities?.includes(quality))),
+    qualities: ([3, 4, 5] as const).filter(
+      (quality) => quality === 4 || able.some((each) => each.qualities?.includes(quality)),
+    ),
     options: level < printOptionsFrom ? offerBasicOptions(able) : offerOptions(able, defaults),
     defaults,
     raster: rasterOf(
@@ -119,8 +139,12 @@ function unionOf(
 }
 
 /** Clients choose among the loaded paper, and a printer that is asked for other paper waits for it. */
-function mediaInside(able: readonly Capabilities[], media: readonly Media[]): Pick<QueueOffer, "usualMedia" | "ready"> {
-  const among = (names: readonly (string | undefined)[]): readonly Media[] => media.filter(({ name }) => names.includes(name));
+function mediaInside(
+  able: readonly Capabilities[],
+  media: readonly Media[],
+): Pick<QueueOffer, "usualMedia" | "ready"> {
+  const among = (names: readonly (string | undefined)[]): readonly Media[] =>
+    media.filter(({ name }) => names.includes(name));
   const usual = able.flatMap(({ mediaDefault }) => among([mediaDefault]))[0] ?? a4;
   const ready = among(able.flatMap(({ mediaReady, mediaDefault }) => [...(mediaReady ?? [mediaDefault])]));
   return { usualMedia: usual, ready: ready.length > 0 ? ready : [usual] };
@@ -136,14 +160,25 @@ const usualRaster = ({ color }: Pick<Capabilities, "color">): RasterKinds => ({
 });
 
 /** Raster the box can look into; other it could not price. Not `black_1`: Windows draws in the coarsest it is told of. */
-const readableTypes: readonly string[] = ["sgray_8", "sgray_16", "srgb_8", "srgb_16", "adobe-rgb_8", "adobe-rgb_16", "cmyk_8", "cmyk_16"];
+const readableTypes: readonly string[] = [
+  "sgray_8",
+  "sgray_16",
+  "srgb_8",
+  "srgb_16",
+  "adobe-rgb_8",
+  "adobe-rgb_16",
+  "cmyk_8",
+  "cmyk_16",
+];
 
 /** Offers the rasters that all printers take, which need no rewriting, and always sGray and sRGB, which the box can rewrite for any. */
 function rasterOf(able: readonly Capabilities[], color: boolean): RasterKinds {
   const kinds = able.map((each) => each.raster ?? usualRaster(each));
   const dpi = (kinds[0]?.dpi ?? []).filter((each) => kinds.every((kind) => kind.dpi.includes(each)));
   const usual = usualRaster({ color }).types;
-  const types = readableTypes.filter((type) => usual.includes(type) || kinds.every((kind) => kind.types.includes(type)));
+  const types = readableTypes.filter(
+    (type) => usual.includes(type) || kinds.every((kind) => kind.types.includes(type)),
+  );
   return {
     types: kinds.length > 0 ? types : usual,
     dpi: dpi.length > 0 ? dpi.toSorted((a, b) => a - b) : [300],

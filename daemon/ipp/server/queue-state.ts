@@ -13,7 +13,11 @@ export interface QueueState {
 const silent = "connecting-to-device";
 
 /** A queue's printer-state and its reasons, from its pause, its mode and its printer. A pool stops only with its last printer. */
-export function queueState(queue: Queue, conditions: readonly PrinterCondition[], processing: boolean): QueueState {
+export function queueState(
+  queue: Queue,
+  conditions: readonly PrinterCondition[],
+  processing: boolean,
+): QueueState {
   if (queue.pausedSince === 0) return { state: "stopped", reasons: ["paused"] };
   const held = queue.pausedSince ? ["hold-new-jobs"] : [];
   const printer = conditions.find((each) => !standsStill(each)) ?? conditions[0];

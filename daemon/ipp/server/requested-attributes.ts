@@ -20,7 +20,11 @@ export function selectAttributes<Subject, Kind extends string>(
   declarations: readonly AttributeDeclaration<Subject, Kind | "explicit">[],
   subject: Subject,
 ): readonly Attribute[] {
-  const names = new Set(find(operation, "requested-attributes") === undefined ? absent : textsOf(operation, "requested-attributes"));
+  const names = new Set(
+    find(operation, "requested-attributes") === undefined
+      ? absent
+      : textsOf(operation, "requested-attributes"),
+  );
   const all = names.has("all");
   return declarations
     .filter(({ name, kind }) => names.has(name) || (kind !== "explicit" && (all || names.has(kind))))

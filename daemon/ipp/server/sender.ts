@@ -24,7 +24,13 @@ export function senderOf(call: SenderEvidence, queue: Queue, service: KnownCalle
   const isThere = (said === undefined || said.id === there?.id) && (!isTrusted || signedIn?.id === there?.id);
   const bound = isThere ? there : undefined;
   const trusted = signedIn?.id === said?.id ? signedIn : undefined;
-  const strength: IdentityStrength = proven ? "proven" : (trusted ?? bound) ? "bound" : named === "" ? "none" : "named";
+  const strength: IdentityStrength = proven
+    ? "proven"
+    : (trusted ?? bound)
+      ? "bound"
+      : named === ""
+        ? "none"
+        : "named";
   const isSureEnough = trusted !== undefined || atLeast(strength, queue.leastStrength);
   const user = isSureEnough ? (proven ?? trusted ?? bound ?? said) : undefined;
   return { strength, named, address: connection.address, ...(user === undefined ? {} : { user: user.id }) };
@@ -38,7 +44,8 @@ export const callerOf = ({ connection, named, proven }: Call): Caller => ({
 });
 
 /** Says whether the caller of a request may see and change a job. */
-export const mayTouch = (call: Call, job: Job, service: KnownCaller): boolean => mayTouchAs(callerOf(call), job, service);
+export const mayTouch = (call: Call, job: Job, service: KnownCaller): boolean =>
+  mayTouchAs(callerOf(call), job, service);
 
 /** Says whether a job counts for `my-jobs`: of those that the caller may touch, the ones under its name. */
 export const isMine = (call: Call, job: Job, service: KnownCaller): boolean =>

@@ -104,7 +104,16 @@ export function createIppServer(parts: IppServerParts): IppServer {
   };
   const signIns = new SignIns(parts.service, clock);
   const handle = (request: IncomingMessage, response: ServerResponse, expects: boolean): void => {
-    const exchange: Exchange = { request, response, expects, secure: tls !== undefined, context, limits, signIns, log };
+    const exchange: Exchange = {
+      request,
+      response,
+      expects,
+      secure: tls !== undefined,
+      context,
+      limits,
+      signIns,
+      log,
+    };
     serve(exchange).catch((error: unknown) => {
       log.error("ipp request failed", { error });
       request.socket.destroy();
@@ -125,7 +134,8 @@ export function createIppServer(parts: IppServerParts): IppServer {
   server.on("request", (request, response) => handle(request, response, false));
   server.on("checkContinue", (request, response) => handle(request, response, true));
   server.on("clientError", (_error, socket) => {
-    if (socket.writable) socket.end("HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
+    if (socket.writable)
+      socket.end("HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
     else socket.destroy();
   });
   server.on("tlsClientError", (_error, socket) => socket.destroy());
@@ -177,15 +187,20 @@ async function serve(exchange: Exchange): Promise<void> {
       ? plain(response, 200, "Quoin takes print jobs here, over IPP.\n")
       : plain(response, 404, "There is nothing here.\n");
   }
-  if (request.method !== "POST") return plain(response, 405, "Only POST is possible here.\n", { allow: "GET, HEAD, POST" });
+  if (request.method !== "POST")
+    return plain(response, 405, "Only POST is possible here.\n", { allow: "GET, HEAD, POST" });
   if (!/^application\/ipp\s*(;|$)/i.test(request.headers["content-type"] ?? ""))
     return plain(response, 415, "Only application/ipp is taken here.\n");
   const { authorization } = request.headers;
   // RFC 8010 §8: a password is never asked for, nor taken, in the clear.
   if (authorization !== undefined && !secure)
-    return plain(response, 426, "Come again over ipps.\n", { upgrade: "TLS/1.2, HTTP/1.1", connection: "Upgrade" });
+    return plain(response, 426, "Come again over ipps.\n", {
+      upgrade: "TLS/1.2, HTTP/1.1",
+      connection: "Upgrade",
+    });
   const address = (request.socket.remoteAddress ?? "").replace(/^::ffff:(?=\d+\.)/, "");
-  const signedIn = authorization === undefined ? undefined : await signIns.userOf(request.socket, authorization, address);
+  const signedIn =
+    authorization === undefined ? undefined : await signIns.userOf(request.socket, authorization, address);
   if (authorization !== undefined && signedIn === undefined) return unauthorized(response);
   if (exchange.expects) response.writeContinue();
   const body = new Body(request, context.clock, limits);
@@ -197,7 +212,11 @@ async function serve(exchange: Exchange): Promise<void> {
     else if (answered === nonsense) plain(response, 400, "This is no IPP request.\n");
     else {
       const bytes = encode(answered);
-      response.writeHead(200, { "content-type": "application/ipp", "content-length": bytes.length, "cache-control": "no-cache" });
+      response.writeHead(200, {
+        "content-type": "application/ipp",
+        "content-length": bytes.length,
+        "cache-control": "no-cache",
+      });
       response.end(bytes);
       awaitRead(exchange);
       if (isSuccess(answered.code)) body.free();
@@ -224,7 +243,11 @@ async function answer(
 ): Promise<Message | typeof challenge | typeof nonsense> {
   let message: Message | undefined;
   const told = (said: Answer, to: Message): Message =>
-    answerMessage({ ...said, status: toldStatus(said.status, to.code, connection.userAgent) }, to, languageIn(to));
+    answerMessage(
+      { ...said, status: toldStatus(said.status, to.code, connection.userAgent) },
+      to,
+      languageIn(to),
+    );
   try {
     message = await readMessage(body, context.clock, limits.attributesMs);
     const answered = await operate(message, connection, body, context);
@@ -232,7 +255,9 @@ async function answer(
   } catch (error) {
     if (body.gone) throw new ClientGone("the client went away", { cause: error });
     if (error instanceof BadMessage) {
-      return error.opening === undefined ? nonsense : answerMessage(say(error.status, error.sentence), error.opening, "en");
+      return error.opening === undefined
+        ? nonsense
+        : answerMessage(say(error.status, error.sentence), error.opening, "en");
     }
     const { answer: said, known } = failed(error);
     if (!known) log.error("ipp operation failed", { error, operation: message?.code });
@@ -243,7 +268,8 @@ async function answer(
 /** Not even the eight bytes an IPP answer would name. */
 const nonsense = "nonsense";
 
-const languageIn = (message: Message): Language => languageOf(textOf(message.groups[0], "attributes-natural-language"));
+const languageIn = (message: Message): Language =>
+  languageOf(textOf(message.groups[0], "attributes-natural-language"));
 
 async function readMessage(body: Body, clock: Clock, withinMs: number): Promise<Message> {
   const reader = new MessageReader(requestHeaderBytes);
@@ -258,11 +284,19 @@ async function readMessage(body: Body, clock: Clock, withinMs: number): Promise<
   }
 }
 
-function connectionOf(request: IncomingMessage, secure: boolean, address: string, signedIn: User | undefined): Connection {
+function connectionOf(
+  request: IncomingMessage,
+  secure: boolean,
+  address: string,
+  signedIn: User | undefined,
+): Connection {
   const { localAddress = "localhost", localPort = 631 } = request.socket;
-  const host = /^(?:[A-Za-z0-9.-]{1,253}|\[[0-9A-Fa-f:.%]{2,60}\])(:\d{1,5})?$/.exec(request.headers.host ?? "");
+  const host = /^(?:[A-Za-z0-9.-]{1,253}|\[[0-9A-Fa-f:.%]{2,60}\])(:\d{1,5})?$/.exec(
+    request.headers.host ?? "",
+  );
   const own = localAddress.includes(":") ? `[${localAddress}]` : localAddress;
-  const authority = host === null ? `${own}:${localPort}` : host[1] === undefined ? `${host[0]}:${localPort}` : host[0];
+  const authority =
+    host === null ? `${own}:${localPort}` : host[1] === undefined ? `${host[0]}:${localPort}` : host[0];
   const userAgent = request.headers["user-agent"];
   return {
     address,
@@ -274,10 +308,21 @@ function connectionOf(request: IncomingMessage, secure: boolean, address: string
   };
 }
 
-function plain(response: ServerResponse, status: number, sentence: string, headers: Record<string, string> = {}): void {
-  response.writeHead(status, { "content-type": "text/plain; charset=utf-8", "content-length": Buffer.byteLength(sentence), ...headers });
+function plain(
+  response: ServerResponse,
+  status: number,
+  sentence: string,
+  headers: Record<string, string> = {},
+): void {
+  response.writeHead(status, {
+    "content-type": "text/plain; charset=utf-8",
+    "content-length": Buffer.byteLength(sentence),
+    ...headers,
+  });
   response.end(sentence);
 }
 
 const unauthorized = (response: ServerResponse): void =>
-  plain(response, 401, "Sign in with your name and password.\n", { "www-authenticate": 'Basic realm="Quoin", charset="UTF-8"' });
+  plain(response, 401, "Sign in with your name and password.\n", {
+    "www-authenticate": 'Basic realm="Quoin", charset="UTF-8"',
+  });

@@ -29,7 +29,8 @@ export class SignIns {
   /** undefined: not who they say. */
   async userOf(socket: Socket, authorization: string, address: string): Promise<User | undefined> {
     const believed = this.#believed.get(socket);
-    if (believed?.authorization === authorization && believed.until > this.#clock.monotonic()) return believed.user;
+    if (believed?.authorization === authorization && believed.until > this.#clock.monotonic())
+      return believed.user;
     const said = credentials(authorization);
     if (said === undefined) return undefined;
     const user = await this.#service.signIn(said.login, said.password, address);
@@ -40,10 +41,14 @@ export class SignIns {
 }
 
 /** RFC 7617. Some clients send accents in Latin-1. Empty passwords do not exist. */
-function credentials(authorization: string): { readonly login: string; readonly password: string } | undefined {
+function credentials(
+  authorization: string,
+): { readonly login: string; readonly password: string } | undefined {
   const encoded = /^Basic +([A-Za-z0-9+/]{1,1024}={0,2})$/i.exec(authorization)?.[1];
   if (encoded === undefined) return undefined;
   const text = decodeText(Buffer.from(encoded, "base64"));
   const at = text.indexOf(":");
-  return at < 1 || at === text.length - 1 ? undefined : { login: text.slice(0, at), password: text.slice(at + 1) };
+  return at < 1 || at === text.length - 1
+    ? undefined
+    : { login: text.slice(0, at), password: text.slice(at + 1) };
 }

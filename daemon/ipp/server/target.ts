@@ -46,7 +46,8 @@ function parsePath(path: string): Target | undefined {
   if (job) return { job: Number(job[1]) };
   const place = /^(?:\/printers|\/ipp\/print)(?:\/([^/]+)(?:\/([^/]+))?)?\/?$/i.exec(path);
   if (!place) return undefined;
-  const [queue, token] = [decoded(place[1]), decoded(place[2])];
+  const queue = decoded(place[1]);
+  const token = decoded(place[2]);
   if (queue !== undefined && !isName(queue)) return undefined;
   if (token !== undefined && !tokenShape.test(token)) return undefined;
   return { ...defined({ queue, token }) };
@@ -62,6 +63,7 @@ function decoded(part: string | undefined): string | undefined {
 }
 
 /** Path of a queue, and of its jobs. */
-export const queuePath = (queue: string, token?: string): string => `/ipp/print/${queue}${token === undefined ? "" : `/${token}`}`;
+export const queuePath = (queue: string, token?: string): string =>
+  `/ipp/print/${queue}${token === undefined ? "" : `/${token}`}`;
 /** The path in a job's URI. */
 export const jobPath = (number: number): string => `/jobs/${number}`;

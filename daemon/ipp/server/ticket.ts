@@ -43,21 +43,32 @@ export const sidesOffered = (offer: QueueOffer): readonly Sides[] =>
   offer.duplex ? ["one-sided", "two-sided-long-edge", "two-sided-short-edge"] : ["one-sided"];
 export const coverSheets = ["none", "standard"] as const;
 /** Hold times that a queue offers: none where a card prints, which would make the time an empty promise. */
-export const holdsOffered = ({ mode }: Queue): readonly Hold[] => ["no-hold", "indefinite", ...(mode === "pull" ? [] : periods)];
+export const holdsOffered = ({ mode }: Queue): readonly Hold[] => [
+  "no-hold",
+  "indefinite",
+  ...(mode === "pull" ? [] : periods),
+];
 export type Hold = "no-hold" | "indefinite" | HoldPeriod;
 
 /** The `job-hold-until` keyword for a job's options. */
-export const holdOf = ({ heldByClient, holdUntil }: Pick<RequestedOptions, "heldByClient" | "holdUntil">): Hold =>
+export const holdOf = ({
+  heldByClient,
+  holdUntil,
+}: Pick<RequestedOptions, "heldByClient" | "holdUntil">): Hold =>
   heldByClient ? "indefinite" : (holdUntil ?? "no-hold");
 
 /** The fields of a job's record for a `job-hold-until` keyword. */
 export const heldFor = (hold: Hold): Pick<RequestedOptions, "heldByClient" | "holdUntil"> =>
-  hold === "no-hold" || hold === "indefinite" ? { heldByClient: hold === "indefinite" } : { heldByClient: false, holdUntil: hold };
+  hold === "no-hold" || hold === "indefinite"
+    ? { heldByClient: hold === "indefinite" }
+    : { heldByClient: false, holdUntil: hold };
 
 /** One value of the right syntax. */
 const only = (attribute: Attribute, ...allowed: readonly number[]): Value["value"] | undefined => {
   const [value] = attribute.values;
-  return attribute.values.length === 1 && value !== undefined && allowed.includes(value.tag) ? value.value : undefined;
+  return attribute.values.length === 1 && value !== undefined && allowed.includes(value.tag)
+    ? value.value
+    : undefined;
 };
 const word = (attribute: Attribute): string | undefined => {
   const value = only(attribute, tags.keyword, tags.name);
@@ -75,7 +86,9 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
     "copies",
     (attribute, offer) => {
       const copies = only(attribute, tags.integer);
-      return typeof copies === "number" && copies >= 1 && copies <= offer.copies ? { ticket: { copies } } : undefined;
+      return typeof copies === "number" && copies >= 1 && copies <= offer.copies
+        ? { ticket: { copies } }
+        : undefined;
     },
   ],
   [
@@ -96,7 +109,9 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
     "number-up",
     (attribute, offer) => {
       const numberUp = only(attribute, tags.integer);
-      return typeof numberUp === "number" && offer.numberUp.includes(numberUp) ? { ticket: { numberUp } } : undefined;
+      return typeof numberUp === "number" && offer.numberUp.includes(numberUp)
+        ? { ticket: { numberUp } }
+        : undefined;
     },
   ],
   ["page-ranges", (attribute, offer) => (offer.pageRanges ? readPageRanges(attribute) : undefined)],
@@ -164,7 +179,8 @@ function readPageRanges(attribute: Attribute): Change {
   for (const { tag, value } of attribute.values) {
     const { from, to } = value as Range;
     // RFC 8011 §5.2.7: ascending, without overlap.
-    if (tag !== tags.rangeOfInteger || from <= last || to < from || ranges.length >= mostRanges) return undefined;
+    if (tag !== tags.rangeOfInteger || from <= last || to < from || ranges.length >= mostRanges)
+      return undefined;
     ranges.push([from, to]);
     last = to;
   }
@@ -175,14 +191,18 @@ function readPageRanges(attribute: Attribute): Change {
 export function readTicket(
   attributes: readonly Attribute[],
   offer: QueueOffer,
-  before: Pick<RequestedOptions, "ticket" | "heldByClient" | "holdUntil"> = { ticket: offer.defaults, heldByClient: false },
+  before: Pick<RequestedOptions, "ticket" | "heldByClient" | "holdUntil"> = {
+    ticket: offer.defaults,
+    heldByClient: false,
+  },
 ): RequestedOptions {
   let wanted: Omit<RequestedOptions, "unsupported"> = before;
   const unsupported: Attribute[] = [];
   for (const attribute of attributes) {
     const reader = readers.get(attribute.name);
     const change = reader?.(attribute, offer);
-    if (change === undefined) unsupported.push(reader === undefined ? outOfBand(attribute.name, tags.unsupportedValue) : attribute);
+    if (change === undefined)
+      unsupported.push(reader === undefined ? outOfBand(attribute.name, tags.unsupportedValue) : attribute);
     else {
       const { ticket, options = {}, hold, rest, ...more } = change;
       const { holdUntil: _, ...anytime } = wanted;
@@ -208,7 +228,13 @@ export const templateNames: readonly string[] = [...readers.keys()];
 /** Attributes that Set-Job-Attributes changes while a job waits. */
 export const settable: readonly string[] = [
   "job-name",
-  ...["copies", "sides", "print-color-mode", "number-up", "page-ranges", "media", "print-quality"],
+  "copies",
+  "sides",
+  "print-color-mode",
+  "number-up",
+  "page-ranges",
+  "media",
+  "print-quality",
   ...optionReaders.keys(),
   "job-hold-until",
 ];

@@ -18,8 +18,15 @@ export async function fetchMail(
   const { ImapFlow } = await import("imapflow");
   if (encryption !== "none") loadSiteAuthorities();
   const client = new ImapFlow({
-    ...{ host: server, port, secure: encryption === "tls", doSTARTTLS: encryption === "starttls", auth: { user, pass: password } },
-    ...{ logger: false, connectionTimeout: patienceMs, greetingTimeout: patienceMs, socketTimeout: patienceMs },
+    host: server,
+    port,
+    secure: encryption === "tls",
+    doSTARTTLS: encryption === "starttls",
+    auth: { user, pass: password },
+    logger: false,
+    connectionTimeout: patienceMs,
+    greetingTimeout: patienceMs,
+    socketTimeout: patienceMs,
   });
   // A broken connection also rejects the call that waits for an answer.
   client.on("error", () => undefined);

@@ -54,12 +54,17 @@ export async function readMail(raw: Buffer): Promise<ReceivedMail> {
   const [author, another] = (mail.from as AddressObject | undefined)?.value ?? [];
   return {
     id: hash("sha256", field("message-id") ?? body, "base64url"),
-    from: authors === 1 && another === undefined && author?.address ? author.address.toLowerCase() : undefined,
+    from:
+      authors === 1 && another === undefined && author?.address ? author.address.toLowerCase() : undefined,
     subject: mail.subject ?? "",
     // Pictures that the text shows are part of a signature.
     documents: mail.attachments
       .filter(({ related, contentDisposition }) => !related || contentDisposition === "attachment")
-      .map(({ filename, contentType, content }) => ({ title: filename ?? "", declared: contentType, content })),
+      .map(({ filename, contentType, content }) => ({
+        title: filename ?? "",
+        declared: contentType,
+        content,
+      })),
     isAutomatic:
       (field("auto-submitted") ?? "no").toLowerCase() !== "no" ||
       /^(?:bulk|junk|list)$/i.test(field("precedence") ?? "") ||

@@ -26,7 +26,10 @@ export async function proofOf(
   let isAway = false;
   const bounded: MailResolver = async (name, type) => {
     try {
-      return await Promise.race([resolver(name, type), clock.sleep(patienceMs).then(() => Promise.reject(away()))]);
+      return await Promise.race([
+        resolver(name, type),
+        clock.sleep(patienceMs).then(() => Promise.reject(away())),
+      ]);
     } catch (error) {
       isAway ||= !/^(?:ENODATA|ENOTFOUND|NXDOMAIN)$/.test(String((error as { code?: string }).code));
       throw error;
@@ -35,7 +38,9 @@ export async function proofOf(
   const { authenticate } = await import("mailauth");
   const { dkim, dmarc } = await authenticate(raw, {
     ...(origin ? { ip: origin.address, helo: origin.hello, sender: origin.returnPath } : {}),
-    ...{ mta: "quoin", resolver: bounded, disableBimi: true },
+    mta: "quoin",
+    resolver: bounded,
+    disableBimi: true,
   });
   const result = dmarc ? dmarc.status.result : "none";
   if (result === "pass") return "proven";

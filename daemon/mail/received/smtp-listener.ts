@@ -55,16 +55,25 @@ export async function startSmtpListener(
   { address, take, faxes, tls, onlyEncrypted, log }: SmtpListenerParts,
 ): Promise<{ readonly port: number; close(): Promise<void> }> {
   const { SMTPServer } = await import("smtp-server");
-  const isForDocuments = (to: { readonly address: string }): boolean => to.address.toLowerCase() === address()?.toLowerCase();
+  const isForDocuments = (to: { readonly address: string }): boolean =>
+    to.address.toLowerCase() === address()?.toLowerCase();
   const server = new SMTPServer({
-    ...{ banner: "Quoin", size: mostMailBytes, maxClients: mostClients, socketTimeout: idleMs, logger: false },
-    ...{ disableReverseLookup: true, disabledCommands: tls ? ["AUTH"] : ["AUTH", "STARTTLS"] },
+    banner: "Quoin",
+    size: mostMailBytes,
+    maxClients: mostClients,
+    socketTimeout: idleMs,
+    logger: false,
+    disableReverseLookup: true,
+    disabledCommands: tls ? ["AUTH"] : ["AUTH", "STARTTLS"],
     ...(tls ? { key: tls.key, cert: tls.cert, ...defined({ SNICallback: tls.SNICallback }) } : {}),
     onMailFrom: (_from, session, answer) =>
-      answer(onlyEncrypted() && !session.secure ? refusal(530, "5.7.0 must issue a STARTTLS command first") : null),
+      answer(
+        onlyEncrypted() && !session.secure ? refusal(530, "5.7.0 must issue a STARTTLS command first") : null,
+      ),
     onRcptTo: (to, { remoteAddress, envelope }, answer) => {
       const judge = async (): Promise<Error | null> => {
-        if (!isForDocuments(to) && !(await faxes?.serves(remoteAddress))) return refusal(550, "5.1.1 nobody here has this address");
+        if (!isForDocuments(to) && !(await faxes?.serves(remoteAddress)))
+          return refusal(550, "5.1.1 nobody here has this address");
         // Each recipient of a fax is judged and charged by itself: the client sends to the next one in another mail (RFC 5321, 4.5.3.1.10).
         const isAlone = envelope.rcptTo.length === 0 || [...envelope.rcptTo, to].every(isForDocuments);
         return isAlone ? null : refusal(452, "4.5.3 one recipient for each fax");
@@ -82,7 +91,8 @@ export async function startSmtpListener(
         if (bytes > mostMailBytes) return answer(refusalOf("too-large"));
         const { remoteAddress, hostNameAppearsAs, envelope } = session;
         const returnPath = envelope.mailFrom ? envelope.mailFrom.address : "";
-        const [raw, fax] = [Buffer.concat(chunks), envelope.rcptTo.find((to) => !isForDocuments(to))];
+        const raw = Buffer.concat(chunks);
+        const fax = envelope.rcptTo.find((to) => !isForDocuments(to));
         const origin = { address: remoteAddress, hello: String(hostNameAppearsAs || ""), returnPath };
         (fax && faxes ? faxes.take(raw, remoteAddress, fax.address) : take(raw, origin)).then(
           (outcome) => answer(outcome === "done" ? null : refusalOf(outcome)),

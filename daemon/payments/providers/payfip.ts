@@ -16,7 +16,8 @@ import {
 } from "../provider.ts";
 
 const standard = "https://www.payfip.gouv.fr";
-const service = "http://securite.service.tpa.cp.finances.gouv.fr/services/mas_securite/contrat_paiement_securise/PaiementSecuriseService";
+const service =
+  "http://securite.service.tpa.cp.finances.gouv.fr/services/mas_securite/contrat_paiement_securise/PaiementSecuriseService";
 const decimals = 2;
 
 /** Faults that are states: P5 until the payer has ended, P1 once the night has purged an operation that nobody paid. */
@@ -33,7 +34,8 @@ const escaped = (text: string): string =>
 
 const baseOf = ({ address = standard }: Account): string => address.replace(/\/+$/, "");
 
-const modeOf = ({ saisie }: Account): PaymentMode => (saisie === "W" || saisie === "X" ? modes[saisie] : "test");
+const modeOf = ({ saisie }: Account): PaymentMode =>
+  saisie === "W" || saisie === "X" ? modes[saisie] : "test";
 
 const textOf = (element: XmlElement, name: string): string => childNamed(element, name)?.text.trim() ?? "";
 
@@ -41,7 +43,8 @@ function errorOfFault(fault: XmlElement): Error {
   const detail = childNamed(fault, "detail")?.children[0];
   if (!detail) return new ProviderRefused(textOf(fault, "faultstring") || "SOAP fault");
   const code = textOf(detail, "code");
-  const message = `${code} ${textOf(detail, "libelle") || textOf(detail, "descriptif") || detail.name}`.trim();
+  const message =
+    `${code} ${textOf(detail, "libelle") || textOf(detail, "descriptif") || detail.name}`.trim();
   if (passingFaults.includes(detail.name)) return new Error(message);
   return new ProviderRefused(message, detail.name === "FonctionnelleErreur" ? code : "");
 }
@@ -49,7 +52,12 @@ function errorOfFault(fault: XmlElement): Error {
 type Fields = Readonly<Record<string, string>>;
 
 /** Answers the fields of the result, by their names in lower case: the service's spelling of `idOp` varies. */
-async function call({ http }: ProviderTools, account: Account, operation: string, fields: Fields): Promise<Fields> {
+async function call(
+  { http }: ProviderTools,
+  account: Account,
+  operation: string,
+  fields: Fields,
+): Promise<Fields> {
   const inner = Object.entries(fields).map(([name, value]) => `<${name}>${escaped(value)}</${name}>`);
   const { status, text } = await http(`${baseOf(account)}/tpa/services/securite`, {
     method: "POST",
@@ -60,7 +68,8 @@ async function call({ http }: ProviderTools, account: Account, operation: string
   const [fault] = root ? elementsNamed(root, "Fault") : [];
   if (fault) throw errorOfFault(fault);
   const [result] = root ? elementsNamed(root, "return") : [];
-  if (!result) throw isProviderAway(status) ? new Error(`HTTP ${status}`) : new UnreadableAnswer("HTTP", status);
+  if (!result)
+    throw isProviderAway(status) ? new Error(`HTTP ${status}`) : new UnreadableAnswer("HTTP", status);
   return Object.fromEntries(result.children.map((child) => [child.name.toLowerCase(), child.text.trim()]));
 }
 
@@ -73,7 +82,12 @@ const plainSubject = (text: string): string =>
     .slice(0, 99)
     .trim();
 
-const createOperation = (tools: ProviderTools, account: Account, order: PaymentOrder, mel: string): Promise<Fields> =>
+const createOperation = (
+  tools: ProviderTools,
+  account: Account,
+  order: PaymentOrder,
+  mel: string,
+): Promise<Fields> =>
   call(tools, account, "creerPaiementSecurise", {
     exer: String(dateOf(tools.now()).getFullYear()),
     mel,
@@ -86,8 +100,13 @@ const createOperation = (tools: ProviderTools, account: Account, order: PaymentO
     urlredirect: order.back,
   });
 
-function readResult({ numcli, refdet, resultrans, montant, saisie, idop }: Fields, account: Account, reference: string): PaymentReport {
-  if (idop !== undefined && idop.toLowerCase() !== reference.toLowerCase()) throw new UnreadableAnswer("idOp", idop);
+function readResult(
+  { numcli, refdet, resultrans, montant, saisie, idop }: Fields,
+  account: Account,
+  reference: string,
+): PaymentReport {
+  if (idop !== undefined && idop.toLowerCase() !== reference.toLowerCase())
+    throw new UnreadableAnswer("idOp", idop);
   return {
     // A payment to another régie is none of ours.
     payment: numcli === account["numcli"] ? (refdet ?? "") : "",
@@ -101,7 +120,11 @@ function readResult({ numcli, refdet, resultrans, montant, saisie, idop }: Field
 export const payfip: PaymentProvider = {
   title: "PayFiP",
   fields: [
-    { name: "numcli", label: { fr: "Numéro de client PayFiP", en: "PayFiP client number" }, pattern: /^\d{6}$/ },
+    {
+      name: "numcli",
+      label: { fr: "Numéro de client PayFiP", en: "PayFiP client number" },
+      pattern: /^\d{6}$/,
+    },
     {
       name: "saisie",
       label: { fr: "Mode", en: "Mode" },
@@ -114,10 +137,18 @@ export const payfip: PaymentProvider = {
     },
     {
       name: "mel",
-      label: { fr: "E-mail de la régie, pour qui n'en a pas", en: "Mail address of the régie, for people without one" },
+      label: {
+        fr: "E-mail de la régie, pour qui n'en a pas",
+        en: "Mail address of the régie, for people without one",
+      },
       pattern: /^[^\s@]{1,40}@[^\s@]{3,39}$/,
     },
-    { name: "address", label: { fr: "Serveur de PayFiP", en: "PayFiP server" }, pattern: /^https?:\/\/\S{1,200}$/, optional: true },
+    {
+      name: "address",
+      label: { fr: "Serveur de PayFiP", en: "PayFiP server" },
+      pattern: /^https?:\/\/\S{1,200}$/,
+      optional: true,
+    },
   ],
   least: () => minorUnit(0),
   // Tests and the activation take whole euros only.
@@ -132,32 +163,45 @@ export const payfip: PaymentProvider = {
     const { mel = "" } = account;
     const { email = "" } = order;
     const address = email.length >= 6 && email.length <= 80 ? email : mel;
-    const { idop: reference } = await createOperation(tools, account, order, address).catch((error: unknown) => {
-      if (!(error instanceof ProviderRefused) || error.code !== badEmail || address === mel) throw error;
-      return createOperation(tools, account, order, mel);
-    });
+    const { idop: reference } = await createOperation(tools, account, order, address).catch(
+      (error: unknown) => {
+        if (!(error instanceof ProviderRefused) || error.code !== badEmail || address === mel) throw error;
+        return createOperation(tools, account, order, mel);
+      },
+    );
     if (!reference) throw new UnreadableAnswer("idOp", reference);
     return { page: `${baseOf(account)}/tpa/paiementws.web?idop=${encodeURIComponent(reference)}`, reference };
   },
 
   ask: async (tools, account, { id, reference }) => {
     try {
-      return readResult(await call(tools, account, "recupererDetailPaiementSecurise", { idOp: reference }), account, reference);
+      return readResult(
+        await call(tools, account, "recupererDetailPaiementSecurise", { idOp: reference }),
+        account,
+        reference,
+      );
     } catch (error) {
       if (!(error instanceof ProviderRefused) || !Object.hasOwn(statesOfFaults, error.code)) throw error;
-      return { ...reportWithoutMoney(id, modeOf(account)), state: meaningOf("fault", error.code, statesOfFaults) };
+      return {
+        ...reportWithoutMoney(id, modeOf(account)),
+        state: meaningOf("fault", error.code, statesOfFaults),
+      };
     }
   },
 
   hear: (_tools, _account, { query, body }) => {
-    const given = [...new URLSearchParams(query), ...new URLSearchParams(body)].find(([name]) => name.toLowerCase() === "idop");
+    const given = [...new URLSearchParams(query), ...new URLSearchParams(body)].find(
+      ([name]) => name.toLowerCase() === "idop",
+    );
     return given && /^[\w-]{8,64}$/.test(given[1]) ? { reference: given[1] } : "nothing";
   },
 
   test: async (tools, account) => {
     const { numcli = "" } = account;
     const client = await call(tools, account, "recupererDetailClient", { numCli: numcli });
-    return [client["libellen1"], client["libellen2"], client["libellen3"]].filter(Boolean).join(", ") || numcli;
+    return (
+      [client["libellen1"], client["libellen2"], client["libellen3"]].filter(Boolean).join(", ") || numcli
+    );
   },
 
   checkSetup: async () => [{ name: "reversals-unseen" }],

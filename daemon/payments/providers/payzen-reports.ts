@@ -5,7 +5,8 @@ import { fromMinorUnits } from "../amounts.ts";
 import { type JsonObject, objectIn, objectsIn, textIn } from "../json.ts";
 import { meaningOf, type NotificationResult, UnreadableAnswer } from "../provider.ts";
 
-const withDecimals = (decimals: number, codes: string): [string, number][] => codes.split(" ").map((code) => [code, decimals]);
+const withDecimals = (decimals: number, codes: string): [string, number][] =>
+  codes.split(" ").map((code) => [code, decimals]);
 
 /** By the table in Lyra's own plugins. IDR and KHR differ from ISO 4217. */
 const decimalsOfCurrencies: Readonly<Record<string, number>> = Object.fromEntries([
@@ -16,10 +17,17 @@ const decimalsOfCurrencies: Readonly<Record<string, number>> = Object.fromEntrie
 ]);
 
 export const payzenCurrencies: readonly string[] = Object.keys(decimalsOfCurrencies).toSorted();
-export const payzenDecimals = (currency: string): number => meaningOf("currency", currency, decimalsOfCurrencies);
+export const payzenDecimals = (currency: string): number =>
+  meaningOf("currency", currency, decimalsOfCurrencies);
 
 const modes = { PRODUCTION: "live", TEST: "test" } as const;
-const outcomes = { PAID: "paid", RUNNING: "running", UNPAID: "unpaid", ABANDONED: "unpaid", ERROR: "unpaid" } as const;
+const outcomes = {
+  PAID: "paid",
+  RUNNING: "running",
+  UNPAID: "unpaid",
+  ABANDONED: "unpaid",
+  ERROR: "unpaid",
+} as const;
 /** A verification checks a card, and moves no money. */
 const operations = { DEBIT: "debit", CREDIT: "refund", VERIFICATION: "verification" } as const;
 /** Ends of a debit that may have been authorised before, and so credited. */
@@ -39,10 +47,14 @@ const readTransaction = (transaction: JsonObject, currency: string): Transaction
   amount: fromMinorUnits(transaction["amount"], payzenDecimals(currency)),
 });
 
-const sumOf = (transactions: readonly Transaction[]): Money => money(transactions.reduce((sum, { amount }) => sum + amount, 0));
+const sumOf = (transactions: readonly Transaction[]): Money =>
+  money(transactions.reduce((sum, { amount }) => sum + amount, 0));
 
 /** Mode, currency and order are in each transaction, and have to be the same in all. */
-function commonFields(orderId: string, transactions: readonly JsonObject[]): Pick<PaymentReport, "payment" | "currency" | "mode"> {
+function commonFields(
+  orderId: string,
+  transactions: readonly JsonObject[],
+): Pick<PaymentReport, "payment" | "currency" | "mode"> {
   const single = (name: string, values: readonly unknown[]): string => {
     if (new Set(values).size > 1) throw new UnreadableAnswer(name, values);
     return textIn(values[0]);
@@ -79,10 +91,14 @@ export function readTransactions(orderId: string, listed: readonly JsonObject[])
   const debits = transactions.filter(({ operation }) => operation === "debit");
   const amount = sumOf(debits.filter(({ outcome }) => outcome === "paid"));
   const total = objectIn(listed[0]?.["orderDetails"])["orderTotalAmount"];
-  const isWhole = amount > 0 && (total === undefined || amount >= fromMinorUnits(total, payzenDecimals(common.currency)));
-  if (!isWhole && debits.some(({ outcome }) => outcome === "running")) return { ...common, state: "pending", amount };
+  const isWhole =
+    amount > 0 && (total === undefined || amount >= fromMinorUnits(total, payzenDecimals(common.currency)));
+  if (!isWhole && debits.some(({ outcome }) => outcome === "running"))
+    return { ...common, state: "pending", amount };
   // A refund counts from its order on, and no longer once it is refused or canceled.
-  const refunded = sumOf(transactions.filter(({ operation, outcome }) => operation === "refund" && outcome !== "unpaid"));
+  const refunded = sumOf(
+    transactions.filter(({ operation, outcome }) => operation === "refund" && outcome !== "unpaid"),
+  );
   if (amount > 0) return { ...common, state: "paid", amount, reversed: money(Math.min(refunded, amount)) };
   const undone = sumOf(debits.filter(({ isUndone }) => isUndone));
   return { ...common, state: "open", amount, ...(undone > 0 ? { reversed: undone } : {}) };
@@ -92,15 +108,19 @@ export function readTransactions(orderId: string, listed: readonly JsonObject[])
 export function readNotifiedPayment(notified: JsonObject): NotificationResult {
   const details = objectIn(notified["orderDetails"]);
   const payment = textIn(details["orderId"]);
-  if (Object.keys(details).length === 0) throw new UnreadableAnswer("notification without orderDetails", notified["_type"]);
+  if (Object.keys(details).length === 0)
+    throw new UnreadableAnswer("notification without orderDetails", notified["_type"]);
   // Other programs may use the same shop.
   if (payment === "") return "nothing";
   const total = details["orderTotalAmount"];
   const isPlain = ({ operationType, status, amount }: JsonObject): boolean =>
     operationType === "DEBIT" && status === "PAID" && amount === total;
   const transactions = objectsIn(notified["transactions"]);
-  if (notified["orderStatus"] !== "PAID" || transactions.length > 1 || !transactions.every(isPlain)) return { subject: payment };
+  if (notified["orderStatus"] !== "PAID" || transactions.length > 1 || !transactions.every(isPlain))
+    return { subject: payment };
   const currency = textIn(details["orderCurrency"]);
   const amount = fromMinorUnits(total, payzenDecimals(currency));
-  return { report: { payment, state: "paid", amount, currency, mode: meaningOf("mode", details["mode"], modes) } };
+  return {
+    report: { payment, state: "paid", amount, currency, mode: meaningOf("mode", details["mode"], modes) },
+  };
 }

@@ -26,28 +26,45 @@ const noTransaction = "PSP_010";
 const passingErrors = /^PSP_(099|106|51[3-6]|525|538|54[01]|999)$/;
 const locales = { fr: "fr_FR", en: "en_GB" } as const;
 
-const modeOf = ({ password = "" }: Account): PaymentMode => (password.startsWith("prodpassword_") ? "live" : "test");
-const stepOf = (currency: string): Money => minorUnit(payzenCurrencies.includes(currency) ? payzenDecimals(currency) : 2);
+const modeOf = ({ password = "" }: Account): PaymentMode =>
+  password.startsWith("prodpassword_") ? "live" : "test";
+const stepOf = (currency: string): Money =>
+  minorUnit(payzenCurrencies.includes(currency) ? payzenDecimals(currency) : 2);
 
 /** The API answers its errors with HTTP 200. */
-async function call({ http }: ProviderTools, account: Account, service: string, body: object): Promise<JsonObject> {
+async function call(
+  { http }: ProviderTools,
+  account: Account,
+  service: string,
+  body: object,
+): Promise<JsonObject> {
   const { shop = "", password = "", address = standard } = account;
   const { status, text } = await http(`${address.replace(/\/+$/, "")}/api-payment/V4/${service}`, {
     method: "POST",
-    headers: { authorization: `Basic ${Buffer.from(`${shop}:${password}`).toString("base64")}`, "content-type": "application/json" },
+    headers: {
+      authorization: `Basic ${Buffer.from(`${shop}:${password}`).toString("base64")}`,
+      "content-type": "application/json",
+    },
     body: JSON.stringify(body),
   });
   const envelope = readJsonObject(text);
   const answer = objectIn(envelope["answer"]);
   if (envelope["status"] === "SUCCESS") return answer;
   const code = textIn(answer["errorCode"]);
-  if (code === "") throw isProviderAway(status) ? new Error(`HTTP ${status}`) : new UnreadableAnswer("HTTP", status);
-  const message = [code, textIn(answer["errorMessage"]), textIn(answer["detailedErrorMessage"])].join(" ").trim();
+  if (code === "")
+    throw isProviderAway(status) ? new Error(`HTTP ${status}`) : new UnreadableAnswer("HTTP", status);
+  const message = [code, textIn(answer["errorMessage"]), textIn(answer["detailedErrorMessage"])]
+    .join(" ")
+    .trim();
   throw passingErrors.test(code) ? new Error(message) : new ProviderRefused(message, code);
 }
 
 /** Reads Order/Get, a `V4/OrderTransactions`. undefined: nobody has tried to pay. */
-async function fetchOrder(tools: ProviderTools, account: Account, orderId: string): Promise<PaymentReport | undefined> {
+async function fetchOrder(
+  tools: ProviderTools,
+  account: Account,
+  orderId: string,
+): Promise<PaymentReport | undefined> {
   try {
     const { transactions, _type: type } = await call(tools, account, "Order/Get", { orderId });
     if (!Array.isArray(transactions)) throw new UnreadableAnswer("order without transactions", type);
@@ -68,7 +85,11 @@ const linkStates = {
 } as const;
 
 /** A link that PayZen will not show, or has forgotten, ends by the box's own clock: the transactions have said that nothing is paid. */
-async function fetchLinkState(tools: ProviderTools, account: Account, paymentOrderId: string): Promise<PaymentReport["state"]> {
+async function fetchLinkState(
+  tools: ProviderTools,
+  account: Account,
+  paymentOrderId: string,
+): Promise<PaymentReport["state"]> {
   try {
     const link = await call(tools, account, "Charge/PaymentOrder/Get", { paymentOrderId });
     return meaningOf("paymentOrderStatus", link["paymentOrderStatus"], linkStates);
@@ -97,7 +118,10 @@ export const payzen: PaymentProvider = {
     },
     {
       name: "address",
-      label: { fr: "Serveur de l'API REST (Systempay, Scellius…)", en: "REST API server (Systempay, Scellius…)" },
+      label: {
+        fr: "Serveur de l'API REST (Systempay, Scellius…)",
+        en: "REST API server (Systempay, Scellius…)",
+      },
       pattern: /^https?:\/\/\S{1,200}$/,
       optional: true,
     },
@@ -126,7 +150,8 @@ export const payzen: PaymentProvider = {
     });
     const page = textIn(link["paymentURL"]);
     const reference = textIn(link["paymentOrderId"]);
-    if (page === "" || reference === "") throw new UnreadableAnswer("payment order without a page", link["_type"]);
+    if (page === "" || reference === "")
+      throw new UnreadableAnswer("payment order without a page", link["_type"]);
     return { page, reference };
   },
 
@@ -138,7 +163,8 @@ export const payzen: PaymentProvider = {
     // Either it was paid between the two questions, or its debit has been canceled since.
     const again = await fetchOrder(tools, account, id);
     if (again && again.state !== "open") return again;
-    if (again?.reversed === undefined) throw new UnreadableAnswer("paid link without a paid transaction", reference);
+    if (again?.reversed === undefined)
+      throw new UnreadableAnswer("paid link without a paid transaction", reference);
     return { ...again, state: "canceled" };
   },
 
@@ -148,7 +174,9 @@ export const payzen: PaymentProvider = {
     if (answer === null) return readFormNotification(form, account);
     const given = form.get("kr-hash") ?? "";
     // Some of their servers escape slashes after they signed.
-    const isTheirs = [answer, answer.replaceAll("\\/", "/")].some((text) => isSigned(text, account["password"] ?? "", given));
+    const isTheirs = [answer, answer.replaceAll("\\/", "/")].some((text) =>
+      isSigned(text, account["password"] ?? "", given),
+    );
     return isTheirs ? readSigned(() => readNotifiedPayment(readJsonObject(answer))) : "forged";
   },
 

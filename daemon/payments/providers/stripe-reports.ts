@@ -32,22 +32,35 @@ const leastAmounts: Readonly<Record<string, number>> = {
 export const stripeDecimals = (currency: string): number =>
   zeroDecimals.includes(currency) ? 0 : threeDecimals.includes(currency) ? 3 : 2;
 
-export const stripeStep = (currency: string): Money => minorUnit(zeroDecimals.includes(currency) || wholeOnly.includes(currency) ? 0 : 2);
+export const stripeStep = (currency: string): Money =>
+  minorUnit(zeroDecimals.includes(currency) || wholeOnly.includes(currency) ? 0 : 2);
 
 /** Least amount by Stripe's table. An account that settles in another currency may have a higher one. */
 export const stripeLeast = (currency: string): Money =>
   money(Math.max(Math.round((leastAmounts[currency] ?? 0.5) * unit), stripeStep(currency)));
 
 function currencyOf({ currency }: JsonObject): string {
-  if (typeof currency !== "string" || !/^[a-z]{3}$/i.test(currency)) throw new UnreadableAnswer("currency", currency);
+  if (typeof currency !== "string" || !/^[a-z]{3}$/i.test(currency))
+    throw new UnreadableAnswer("currency", currency);
   return currency.toUpperCase();
 }
 
-function reportOf(object: JsonObject, amount: unknown, payment: string, state: PaymentReport["state"]): PaymentReport {
+function reportOf(
+  object: JsonObject,
+  amount: unknown,
+  payment: string,
+  state: PaymentReport["state"],
+): PaymentReport {
   const { livemode } = object;
   if (typeof livemode !== "boolean") throw new UnreadableAnswer("livemode", livemode);
   const currency = currencyOf(object);
-  return { payment, state, amount: fromMinorUnits(amount, stripeDecimals(currency)), currency, mode: livemode ? "live" : "test" };
+  return {
+    payment,
+    state,
+    amount: fromMinorUnits(amount, stripeDecimals(currency)),
+    currency,
+    mode: livemode ? "live" : "test",
+  };
 }
 
 /** States of a session that is complete and unpaid, by its payment intent. */
@@ -62,22 +75,36 @@ const debitStates: Readonly<Record<string, PaymentReport["state"]>> = {
   canceled: "canceled",
 };
 
-function stateOfSession({ status, payment_status: paymentStatus, payment_intent: intent }: JsonObject): PaymentReport["state"] {
+function stateOfSession({
+  status,
+  payment_status: paymentStatus,
+  payment_intent: intent,
+}: JsonObject): PaymentReport["state"] {
   if (meaningOf("payment_status", paymentStatus, { paid: true, unpaid: false })) return "paid";
   // After a refused card the session stays open for another.
-  if (status !== "complete") return meaningOf("status", status, { open: "open", expired: "expired" } as const);
+  if (status !== "complete")
+    return meaningOf("status", status, { open: "open", expired: "expired" } as const);
   const intentStatus = objectIn(intent)["status"];
-  return intentStatus === undefined ? "pending" : meaningOf("payment_intent.status", intentStatus, debitStates);
+  return intentStatus === undefined
+    ? "pending"
+    : meaningOf("payment_intent.status", intentStatus, debitStates);
 }
 
 export const readSession = (session: JsonObject): PaymentReport =>
   reportOf(session, session["amount_total"], textIn(session["client_reference_id"]), stateOfSession(session));
 
 /** Report of a charge that has been refunded or disputed, and so was paid. */
-export const readCharge = (charge: JsonObject, payment: string): PaymentReport => reportOf(charge, charge["amount"], payment, "paid");
+export const readCharge = (charge: JsonObject, payment: string): PaymentReport =>
+  reportOf(charge, charge["amount"], payment, "paid");
 
 /** A refund counts from its order on, and no longer once it has failed. */
-const refundCounts = { pending: true, requires_action: true, succeeded: true, failed: false, canceled: false };
+const refundCounts = {
+  pending: true,
+  requires_action: true,
+  succeeded: true,
+  failed: false,
+  canceled: false,
+};
 
 function refundedOf({ refunds, amount_refunded: total }: JsonObject, decimals: number): number {
   const listed = objectsIn(objectIn(refunds)["data"]);
@@ -108,7 +135,8 @@ function withdrawnBy(dispute: JsonObject, currency: string): number {
   if (currencyOf(dispute) !== currency) throw new UnreadableAnswer("dispute.currency", dispute["currency"]);
   const amount = fromMinorUnits(dispute["amount"], stripeDecimals(currency));
   const movements = objectsIn(dispute["balance_transactions"]).map((movement) => Number(movement["amount"]));
-  if (!movements.every(Number.isSafeInteger)) throw new UnreadableAnswer("dispute.balance_transactions", movements);
+  if (!movements.every(Number.isSafeInteger))
+    throw new UnreadableAnswer("dispute.balance_transactions", movements);
   const withdrawal = -Math.min(0, ...movements);
   if (withdrawal === 0) return withdraws === "yes" ? amount : 0;
   const net = Math.max(0, -movements.reduce((sum, movement) => sum + movement, 0));
@@ -118,7 +146,14 @@ function withdrawnBy(dispute: JsonObject, currency: string): number {
 }
 
 /** Net total that refunds and disputes have taken from a payment. Fees, and what is disputed beyond the payment, are the site's loss. */
-export function reversedOf({ amount, currency }: PaymentReport, charge: JsonObject, disputes: readonly JsonObject[]): Money {
-  const total = disputes.reduce((sum, dispute) => sum + withdrawnBy(dispute, currency), refundedOf(charge, stripeDecimals(currency)));
+export function reversedOf(
+  { amount, currency }: PaymentReport,
+  charge: JsonObject,
+  disputes: readonly JsonObject[],
+): Money {
+  const total = disputes.reduce(
+    (sum, dispute) => sum + withdrawnBy(dispute, currency),
+    refundedOf(charge, stripeDecimals(currency)),
+  );
   return money(Math.min(total, amount));
 }

@@ -16,7 +16,14 @@ import {
   UnreadableAnswer,
 } from "../provider.ts";
 import { isSigned } from "../signature.ts";
-import { readCharge, readSession, reversedOf, stripeDecimals, stripeLeast, stripeStep } from "./stripe-reports.ts";
+import {
+  readCharge,
+  readSession,
+  reversedOf,
+  stripeDecimals,
+  stripeLeast,
+  stripeStep,
+} from "./stripe-reports.ts";
 
 const standard = "https://api.stripe.com";
 /** Without it, each account answers in the version of the day when it was opened. */
@@ -44,14 +51,21 @@ interface StripePost {
   readonly idempotencyKey: string;
 }
 
-async function call({ http }: ProviderTools, account: Account, path: string, post?: StripePost): Promise<JsonObject> {
+async function call(
+  { http }: ProviderTools,
+  account: Account,
+  path: string,
+  post?: StripePost,
+): Promise<JsonObject> {
   const { key = "", address = standard } = account;
   const { status, text } = await http(`${address.replace(/\/+$/, "")}/v1/${path}`, {
     method: post ? "POST" : "GET",
     headers: {
       authorization: `Bearer ${key}`,
       "stripe-version": apiVersion,
-      ...(post ? { "content-type": "application/x-www-form-urlencoded", "idempotency-key": post.idempotencyKey } : {}),
+      ...(post
+        ? { "content-type": "application/x-www-form-urlencoded", "idempotency-key": post.idempotencyKey }
+        : {}),
     },
     ...(post ? { body: String(new URLSearchParams(post.form)) } : {}),
   });
@@ -69,7 +83,8 @@ async function fetchList(
   filter: Record<string, string> = {},
 ): Promise<readonly JsonObject[]> {
   const list = await call(tools, account, `${name}?${new URLSearchParams({ ...filter, limit: "100" })}`);
-  if (!Array.isArray(list["data"]) || list["has_more"] === true) throw new UnreadableAnswer(`list of ${name}`, list["object"]);
+  if (!Array.isArray(list["data"]) || list["has_more"] === true)
+    throw new UnreadableAnswer(`list of ${name}`, list["object"]);
   return objectsIn(list["data"]);
 }
 
@@ -91,14 +106,25 @@ function createSession(tools: ProviderTools, account: Account, order: PaymentOrd
     cancel_url: `${back}?canceled=1`,
     ...defined({ customer_email: email }),
   };
-  return call(tools, account, "checkout/sessions", { form, idempotencyKey: email === undefined ? payment : `${payment}-email` });
+  return call(tools, account, "checkout/sessions", {
+    form,
+    idempotencyKey: email === undefined ? payment : `${payment}-email`,
+  });
 }
 
 /** Adds what has been taken back. A charge only says that it was disputed once, so the disputes are fetched. */
-async function withReversed(tools: ProviderTools, account: Account, report: PaymentReport, charge: JsonObject): Promise<PaymentReport> {
+async function withReversed(
+  tools: ProviderTools,
+  account: Account,
+  report: PaymentReport,
+  charge: JsonObject,
+): Promise<PaymentReport> {
   const isDisputed = charge["disputed"] === true;
-  const disputes = isDisputed ? await fetchList(tools, account, "disputes", { charge: textIn(charge["id"]) }) : [];
-  if (isDisputed && disputes.length === 0) throw new UnreadableAnswer("disputed charge without a dispute", charge["id"]);
+  const disputes = isDisputed
+    ? await fetchList(tools, account, "disputes", { charge: textIn(charge["id"]) })
+    : [];
+  if (isDisputed && disputes.length === 0)
+    throw new UnreadableAnswer("disputed charge without a dispute", charge["id"]);
   return { ...report, reversed: reversedOf(report, charge, disputes) };
 }
 
@@ -111,10 +137,22 @@ async function findPaymentId(tools: ProviderTools, account: Account, charge: Jso
   return textIn(session?.["client_reference_id"]);
 }
 
-async function fetchSubject(tools: ProviderTools, account: Account, subject: string): Promise<PaymentReport | undefined> {
+async function fetchSubject(
+  tools: ProviderTools,
+  account: Account,
+  subject: string,
+): Promise<PaymentReport | undefined> {
   const id = encodeURIComponent(subject);
   const charge = subject.startsWith("pi_")
-    ? objectIn((await call(tools, account, `payment_intents/${id}?expand[]=latest_charge&expand[]=latest_charge.refunds`))["latest_charge"])
+    ? objectIn(
+        (
+          await call(
+            tools,
+            account,
+            `payment_intents/${id}?expand[]=latest_charge&expand[]=latest_charge.refunds`,
+          )
+        )["latest_charge"],
+      )
     : await call(tools, account, `charges/${id}?expand[]=refunds`);
   if (charge["id"] === undefined) throw new UnreadableAnswer("no charge", subject);
   const payment = charge["paid"] === false ? "" : await findPaymentId(tools, account, charge);
@@ -123,7 +161,9 @@ async function fetchSubject(tools: ProviderTools, account: Account, subject: str
 
 /** Finds a payment by our id in its metadata: older rows of the ledger do not hold the session's id. */
 async function searchPayment(tools: ProviderTools, account: Account, id: string): Promise<PaymentReport> {
-  const [intent] = await fetchList(tools, account, "payment_intents/search", { query: `metadata['payment']:'${id}'` });
+  const [intent] = await fetchList(tools, account, "payment_intents/search", {
+    query: `metadata['payment']:'${id}'`,
+  });
   const report = intent && (await fetchSubject(tools, account, textIn(intent["id"])));
   if (!report) throw new ProviderRefused(`no payment ${id}`);
   return report;
@@ -138,10 +178,13 @@ function readEvent(event: JsonObject): NotificationResult {
     // Other programs may use the same account.
     if (textIn(object["client_reference_id"]) === "") return "nothing";
     const report = readSession(object);
-    return { report: type === "checkout.session.async_payment_failed" ? { ...report, state: "refused" } : report };
+    return {
+      report: type === "checkout.session.async_payment_failed" ? { ...report, state: "refused" } : report,
+    };
   }
   if (!/^(charge\.(refunded|refund\.|dispute\.)|refund\.)/.test(type)) return "nothing";
-  const subject = textIn(object[type === "charge.refunded" ? "id" : "charge"]) || textIn(object["payment_intent"]);
+  const subject =
+    textIn(object[type === "charge.refunded" ? "id" : "charge"]) || textIn(object["payment_intent"]);
   if (subject === "") throw new UnreadableAnswer("event without a charge", type);
   return { subject };
 }
@@ -153,7 +196,9 @@ async function checkEndpoint(tools: ProviderTools, account: Account, address: st
   if (ours.length === 0) return { name: "endpoint-missing", detail: address };
   const events = ours.flatMap((endpoint) => endpoint["enabled_events"]);
   const missing = events.includes("*") ? [] : neededEvents.filter((event) => !events.includes(event));
-  return missing.length > 0 ? { name: "events-missing", detail: missing.join(", ") } : { name: "endpoint-listed" };
+  return missing.length > 0
+    ? { name: "events-missing", detail: missing.join(", ") }
+    : { name: "endpoint-listed" };
 }
 
 export const stripe: PaymentProvider = {
@@ -172,7 +217,12 @@ export const stripe: PaymentProvider = {
       secret: true,
       optional: true,
     },
-    { name: "address", label: { fr: "Adresse de l'API", en: "API address" }, pattern: /^https?:\/\/\S{1,200}$/, optional: true },
+    {
+      name: "address",
+      label: { fr: "Adresse de l'API", en: "API address" },
+      pattern: /^https?:\/\/\S{1,200}$/,
+      optional: true,
+    },
   ],
   least: stripeLeast,
   step: stripeStep,
@@ -197,10 +247,16 @@ export const stripe: PaymentProvider = {
   ask: async (tools, account, { id, reference }) => {
     if (reference === "") return searchPayment(tools, account, id);
     const expand = "expand[]=payment_intent.latest_charge&expand[]=payment_intent.latest_charge.refunds";
-    const session = await call(tools, account, `checkout/sessions/${encodeURIComponent(reference)}?${expand}`);
+    const session = await call(
+      tools,
+      account,
+      `checkout/sessions/${encodeURIComponent(reference)}?${expand}`,
+    );
     const report = readSession(session);
     const charge = objectIn(objectIn(session["payment_intent"])["latest_charge"]);
-    return report.state === "paid" && Object.keys(charge).length > 0 ? withReversed(tools, account, report, charge) : report;
+    return report.state === "paid" && Object.keys(charge).length > 0
+      ? withReversed(tools, account, report, charge)
+      : report;
   },
 
   hear: ({ now }, { endpoint = "" }, { body, signature }): NotificationResult => {
@@ -208,14 +264,19 @@ export const stripe: PaymentProvider = {
     const time = parts.find(([name]) => name === "t")?.[1] ?? "";
     const isFresh = /^\d{1,12}$/.test(time) && Math.abs(now() - Number(time) * 1000) <= toleranceMs;
     // While a secret is changed there, an event has a signature for each.
-    const isTheirs = parts.some(([name, given = ""]) => name === "v1" && isSigned(`${time}.${body}`, endpoint, given));
+    const isTheirs = parts.some(
+      ([name, given = ""]) => name === "v1" && isSigned(`${time}.${body}`, endpoint, given),
+    );
     return isFresh && isTheirs ? readSigned(() => readEvent(readJsonObject(body))) : "forged";
   },
 
   fetchSubject,
 
   cancel: async (tools, account, { id, reference }) => {
-    await call(tools, account, `checkout/sessions/${encodeURIComponent(reference)}/expire`, { form: {}, idempotencyKey: `${id}-expire` });
+    await call(tools, account, `checkout/sessions/${encodeURIComponent(reference)}/expire`, {
+      form: {},
+      idempotencyKey: `${id}-expire`,
+    });
   },
 
   test: async (tools, account) => {
@@ -229,6 +290,9 @@ export const stripe: PaymentProvider = {
       (): TrialNote => ({ name: "disputes-unreadable" }),
     );
     if (address === undefined) return [disputes];
-    return [disputes, account["endpoint"] ? await checkEndpoint(tools, account, address) : { name: "secret-missing" }];
+    return [
+      disputes,
+      account["endpoint"] ? await checkEndpoint(tools, account, address) : { name: "secret-missing" },
+    ];
   },
 };

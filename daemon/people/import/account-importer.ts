@@ -12,7 +12,13 @@ import { type Random, uuidv7 } from "../../runtime/random.ts";
 import { type AccountPlan, planAccounts } from "./account-plan.ts";
 import type { ImportRecords } from "./import-records.ts";
 import type { CreditSums } from "./opening-credit.ts";
-import { type AccountField, type AccountList, type AccountRemark, type AccountUnit, accountListOf } from "./shared-accounts.ts";
+import {
+  type AccountField,
+  type AccountList,
+  type AccountRemark,
+  type AccountUnit,
+  accountListOf,
+} from "./shared-accounts.ts";
 import { readSheetApart } from "./sheet-reader.ts";
 import { ignoredColumns } from "./table.ts";
 import { together } from "./together.ts";
@@ -67,7 +73,13 @@ export class AccountImporter {
   /** Changes nothing. */
   async preview(file: AsyncIterable<Uint8Array>, choices: AccountChoices): Promise<AccountPreview | Refusal> {
     const read = await this.#read(file, choices);
-    return isRefusal(read) ? read : { columns: read.list.table.columns, ignored: ignoredColumns(read.list.table), ...countsOf(read.plan) };
+    return isRefusal(read)
+      ? read
+      : {
+          columns: read.list.table.columns,
+          ignored: ignoredColumns(read.list.table),
+          ...countsOf(read.plan),
+        };
   }
 
   async run(
@@ -88,7 +100,10 @@ export class AccountImporter {
       await together(steps, async ({ row, kind, name, isNew, quota, title, comment, closed }) => {
         const unit = { kind, name, ...defined({ title, comment }), ...(closed ? { closed } : {}) };
         const made = isNew ? await accounting.propose({ name: "set-unit", by, unit }) : undefined;
-        const limited = quota && !isRefusal(made) ? await accounting.propose({ name: "set-quota", by, quota: quota.after }) : undefined;
+        const limited =
+          quota && !isRefusal(made)
+            ? await accounting.propose({ name: "set-quota", by, quota: quota.after })
+            : undefined;
         if (isRefusal(made) || isRefusal(limited)) refused.push({ row, why: "not-now", what: name });
       });
       await together(plan.members, async ({ row, login, user, after }) => {
@@ -96,7 +111,11 @@ export class AccountImporter {
         if (isRefusal(joined)) refused.push({ row, why: "not-now", what: login });
       });
     });
-    return { id, ignored: ignoredColumns(read.list.table), ...countsOf({ ...plan, refused: refused.toSorted((a, b) => a.row - b.row) }) };
+    return {
+      id,
+      ignored: ignoredColumns(read.list.table),
+      ...countsOf({ ...plan, refused: refused.toSorted((a, b) => a.row - b.row) }),
+    };
   }
 
   async #read(file: AsyncIterable<Uint8Array>, { fields, kind, span }: AccountChoices) {
@@ -105,12 +124,18 @@ export class AccountImporter {
     const list = accountListOf(rows, this.#deps.currency, fields);
     const { accounting, zone } = this.#deps;
     const quotas = new Map<string, Quota>();
-    for (const quota of accounting.ask({ name: "quotas" })) if (quota.owner.kind === kind) quotas.set(quota.owner.name, quota);
+    for (const quota of accounting.ask({ name: "quotas" }))
+      if (quota.owner.kind === kind) quotas.set(quota.owner.name, quota);
     const plan = planAccounts(list, {
-      ...{ kind, span, zone, quotas },
+      kind,
+      span,
+      zone,
+      quotas,
       units: accounting.ask({ name: "units", kind }),
       byLogin: (login) => accounting.ask({ name: "user-by-login", login }),
-      everybody: list.accounts.some(({ groups, isForAll }) => isForAll || groups.length > 0) ? await this.#everybody() : [],
+      everybody: list.accounts.some(({ groups, isForAll }) => isForAll || groups.length > 0)
+        ? await this.#everybody()
+        : [],
     });
     return { list, plan };
   }
@@ -118,7 +143,11 @@ export class AccountImporter {
   async #everybody(): Promise<readonly User[]> {
     const found: User[] = [];
     for (let after: UserId | undefined; ; ) {
-      const users = this.#deps.accounting.ask({ name: "users-after", limit: usersAtOnce, ...defined({ after }) });
+      const users = this.#deps.accounting.ask({
+        name: "users-after",
+        limit: usersAtOnce,
+        ...defined({ after }),
+      });
       found.push(...users.filter(({ closed }) => !closed));
       after = users.at(-1)?.id;
       if (users.length < usersAtOnce) return found;
@@ -127,8 +156,22 @@ export class AccountImporter {
   }
 }
 
-const countsOf = ({ units, members, refused, unlimited, credit }: AccountPlan): Omit<AccountCounts, "ignored"> => {
+const countsOf = ({
+  units,
+  members,
+  refused,
+  unlimited,
+  credit,
+}: AccountPlan): Omit<AccountCounts, "ignored"> => {
   const added = units.filter(({ isNew }) => isNew).length;
   const changed = units.filter(({ isNew, quota }) => !isNew && quota).length;
-  return { added, changed, unchanged: units.length - added - changed, members: members.length, unlimited, refused, credit };
+  return {
+    added,
+    changed,
+    unchanged: units.length - added - changed,
+    members: members.length,
+    unlimited,
+    refused,
+    credit,
+  };
 };

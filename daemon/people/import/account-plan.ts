@@ -7,7 +7,13 @@ import type { UnitView } from "../../domain/unit.ts";
 import type { User } from "../../domain/user.ts";
 import type { ProfileChange, UnitStep } from "./import-records.ts";
 import type { CreditSums } from "./opening-credit.ts";
-import type { AccountList, AccountProblem, AccountRemark, AccountUnit, SharedAccount } from "./shared-accounts.ts";
+import type {
+  AccountList,
+  AccountProblem,
+  AccountRemark,
+  AccountUnit,
+  SharedAccount,
+} from "./shared-accounts.ts";
 
 export interface AccountStep extends UnitStep, Pick<SharedAccount, "row" | "title" | "comment" | "closed"> {}
 
@@ -49,7 +55,14 @@ export function planAccounts({ accounts, refused }: AccountList, here: AccountsH
     const name = unit?.name ?? account.name;
     const { row, title, comment, closed } = account;
     const quota = budgetOf(account, name, here);
-    return { row, kind: here.kind, name, closed, isNew: unit === undefined, ...defined({ title, comment, quota }) };
+    return {
+      row,
+      kind: here.kind,
+      name,
+      closed,
+      isNew: unit === undefined,
+      ...defined({ title, comment, quota }),
+    };
   });
   const remarks = [...refused, ...keptBudgets(accounts, units, here)];
   const members = joining(accounts, units, here, (remark) => remarks.push(remark));
@@ -58,14 +71,20 @@ export function planAccounts({ accounts, refused }: AccountList, here: AccountsH
   const given = sum(units.map(({ quota }) => quota?.after.limits.amount ?? 0));
   const limited = accounts.filter((account) => account.limited);
   return {
-    ...{ units, members, refused: remarks.toSorted((a, b) => a.row - b.row) },
+    units,
+    members,
+    refused: remarks.toSorted((a, b) => a.row - b.row),
     unlimited: accounts.length - limited.length,
     credit: { listed: sum(limited.map(({ credit }) => credit)), before, after: before + given },
   };
 }
 
 /** The rest of an account is a budget once: one that is here stays, since people have printed for it. */
-function budgetOf({ limited, credit }: SharedAccount, name: string, { kind, span, zone, quotas }: AccountsHere): UnitStep["quota"] {
+function budgetOf(
+  { limited, credit }: SharedAccount,
+  name: string,
+  { kind, span, zone, quotas }: AccountsHere,
+): UnitStep["quota"] {
   const before = quotas.get(name);
   if (!limited || before?.limits.amount !== undefined) return undefined;
   const limits = { ...before?.limits, amount: Math.max(0, credit) };
@@ -80,11 +99,17 @@ function budgetOf({ limited, credit }: SharedAccount, name: string, { kind, span
   return { after, ...defined({ before }) };
 }
 
-const keptBudgets = (accounts: readonly SharedAccount[], units: readonly AccountStep[], { quotas }: AccountsHere): AccountRemark[] =>
+const keptBudgets = (
+  accounts: readonly SharedAccount[],
+  units: readonly AccountStep[],
+  { quotas }: AccountsHere,
+): AccountRemark[] =>
   accounts.flatMap(({ row, limited, credit }, i) => {
     const name = units[i]?.name ?? "";
     const amount = quotas.get(name)?.limits.amount;
-    return !limited || amount === undefined || amount === Math.max(0, credit) ? [] : [{ row, why: "kept-budget" as const, what: name }];
+    return !limited || amount === undefined || amount === Math.max(0, credit)
+      ? []
+      : [{ row, why: "kept-budget" as const, what: name }];
   });
 
 /** Everybody whom the list or their groups make a member, once, with all that they join. */
@@ -95,7 +120,10 @@ function joining(
   remark: (remark: AccountRemark) => void,
 ): MemberStep[] {
   const peopleIn = groupsOf(here.everybody);
-  const found = new Map<User["id"], { readonly user: User; readonly row: number; readonly names: string[] }>();
+  const found = new Map<
+    User["id"],
+    { readonly user: User; readonly row: number; readonly names: string[] }
+  >();
   for (const [i, { row, closed, logins, groups, isForAll }] of accounts.entries()) {
     const name = units[i]?.name;
     if (closed || name === undefined) continue;
@@ -103,14 +131,18 @@ function joining(
     const leave = (why: AccountProblem, login: string): void => void (left[why] ??= []).push(login);
     const listed = logins.flatMap((login) => here.byLogin(login) ?? []);
     for (const login of logins) if (!here.byLogin(login)) leave("unknown-people", login);
-    for (const user of [...listed, ...(isForAll ? here.everybody : groups.flatMap((group) => peopleIn.get(group) ?? []))]) {
+    for (const user of [
+      ...listed,
+      ...(isForAll ? here.everybody : groups.flatMap((group) => peopleIn.get(group) ?? [])),
+    ]) {
       const step = found.get(user.id) ?? { user, row, names: [] };
       const why = refusesMember(here.kind, [...ownOf(here.kind, user), ...step.names], name);
       if (why === "member") continue;
       if (why) leave(why, user.login);
       else found.set(user.id, { ...step, names: [...step.names, name] });
     }
-    for (const [why, who] of Object.entries(left)) remark({ row, why: why as AccountProblem, what: namesOf(who) });
+    for (const [why, who] of Object.entries(left))
+      remark({ row, why: why as AccountProblem, what: namesOf(who) });
   }
   return [...found.values()].map((step) => memberStep(here.kind, step));
 }
@@ -130,13 +162,20 @@ const ownOf = (kind: AccountUnit, { department, activities = [] }: User): readon
   kind === "activity" ? activities : department === undefined ? [] : [department];
 
 /** `own`: departments or activities that the person has, or is about to join. */
-function refusesMember(kind: AccountUnit, own: readonly string[], name: string): "member" | "other-department" | "too-many" | undefined {
+function refusesMember(
+  kind: AccountUnit,
+  own: readonly string[],
+  name: string,
+): "member" | "other-department" | "too-many" | undefined {
   if (own.includes(name)) return "member";
   if (kind === "department") return own.length > 0 ? "other-department" : undefined;
   return own.length >= mostActivities ? "too-many" : undefined;
 }
 
-function memberStep(kind: AccountUnit, { user, row, names }: { readonly user: User; readonly row: number; readonly names: string[] }) {
+function memberStep(
+  kind: AccountUnit,
+  { user, row, names }: { readonly user: User; readonly row: number; readonly names: string[] },
+) {
   const { id, login, activities = [] } = user;
   const change =
     kind === "department"
@@ -145,4 +184,5 @@ function memberStep(kind: AccountUnit, { user, row, names }: { readonly user: Us
   return { user: id, row, login, ...change };
 }
 
-const namesOf = (who: readonly string[]): string => `${who.slice(0, mostNamed).join(", ")}${who.length > mostNamed ? "…" : ""}`;
+const namesOf = (who: readonly string[]): string =>
+  `${who.slice(0, mostNamed).join(", ")}${who.length > mostNamed ? "…" : ""}`;

@@ -16,7 +16,11 @@ const symbols = new Map<string, string>();
 function symbolOf(currency: string): string {
   const known = symbols.get(currency);
   if (known !== undefined) return known;
-  const parts = new Intl.NumberFormat("en", { style: "currency", currency, currencyDisplay: "narrowSymbol" }).formatToParts(0);
+  const parts = new Intl.NumberFormat("en", {
+    style: "currency",
+    currency,
+    currencyDisplay: "narrowSymbol",
+  }).formatToParts(0);
   const symbol = parts.find(({ type }) => type === "currency")?.value ?? currency;
   symbols.set(currency, symbol);
   return symbol;
@@ -24,7 +28,11 @@ function symbolOf(currency: string): string {
 
 /** Takes the site's currency out of a cell or a head; any other stays in it. */
 export function withoutCurrency(text: string, currency: string): string {
-  const own = [currency.toLowerCase(), symbolOf(currency).toLowerCase(), ...(currency === "EUR" ? ["euro", "euros"] : [])];
+  const own = [
+    currency.toLowerCase(),
+    symbolOf(currency).toLowerCase(),
+    ...(currency === "EUR" ? ["euro", "euros"] : []),
+  ];
   return text.replaceAll(/\p{Sc}|\p{L}+/gu, (word) => (own.includes(word.toLowerCase()) ? "" : word)).trim();
 }
 
@@ -48,8 +56,10 @@ export const isPin = (cell: string): boolean => /^\d{4,16}$/.test(cell);
 /** Says whether a spreadsheet has turned a long number into `4,56E+15`, and lost its digits. */
 export const isSpoiltNumber = (cell: string): boolean => /^\d([.,]\d+)?e\+?\d+$/i.test(cell);
 
-const yes = /^(oui|o|yes|y|1|x|true|vrai|on|actif|active|activee?|enabled|limitee?s?|limited|restreinte?s?|restricted)$/;
-const no = /^(non?|n|0|false|faux|off|inactif|inactive|desactivee?|disabled|illimit.*|(un|non|not|sans)(limit|restr).*)$/;
+const yes =
+  /^(oui|o|yes|y|1|x|true|vrai|on|actif|active|activee?|enabled|limitee?s?|limited|restreinte?s?|restricted)$/;
+const no =
+  /^(non?|n|0|false|faux|off|inactif|inactive|desactivee?|disabled|illimit.*|(un|non|not|sans)(limit|restr).*)$/;
 
 /** Reads yes or no, in French or English; "unlimited" is a no. undefined: neither. */
 export function listedAnswer(cell: string): boolean | undefined {
@@ -59,7 +69,9 @@ export function listedAnswer(cell: string): boolean | undefined {
 
 /** Says whether a cell is the label of a row of sums. */
 export const isTotal = (cell: string): boolean =>
-  /^(grand|sous|sub)?(total|totals|totaux|somme|sum)(general|generale|generaux|ttc|ht|dessoldes|balance|balances)?$/.test(plainHead(cell));
+  /^(grand|sous|sub)?(total|totals|totaux|somme|sum)(general|generale|generaux|ttc|ht|dessoldes|balance|balances)?$/.test(
+    plainHead(cell),
+  );
 
 export const dateOrders = ["day-first", "month-first"] as const;
 export type DateOrder = (typeof dateOrders)[number];
@@ -69,12 +81,24 @@ const localDay = /^(\d{1,2})([-/.])(\d{1,2})\2(\d{4}|\d\d)(?: .*)?$/;
 
 const namedDay = /^(?:(\d{1,2})(?:er)?[ -](\p{L}{3,9})\.?|(\p{L}{3,9})\.? (\d{1,2}),?)[ -](\d{4}|\d\d)$/u;
 /** Beginnings of the months' names in English and French. */
-const months = ["jan", "feb|fev", "mar", "apr|avr", "may|mai", "jun|juin", "jul|juil", "aug|aou", "sep", "oct", "nov", "dec"].map(
-  (names) => new RegExp(`^(${names})`),
-);
+const months = [
+  "jan",
+  "feb|fev",
+  "mar",
+  "apr|avr",
+  "may|mai",
+  "jun|juin",
+  "jul|juil",
+  "aug|aou",
+  "sep",
+  "oct",
+  "nov",
+  "dec",
+].map((names) => new RegExp(`^(${names})`));
 
 /** Says whether a cell has the form of a date, right or wrong. */
-export const looksLikeDay = (cell: string): boolean => isoDay.test(cell) || localDay.test(cell) || namedDay.test(cell);
+export const looksLikeDay = (cell: string): boolean =>
+  isoDay.test(cell) || localDay.test(cell) || namedDay.test(cell);
 
 /** The order that a column's dates prove, such as 31/12/2027; `mixed`: they prove both. undefined: each could be read in both ways. */
 export function provenOrder(cells: readonly string[]): DateOrder | "mixed" | undefined {
@@ -98,7 +122,9 @@ export function listedDay(cell: string, order: DateOrder | undefined): string | 
   const dayFirst = dayOf(fullYear(year), Number(second), Number(first));
   const monthFirst = dayOf(fullYear(year), Number(first), Number(second));
   if (order !== undefined) return order === "day-first" ? dayFirst : monthFirst;
-  return dayFirst !== undefined && monthFirst !== undefined && dayFirst !== monthFirst ? "either" : (dayFirst ?? monthFirst);
+  return dayFirst !== undefined && monthFirst !== undefined && dayFirst !== monthFirst
+    ? "either"
+    : (dayFirst ?? monthFirst);
 }
 
 const fullYear = (year: string): number => Number(year.length === 2 ? `20${year}` : year);
@@ -106,5 +132,7 @@ const fullYear = (year: string): number => Number(year.length === 2 ? `20${year}
 function dayOf(year: number, month: number, day: number): string | undefined {
   const isLeap = year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0);
   const length = [31, isLeap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month - 1] ?? 0;
-  return day < 1 || day > length ? undefined : `${year}-${String(month).padStart(2, "0")}-${String(day).padStart(2, "0")}`;
+  return day < 1 || day > length
+    ? undefined
+    : `${year}-${String(month).padStart(2, "0")}-${String(day).padStart(2, "0")}`;
 }

@@ -6,8 +6,25 @@ import { searchedRows, type Table, type TableColumn, tableOf } from "./table.ts"
 
 /** Fields that a column can hold. */
 export const importFields = [
-  ...(["login", "name", "firstName", "lastName", "email", "department", "groups", "card", "code", "limited"] as const),
-  ...(["credit", "id", "site", "activities", "homeFolder", "comment", "logins", "asksActivity", "release"] as const),
+  "login",
+  "name",
+  "firstName",
+  "lastName",
+  "email",
+  "department",
+  "groups",
+  "card",
+  "code",
+  "limited",
+  "credit",
+  "id",
+  "site",
+  "activities",
+  "homeFolder",
+  "comment",
+  "logins",
+  "asksActivity",
+  "release",
   "pin",
 ] as const;
 export type ImportField = (typeof importFields)[number];
@@ -31,15 +48,22 @@ const heads: Readonly<Record<ImportField, readonly string[]>> = {
     " ",
   ),
   code: "code codeimpression codedimpression printcode".split(" "),
-  pin: "pin codepin pincode codepincarte codepindelacarte codepindecarte cardpin cardpincode numeropin cardidpin".split(" "),
+  pin: "pin codepin pincode codepincarte codepindelacarte codepindecarte cardpin cardpincode numeropin cardidpin".split(
+    " ",
+  ),
   credit:
     "credit solde balance creditinitial creditrestant accountbalance openingbalance montant creditbalance soldeactuel currentbalance".split(
       " ",
     ),
   limited: "limite limited restricted restrictedstatus compteLimite quota".toLowerCase().split(" "),
-  id: "matricule ine numeroetudiant numetudiant numerodetudiant studentid employeeid studentnumber staffnumber".split(" "),
+  id: "matricule ine numeroetudiant numetudiant numerodetudiant studentid employeeid studentnumber staffnumber".split(
+    " ",
+  ),
   site: "site campus etablissement school".split(" "),
-  activities: "activite activites activity activities projet projets project centredecout costcentre costcenter".split(" "),
+  activities:
+    "activite activites activity activities projet projets project centredecout costcentre costcenter".split(
+      " ",
+    ),
   homeFolder: "dossierpersonnel repertoirepersonnel homefolder homedirectory homedir".split(" "),
   logins: "loginassocie loginsassocies alias aliases usernamealias secondlogin autreidentifiant".split(" "),
   asksActivity: "avecgestiondactivites gestiondactivites asksactivity".split(" "),
@@ -57,19 +81,27 @@ export interface ListChoices {
   readonly from?: string;
 }
 
-export function listOf(rows: readonly SheetRow[], { currency, fields: chosen, from }: ListChoices): ImportedList {
+export function listOf(
+  rows: readonly SheetRow[],
+  { currency, fields: chosen, from }: ListChoices,
+): ImportedList {
   const fieldOf = (head: string): ImportField | undefined => {
     const name = amountHead(head, currency);
     return importFields.find((field) => heads[field].includes(name));
   };
   const isHead = (row: SheetRow): boolean => {
     const known = row.cells.map(fieldOf).filter((field) => field !== undefined);
-    return (known.includes("login") || known.length >= 2) && !isPapercutRow(row) && !row.cells.some((cell) => mailAddress.test(cell));
+    return (
+      (known.includes("login") || known.length >= 2) &&
+      !isPapercutRow(row) &&
+      !row.cells.some((cell) => mailAddress.test(cell))
+    );
   };
   const headAt = rows.slice(0, searchedRows).findIndex(isHead);
   const head = rows[headAt]?.cells;
   const order = head ? undefined : papercutOrder(rows, from === "papercut");
-  const fields = chosen ?? (head ? withWholeName(withLogin(head, head.map(fieldOf))) : (order ?? guess(rows)));
+  const fields =
+    chosen ?? (head ? withWholeName(withLogin(head, head.map(fieldOf))) : (order ?? guess(rows)));
   const isSuspect = (name: string, cells: readonly string[]): boolean =>
     !fields.includes("credit") &&
     (name === "" || /solde|balance|credit|montant|amount/.test(plainHead(name))) &&
@@ -93,7 +125,10 @@ const withWholeName = (fields: Fields): Fields =>
 function guess(rows: readonly SheetRow[]): Fields {
   const all = (i: number, form: RegExp): boolean =>
     rows.every(({ cells }) => !cells[i] || form.test(cells[i])) && rows.some(({ cells }) => cells[i]);
-  const width = Math.min(Math.max(...rows.slice(0, searchedRows).map(({ cells }) => cells.length)), importFields.length);
+  const width = Math.min(
+    Math.max(...rows.slice(0, searchedRows).map(({ cells }) => cells.length)),
+    importFields.length,
+  );
   const found = Array.from({ length: width }, (_, i): ImportField | undefined => {
     if (i === 0) return "login";
     if (all(i, mailAddress)) return "email";

@@ -71,8 +71,18 @@ export interface PastImport {
 }
 
 export const profileKeys = [
-  ...(["name", "email", "department", "groups", "limited", "site", "activities", "homeFolder", "comment"] as const),
-  ...(["logins", "asksActivity", "release"] as const),
+  "name",
+  "email",
+  "department",
+  "groups",
+  "limited",
+  "site",
+  "activities",
+  "homeFolder",
+  "comment",
+  "logins",
+  "asksActivity",
+  "release",
 ] as const;
 export type ProfilePart = Partial<Pick<User, (typeof profileKeys)[number]>>;
 
@@ -122,14 +132,29 @@ export class ImportRecords {
   /** Imports that can be undone, newest first. */
   async past(): Promise<readonly PastImport[]> {
     const ids = (await this.#files()).map((name) => name.slice(0, -".json".length));
-    const records = await Promise.all(ids.toReversed().map(async (id) => ({ id, record: await this.read(id) })));
+    const records = await Promise.all(
+      ids.toReversed().map(async (id) => ({ id, record: await this.read(id) })),
+    );
     return records.flatMap(({ id, record }) => {
       if (!record) return [];
       const changed = new Set(
-        [...record.changed, ...record.cards, ...(record.codes ?? [])].map(({ user }) => user).concat(record.pins ?? []),
+        [...record.changed, ...record.cards, ...(record.codes ?? [])]
+          .map(({ user }) => user)
+          .concat(record.pins ?? []),
       );
-      const counts = { added: record.added.length, changed: changed.size, ...defined({ units: record.units?.length }) };
-      return [{ id, at: Number.parseInt(id.replace("-", "").slice(0, 12), 16), ...counts, partial: record.ended !== true }];
+      const counts = {
+        added: record.added.length,
+        changed: changed.size,
+        ...defined({ units: record.units?.length }),
+      };
+      return [
+        {
+          id,
+          at: Number.parseInt(id.replace("-", "").slice(0, 12), 16),
+          ...counts,
+          partial: record.ended !== true,
+        },
+      ];
     });
   }
 
@@ -139,7 +164,8 @@ export class ImportRecords {
     await mkdir(this.#directory, { recursive: true, mode: 0o700 });
     await replaceFile(this.#file(id), JSON.stringify(record));
     for (const name of (await this.#files()).slice(0, -keptImports))
-      for (const each of [name, name.replace(/json$/, "pins")]) await rm(join(this.#directory, each), { force: true });
+      for (const each of [name, name.replace(/json$/, "pins")])
+        await rm(join(this.#directory, each), { force: true });
   }
 
   /** Their names begin with the time. */

@@ -4,7 +4,11 @@ import type { User } from "../../domain/user.ts";
 import type { ImportPlan, PersonRow } from "./plan.ts";
 
 /** Rows that name groups themselves stay as they are, and so do people whose groups come from a directory. */
-export function joinGroup(plan: ImportPlan, group: string, byLogin: (login: string) => User | undefined): ImportPlan {
+export function joinGroup(
+  plan: ImportPlan,
+  group: string,
+  byLogin: (login: string) => User | undefined,
+): ImportPlan {
   const isOutside = (row: PersonRow, { groups = [], sources = [] }: User): boolean =>
     row.groups === undefined && sources.length === 0 && !groups.some((each) => plain(each) === plain(group));
   const joined = (row: PersonRow, user: User): PersonRow =>

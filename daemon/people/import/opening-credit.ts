@@ -46,7 +46,9 @@ export class OpeningCredits {
 
   /** `people`: rows with a credit. What a person was given before is not given again. */
   sums(people: readonly PersonRow[], from: string): CreditSums {
-    let [listed, before, given] = [0, 0, 0];
+    let listed = 0;
+    let before = 0;
+    let given = 0;
     for (const { login, credit = 0 } of people) {
       const user = this.#deps.accounting.ask({ name: "user-by-login", login });
       listed += credit;
@@ -82,13 +84,23 @@ export class OpeningCredits {
     const { accounting } = this.#deps;
     const { reserved = 0 } = accounting.ask({ name: "user-credit", user }) ?? {};
     if (reserved !== 0 || this.#balance(user) !== amount) return false;
-    const back = { name: "adjust", by, user, reason, id: backOf(id), amount: money(-amount), own: true } as const;
+    const back = {
+      name: "adjust",
+      by,
+      user,
+      reason,
+      id: backOf(id),
+      amount: money(-amount),
+      own: true,
+    } as const;
     return !isRefusal(await accounting.propose(back));
   }
 
-  #balance = (user: UserId): Money => this.#deps.accounting.ask({ name: "user-credit", user })?.balance ?? money(0);
+  #balance = (user: UserId): Money =>
+    this.#deps.accounting.ask({ name: "user-credit", user })?.balance ?? money(0);
 
-  #next = (from: string, user: UserId): string | undefined => nextGift(this.#deps.isBooked, `opening.${from}.${user}`);
+  #next = (from: string, user: UserId): string | undefined =>
+    nextGift(this.#deps.isBooked, `opening.${from}.${user}`);
 }
 
 /** Id of the next gift of this kind; undefined: the last one still counts. */

@@ -74,8 +74,11 @@ const longestText = 200;
 const longestGroup = 64;
 
 export function planImport(list: ImportedList, people: KnownPeople, currency: string): ImportPlan {
-  const [added, changed, refused] = [[] as PersonRow[], [] as { user: User; to: PersonRow }[], [] as RefusedRow[]];
-  const [logins, cards] = [new Map<string, number>(), new Map<string, number>()];
+  const added = [] as PersonRow[];
+  const changed = [] as { user: User; to: PersonRow }[];
+  const refused = [] as RefusedRow[];
+  const logins = new Map<string, number>();
+  const cards = new Map<string, number>();
   const credited: PersonRow[] = [];
   const same: PersonRow[] = [];
   for (const each of list.rows) {
@@ -131,28 +134,39 @@ function personIn(list: ImportedList, each: SheetRow, currency: string): PersonR
   const typedCredit = one("credit");
   const credit = typedCredit === undefined ? undefined : listedAmount(typedCredit, currency);
   if (typedCredit !== undefined && credit === undefined) return wrong("bad-credit", typedCredit);
-  const name = one("name") ?? [one("firstName"), one("lastName")].filter((part) => part !== undefined).join(" ");
+  const name =
+    one("name") ?? [one("firstName"), one("lastName")].filter((part) => part !== undefined).join(" ");
   const several = (field: ImportField): readonly string[] =>
     all(field)
       .flatMap((cell) => cell.split(/[,;|]/).map((each) => each.trim().slice(0, longestGroup)))
       .filter((each) => each !== "" && !each.includes("="));
-  const [groups, activities] = [several("groups"), several("activities")];
+  const groups = several("groups");
+  const activities = several("activities");
   const logins = several("logins")
     .map(loginOf)
     .filter((each) => each !== login);
   const badLogin = logins.find((each) => !isLogin(each));
   if (badLogin !== undefined) return wrong("bad-login", badLogin);
-  const [department, limited, asksActivity, release] = [one("department"), one("limited"), one("asksActivity"), one("release")];
-  const badAnswer = [limited, asksActivity].find((cell) => cell !== undefined && listedAnswer(cell) === undefined);
+  const department = one("department");
+  const limited = one("limited");
+  const asksActivity = one("asksActivity");
+  const release = one("release");
+  const badAnswer = [limited, asksActivity].find(
+    (cell) => cell !== undefined && listedAnswer(cell) === undefined,
+  );
   if (badAnswer !== undefined) return wrong("bad-answer", badAnswer);
   return {
-    ...{ row, login, cards },
+    row,
+    login,
+    cards,
     ...(name === "" ? {} : { name }),
     ...defined({ email, department }),
     ...(groups.length === 0 ? {} : { groups }),
     ...(activities.length === 0 ? {} : { activities }),
     ...Object.fromEntries(
-      (["site", "homeFolder", "comment"] as const).flatMap((field) => (one(field) === undefined ? [] : [[field, one(field)]])),
+      (["site", "homeFolder", "comment"] as const).flatMap((field) =>
+        one(field) === undefined ? [] : [[field, one(field)]],
+      ),
     ),
     ...(limited === undefined ? {} : { limited: listedAnswer(limited) === true }),
     ...(logins.length === 0 ? {} : { logins }),
@@ -162,9 +176,14 @@ function personIn(list: ImportedList, each: SheetRow, currency: string): PersonR
   };
 }
 
-const releaseOf = (cell: string): ReleaseMode => (/^man/i.test(cell) ? "manual" : /^auto/i.test(cell) ? "automatic" : "default");
+const releaseOf = (cell: string): ReleaseMode =>
+  /^man/i.test(cell) ? "manual" : /^auto/i.test(cell) ? "automatic" : "default";
 
-function repeated({ row, login, cards }: PersonRow, logins: ReadonlyMap<string, number>, seen: ReadonlyMap<string, number>) {
+function repeated(
+  { row, login, cards }: PersonRow,
+  logins: ReadonlyMap<string, number>,
+  seen: ReadonlyMap<string, number>,
+) {
   const before = logins.get(login);
   if (before !== undefined) return { row, why: "twice", what: String(before) } as const;
   const card = cards.find((each) => seen.has(each));
@@ -176,17 +195,21 @@ function taken({ row, login, cards, code }: PersonRow, people: KnownPeople): Ref
   const isOthers = (holder: User["id"] | undefined): boolean => holder !== undefined && holder !== own;
   const card = cards.find((each) => isOthers(people.byCard(each)));
   if (card !== undefined) return { row, why: "card-taken", what: card };
-  return code !== undefined && isOthers(people.byCode(code)) ? { row, why: "code-refused", what: code } : undefined;
+  return code !== undefined && isOthers(people.byCode(code))
+    ? { row, why: "code-refused", what: code }
+    : undefined;
 }
 
 function isChange(user: User, to: PersonRow, people: KnownPeople): boolean {
-  const differs = (["name", "email", "department", "limited", "site", "homeFolder", "comment", "release"] as const).some(
-    (key) => to[key] !== undefined && to[key] !== user[key],
-  );
+  const differs = (
+    ["name", "email", "department", "limited", "site", "homeFolder", "comment", "release"] as const
+  ).some((key) => to[key] !== undefined && to[key] !== user[key]);
   const groups = (["groups", "activities", "logins"] as const).some(
     (key) => to[key] !== undefined && to[key].join() !== (user[key] ?? []).join(),
   );
-  const ways = to.cards.some((card) => people.byCard(card) !== user.id) || (to.code !== undefined && people.byCode(to.code) !== user.id);
+  const ways =
+    to.cards.some((card) => people.byCard(card) !== user.id) ||
+    (to.code !== undefined && people.byCode(to.code) !== user.id);
   const isFirstPin = to.pin !== undefined && user.pin === undefined;
   const asks = to.asksActivity !== undefined && to.asksActivity !== (user.asksActivity ?? false);
   return differs || groups || ways || asks || isFirstPin;

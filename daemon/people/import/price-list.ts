@@ -3,7 +3,15 @@ import { defined } from "../../domain/defined.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { amountHead, isTotal, listedAmount, plainHead } from "./cells.ts";
 import type { SheetRow } from "./sheet.ts";
-import { type CellProblem, cellsFor, misplacedCell, type RefusedCell, searchedRows, type Table, tableOf } from "./table.ts";
+import {
+  type CellProblem,
+  cellsFor,
+  misplacedCell,
+  type RefusedCell,
+  searchedRows,
+  type Table,
+  tableOf,
+} from "./table.ts";
 
 export const priceFields = ["name", "mono", "color", "a3", "a3Color", "sheet", "vat"] as const;
 export type PriceField = (typeof priceFields)[number];
@@ -40,11 +48,19 @@ export interface PriceList {
 }
 
 /** `chosen`: fields that a person chose for the columns, from the first. */
-export function priceListOf(rows: readonly SheetRow[], currency: string, chosen?: readonly (PriceField | undefined)[]): PriceList {
+export function priceListOf(
+  rows: readonly SheetRow[],
+  currency: string,
+  chosen?: readonly (PriceField | undefined)[],
+): PriceList {
   const fieldOf = (head: string): PriceField | undefined =>
-    priceFields.find((field) => heads[field].split(" ").includes(amountHead(head, currency).replace(/ttc$/, "")));
+    priceFields.find((field) =>
+      heads[field].split(" ").includes(amountHead(head, currency).replace(/ttc$/, "")),
+    );
   const isAmount = (cell: string): boolean => listedAmount(cell, currency) !== undefined;
-  const known = rows.slice(0, searchedRows).findIndex(({ cells }) => cells.filter(fieldOf).length >= 2 && !cells.some(isAmount));
+  const known = rows
+    .slice(0, searchedRows)
+    .findIndex(({ cells }) => cells.filter(fieldOf).length >= 2 && !cells.some(isAmount));
   // Unknown heads are heads all the same; a first row with an amount is a price.
   const headAt = known >= 0 ? known : rows[0]?.cells.some(isAmount) ? -1 : 0;
   const fields = chosen ?? rows[headAt]?.cells.map(fieldOf) ?? [];
@@ -66,7 +82,11 @@ export function priceListOf(rows: readonly SheetRow[], currency: string, chosen?
 
 const amountFields = ["mono", "color", "a3", "a3Color", "sheet"] as const;
 
-function priceIn(table: Table<PriceField>, each: SheetRow, currency: string): ListedPrice | RefusedCell<PriceProblem> {
+function priceIn(
+  table: Table<PriceField>,
+  each: SheetRow,
+  currency: string,
+): ListedPrice | RefusedCell<PriceProblem> {
   const { row } = each;
   const cell = (field: PriceField): string => cellsFor(table, each, field)[0] ?? "";
   const amount = (field: PriceField): Money | undefined => listedAmount(cell(field), currency);
@@ -75,11 +95,15 @@ function priceIn(table: Table<PriceField>, each: SheetRow, currency: string): Li
   if (isTotal(name)) return { row, why: "total", what: "" };
   const unread = amountFields.find((field) => cell(field) !== "" && (amount(field) ?? -1) < 0);
   const mono = amount("mono");
-  if (unread !== undefined || mono === undefined) return { row, why: "no-price", what: cell(unread ?? "mono") };
+  if (unread !== undefined || mono === undefined)
+    return { row, why: "no-price", what: cell(unread ?? "mono") };
   const color = amount("color") ?? mono;
-  const [a3, another] = new Set([timesOf(amount("a3"), mono), timesOf(amount("a3Color"), color)].filter((times) => times !== undefined));
+  const [a3, another] = new Set(
+    [timesOf(amount("a3"), mono), timesOf(amount("a3Color"), color)].filter((times) => times !== undefined),
+  );
   // One factor holds for both.
-  if (another !== undefined || a3 === 0 || a3 === Number.POSITIVE_INFINITY) return { row, why: "a3-differs", what: cell("name") };
+  if (another !== undefined || a3 === 0 || a3 === Number.POSITIVE_INFINITY)
+    return { row, why: "a3-differs", what: cell("name") };
   const vat = cell("vat") === "" ? undefined : permilleOf(cell("vat"), currency);
   if (vat === undefined && cell("vat") !== "") return { row, why: "bad-vat", what: cell("vat") };
   return { row, name, mono, color, ...defined({ a3, sheet: amount("sheet"), vat }) };
@@ -87,7 +111,9 @@ function priceIn(table: Table<PriceField>, each: SheetRow, currency: string): Li
 
 /** undefined: A3 has no price of its own, or both are free. */
 const timesOf = (large: Money | undefined, small: Money): number | undefined =>
-  large === undefined || (large === money(0) && small === money(0)) ? undefined : Math.round((large * 1000) / small);
+  large === undefined || (large === money(0) && small === money(0))
+    ? undefined
+    : Math.round((large * 1000) / small);
 
 /** A spreadsheet stores a cell that shows 20 % as 0.2; no rate of VAT is 0.3 % or less. undefined: no rate. */
 function permilleOf(cell: string, currency: string): number | undefined {

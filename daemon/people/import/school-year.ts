@@ -67,7 +67,8 @@ export class SchoolYear {
     const rows = rowsOf(read);
     const listed = new Set(rows.map(({ login }) => login));
     const members = this.#members(group);
-    const leavers = leaveAt === undefined ? [] : members.filter((user) => mayLeave(user) && !listed.has(user.login));
+    const leavers =
+      leaveAt === undefined ? [] : members.filter((user) => mayLeave(user) && !listed.has(user.login));
     const before = this.#sums(members, rows);
     const opening = (read.credit?.after ?? 0) - (read.credit?.before ?? 0);
     const here = new Set(members.map(({ login }) => login));
@@ -89,9 +90,15 @@ export class SchoolYear {
     if (isRefusal(imported)) return imported;
     const year = this.#recordOf(read, choices);
     await records.extend(imported.id, { year });
-    let [left, granted] = [0, 0];
+    let left = 0;
+    let granted = 0;
     await together(year.leavers, async ({ user }) => {
-      const ended = await accounting.propose({ name: "change-user", by, user, change: { endsAt: year.leaveAt } });
+      const ended = await accounting.propose({
+        name: "change-user",
+        by,
+        user,
+        change: { endsAt: year.leaveAt },
+      });
       if (!isRefusal(ended)) left++;
     });
     await together(year.grants, async ({ user, id, amount, next }) => {
@@ -99,9 +106,15 @@ export class SchoolYear {
       const given = await accounting.propose({ name: "grant-credit", by, id: id as CommandId, ...grant });
       if (!isRefusal(given)) granted++;
     });
-    if (year.quota) await accounting.propose({ name: "set-quota", by, quota: { ...year.quota.after, now: true } });
-    const stays = this.#members(choices.group).filter(({ endsAt }) => endsAt === undefined || endsAt !== choices.leaveAt);
-    const after = { people: stays.length, credit: this.#sums(this.#members(choices.group), rowsOf(read)).credit };
+    if (year.quota)
+      await accounting.propose({ name: "set-quota", by, quota: { ...year.quota.after, now: true } });
+    const stays = this.#members(choices.group).filter(
+      ({ endsAt }) => endsAt === undefined || endsAt !== choices.leaveAt,
+    );
+    const after = {
+      people: stays.length,
+      credit: this.#sums(this.#members(choices.group), rowsOf(read)).credit,
+    };
     return { ...imported, left, granted, before: read.before, after };
   }
 
@@ -111,18 +124,26 @@ export class SchoolYear {
     const year = (await records.read(id))?.year;
     if (!year) return importer.undo(id, by, { only });
     await caughtUp();
-    const [undone, kept] = [new Set<string>(), new Set<string>()];
+    const undone = new Set<string>();
+    const kept = new Set<string>();
     const isMeant = ({ user }: { readonly user: UserId }): boolean => only === undefined || user === only;
     await together(year.leavers.filter(isMeant), async ({ user, endsAt = 0 }) => {
       const now = accounting.ask({ name: "user", id: user });
       if (now?.endsAt !== year.leaveAt) return;
-      const isBack = !now.closed && !isRefusal(await accounting.propose({ name: "change-user", by, user, change: { endsAt } }));
+      const isBack =
+        !now.closed &&
+        !isRefusal(await accounting.propose({ name: "change-user", by, user, change: { endsAt } }));
       (isBack ? undone : kept).add(user);
     });
     await together(year.grants.filter(isMeant), async ({ user, id: grant, amount, next }) => {
       if (!isBooked(grant as CommandId)) return;
       const taken = { user, amount: money(amount), next, zone, reason: "import undone" };
-      const outcome = await accounting.propose({ name: "take-back-grant", by, id: `${grant}.back` as CommandId, ...taken });
+      const outcome = await accounting.propose({
+        name: "take-back-grant",
+        by,
+        id: `${grant}.back` as CommandId,
+        ...taken,
+      });
       (isRefusal(outcome) ? kept : undone).add(user);
     });
     if (year.quota && only === undefined) await this.#restoreQuota(year.quota, by);
@@ -142,15 +163,19 @@ export class SchoolYear {
   }
 
   /** undefined: they have the credit of this year already. */
-  #grantOf = (user: UserId, until: string): string | undefined => nextGift(this.#deps.isBooked, `year.${until}.${user}`);
+  #grantOf = (user: UserId, until: string): string | undefined =>
+    nextGift(this.#deps.isBooked, `year.${until}.${user}`);
 
   #recordOf(read: YearPreview, { group, leaveAt = 0, grant, quota }: YearChoices): YearRecord {
     const { accounting, zone } = this.#deps;
-    const people = rowsOf(read).flatMap(({ login }) => accounting.ask({ name: "user-by-login", login }) ?? []);
+    const people = rowsOf(read).flatMap(
+      ({ login }) => accounting.ask({ name: "user-by-login", login }) ?? [],
+    );
     const after: Quota | undefined = quota && {
       owner: { kind: "group", name: group },
       limits: { pages: quota.pages },
-      ...{ span: quota.span, zone },
+      span: quota.span,
+      zone,
     };
     return {
       leaveAt,
@@ -158,7 +183,9 @@ export class SchoolYear {
       grants: grant
         ? people.flatMap(({ id: user }) => {
             const id = this.#grantOf(user, grant.until);
-            return id === undefined ? [] : [{ user, id, amount: grant.amount, next: dayAfter("day", grant.until) }];
+            return id === undefined
+              ? []
+              : [{ user, id, amount: grant.amount, next: dayAfter("day", grant.until) }];
           })
         : [],
       ...(after ? { quota: { after, ...defined({ before: this.#quotaOf(group) }) } } : {}),
@@ -166,14 +193,20 @@ export class SchoolYear {
   }
 
   #quotaOf = (group: string): Quota | undefined =>
-    this.#deps.accounting.ask({ name: "quotas" }).find(({ owner }) => owner.kind === "group" && plain(owner.name) === plain(group));
+    this.#deps.accounting
+      .ask({ name: "quotas" })
+      .find(({ owner }) => owner.kind === "group" && plain(owner.name) === plain(group));
 
   #members(group: string): readonly User[] {
     const { accounting, now } = this.#deps;
     const found: User[] = [];
     for (let after: UserId | undefined; ; ) {
       const page = accounting.ask({ name: "users-after", limit: pageOfPeople, ...defined({ after }) });
-      found.push(...page.filter((user) => isPresent(user, now()) && user.visit === undefined && isOf(user.groups, group)));
+      found.push(
+        ...page.filter(
+          (user) => isPresent(user, now()) && user.visit === undefined && isOf(user.groups, group),
+        ),
+      );
       after = page.at(-1)?.id;
       if (page.length < pageOfPeople) return found;
     }
@@ -183,7 +216,10 @@ export class SchoolYear {
     const { accounting } = this.#deps;
     const listed = rows.flatMap(({ login }) => accounting.ask({ name: "user-by-login", login })?.id ?? []);
     const people = new Set([...members.map(({ id }) => id), ...listed]);
-    const credit = [...people].reduce((sum, user) => sum + (accounting.ask({ name: "user-credit", user })?.balance ?? 0), 0);
+    const credit = [...people].reduce(
+      (sum, user) => sum + (accounting.ask({ name: "user-credit", user })?.balance ?? 0),
+      0,
+    );
     return { people: members.length, credit };
   }
 }
@@ -192,9 +228,14 @@ async function* once(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield bytes;
 }
 
-const rowsOf = ({ plan }: Preview): readonly PersonRow[] => [...plan.added, ...plan.changed.map(({ to }) => to), ...plan.same];
+const rowsOf = ({ plan }: Preview): readonly PersonRow[] => [
+  ...plan.added,
+  ...plan.changed.map(({ to }) => to),
+  ...plan.same,
+];
 
-const isOf = (groups: readonly string[] = [], group: string): boolean => groups.some((each) => plain(each) === plain(group));
+const isOf = (groups: readonly string[] = [], group: string): boolean =>
+  groups.some((each) => plain(each) === plain(group));
 
 /** Says whether a missing person may leave: those of a directory leave when it says so, and those with a role stay. */
 const mayLeave = ({ roles = [], sources = [] }: User): boolean => roles.length === 0 && sources.length === 0;

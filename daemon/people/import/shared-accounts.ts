@@ -6,9 +6,26 @@ import { type Money, money } from "../../domain/money.ts";
 import { plain } from "../../domain/plain.ts";
 import { amountHead, isTotal, listedAmount, listedAnswer, plainHead } from "./cells.ts";
 import type { SheetRow } from "./sheet.ts";
-import { type CellProblem, cellsFor, misplacedCell, type RefusedCell, searchedRows, type Table, tableOf } from "./table.ts";
+import {
+  type CellProblem,
+  cellsFor,
+  misplacedCell,
+  type RefusedCell,
+  searchedRows,
+  type Table,
+  tableOf,
+} from "./table.ts";
 
-export const accountFields = ["name", "part", "enabled", "credit", "limited", "users", "groups", "comment"] as const;
+export const accountFields = [
+  "name",
+  "part",
+  "enabled",
+  "credit",
+  "limited",
+  "users",
+  "groups",
+  "comment",
+] as const;
 export type AccountField = (typeof accountFields)[number];
 
 /** Kinds of units that a shared account can become. */
@@ -28,8 +45,17 @@ const heads: Readonly<Record<AccountField, string>> = {
 
 /** Columns of PaperCut's own format, which has no heads. The code of the account, and how it is invoiced, are left aside. */
 const papercut: readonly (AccountField | undefined)[] = [
-  ...(["name", "part", "enabled", undefined, "credit", "limited", "users", "groups"] as const),
-  ...([undefined, undefined, "comment"] as const),
+  "name",
+  "part",
+  "enabled",
+  undefined,
+  "credit",
+  "limited",
+  "users",
+  "groups",
+  undefined,
+  undefined,
+  "comment",
 ];
 
 export interface SharedAccount {
@@ -70,14 +96,22 @@ export interface AccountList {
 }
 
 /** `chosen`: fields that a person chose for the columns, from the first. */
-export function accountListOf(rows: readonly SheetRow[], currency: string, chosen?: readonly (AccountField | undefined)[]): AccountList {
+export function accountListOf(
+  rows: readonly SheetRow[],
+  currency: string,
+  chosen?: readonly (AccountField | undefined)[],
+): AccountList {
   const fieldOf = (head: string): AccountField | undefined =>
     accountFields.find((field) => heads[field].split(" ").includes(amountHead(head, currency)));
   const isAmount = (cell: string): boolean => listedAmount(cell, currency) !== undefined;
-  const headAt = rows.slice(0, searchedRows).findIndex(({ cells }) => cells.filter(fieldOf).length >= 2 && !cells.some(isAmount));
+  const headAt = rows
+    .slice(0, searchedRows)
+    .findIndex(({ cells }) => cells.filter(fieldOf).length >= 2 && !cells.some(isAmount));
   const fields = chosen ?? rows[headAt]?.cells.map(fieldOf) ?? papercut;
   const isSuspect = (head: string, cells: readonly string[]): boolean =>
-    !fields.includes("credit") && /solde|balance|credit|montant|amount|budget/.test(plainHead(head)) && cells.some(isAmount);
+    !fields.includes("credit") &&
+    /solde|balance|credit|montant|amount|budget/.test(plainHead(head)) &&
+    cells.some(isAmount);
   const table = tableOf(rows, { headAt, fields, isChosen: chosen !== undefined, isSuspect });
   const accounts = new Map<string, SharedAccount>();
   const refused: AccountRemark[] = [];
@@ -91,11 +125,18 @@ export function accountListOf(rows: readonly SheetRow[], currency: string, chose
   return { table, accounts: [...accounts.values()], refused };
 }
 
-const [longestName, longestTitle, longestComment] = [64, 200, 1_000] as const;
+const longestName = 64;
+const longestTitle = 200;
+const longestComment = 1_000;
 
-function accountIn(table: Table<AccountField>, each: SheetRow, currency: string): SharedAccount | AccountRemark {
+function accountIn(
+  table: Table<AccountField>,
+  each: SheetRow,
+  currency: string,
+): SharedAccount | AccountRemark {
   const { row } = each;
-  const cell = (field: AccountField): string => (cellsFor(table, each, field)[0] ?? "").replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, " ").trim();
+  const cell = (field: AccountField): string =>
+    (cellsFor(table, each, field)[0] ?? "").replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, " ").trim();
   const several = (field: AccountField): readonly string[] =>
     cell(field)
       .split(/[,;|]/)
@@ -103,24 +144,37 @@ function accountIn(table: Table<AccountField>, each: SheetRow, currency: string)
       .filter((each) => each !== "");
   const whole = [cell("name"), cell("part")].filter((part) => part !== "").join(" / ");
   if (cell("name") === "") return { row, why: "no-name", what: "" };
-  if (isTotal(cell("name")) && cell("users") + cell("groups") + cell("enabled") === "") return { row, why: "total", what: "" };
+  if (isTotal(cell("name")) && cell("users") + cell("groups") + cell("enabled") === "")
+    return { row, why: "total", what: "" };
   // A list of names and amounts without heads is not in PaperCut's order, whose second column is a name.
-  if (table.width === undefined && /^-?\d+([.,]\d+)?$/.test(cell("part")) && cell("enabled") + cell("credit") === "")
+  if (
+    table.width === undefined &&
+    /^-?\d+([.,]\d+)?$/.test(cell("part")) &&
+    cell("enabled") + cell("credit") === ""
+  )
     return { row, why: "unclear-column", what: "2" };
-  const badAnswer = [cell("enabled"), cell("limited")].find((answer) => answer !== "" && listedAnswer(answer) === undefined);
+  const badAnswer = [cell("enabled"), cell("limited")].find(
+    (answer) => answer !== "" && listedAnswer(answer) === undefined,
+  );
   if (badAnswer !== undefined) return { row, why: "bad-answer", what: badAnswer };
   // Lists of names have commas between them, and prices of groups an equals sign.
   const name = whole.replace(/[,=]+/g, " ").replace(/\s+/g, " ").trim();
   if (name === "" || name.length > longestName || whole.length > longestTitle)
     return { row, why: "long-name", what: whole.slice(0, longestName) };
-  const [typed, limited] = [cell("credit"), cell("limited")];
+  const typed = cell("credit");
+  const limited = cell("limited");
   const credit = typed === "" ? money(0) : listedAmount(typed, currency);
   if (credit === undefined) return { row, why: "bad-credit", what: typed };
   const groups = several("groups").map(plain);
   const isAll = (group: string): boolean => /^\W*(all users|tous les utilisateurs)\W*$/.test(group);
   return {
-    ...{ row, name, credit },
-    ...defined({ title: name === whole ? undefined : whole, comment: cell("comment").slice(0, longestComment) || undefined }),
+    row,
+    name,
+    credit,
+    ...defined({
+      title: name === whole ? undefined : whole,
+      comment: cell("comment").slice(0, longestComment) || undefined,
+    }),
     closed: listedAnswer(cell("enabled")) === false,
     limited: listedAnswer(limited) ?? typed !== "",
     logins: several("users").map(loginOf),

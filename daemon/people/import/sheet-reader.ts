@@ -24,7 +24,10 @@ export async function listBytes(file: AsyncIterable<Uint8Array>): Promise<Uint8A
 }
 
 /** Reads a file into rows in a worker thread. `too-large`: it has too many bytes or rows. */
-export async function readSheetApart(file: AsyncIterable<Uint8Array>, clock: Clock): Promise<readonly SheetRow[] | FileProblem> {
+export async function readSheetApart(
+  file: AsyncIterable<Uint8Array>,
+  clock: Clock,
+): Promise<readonly SheetRow[] | FileProblem> {
   const bytes = await listBytes(file);
   if (bytes === "too-large") return bytes;
   const rows = await inThread(bytes, clock);
@@ -32,7 +35,10 @@ export async function readSheetApart(file: AsyncIterable<Uint8Array>, clock: Clo
 }
 
 function inThread(bytes: Uint8Array, clock: Clock): Promise<readonly SheetRow[] | FileProblem> {
-  const worker = new Worker(new URL("./sheet-thread.ts", import.meta.url), { workerData: bytes, resourceLimits });
+  const worker = new Worker(new URL("./sheet-thread.ts", import.meta.url), {
+    workerData: bytes,
+    resourceLimits,
+  });
   return new Promise((resolve) => {
     const stop = clock.after(limitMs, () => void worker.terminate());
     const end = (rows: readonly SheetRow[] | FileProblem): void => {

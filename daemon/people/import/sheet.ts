@@ -40,7 +40,9 @@ function cellText(value: unknown): string {
   if (value === null || value === undefined) return "";
   // A formula's 0.1 + 0.2 is stored as 0.30000000000000004.
   if (typeof value === "number")
-    return Math.abs(value) >= 10 ** exactDigits ? value.toExponential(2) : String(Number(value.toPrecision(exactDigits)));
+    return Math.abs(value) >= 10 ** exactDigits
+      ? value.toExponential(2)
+      : String(Number(value.toPrecision(exactDigits)));
   if (isDate(value)) return value.toISOString().slice(0, 10);
   return String(value).trim();
 }
@@ -59,7 +61,10 @@ function textRows(bytes: Uint8Array): readonly SheetRow[] | SheetProblem {
       relax_quotes: true,
       skip_empty_lines: false,
       trim: true,
-    }) as unknown as readonly { readonly record: readonly string[]; readonly info: { readonly lines: number } }[];
+    }) as unknown as readonly {
+      readonly record: readonly string[];
+      readonly info: { readonly lines: number };
+    }[];
     const before = named === undefined ? 0 : 1;
     return records.map(({ record, info }) => ({ row: info.lines + before, cells: record }));
   } catch {
@@ -84,7 +89,8 @@ function delimiterOf(text: string): string {
   // Cells hold commas and semicolons, and hardly ever a tab.
   const filled = lines.filter((line) => line.trim() !== "");
   if (2 * filled.filter((line) => line.trim().includes("\t")).length > filled.length) return "\t";
-  const counted = (delimiter: string): number => lines.reduce((sum, line) => sum + line.split(delimiter).length - 1, 0);
+  const counted = (delimiter: string): number =>
+    lines.reduce((sum, line) => sum + line.split(delimiter).length - 1, 0);
   const [most = ";"] = ["\t", ";", ","].toSorted((a, b) => counted(b) - counted(a));
   return most;
 }

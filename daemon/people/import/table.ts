@@ -20,7 +20,13 @@ export interface Table<Field extends string> {
 }
 
 /** Reasons why a row of any list is refused; each has its sentence. */
-export type CellProblem = "extra-cells" | "unclear-column" | "two-values" | "total" | "bad-answer" | "bad-credit";
+export type CellProblem =
+  | "extra-cells"
+  | "unclear-column"
+  | "two-values"
+  | "total"
+  | "bad-answer"
+  | "bad-credit";
 
 export interface RefusedCell<Why extends string = CellProblem> {
   readonly row: number;
@@ -44,7 +50,10 @@ interface TableLayout<Field extends string> {
   readonly isSuspect?: (head: string, cells: readonly string[]) => boolean;
 }
 
-export function tableOf<Field extends string>(all: readonly SheetRow[], layout: TableLayout<Field>): Table<Field> {
+export function tableOf<Field extends string>(
+  all: readonly SheetRow[],
+  layout: TableLayout<Field>,
+): Table<Field> {
   const { headAt, fields, isChosen, isSuspect } = layout;
   const heads = all[headAt]?.cells;
   const rows = all.slice(headAt + 1);
@@ -54,12 +63,16 @@ export function tableOf<Field extends string>(all: readonly SheetRow[], layout: 
     example: rows[0]?.cells[i] ?? "",
     ...defined({ field: fields[i] }),
   }));
-  const unclear = columns.flatMap(({ head, field }, i) => (!isChosen && !field && isSuspect?.(head, cellsOf(rows, i)) ? [i] : []));
+  const unclear = columns.flatMap(({ head, field }, i) =>
+    !isChosen && !field && isSuspect?.(head, cellsOf(rows, i)) ? [i] : [],
+  );
   return {
     columns,
     rows,
     unclear,
-    ...defined({ width: heads && Math.max(heads.length, fields.findLastIndex((field) => field !== undefined) + 1) }),
+    ...defined({
+      width: heads && Math.max(heads.length, fields.findLastIndex((field) => field !== undefined) + 1),
+    }),
   };
 }
 
@@ -68,8 +81,11 @@ export const cellsOf = (rows: readonly SheetRow[], column: number): readonly str
   rows.map(({ cells }) => cells[column] ?? "").filter((cell) => cell !== "");
 
 /** A row's filled cells of one field. */
-export const cellsFor = <Field extends string>({ columns }: Pick<Table<Field>, "columns">, { cells }: SheetRow, field: Field): string[] =>
-  cells.filter((cell, i) => cell !== "" && columns[i]?.field === field);
+export const cellsFor = <Field extends string>(
+  { columns }: Pick<Table<Field>, "columns">,
+  { cells }: SheetRow,
+  field: Field,
+): string[] => cells.filter((cell, i) => cell !== "" && columns[i]?.field === field);
 
 /**
  * Refuses a row whose cells are not surely where the columns say: `12,50` without quotes makes two cells in a list with commas.
@@ -82,18 +98,25 @@ export function misplacedCell<Field extends string>(
 ): RefusedCell | undefined {
   const { row, cells } = each;
   const extra = table.width === undefined ? undefined : cells.slice(table.width).find((cell) => cell !== "");
-  const hasWholeNumber = single.some((field) => cellsFor(table, each, field).some((cell) => /^\D?\d+$/.test(cell)));
+  const hasWholeNumber = single.some((field) =>
+    cellsFor(table, each, field).some((cell) => /^\D?\d+$/.test(cell)),
+  );
   if (extra !== undefined && hasWholeNumber) return { row, why: "extra-cells", what: shortened(extra) };
   const unclear = table.unclear.find((i) => cells[i]);
   if (unclear !== undefined) return { row, why: "unclear-column", what: nameOf(table.columns, unclear) };
-  const values = single.map((field) => [...new Set(cellsFor(table, each, field))]).find((found) => found.length > 1);
+  const values = single
+    .map((field) => [...new Set(cellsFor(table, each, field))])
+    .find((found) => found.length > 1);
   return values && { row, why: "two-values", what: values.map(shortened).join(" ≠ ") };
 }
 
 /** Heads, or else numbers, of the filled columns that are left aside. */
 export const ignoredColumns = ({ columns, rows }: Table<string>): string[] =>
-  columns.flatMap(({ field }, i) => (field === undefined && rows.some(({ cells }) => cells[i]) ? [nameOf(columns, i)] : []));
+  columns.flatMap(({ field }, i) =>
+    field === undefined && rows.some(({ cells }) => cells[i]) ? [nameOf(columns, i)] : [],
+  );
 
-const nameOf = (columns: readonly TableColumn<string>[], i: number): string => shortened(columns[i]?.head ?? "") || String(i + 1);
+const nameOf = (columns: readonly TableColumn<string>[], i: number): string =>
+  shortened(columns[i]?.head ?? "") || String(i + 1);
 
 export const shortened = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text);

@@ -9,7 +9,13 @@ import type { Secrets } from "../secrets.ts";
 import { voucherIndex } from "../vouchers.ts";
 import { readSheetApart } from "./sheet-reader.ts";
 import type { RefusedCell, Table } from "./table.ts";
-import { type ListedVoucher, readVoucherList, type VoucherChoices, type VoucherField, type VoucherProblem } from "./voucher-list.ts";
+import {
+  type ListedVoucher,
+  readVoucherList,
+  type VoucherChoices,
+  type VoucherField,
+  type VoucherProblem,
+} from "./voucher-list.ts";
 
 interface VoucherImportParts {
   readonly accounting: Pick<Accounting, "ask">;
@@ -35,10 +41,18 @@ export async function planVouchers(
   const rows = await readSheetApart(file, clock);
   if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
   const list = readVoucherList(rows, { ...choices, currency, today: dateAt(clock.now(), zone) });
-  if (list.cards.length > mostInBatch) return refuse("bad-input", { field: "vouchers", detail: "too-many", n: mostInBatch });
-  const known = new Set(list.cards.filter(({ code }) => accounting.ask({ name: "has-voucher", voucher: voucherIndex(secrets, code) })));
+  if (list.cards.length > mostInBatch)
+    return refuse("bad-input", { field: "vouchers", detail: "too-many", n: mostInBatch });
+  const known = new Set(
+    list.cards.filter(({ code }) =>
+      accounting.ask({ name: "has-voucher", voucher: voucherIndex(secrets, code) }),
+    ),
+  );
   const cards = list.cards.filter((card) => !known.has(card));
-  const refused = [...list.refused, ...[...known].map(({ row }) => ({ row, why: "known", what: "" }) as const)];
+  const refused = [
+    ...list.refused,
+    ...[...known].map(({ row }) => ({ row, why: "known", what: "" }) as const),
+  ];
   const total = money(cards.reduce((sum, { amount }) => sum + amount, 0));
   return { table: list.table, cards, total, refused: refused.toSorted((a, b) => a.row - b.row) };
 }

@@ -35,11 +35,13 @@ const heads: Readonly<Record<VoucherField, string>> = {
   amount: "value cardvalue amount credit facevalue valeur montant valeurfaciale",
   ends: "expires expiry expirydate expiration expirationdate expireson validtill validtilldate validuntil validto end ends enddate fin datedefin findevalidite datedefindevalidite datedexpiration dateexpiration expirele valablejusquau valable validite echeance datelimite",
   used: "used redeemed status state utilise utilisee statut etat",
-  usedBy: "usedby usedon useddate dateused redeemedby redeemedon redeemeddate utilisepar utiliseepar utilisele utiliseele datedutilisation",
+  usedBy:
+    "usedby usedon useddate dateused redeemedby redeemedon redeemeddate utilisepar utiliseepar utilisele utiliseele datedutilisation",
 };
 /** Heads of the code, where no column has a clearer one: they may stand above a running number, too. */
 const vagueCodeHead = /^(number|numero|no|n)$/;
-const frenchHead = /^(valeur|montant|numerodecarte|numerocarte|carte|fin|datede.*|valable.*|validite|echeance)$/;
+const frenchHead =
+  /^(valeur|montant|numerodecarte|numerocarte|carte|fin|datede.*|valable.*|validite|echeance)$/;
 const creationHead = /creat|^cree|issued|emis|generat|print|imprim|start|debut|from/;
 
 export interface ListedVoucher {
@@ -115,15 +117,22 @@ export function readVoucherList(rows: readonly SheetRow[], choices: VoucherChoic
   return { table, cards: [...cards.values()], refused: refused.toSorted((a, b) => a.row - b.row) };
 }
 
-function voucherTable(rows: readonly SheetRow[], { fields: chosen, currency }: VoucherChoices): Table<VoucherField> {
+function voucherTable(
+  rows: readonly SheetRow[],
+  { fields: chosen, currency }: VoucherChoices,
+): Table<VoucherField> {
   const fieldsOf = (cells: readonly string[]): (VoucherField | undefined)[] => {
     const names = cells.map((cell) => amountHead(cell, currency));
     const found = names.map((name) => voucherFields.find((field) => heads[field].split(" ").includes(name)));
-    return found.includes("code") ? found : found.map((field, i) => (vagueCodeHead.test(names[i] ?? "") ? "code" : field));
+    return found.includes("code")
+      ? found
+      : found.map((field, i) => (vagueCodeHead.test(names[i] ?? "") ? "code" : field));
   };
   const firstCard = rows.findIndex(({ cells }) => cells.some(looksLikeCode));
   const above = rows.slice(0, firstCard < 0 ? searchedRows : Math.min(firstCard, searchedRows));
-  const headAt = above.findLastIndex(({ cells }) => fieldsOf(cells).some((field) => field === "code" || field === "amount"));
+  const headAt = above.findLastIndex(({ cells }) =>
+    fieldsOf(cells).some((field) => field === "code" || field === "amount"),
+  );
   const named = fieldsOf(rows[headAt]?.cells ?? []);
   const fields = chosen ?? (headAt < 0 ? fieldsByForm(rows, currency) : named);
   const isSuspect = (head: string, cells: readonly string[]): boolean =>
@@ -137,7 +146,8 @@ function fieldsByForm(rows: readonly SheetRow[], currency: string): readonly (Vo
   const sample = rows.filter(({ cells }) => cells.some(looksLikeCode)).slice(0, 1_000);
   const forms = (sample[0]?.cells ?? []).slice(0, 50).map((_, i): VoucherField | undefined => {
     const cells = cellsOf(sample, i);
-    const isMostly = (fits: (cell: string) => boolean): boolean => 2 * cells.filter(fits).length > cells.length;
+    const isMostly = (fits: (cell: string) => boolean): boolean =>
+      2 * cells.filter(fits).length > cells.length;
     if (isMostly(looksLikeDay)) return "ends";
     if (isMostly(looksLikeCode)) return "code";
     return isMostly((cell) => listedAmount(cell, currency) !== undefined) ? "amount" : undefined;
@@ -145,11 +155,16 @@ function fieldsByForm(rows: readonly SheetRow[], currency: string): readonly (Vo
   const isRunningNumber = (i: number): boolean =>
     sample.length > 2 && sample.every(({ cells }, n) => cells[i] === String(Number(sample[0]?.cells[i]) + n));
   return forms.map((form, i) =>
-    forms.indexOf(form) !== forms.lastIndexOf(form) || (form === "amount" && isRunningNumber(i)) ? undefined : form,
+    forms.indexOf(form) !== forms.lastIndexOf(form) || (form === "amount" && isRunningNumber(i))
+      ? undefined
+      : form,
   );
 }
 
-function dateOrderOf({ columns, rows, width }: Table<VoucherField>, { dates, isFrench }: VoucherChoices): DateOrder | undefined {
+function dateOrderOf(
+  { columns, rows, width }: Table<VoucherField>,
+  { dates, isFrench }: VoucherChoices,
+): DateOrder | undefined {
   const proven = provenOrder(
     cellsOf(
       rows,
@@ -157,7 +172,8 @@ function dateOrderOf({ columns, rows, width }: Table<VoucherField>, { dates, isF
     ),
   );
   if (dates !== undefined || proven === "mixed") return dates;
-  const isFrenchList = width === undefined ? isFrench : columns.some(({ head }) => frenchHead.test(plainHead(head)));
+  const isFrenchList =
+    width === undefined ? isFrench : columns.some(({ head }) => frenchHead.test(plainHead(head)));
   return proven ?? (isFrenchList ? "day-first" : undefined);
 }
 
@@ -168,7 +184,11 @@ function readCard(
   { currency, today }: VoucherChoices,
 ): ListedVoucher | RefusedCell<VoucherProblem> {
   const cell = (field: VoucherField): string => cellsFor(table, each, field)[0] ?? "";
-  const refuse = (why: VoucherProblem, what = ""): RefusedCell<VoucherProblem> => ({ row: each.row, why, what: shortened(what) });
+  const refuse = (why: VoucherProblem, what = ""): RefusedCell<VoucherProblem> => ({
+    row: each.row,
+    why,
+    what: shortened(what),
+  });
   const code = cell("code");
   if (!isCode(code) && each.cells.some(isTotal)) return refuse("total");
   const misplaced = misplacedCell(table, each, ["code", "amount", "ends"]);
@@ -191,7 +211,12 @@ function readCard(
 /** Reads a card's state, or the answer below a head such as "Used". undefined: not understood. */
 function isUsedUp(cell: string, { columns }: Table<VoucherField>): boolean | undefined {
   const word = plainHead(cell);
-  if (/^(|unused|notused|new|valid|available|active?|actif|valide|valable|disponible|nonutilisee?|neuve|neuf)$/.test(word)) return false;
+  if (
+    /^(|unused|notused|new|valid|available|active?|actif|valide|valable|disponible|nonutilisee?|neuve|neuf)$/.test(
+      word,
+    )
+  )
+    return false;
   if (/^(used|redeemed|expired|cancell?ed|void|utilisee?|expiree?|annulee?)$/.test(word)) return true;
   const isState = columns.some(({ field, head }) => field === "used" && /^(stat|etat)/.test(plainHead(head)));
   return isState ? undefined : listedAnswer(cell);

@@ -34,23 +34,29 @@ export const cas = (http: HttpClient): SignInProtocol => ({
 
   ended: async (_request, { form }) => {
     const ticket = form["logoutRequest"] === undefined ? undefined : endedTicket(form["logoutRequest"]);
-    return form["logoutRequest"] === undefined ? undefined : { tickets: ticket === undefined ? [] : [ticket] };
+    return form["logoutRequest"] === undefined
+      ? undefined
+      : { tickets: ticket === undefined ? [] : [ticket] };
   },
 });
 
 /** Person in the answer to a ticket. Throws AnswerRefused with the server's own words. */
 export function personIn(document: string, ticket: string): ProvenPerson {
   const response = readXml(document);
-  const success = response?.name === "serviceResponse" ? childNamed(response, "authenticationSuccess") : undefined;
+  const success =
+    response?.name === "serviceResponse" ? childNamed(response, "authenticationSuccess") : undefined;
   const user = success && childNamed(success, "user")?.text.trim();
   if (!success || !user) {
     const failure = response && childNamed(response, "authenticationFailure");
-    throw new AnswerRefused(failure ? `${failure.attributes["code"] ?? ""} ${failure.text.trim()}` : "no answer of a CAS server");
+    throw new AnswerRefused(
+      failure ? `${failure.attributes["code"] ?? ""} ${failure.text.trim()}` : "no answer of a CAS server",
+    );
   }
   const facts: Record<string, string[]> = { user: [user] };
   for (const { name, text, attributes } of childNamed(success, "attributes")?.children ?? []) {
     // Old servers write <attribute name="mail" value="…"/>.
-    const [key, value] = name === "attribute" ? [attributes["name"] ?? "", attributes["value"] ?? ""] : [name, text.trim()];
+    const [key, value] =
+      name === "attribute" ? [attributes["name"] ?? "", attributes["value"] ?? ""] : [name, text.trim()];
     if (key !== "user" && value !== "") facts[key] = [...(facts[key] ?? []), value];
   }
   return { usual: "user", facts: facts as PersonFacts, ticket };

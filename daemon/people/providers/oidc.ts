@@ -46,10 +46,16 @@ export function oidc(http: HttpClient): SignInProtocol {
       });
       const claims = tokens.claims();
       if (!claims) throw new AnswerRefused("no claims came back");
-      const more = config.serverMetadata().userinfo_endpoint ? await fetchUserInfo(config, tokens.access_token, claims.sub) : {};
+      const more = config.serverMetadata().userinfo_endpoint
+        ? await fetchUserInfo(config, tokens.access_token, claims.sub)
+        : {};
       const facts = factsOf({ ...more, ...claims });
       const session = claims["sid"];
-      return { usual: "preferred_username", facts, ticket: typeof session === "string" ? session : claims.sub };
+      return {
+        usual: "preferred_username",
+        facts,
+        ticket: typeof session === "string" ? session : claims.sub,
+      };
     },
 
     signOut: async ({ provider, secret }, back) => {
@@ -65,14 +71,19 @@ export function oidc(http: HttpClient): SignInProtocol {
       const token = form["logout_token"];
       if (token === undefined) return session === null ? undefined : { tickets: [session] };
       const { issuer, jwks_uri } = (await describe(provider, secret)).serverMetadata();
-      const { sid, sub } = await readLogoutToken(http, token, { issuer, keys: jwks_uri ?? "", client: provider.client ?? "" });
+      const { sid, sub } = await readLogoutToken(http, token, {
+        issuer,
+        keys: jwks_uri ?? "",
+        client: provider.client ?? "",
+      });
       return { tickets: [sid, sub].filter((each) => typeof each === "string") };
     },
   };
 }
 
 const loggedOut = "http://schemas.openid.net/event/backchannel-logout";
-const [tokenAge, clocksDiffer] = ["10 min", "3 min"];
+const tokenAge = "10 min";
+const clocksDiffer = "3 min";
 
 interface LogoutIssuer {
   readonly issuer: string;
@@ -89,7 +100,11 @@ async function readLogoutToken(
 ): Promise<Readonly<Record<string, unknown>>> {
   const { createRemoteJWKSet, customFetch, jwtVerify } = await import("jose");
   const options = { issuer, audience: client, maxTokenAge: tokenAge, clockTolerance: clocksDiffer };
-  const { payload } = await jwtVerify(token, createRemoteJWKSet(new URL(keys), { [customFetch]: asFetch(http) }), options);
+  const { payload } = await jwtVerify(
+    token,
+    createRemoteJWKSet(new URL(keys), { [customFetch]: asFetch(http) }),
+    options,
+  );
   const events = payload["events"];
   const isLogout = typeof events === "object" && events !== null && loggedOut in events;
   // An ID token has a nonce, and ends nothing.
@@ -97,15 +112,31 @@ async function readLogoutToken(
   return payload;
 }
 
-async function discover(http: HttpClient, { address, client = "" }: IdentityProvider, secret: string | undefined): Promise<Configuration> {
+async function discover(
+  http: HttpClient,
+  { address, client = "" }: IdentityProvider,
+  secret: string | undefined,
+): Promise<Configuration> {
   const openid = await library();
-  const { allowInsecureRequests, ClientSecretBasic, ClientSecretPost, Configuration, discovery, enableNonRepudiationChecks, None } = openid;
+  const {
+    allowInsecureRequests,
+    ClientSecretBasic,
+    ClientSecretPost,
+    Configuration,
+    discovery,
+    enableNonRepudiationChecks,
+    None,
+  } = openid;
   const insecure = isPlainHttp(address) ? [allowInsecureRequests] : [];
-  const found = await discovery(new URL(address), client, undefined, None(), { execute: insecure, [openid.customFetch]: asFetch(http) });
+  const found = await discovery(new URL(address), client, undefined, None(), {
+    execute: insecure,
+    [openid.customFetch]: asFetch(http),
+  });
   const server = found.serverMetadata();
   // Without a list the provider takes what the protocol calls basic.
   const isPost = server.token_endpoint_auth_methods_supported?.includes("client_secret_post") ?? false;
-  const authentication = secret === undefined ? None() : isPost ? ClientSecretPost(secret) : ClientSecretBasic(secret);
+  const authentication =
+    secret === undefined ? None() : isPost ? ClientSecretPost(secret) : ClientSecretBasic(secret);
   const config = new Configuration(server, client, undefined, authentication);
   config[openid.customFetch] = asFetch(http);
   for (const allow of insecure) allow(config);
@@ -136,7 +167,9 @@ function factsOf(claims: Readonly<Record<string, unknown>>): PersonFacts {
   const facts: Record<string, string[]> = {};
   for (const [name, value] of Object.entries(claims)) {
     if (technical.has(name) || (name === "email" && String(claims["email_verified"]) !== "true")) continue;
-    const values = (Array.isArray(value) ? value : [value]).filter((each) => ["string", "number", "boolean"].includes(typeof each));
+    const values = (Array.isArray(value) ? value : [value]).filter((each) =>
+      ["string", "number", "boolean"].includes(typeof each),
+    );
     if (values.length > 0) facts[name] = values.map(String);
   }
   return facts;

@@ -82,7 +82,9 @@ export class AnswerRefused extends Error {}
 export function isSafeAddress(text: string): boolean {
   const url = URL.parse(text);
   const isHere = /^(localhost|127\.0\.0\.1|\[::1\])$/.test(url?.hostname ?? "");
-  return url !== null && url.username === "" && (url.protocol === "https:" || (url.protocol === "http:" && isHere));
+  return (
+    url !== null && url.username === "" && (url.protocol === "https:" || (url.protocol === "http:" && isHere))
+  );
 }
 
 /** Says whether an address is HTTP without TLS. */

@@ -82,7 +82,11 @@ export class ProviderSignIn {
     const provider = accounting.ask({ name: "provider", provider: name });
     if (!provider || (!provider.offered && asked.purpose !== "trial")) return refuse("provider-off");
     const at = clock.now();
-    const state = writeState(secrets, name, { id: secrets.tokenHash(asked.token), purpose: asked.purpose, at });
+    const state = writeState(secrets, name, {
+      id: secrets.tokenHash(asked.token),
+      purpose: asked.purpose,
+      at,
+    });
     try {
       return await this.#protocols[provider.kind].begin(this.#request(provider, asked.origin, { state, at }));
     } catch (error) {
@@ -101,7 +105,8 @@ export class ProviderSignIn {
     const { accounting } = this.#parts;
     const provider = accounting.ask({ name: "provider", provider: received.provider });
     const state = this.stateOf(received);
-    if (!provider || !state || accounting.ask({ name: "sign-in", id: state.id })) return refuse("sign-in-over");
+    if (!provider || !state || accounting.ask({ name: "sign-in", id: state.id }))
+      return refuse("sign-in-over");
     if (!provider.offered && state.purpose !== "trial") return refuse("provider-off");
     let person: ProvenPerson | Refusal;
     try {
@@ -116,13 +121,18 @@ export class ProviderSignIn {
   }
 
   /** User whom an answer proves, for the browser that had asked and that also brought it: `token` shows the one, `proof` the other. */
-  async entryOf(token: string, proof: string): Promise<{ readonly user: User; readonly signIn: string } | Refusal> {
+  async entryOf(
+    token: string,
+    proof: string,
+  ): Promise<{ readonly user: User; readonly signIn: string } | Refusal> {
     const { accounting, secrets, clock } = this.#parts;
     const id = secrets.tokenHash(token);
     // Another box recorded it a moment ago: this one's copy follows.
-    for (let waited = 0; waited < lagMs && !accounting.ask({ name: "sign-in", id }); waited += lookEveryMs) await clock.sleep(lookEveryMs);
+    for (let waited = 0; waited < lagMs && !accounting.ask({ name: "sign-in", id }); waited += lookEveryMs)
+      await clock.sleep(lookEveryMs);
     const answer = accounting.ask({ name: "sign-in", id });
-    if (!answer || answer.used || answer.trial !== undefined || answer.proof !== secrets.tokenHash(proof)) return refuse("sign-in-over");
+    if (!answer || answer.used || answer.trial !== undefined || answer.proof !== secrets.tokenHash(proof))
+      return refuse("sign-in-over");
     const user = answer.user === undefined ? undefined : accounting.ask({ name: "user", id: answer.user });
     return user ? { user, signIn: id } : refuse("provider-unknown-person", { login: answer.named });
   }
@@ -137,7 +147,11 @@ export class ProviderSignIn {
   }
 
   /** Ends sessions that the provider has ended. undefined: it was no such message. */
-  async endByProvider(name: ProviderName, message: SignOutMessage, origin: string): Promise<EndedSessions | Refusal | undefined> {
+  async endByProvider(
+    name: ProviderName,
+    message: SignOutMessage,
+    origin: string,
+  ): Promise<EndedSessions | Refusal | undefined> {
     const provider = this.#parts.accounting.ask({ name: "provider", provider: name });
     if (!provider) return undefined;
     try {
@@ -152,7 +166,11 @@ export class ProviderSignIn {
   async #endTicket(provider: ProviderName, ticket: string): Promise<void> {
     const { accounting, secrets } = this.#parts;
     const by = { kind: "box", name: "sign-in" } as const;
-    for (const { id } of accounting.ask({ name: "sessions-of-ticket", provider, ticket: secrets.tokenHash(ticket) }))
+    for (const { id } of accounting.ask({
+      name: "sessions-of-ticket",
+      provider,
+      ticket: secrets.tokenHash(ticket),
+    }))
       await accounting.propose({ name: "end-session", by, hash: id });
   }
 
@@ -160,15 +178,26 @@ export class ProviderSignIn {
   async signOutAddress(name: ProviderName, origin: string): Promise<string | undefined> {
     const provider = this.#parts.accounting.ask({ name: "provider", provider: name });
     if (!provider) return undefined;
-    return this.#protocols[provider.kind].signOut(this.#lasting(provider, origin), `${origin}/`).catch(() => undefined);
+    return this.#protocols[provider.kind]
+      .signOut(this.#lasting(provider, origin), `${origin}/`)
+      .catch(() => undefined);
   }
 
   #lasting(provider: IdentityProvider, origin: string): ProviderRequest {
-    const { state: _state, at: _at, derive: _derive, ...request } = this.#request(provider, origin, { state: "", at: 0 });
+    const {
+      state: _state,
+      at: _at,
+      derive: _derive,
+      ...request
+    } = this.#request(provider, origin, { state: "", at: 0 });
     return request;
   }
 
-  #request(provider: IdentityProvider, origin: string, { state, at }: Pick<SignInRequest, "state" | "at">): SignInRequest {
+  #request(
+    provider: IdentityProvider,
+    origin: string,
+    { state, at }: Pick<SignInRequest, "state" | "at">,
+  ): SignInRequest {
     const { secrets } = this.#parts;
     const secret = provider.secret === undefined ? undefined : secrets.unseal(provider.secret);
     return {
@@ -190,7 +219,8 @@ export class ProviderSignIn {
     const named = person.facts[provider.attribute ?? person.usual]?.[0] ?? "";
     const found = named === "" ? undefined : this.#find(provider, named);
     const isTrial = purpose === "trial";
-    const user = found ?? (provider.addsPeople && !isTrial ? await this.#add(provider, named, person.facts) : undefined);
+    const user =
+      found ?? (provider.addsPeople && !isTrial ? await this.#add(provider, named, person.facts) : undefined);
     if (isRefusal(user)) return user;
     const isHere = user !== undefined && isPresent(user, clock.now());
     const trial = isTrial ? secrets.seal(JSON.stringify(fitting(person.facts))) : undefined;
@@ -198,7 +228,10 @@ export class ProviderSignIn {
       name: "record-sign-in",
       by: { kind: "box", name: "sign-in" },
       signIn: {
-        ...{ id, proof, provider: provider.name, named: named.slice(0, 256) },
+        id,
+        proof,
+        provider: provider.name,
+        named: named.slice(0, 256),
         ...(isHere ? { user: user.id } : {}),
         ...(person.ticket === undefined ? {} : { ticket: secrets.tokenHash(person.ticket) }),
         ...defined({ trial }),
@@ -220,12 +253,21 @@ export class ProviderSignIn {
   }
 
   /** Adds the user whom a provider names. undefined: its name for them cannot be a login, or belongs to others or to a closed user. */
-  async #add({ finds, domain }: IdentityProvider, named: string, facts: PersonFacts): Promise<User | Refusal | undefined> {
+  async #add(
+    { finds, domain }: IdentityProvider,
+    named: string,
+    facts: PersonFacts,
+  ): Promise<User | Refusal | undefined> {
     const { accounting, newId } = this.#parts;
     const login = loginOf(withoutDomain(named, domain));
     if (!isLogin(login) || accounting.ask({ name: "namesakes", login }).length > 0) return undefined;
-    if (accounting.ask({ name: "user-by-login", login }) || accounting.ask({ name: "closed-users", login }).length > 0) return undefined;
-    const first = (...names: readonly string[]): string | undefined => names.flatMap((name) => facts[name] ?? [])[0];
+    if (
+      accounting.ask({ name: "user-by-login", login }) ||
+      accounting.ask({ name: "closed-users", login }).length > 0
+    )
+      return undefined;
+    const first = (...names: readonly string[]): string | undefined =>
+      names.flatMap((name) => facts[name] ?? [])[0];
     const email = finds === "email" ? named : first("email", "mail");
     return accounting.propose({
       name: "add-user",
@@ -242,19 +284,26 @@ export class ProviderSignIn {
   #failed({ name, title = name }: IdentityProvider, error: unknown): Refusal {
     const isAway = isNetworkError(error);
     const problem = error instanceof Error ? [error.message, ...causesOf(error)].join(": ") : String(error);
-    this.#parts.log.warn(isAway ? "a sign-in service does not answer" : "a sign-in service proved nobody", { service: name, problem });
+    this.#parts.log.warn(isAway ? "a sign-in service does not answer" : "a sign-in service proved nobody", {
+      service: name,
+      problem,
+    });
     return refuse(isAway ? "provider-silent" : "provider-refused", { name: title });
   }
 }
 
-const stateIn = ({ query, form }: ProviderAnswer): string => form["RelayState"] ?? new URLSearchParams(query).get("state") ?? "";
+const stateIn = ({ query, form }: ProviderAnswer): string =>
+  form["RelayState"] ?? new URLSearchParams(query).get("state") ?? "";
 
 /**
  * Says whether a login is a person's present one. A former one may be another user's by now, whom their directory has not yet named here.
  */
 function isCalled({ login, sources }: User, named: string): boolean {
   const present = loginOf(named);
-  return sources === undefined || [present, ...sources.map(({ name }) => `${present}@${name}`)].includes(loginOf(login));
+  return (
+    sources === undefined ||
+    [present, ...sources.map(({ name }) => `${present}@${name}`)].includes(loginOf(login))
+  );
 }
 
 function withoutDomain(named: string, domain: string | undefined): string {
@@ -271,7 +320,10 @@ function* causesOf({ cause }: Error): Generator<string> {
 const isNetworkError = (error: unknown): boolean => {
   if (!(error instanceof Error)) return false;
   const code = "code" in error ? String(error.code) : "";
-  const isOne = error.name === "TimeoutError" || /^(E[A-Z]+|UND_ERR_\w+|OAUTH_TIMEOUT)$/.test(code) || error.message === "fetch failed";
+  const isOne =
+    error.name === "TimeoutError" ||
+    /^(E[A-Z]+|UND_ERR_\w+|OAUTH_TIMEOUT)$/.test(code) ||
+    error.message === "fetch failed";
   return isOne || isNetworkError(error.cause);
 };
 

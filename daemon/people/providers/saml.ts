@@ -35,7 +35,8 @@ const serviceOptions = ({ provider, own }: ProviderRequest) => ({
 async function serviceOf({ state, at, ...request }: SignInRequest): Promise<SAML> {
   const { SAML, ValidateInResponseTo } = await import("@node-saml/node-saml");
   // Only an answer to this very request is one; the store remembers that it came.
-  const isAsked = async (id: string): Promise<string | null> => (id === requestId(state) ? dateOf(at).toISOString() : null);
+  const isAsked = async (id: string): Promise<string | null> =>
+    id === requestId(state) ? dateOf(at).toISOString() : null;
   return new SAML({
     ...serviceOptions(request),
     identifierFormat: null,
@@ -82,24 +83,35 @@ export const saml: SignInProtocol = {
     if (!profile) return undefined;
     const { sessionIndex, nameID } = profile;
     const tickets = [sessionIndex, nameID].filter((each) => each !== undefined);
-    if (message.document !== undefined) return { tickets, document: soapAnswer(request, String(profile["ID"]), message.at) };
+    if (message.document !== undefined)
+      return { tickets, document: soapAnswer(request, String(profile["ID"]), message.at) };
     const relay = message.form["RelayState"] ?? new URLSearchParams(message.query).get("RelayState") ?? "";
-    return signOut === undefined ? { tickets } : { tickets, back: await service.getLogoutResponseUrlAsync(profile, relay, {}, true) };
+    return signOut === undefined
+      ? { tickets }
+      : { tickets, back: await service.getLogoutResponseUrlAsync(profile, relay, {}, true) };
   },
 };
 
 /** Person of a signed request to sign out: by the browser's address, by a form, or from server to server. undefined: no such request. */
-async function endedProfile(service: SAML, { query, form, document = "" }: SignOutMessage): Promise<Profile | undefined> {
-  const [sent = ""] = /<(?:[\w-]+:)?LogoutRequest[\s>][\s\S]*<\/(?:[\w-]+:)?LogoutRequest>/.exec(document) ?? [];
+async function endedProfile(
+  service: SAML,
+  { query, form, document = "" }: SignOutMessage,
+): Promise<Profile | undefined> {
+  const [sent = ""] =
+    /<(?:[\w-]+:)?LogoutRequest[\s>][\s\S]*<\/(?:[\w-]+:)?LogoutRequest>/.exec(document) ?? [];
   const SAMLRequest = sent === "" ? form["SAMLRequest"] : Buffer.from(sent).toString("base64");
   const asked = new URLSearchParams(query);
   if (SAMLRequest === undefined && !asked.has("SAMLRequest")) return undefined;
-  if (SAMLRequest === undefined && !asked.get("Signature")) throw new AnswerRefused("the request to sign out is not signed");
-  const read = await (SAMLRequest === undefined ? service.validateRedirectAsync(query) : service.validatePostRequestAsync({ SAMLRequest }));
+  if (SAMLRequest === undefined && !asked.get("Signature"))
+    throw new AnswerRefused("the request to sign out is not signed");
+  const read = await (SAMLRequest === undefined
+    ? service.validateRedirectAsync(query)
+    : service.validatePostRequestAsync({ SAMLRequest }));
   return read.profile ?? undefined;
 }
 
-const escaped = (text: string): string => text.replaceAll(/[<>&"']/g, (character) => `&#${character.codePointAt(0)};`);
+const escaped = (text: string): string =>
+  text.replaceAll(/[<>&"']/g, (character) => `&#${character.codePointAt(0)};`);
 
 /** Says between servers that the sessions are ended. */
 const soapAnswer = ({ own }: ProviderRequest, request: string, at: number): string =>
@@ -128,8 +140,12 @@ function factsOf(nameID: string, attributes: Readonly<Record<string, unknown>>):
 
 /** Certificates in PEM, or as bare base64 of metadata. */
 export function certificatesIn(text: string): string[] {
-  const blocks = [...text.matchAll(/-----BEGIN CERTIFICATE-----([^-]+)-----END CERTIFICATE-----/g)].map(([, block = ""]) => block);
-  return (blocks.length > 0 ? blocks : [text]).map((block) => block.replaceAll(/\s/g, "")).filter((block) => block !== "");
+  const blocks = [...text.matchAll(/-----BEGIN CERTIFICATE-----([^-]+)-----END CERTIFICATE-----/g)].map(
+    ([, block = ""]) => block,
+  );
+  return (blocks.length > 0 ? blocks : [text])
+    .map((block) => block.replaceAll(/\s/g, ""))
+    .filter((block) => block !== "");
 }
 
 /** Description of the box for a provider. */
@@ -144,25 +160,30 @@ export const describeBox = async (own: OwnAddresses): Promise<string> => {
   });
 };
 
-export type DescribedProvider = Pick<IdentityProvider, "address" | "issuer" | "certificate"> & Partial<Pick<IdentityProvider, "signOut">>;
+export type DescribedProvider = Pick<IdentityProvider, "address" | "issuer" | "certificate"> &
+  Partial<Pick<IdentityProvider, "signOut">>;
 
 /** Settings out of a provider's metadata; undefined: it is none, or of several providers. */
 export function readMetadata(document: string): DescribedProvider | undefined {
   const root = readXml(document);
-  const [provider, another] = root?.name === "EntityDescriptor" ? elementsNamed(root, "IDPSSODescriptor") : [];
+  const [provider, another] =
+    root?.name === "EntityDescriptor" ? elementsNamed(root, "IDPSSODescriptor") : [];
   if (!root || !provider || another) return undefined;
   const addressOf = (service: string): string | undefined =>
-    [...elementsNamed(provider, service)].find(({ attributes }) => attributes["Binding"]?.endsWith(":HTTP-Redirect"))?.attributes[
-      "Location"
-    ];
+    [...elementsNamed(provider, service)].find(({ attributes }) =>
+      attributes["Binding"]?.endsWith(":HTTP-Redirect"),
+    )?.attributes["Location"];
   const address = addressOf("SingleSignOnService");
   const certificates = [...elementsNamed(provider, "KeyDescriptor")]
     .filter(({ attributes }) => attributes["use"] !== "encryption")
-    .flatMap((key) => [...elementsNamed(key, "X509Certificate")].map(({ text }) => text.replaceAll(/\s/g, "")));
+    .flatMap((key) =>
+      [...elementsNamed(key, "X509Certificate")].map(({ text }) => text.replaceAll(/\s/g, "")),
+    );
   const issuer = root.attributes["entityID"];
   if (address === undefined || issuer === undefined || certificates.length === 0) return undefined;
   const pem = [...new Set(certificates)].map(
-    (one) => `-----BEGIN CERTIFICATE-----\n${one.replaceAll(/(.{64})(?=.)/g, "$1\n")}\n-----END CERTIFICATE-----`,
+    (one) =>
+      `-----BEGIN CERTIFICATE-----\n${one.replaceAll(/(.{64})(?=.)/g, "$1\n")}\n-----END CERTIFICATE-----`,
   );
   return { address, issuer, certificate: pem.join("\n") };
 }

@@ -25,14 +25,24 @@ const sign = (secrets: StateSecrets, provider: ProviderName, text: string): stri
   secrets.mac(`sign-in ${provider} ${text}`).slice(0, macLength);
 
 /** Writes the state as a text that is signed for one provider; its time is kept in whole seconds. */
-export function writeState(secrets: StateSecrets, provider: ProviderName, { id, purpose, at }: SignInState): string {
+export function writeState(
+  secrets: StateSecrets,
+  provider: ProviderName,
+  { id, purpose, at }: SignInState,
+): string {
   const text = `${marks[purpose]}${id}.${Math.floor(at / 1000).toString(36)}`;
   return `${text}.${sign(secrets, provider, text)}`;
 }
 
 /** undefined: forged, of another provider, or too old. */
-export function readState(secrets: StateSecrets, provider: ProviderName, text: string, now: number): SignInState | undefined {
-  const [, signed = "", mark, id = "", time = "", mac] = /^(([apt])([\w-]{20,64})\.([\da-z]{1,9}))\.([\w-]+)$/.exec(text) ?? [];
+export function readState(
+  secrets: StateSecrets,
+  provider: ProviderName,
+  text: string,
+  now: number,
+): SignInState | undefined {
+  const [, signed = "", mark, id = "", time = "", mac] =
+    /^(([apt])([\w-]{20,64})\.([\da-z]{1,9}))\.([\w-]+)$/.exec(text) ?? [];
   if (mac === undefined || sign(secrets, provider, signed) !== mac) return undefined;
   const at = Number.parseInt(time, 36) * 1000;
   const purpose = (Object.keys(marks) as SignInPurpose[]).find((each) => marks[each] === mark);

@@ -13,7 +13,8 @@ export type GroupsOf = (dn: string, login: string, given: readonly string[]) => 
 
 /** Reads a person by the mapping of attributes. A field without an attribute is left out: the source does not give it. */
 export function personOfEntry(entry: Entry, options: Mapping, groupsOf: GroupsOf): FoundPerson {
-  const values = (field: MappedField): readonly string[] => attributesOf(options, field).flatMap((name) => valuesOf(entry, name));
+  const values = (field: MappedField): readonly string[] =>
+    attributesOf(options, field).flatMap((name) => valuesOf(entry, name));
   const gives = (field: MappedField): boolean => attributesOf(options, field).length > 0;
   const [id = "", login = ""] = [values("id")[0], values("login")[0]];
   const fields: SyncedFields = {
@@ -22,24 +23,36 @@ export function personOfEntry(entry: Entry, options: Mapping, groupsOf: GroupsOf
         .filter(gives)
         .map((field) => [field, values(field)[0] ?? (field === "name" ? login : "")]),
     ),
-    ...(gives("groups") ? { groups: chosen(groupsIn(values("groups"), entry.dn, login, groupsOf), options.groupNames) } : {}),
+    ...(gives("groups")
+      ? { groups: chosen(groupsIn(values("groups"), entry.dn, login, groupsOf), options.groupNames) }
+      : {}),
     ...(gives("activities") ? { activities: values("activities").map(lastName) } : {}),
     ...endOf(values("endsAt")[0]),
   };
   return {
-    ...{ row: login || entry.dn, id, login, fields },
+    row: login || entry.dn,
+    id,
+    login,
+    fields,
     ...(gives("cards") ? { cards: values("cards") } : {}),
-    disabled: attributesOf(options, "disabled").some((name) => valuesOf(entry, name).some((value) => isOff(name, value))),
+    disabled: attributesOf(options, "disabled").some((name) =>
+      valuesOf(entry, name).some((value) => isOff(name, value)),
+    ),
   };
 }
 
 /** Values of an attribute, whose name servers write with capitals of their own. */
 export function valuesOf(entry: Entry, attribute: string): readonly string[] {
   if (attribute === unitOfEntry) return unitsIn(entry.dn).slice(0, 1);
-  const known = entry[attribute] ?? entry[Object.keys(entry).find((name) => name.toLowerCase() === attribute.toLowerCase()) ?? ""] ?? [];
+  const known =
+    entry[attribute] ??
+    entry[Object.keys(entry).find((name) => name.toLowerCase() === attribute.toLowerCase()) ?? ""] ??
+    [];
   const all = Array.isArray(known) ? known : [known];
   return all
-    .map((value) => (typeof value === "string" ? value : value.length === 16 ? guidText(value) : value.toString("hex")))
+    .map((value) =>
+      typeof value === "string" ? value : value.length === 16 ? guidText(value) : value.toString("hex"),
+    )
     .filter(Boolean);
 }
 
@@ -52,15 +65,23 @@ export const partsOf = (dn: string): readonly (readonly [string, string])[] =>
 
 /** Undoes escapes: `\2C` and `\,` are a comma; letters beyond ASCII may be written as their bytes. */
 const unescaped = (text: string): string =>
-  text.replace(/(\\[0-9a-fA-F]{2})+/g, (bytes) => Buffer.from(bytes.replaceAll("\\", ""), "hex").toString()).replace(/\\(.)/g, "$1");
+  text
+    .replace(/(\\[0-9a-fA-F]{2})+/g, (bytes) => Buffer.from(bytes.replaceAll("\\", ""), "hex").toString())
+    .replace(/\\(.)/g, "$1");
 
-const unitsIn = (dn: string): readonly string[] => partsOf(dn).flatMap(([type, value]) => (type === "ou" ? [value] : []));
+const unitsIn = (dn: string): readonly string[] =>
+  partsOf(dn).flatMap(([type, value]) => (type === "ou" ? [value] : []));
 
 const isDn = (text: string): boolean => /^[A-Za-z][\w.-]*=.+,\s*[A-Za-z][\w.-]*=/.test(text);
 /** Name of a group or activity that is given by its place in the directory. */
 const lastName = (value: string): string => (isDn(value) ? (partsOf(value)[0]?.[1] ?? value) : value);
 
-const groupsIn = (values: readonly string[], dn: string, login: string, groupsOf: GroupsOf): readonly string[] => [
+const groupsIn = (
+  values: readonly string[],
+  dn: string,
+  login: string,
+  groupsOf: GroupsOf,
+): readonly string[] => [
   ...values.filter((value) => !isDn(value)),
   ...groupsOf(dn, login, values.filter(isDn)),
 ];
@@ -77,7 +98,8 @@ function fits(text: string, parts: readonly string[]): boolean {
   const [first = "", ...rest] = parts;
   const last = rest.pop();
   if (last === undefined) return text === first;
-  if (!text.startsWith(first) || !text.endsWith(last) || text.length < first.length + last.length) return false;
+  if (!text.startsWith(first) || !text.endsWith(last) || text.length < first.length + last.length)
+    return false;
   let at = first.length;
   for (const part of rest) {
     const found = text.indexOf(part, at);
@@ -91,7 +113,9 @@ function fits(text: string, parts: readonly string[]): boolean {
 const accountDisabled = 2;
 
 const isOff = (attribute: string, value: string): boolean =>
-  attribute.toLowerCase() === "useraccountcontrol" ? (Number(value) & accountDisabled) !== 0 : !/^(0|false|no|non|active)?$/i.test(value);
+  attribute.toLowerCase() === "useraccountcontrol"
+    ? (Number(value) & accountDisabled) !== 0
+    : !/^(0|false|no|non|active)?$/i.test(value);
 
 /** Ticks of 100 ns from 1601 to 1970, as Active Directory counts. */
 const ticksTo1970 = 116_444_736_000_000_000n;
@@ -99,10 +123,14 @@ const ticksPerMs = 10_000n;
 
 function endOf(value: string | undefined): SyncedFields {
   if (value === undefined) return {};
-  const [, year, month, day, hour = "00", minute = "00"] = /^(\d{4})(\d\d)(\d\d)(\d\d)?(\d\d)?[\d.]*Z?$/.exec(value) ?? [];
+  const [, year, month, day, hour = "00", minute = "00"] =
+    /^(\d{4})(\d\d)(\d\d)(\d\d)?(\d\d)?[\d.]*Z?$/.exec(value) ?? [];
   const isTicks = /^\d{16,19}$/.test(value);
   // 0 and the largest number there is both mean: never.
-  if (isTicks) return BigInt(value) >= 2n ** 63n - 1n ? {} : { endsAt: Number((BigInt(value) - ticksTo1970) / ticksPerMs) };
+  if (isTicks)
+    return BigInt(value) >= 2n ** 63n - 1n
+      ? {}
+      : { endsAt: Number((BigInt(value) - ticksTo1970) / ticksPerMs) };
   const endsAt = momentOf(`${year}-${month}-${day}T${hour}:${minute}:00Z`);
   return Number.isNaN(endsAt) ? {} : { endsAt };
 }

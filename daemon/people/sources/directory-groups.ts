@@ -5,9 +5,11 @@ import { type GroupsOf, partsOf, valuesOf } from "./directory-entry.ts";
 
 /** Attributes of a group that name its members: by these the way goes up from a person. */
 const memberAttributes = ["member", "uniqueMember", "memberUid"];
-const isMemberSide = (attribute: string): boolean => memberAttributes.some((each) => each.toLowerCase() === attribute.toLowerCase());
+const isMemberSide = (attribute: string): boolean =>
+  memberAttributes.some((each) => each.toLowerCase() === attribute.toLowerCase());
 
-const groupsFilter = "(|(objectClass=group)(objectClass=groupOfNames)(objectClass=groupOfUniqueNames)(objectClass=posixGroup))";
+const groupsFilter =
+  "(|(objectClass=group)(objectClass=groupOfNames)(objectClass=groupOfUniqueNames)(objectClass=posixGroup))";
 
 interface Group {
   readonly name: string;
@@ -22,7 +24,9 @@ const noGroups: GroupsOf = () => [];
 
 /** Throws what the search throws. */
 export async function readGroups(client: Client, options: DirectoryOptions): Promise<GroupsOf> {
-  const [side] = attributesOf(options, "groups").filter((name) => isMemberSide(name) || name.toLowerCase() === "memberof");
+  const [side] = attributesOf(options, "groups").filter(
+    (name) => isMemberSide(name) || name.toLowerCase() === "memberof",
+  );
   if (side === undefined) return noGroups;
   // Active Directory cuts long lists of members short, so there each group is asked for those above it.
   const attributes = isMemberSide(side) ? ["cn", ...memberAttributes] : ["cn", "memberOf"];
@@ -40,7 +44,10 @@ const nameOf = (entry: Entry): string => valuesOf(entry, "cn")[0] ?? partsOf(ent
 
 function byParents(entries: readonly Entry[]): GroupsOf {
   const groups = new Map(
-    entries.map((entry) => [keyOf(entry.dn), { name: nameOf(entry), parents: valuesOf(entry, "memberOf").map(keyOf) }]),
+    entries.map((entry) => [
+      keyOf(entry.dn),
+      { name: nameOf(entry), parents: valuesOf(entry, "memberOf").map(keyOf) },
+    ]),
   );
   return (_dn, _login, given) => withParents(given.map(keyOf), groups);
 }
@@ -54,8 +61,14 @@ function byMembers(entries: readonly Entry[]): GroupsOf {
       if (known) known.push(keyOf(entry.dn));
       else holders.set(key, [keyOf(entry.dn)]);
     }
-  const groups = new Map(entries.map((entry) => [keyOf(entry.dn), { name: nameOf(entry), parents: holders.get(keyOf(entry.dn)) ?? [] }]));
-  return (dn, login) => withParents([...(holders.get(keyOf(dn)) ?? []), ...(holders.get(keyOf(login)) ?? [])], groups);
+  const groups = new Map(
+    entries.map((entry) => [
+      keyOf(entry.dn),
+      { name: nameOf(entry), parents: holders.get(keyOf(entry.dn)) ?? [] },
+    ]),
+  );
+  return (dn, login) =>
+    withParents([...(holders.get(keyOf(dn)) ?? []), ...(holders.get(keyOf(login)) ?? [])], groups);
 }
 
 /** Groups may hold each other in a circle: each is visited once. */

@@ -11,8 +11,19 @@ const attributes = z
 
 /** Fields of a person that attributes can give. */
 export const mappedFields = [
-  ...(["id", "login", "name", "email", "department", "site", "groups", "activities"] as const),
-  ...(["cards", "homeFolder", "comment", "endsAt", "disabled"] as const),
+  "id",
+  "login",
+  "name",
+  "email",
+  "department",
+  "site",
+  "groups",
+  "activities",
+  "cards",
+  "homeFolder",
+  "comment",
+  "endsAt",
+  "disabled",
 ] as const;
 export type MappedField = (typeof mappedFields)[number];
 
@@ -84,8 +95,13 @@ export const presetValues: Readonly<Record<Preset, PresetValues>> = {
     filter: "(&(objectCategory=person)(objectClass=user))",
     attributes: {
       ...common,
-      ...{ id: "objectGUID", login: "sAMAccountName", department: `department,${unitOfEntry}`, groups: "memberOf" },
-      ...{ homeFolder: "homeDirectory", endsAt: "accountExpires", disabled: "userAccountControl" },
+      id: "objectGUID",
+      login: "sAMAccountName",
+      department: `department,${unitOfEntry}`,
+      groups: "memberOf",
+      homeFolder: "homeDirectory",
+      endsAt: "accountExpires",
+      disabled: "userAccountControl",
     },
   },
   openldap: {
@@ -104,8 +120,13 @@ export const presetValues: Readonly<Record<Preset, PresetValues>> = {
     filter: "(objectClass=supannPerson)",
     attributes: {
       ...common,
-      ...{ id: "entryUUID", login: "uid", department: "supannEntiteAffectationPrincipale", groups: "eduPersonPrimaryAffiliation" },
-      ...{ cards: "supannCMSIdEtiquette,supannCMSId", homeFolder: "homeDirectory", endsAt: "schacExpiryDate" },
+      id: "entryUUID",
+      login: "uid",
+      department: "supannEntiteAffectationPrincipale",
+      groups: "eduPersonPrimaryAffiliation",
+      cards: "supannCMSIdEtiquette,supannCMSId",
+      homeFolder: "homeDirectory",
+      endsAt: "schacExpiryDate",
     },
   },
 };

@@ -17,7 +17,9 @@ const lookedAtAtOnce = 100;
 
 export type ReadPage = readonly CheckedPerson[];
 /** End of a read. `marker`: the next one may ask for what changed since. `titles`: names of the departments that people have by codes. */
-export type ReadEnd = SourceProblem | { readonly marker?: string; readonly titles?: ReadonlyMap<string, string> };
+export type ReadEnd =
+  | SourceProblem
+  | { readonly marker?: string; readonly titles?: ReadonlyMap<string, string> };
 
 interface ReadParts {
   readonly options: DirectoryOptions;
@@ -28,7 +30,12 @@ interface ReadParts {
 }
 
 /** Yields people until the end, which says whether they are all. */
-export async function* readDirectory({ options, password, clock, since }: ReadParts): AsyncGenerator<ReadPage, ReadEnd> {
+export async function* readDirectory({
+  options,
+  password,
+  clock,
+  since,
+}: ReadParts): AsyncGenerator<ReadPage, ReadEnd> {
   const connection = await connect(options, password, clock);
   if (isSourceProblem(connection)) return connection;
   const { client } = connection;
@@ -38,7 +45,8 @@ export async function* readDirectory({ options, password, clock, since }: ReadPa
     const filter = readFilter(options);
     if (isSourceProblem(filter)) return filter;
     const groupsOf = await readGroups(client, options);
-    const titles = options.preset === "supann" ? await readEntities(client, options) : new Map<string, string>();
+    const titles =
+      options.preset === "supann" ? await readEntities(client, options) : new Map<string, string>();
     let newest = position.usn === undefined ? (since ?? "") : "";
     const pages = client.searchPaginated(options.base, {
       filter: changes ? new AndFilter({ filters: [filter, changes] }) : filter,
@@ -74,7 +82,11 @@ function readFilter(options: DirectoryOptions): Filter | SourceProblem {
 }
 
 const askedAttributes = (options: DirectoryOptions): string[] => [
-  ...new Set([...mappedFields.flatMap((field) => attributesOf(options, field)), "modifyTimestamp"].filter((name) => name !== unitOfEntry)),
+  ...new Set(
+    [...mappedFields.flatMap((field) => attributesOf(options, field)), "modifyTimestamp"].filter(
+      (name) => name !== unitOfEntry,
+    ),
+  ),
 ];
 
 interface Position {
@@ -85,7 +97,10 @@ interface Position {
 
 async function positionOf(client: Client, { preset }: DirectoryOptions): Promise<Position> {
   if (preset !== "active-directory") return { server: "" };
-  const { searchEntries } = await client.search("", { scope: "base", attributes: ["dnsHostName", "highestCommittedUSN"] });
+  const { searchEntries } = await client.search("", {
+    scope: "base",
+    attributes: ["dnsHostName", "highestCommittedUSN"],
+  });
   const [root] = searchEntries;
   const usn = root && valuesOf(root, "highestCommittedUSN")[0];
   return { server: (root && valuesOf(root, "dnsHostName")[0]) ?? "", ...defined({ usn }) };
@@ -94,9 +109,13 @@ async function positionOf(client: Client, { preset }: DirectoryOptions): Promise
 /** undefined: this server cannot tell, and everybody is read. Each domain controller has a count of its own. */
 function changedSince(since: string, { server, usn }: Position): Filter | undefined {
   if (usn === undefined)
-    return /^\d{14}(\.\d+)?Z$/.test(since) ? new GreaterThanEqualsFilter({ attribute: "modifyTimestamp", value: since }) : undefined;
+    return /^\d{14}(\.\d+)?Z$/.test(since)
+      ? new GreaterThanEqualsFilter({ attribute: "modifyTimestamp", value: since })
+      : undefined;
   const [, last] = since.startsWith(`${server}:`) ? since.split(":") : [];
-  return last === undefined ? undefined : new GreaterThanEqualsFilter({ attribute: "uSNChanged", value: last });
+  return last === undefined
+    ? undefined
+    : new GreaterThanEqualsFilter({ attribute: "uSNChanged", value: last });
 }
 
 /** Number of real entries by which a mapping is tried. */
@@ -109,7 +128,11 @@ export interface TriedDirectory {
 }
 
 /** Reads ten people with the mapping, and changes nothing. */
-export async function tryDirectory({ options, password, clock }: ReadParts): Promise<TriedDirectory | SourceProblem> {
+export async function tryDirectory({
+  options,
+  password,
+  clock,
+}: ReadParts): Promise<TriedDirectory | SourceProblem> {
   const filter = readFilter(options);
   if (isSourceProblem(filter)) return filter;
   const connection = await connect(options, password, clock);

@@ -5,7 +5,13 @@ import { AndFilter, Client, type Entry, EqualityFilter, type Filter, FilterParse
 import { loadSiteAuthorities } from "../../network/site-authorities.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { attributesOf, type DirectoryOptions, presetValues } from "./directory-options.ts";
-import { certificateProblem, type SourceProblem, isSourceProblem, ownSignInProblem, problemIn } from "./source-problem.ts";
+import {
+  certificateProblem,
+  type SourceProblem,
+  isSourceProblem,
+  ownSignInProblem,
+  problemIn,
+} from "./source-problem.ts";
 import { binaryId, idAttributes } from "./person-id.ts";
 
 /** Parts of the options by which a directory is reached. */
@@ -36,7 +42,11 @@ export async function connect(
 }
 
 /** A name with an empty password signs in anonymously at most servers, and answers success: it is a wrong one here. */
-async function signIn({ client }: DirectoryConnection, name: string, password: string): Promise<SourceProblem | undefined> {
+async function signIn(
+  { client }: DirectoryConnection,
+  name: string,
+  password: string,
+): Promise<SourceProblem | undefined> {
   if (password === "") return { problem: "password-wrong" };
   try {
     await client.bind(name, password);
@@ -102,7 +112,10 @@ async function clientOn(
     await client.startTLS(tlsOptions(access, host));
   } catch (error) {
     const { problem, ...more } = problemIn(error);
-    return closed(socket, { problem: problem === "refused" || problem === "account-refused" ? "no-tls" : problem, ...more });
+    return closed(socket, {
+      problem: problem === "refused" || problem === "account-refused" ? "no-tls" : problem,
+      ...more,
+    });
   }
   const distrusted = secure && judge(secure, access);
   return distrusted ? closed(socket, distrusted) : connection;
@@ -118,7 +131,8 @@ const tlsOptions = ({ authority }: DirectoryAccess, host: string): ConnectionOpt
 
 function judge(socket: TLSSocket, { fingerprint }: DirectoryAccess): SourceProblem | undefined {
   const shown = socket.getPeerCertificate().fingerprint256 ?? "";
-  if (fingerprint) return shown === fingerprint ? undefined : { problem: "certificate-changed", detail: shown };
+  if (fingerprint)
+    return shown === fingerprint ? undefined : { problem: "certificate-changed", detail: shown };
   if (socket.authorized) return undefined;
   const why = socket.authorizationError as unknown as string | { readonly code?: string };
   return { problem: certificateProblem(typeof why === "string" ? why : (why.code ?? "")), detail: shown };
@@ -158,7 +172,9 @@ export async function findPerson(
   try {
     const { searchEntries } = await client.search(options.base, {
       // A filter made of values cannot be turned into another one by what a user typed.
-      filter: new AndFilter({ filters: [peopleFilter(options), new OrFilter({ filters: equals(options, sought) })] }),
+      filter: new AndFilter({
+        filters: [peopleFilter(options), new OrFilter({ filters: equals(options, sought) })],
+      }),
       attributes: ["*", ...idAttributes(options)],
       explicitBufferAttributes: ["objectGUID"],
       sizeLimit: 2,
@@ -171,8 +187,12 @@ export async function findPerson(
 
 const equals = (options: DirectoryOptions, sought: PersonSought): Filter[] =>
   "login" in sought
-    ? attributesOf(options, "login").map((attribute) => new EqualityFilter({ attribute, value: sought.login }))
-    : idAttributes(options).map((attribute) => new EqualityFilter({ attribute, value: binaryId(attribute, sought.id) }));
+    ? attributesOf(options, "login").map(
+        (attribute) => new EqualityFilter({ attribute, value: sought.login }),
+      )
+    : idAttributes(options).map(
+        (attribute) => new EqualityFilter({ attribute, value: binaryId(attribute, sought.id) }),
+      );
 
 /**
  * Says whether the directory knows this person by this password. `password-wrong`: it does not, or has no such person; any other problem is
@@ -180,11 +200,16 @@ const equals = (options: DirectoryOptions, sought: PersonSought): Filter[] =>
  */
 export async function checkPassword(
   options: DirectoryOptions,
-  { readerPassword, password, ...sought }: PersonSought & { readonly password: string; readonly readerPassword?: string | undefined },
+  {
+    readerPassword,
+    password,
+    ...sought
+  }: PersonSought & { readonly password: string; readonly readerPassword?: string | undefined },
   clock: Clock,
 ): Promise<Entry | SourceProblem> {
   const reader = await connect(options, readerPassword, clock);
-  if (isSourceProblem(reader)) return reader.problem === "password-wrong" ? { problem: "account-refused" } : reader;
+  if (isSourceProblem(reader))
+    return reader.problem === "password-wrong" ? { problem: "account-refused" } : reader;
   const entry = await findPerson(reader, options, sought as PersonSought);
   reader.close();
   if (entry === undefined) return { problem: "password-wrong" };

@@ -44,7 +44,8 @@ export async function* readList(
   const list = listOf(rows, { currency, fields: options.columns?.map((field) => field || undefined) });
   // Guessed columns are for a person to look at, as with a list that is pasted.
   const isGuessed = options.columns === undefined && list.columns.every(({ head }) => head === "");
-  if (isGuessed || !list.columns.some(({ field }) => field === "login")) return { problem: "list-no-login", marker };
+  if (isGuessed || !list.columns.some(({ field }) => field === "login"))
+    return { problem: "list-no-login", marker };
   for (let start = 0; start < list.rows.length; start += atOnce) {
     yield list.rows.slice(start, start + atOnce).map((row) => checkRow(list, row, currency));
     await clock.sleep(0);
@@ -53,7 +54,11 @@ export async function* readList(
 }
 
 /** Puts a file into the folder in the place of the one before. */
-export async function keepList(folder: string, name: string, document: AsyncIterable<Uint8Array>): Promise<Refusal | undefined> {
+export async function keepList(
+  folder: string,
+  name: string,
+  document: AsyncIterable<Uint8Array>,
+): Promise<Refusal | undefined> {
   const bytes = await listBytes(document);
   if (bytes === "too-large") return refuse("bad-input", { field: "file", detail: "list-too-large" });
   await makeDirectory(folder);
@@ -73,35 +78,53 @@ function checkRow(list: ImportedList, row: SheetRow, currency: string): CheckedP
   const problems = refused ? [refused] : [];
   const [typed] = refused ? [] : cellsFor(list, row, "credit");
   const credit = typed === undefined ? undefined : listedAmount(typed, currency);
-  if (typed !== undefined && credit === undefined) problems.push({ row: row.row, why: "bad-credit", what: typed });
+  if (typed !== undefined && credit === undefined)
+    problems.push({ row: row.row, why: "bad-credit", what: typed });
   for (const what of [...cellsFor(list, row, "limited"), ...cellsFor(list, row, "asksActivity")])
     if (listedAnswer(what) === undefined) problems.push({ row: row.row, why: "bad-answer", what });
   const checked =
-    refused?.why === "total" ? { problems: [] } : checkPerson({ ...personOfRow(list, row), ...defined({ credit: credit || undefined }) });
-  return { ...checked, problems: [...problems.map((problem) => ({ ...problem, row: String(row.row) })), ...checked.problems] };
+    refused?.why === "total"
+      ? { problems: [] }
+      : checkPerson({ ...personOfRow(list, row), ...defined({ credit: credit || undefined }) });
+  return {
+    ...checked,
+    problems: [...problems.map((problem) => ({ ...problem, row: String(row.row) })), ...checked.problems],
+  };
 }
 
 /** Reads a person out of a row, with only the fields that the list has columns for. Without an id, the login is the id. */
 function personOfRow({ columns }: Pick<ImportedList, "columns">, { row, cells }: SheetRow): FoundPerson {
   const has = (field: ImportField): boolean => columns.some((column) => column.field === field);
-  const all = (field: ImportField): readonly string[] => cells.filter((cell, i) => cell !== "" && columns[i]?.field === field);
+  const all = (field: ImportField): readonly string[] =>
+    cells.filter((cell, i) => cell !== "" && columns[i]?.field === field);
   const one = (field: ImportField): string => all(field)[0] ?? "";
-  const several = (field: ImportField): readonly string[] => all(field).flatMap((cell) => cell.split(/[,;|]/));
+  const several = (field: ImportField): readonly string[] =>
+    all(field).flatMap((cell) => cell.split(/[,;|]/));
   const login = one("login");
   const name = one("name") || [one("firstName"), one("lastName")].filter((part) => part !== "").join(" ");
   const fields: SyncedFields = {
     ...(has("name") || has("firstName") || has("lastName") ? { name: name || login } : {}),
     ...Object.fromEntries(
-      (["email", "department", "site", "homeFolder", "comment"] as const).filter(has).map((field) => [field, one(field)]),
+      (["email", "department", "site", "homeFolder", "comment"] as const)
+        .filter(has)
+        .map((field) => [field, one(field)]),
     ),
-    ...Object.fromEntries((["groups", "activities"] as const).filter(has).map((field) => [field, several(field)])),
+    ...Object.fromEntries(
+      (["groups", "activities"] as const).filter(has).map((field) => [field, several(field)]),
+    ),
     ...defined({ limited: listedAnswer(one("limited")), asksActivity: listedAnswer(one("asksActivity")) }),
   };
   return {
-    ...{ row: String(row), id: one("id") || login.toLowerCase(), login, fields, disabled: false },
+    row: String(row),
+    id: one("id") || login.toLowerCase(),
+    login,
+    fields,
+    disabled: false,
     ...(has("card") ? { cards: all("card") } : {}),
     ...Object.fromEntries(
-      (["code", "pin"] as const).flatMap((field) => (one(field) === "" ? [] : [[field, one(field).replace(/\s+/g, "")]])),
+      (["code", "pin"] as const).flatMap((field) =>
+        one(field) === "" ? [] : [[field, one(field).replace(/\s+/g, "")]],
+      ),
     ),
   };
 }

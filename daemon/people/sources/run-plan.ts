@@ -43,7 +43,8 @@ export class Comparison {
   add({ person, problems }: CheckedPerson): void {
     this.problems.push(...problems);
     if (!person) return;
-    if (this.#seen.has(person.id)) return void this.#tell(person, "twice", this.#rows.get(`login ${person.login}`) ?? person.row);
+    if (this.#seen.has(person.id))
+      return void this.#tell(person, "twice", this.#rows.get(`login ${person.login}`) ?? person.row);
     this.#seen.add(person.id);
     this.read += 1;
     if (person.disabled) return void this.#disabled.add(person.id);
@@ -53,7 +54,8 @@ export class Comparison {
     const unique = this.#withOwnCards(person);
     const digest = this.#digestOf(unique);
     const known = this.#known.get(person.id);
-    if (!known || known.isGone || known.digest !== digest) this.changed.push({ person: unique, digest, isNew: !known });
+    if (!known || known.isGone || known.digest !== digest)
+      this.changed.push({ person: unique, digest, isNew: !known });
   }
 
   /** Keeps only a person's own cards: one that appears twice belongs to the first who has it. */
@@ -97,7 +99,10 @@ export function isTooMany(leavers: number, people: number, before: SourceRun["le
 /**
  * While leavers wait for a yes, newcomers with their logins do, too: a directory whose tree was moved shows everybody as gone and as new.
  */
-export function withoutStandIns(changed: readonly ChangedPerson[], leavers: readonly KnownPerson[]): readonly ChangedPerson[] {
+export function withoutStandIns(
+  changed: readonly ChangedPerson[],
+  leavers: readonly KnownPerson[],
+): readonly ChangedPerson[] {
   const logins = new Set(leavers.map(({ login }) => login));
   return changed.filter(({ isNew, person }) => !isNew || !logins.has(person.login));
 }

@@ -80,7 +80,8 @@ const lookEveryMs = 60_000;
 /** Problems that are kept of a run. */
 const mostProblems = 1_000;
 
-const creditId = (source: SourceName, user: UserId): CommandId => `opening.source.${source}.${user}` as CommandId;
+const creditId = (source: SourceName, user: UserId): CommandId =>
+  `opening.source.${source}.${user}` as CommandId;
 
 export class SourceRuns {
   readonly #deps: SourceRunsDeps;
@@ -98,7 +99,9 @@ export class SourceRuns {
   /** Begins what is due from now on. The answer ends it, also a run under way. */
   start(): () => Promise<void> {
     const { clock, log, mayRead } = this.#deps;
-    const look = mayRead ? every(lookEveryMs, "read people from their sources", () => this.runDue(), { clock, log }) : undefined;
+    const look = mayRead
+      ? every(lookEveryMs, "read people from their sources", () => this.runDue(), { clock, log })
+      : undefined;
     return async () => {
       this.#isStopped = true;
       await look?.stop();
@@ -142,20 +145,29 @@ export class SourceRuns {
   }
 
   /** Reads ten people of a directory with options that are not saved yet. */
-  async try(options: DirectoryOptions, password: string | undefined): Promise<TriedDirectory | SourceProblem> {
+  async try(
+    options: DirectoryOptions,
+    password: string | undefined,
+  ): Promise<TriedDirectory | SourceProblem> {
     const { tryDirectory } = await directories();
     return tryDirectory({ options, password, clock: this.#deps.clock });
   }
 
   /** Amounts that a list would give to people who had none from this source yet. `document`: in the place of its file. Changes nothing. */
-  async dueCredits(source: SourceName, options: ListOptions, document?: AsyncIterable<Uint8Array>): Promise<readonly Money[]> {
+  async dueCredits(
+    source: SourceName,
+    options: ListOptions,
+    document?: AsyncIterable<Uint8Array>,
+  ): Promise<readonly Money[]> {
     const { clock, folder, currency, isBooked } = this.#deps;
     const { known } = await this.#knownFrom(source);
     const due: Money[] = [];
     for await (const page of readList({ options, folder, clock, currency }, document))
       for (const { person } of page) {
-        const [amount, user] = [person?.credit, known.get(person?.id ?? "")?.user];
-        if (amount !== undefined && amount > 0 && !(user && isBooked(creditId(source, user)))) due.push(amount);
+        const amount = person?.credit;
+        const user = known.get(person?.id ?? "")?.user;
+        if (amount !== undefined && amount > 0 && !(user && isBooked(creditId(source, user))))
+          due.push(amount);
       }
     return due;
   }
@@ -189,12 +201,22 @@ export class SourceRuns {
     return isSettled && marker !== run?.marker ? "full" : undefined;
   }
 
-  async #begin(source: Source, request: RunRequest): Promise<{ readonly run: SourceRun; readonly ended: Promise<void> } | Refusal> {
+  async #begin(
+    source: Source,
+    request: RunRequest,
+  ): Promise<{ readonly run: SourceRun; readonly ended: Promise<void> } | Refusal> {
     const { accounting, box } = this.#deps;
     const before = accounting.ask({ name: "run", source: source.name });
     const number = (before?.run ?? 0) + 1;
     const { by, full } = request;
-    const run = await accounting.propose({ name: "begin-run", by, source: source.name, run: number, box, full });
+    const run = await accounting.propose({
+      name: "begin-run",
+      by,
+      source: source.name,
+      run: number,
+      box,
+      full,
+    });
     if (isRefusal(run)) return run;
     const ended = this.#carryOut(source, run, request);
     this.#running.add(ended);
@@ -209,7 +231,8 @@ export class SourceRuns {
       accounting.propose({ name: "end-run", by: request.by, source: source.name, run: run.run, ...result });
     try {
       const result = await this.#runThrough(source, run, request);
-      if (result.problem !== undefined) log.warn("people could not be read", { source: source.name, problem: result.problem });
+      if (result.problem !== undefined)
+        log.warn("people could not be read", { source: source.name, problem: result.problem });
       await end(result);
     } catch (error) {
       log.error("a run broke off", { source: source.name, error });
@@ -219,7 +242,11 @@ export class SourceRuns {
     }
   }
 
-  async #runThrough(source: Source, run: SourceRun, { by, full, leavers = 0 }: RunRequest): Promise<RunResult> {
+  async #runThrough(
+    source: Source,
+    run: SourceRun,
+    { by, full, leavers = 0 }: RunRequest,
+  ): Promise<RunResult> {
     const compared = await this.#compare(source, full, run.marker);
     if (isSourceProblem(compared)) return { counts: noCounts, ...compared };
     const { comparison, known, units, marker, titles } = compared;
@@ -230,14 +257,21 @@ export class SourceRuns {
     const counts = { ...noCounts, read: comparison.read, refused: comparison.problems.length };
     const count = (what: keyof RunCounts): void => {
       counts[what] += 1;
-      this.#progress.set(source.name, { read: counts.read, done: counts.added + counts.changed + counts.left, total });
+      this.#progress.set(source.name, {
+        read: counts.read,
+        done: counts.added + counts.changed + counts.left,
+        total,
+      });
     };
     const total = changed.length + (waits ? 0 : leaving.length);
     const act = { by, source: source.name, run: run.run };
     // Leavers go first: a login or card of theirs is then free for a newcomer.
-    if (!waits) await together(leaving, async ({ user }) => void ((await this.#leave(act, user)) && count("left")));
+    if (!waits)
+      await together(leaving, async ({ user }) => void ((await this.#leave(act, user)) && count("left")));
     const back = new Set(changed.map(({ person }) => person.id));
-    const before = known.entries().flatMap(([id, person]) => (person.isLeaving && !back.has(id) ? [person] : []));
+    const before = known
+      .entries()
+      .flatMap(([id, person]) => (person.isLeaving && !back.has(id) ? [person] : []));
     await this.#closeLeavers(by, [...before, ...leaving]);
     await together(changed, async (person) => count((await this.#sync(act, person)) ?? "refused"));
     if (this.#isStopped) return { counts, problem: "broken-off" };
@@ -260,7 +294,8 @@ export class SourceRuns {
       if (done) {
         if (isSourceProblem(value)) return value;
         // An answer without people is a broken filter, an empty file or a server that is being restored: never a school without people.
-        if (full && comparison.read === 0) return { problem: "nobody-found", ...(source.kind === "list" ? value : {}) };
+        if (full && comparison.read === 0)
+          return { problem: "nobody-found", ...(source.kind === "list" ? value : {}) };
         return { comparison, known, units, marker: value.marker, titles: value.titles ?? new Map() };
       }
       for (const person of value) comparison.add(person);
@@ -269,9 +304,13 @@ export class SourceRuns {
     }
   }
 
-  async #read({ kind, options, secret }: Source, since: string | undefined): Promise<AsyncGenerator<ReadPage, ReadEnd>> {
+  async #read(
+    { kind, options, secret }: Source,
+    since: string | undefined,
+  ): Promise<AsyncGenerator<ReadPage, ReadEnd>> {
     const { clock, folder, secrets } = this.#deps;
-    if (kind === "list") return readList({ options: listOptions.parse(options), folder, clock, currency: this.#deps.currency });
+    if (kind === "list")
+      return readList({ options: listOptions.parse(options), folder, clock, currency: this.#deps.currency });
     const password = secret === undefined ? undefined : secrets.unseal(secret);
     const { readDirectory } = await directories();
     return readDirectory({ options: directoryOptions.parse(options), password, clock, since });
@@ -288,7 +327,15 @@ export class SourceRuns {
         const { id, login, name, sources, closed, leavingSince } = user;
         const mine = sources?.find((each) => each.name === source);
         const isLeaving = !closed && leavingSince !== undefined;
-        if (mine) known.set(mine.id, { user: id, login, name, digest: mine.digest, isGone: closed || isLeaving, isLeaving });
+        if (mine)
+          known.set(mine.id, {
+            user: id,
+            login,
+            name,
+            digest: mine.digest,
+            isGone: closed || isLeaving,
+            isLeaving,
+          });
         if (mine && !closed) units.add(user, mine);
       }
       after = users.at(-1)?.id;
@@ -300,7 +347,12 @@ export class SourceRuns {
   /** Hash of all that a source gives of a person. Cards go into it as they are stored: a copy of the store reveals no number. */
   #digest({ login, fields, cards, code, pin, credit }: FoundPerson): string {
     const { secrets } = this.#deps;
-    const given: unknown[] = [login, fields, cards?.map((card) => secrets.cardIndex(card)), code && secrets.codeIndex(code)];
+    const given: unknown[] = [
+      login,
+      fields,
+      cards?.map((card) => secrets.cardIndex(card)),
+      code && secrets.codeIndex(code),
+    ];
     // Both are given once: another one changes nothing.
     if (pin !== undefined || credit !== undefined) given.push(pin !== undefined, credit !== undefined);
     return createHash("sha256").update(JSON.stringify(given)).digest("base64url").slice(0, 16);
@@ -312,14 +364,34 @@ export class SourceRuns {
     const { id: personId, login, fields, cards, code, pin, credit } = person;
     if (this.#isStopped) return undefined;
     const synced = await accounting.propose({
-      ...{ name: "sync-person", ...act, user: userIdOf(act.source, personId), personId, digest, login, fields, adopts: true },
+      name: "sync-person",
+      ...act,
+      user: userIdOf(act.source, personId),
+      personId,
+      digest,
+      login,
+      fields,
+      adopts: true,
       returning: userIdOf(act.source, personId, clock.now()),
-      ...(cards ? { cards: cards.map((card) => ({ index: secrets.cardIndex(card), ends: card.slice(-2).toUpperCase() })) } : {}),
+      ...(cards
+        ? {
+            cards: cards.map((card) => ({
+              index: secrets.cardIndex(card),
+              ends: card.slice(-2).toUpperCase(),
+            })),
+          }
+        : {}),
     });
     if (isRefusal(synced)) return undefined;
     const index = code && /^\d{4,16}$/.test(code) ? secrets.codeIndex(code) : undefined;
     if (index !== undefined && code !== undefined && synced.user.code !== index)
-      await accounting.propose({ name: "set-code", by: act.by, user: synced.user.id, index, digits: code.length });
+      await accounting.propose({
+        name: "set-code",
+        by: act.by,
+        user: synced.user.id,
+        index,
+        digits: code.length,
+      });
     if (pin !== undefined && synced.user.pin === undefined) this.#deps.pins.add(synced.user.id, pin);
     if (credit !== undefined) await this.#giveCredit(act, synced.user.id, credit);
     return synced.change;
@@ -328,7 +400,10 @@ export class SourceRuns {
   /** Names units that people's records know by codes. A name that an administrator gave stays. */
   async #giveTitles(by: Actor, source: SourceName, departments: ReadonlyMap<string, string>): Promise<void> {
     const { accounting, language } = this.#deps;
-    const titleOf = { department: (code: string) => departments.get(code), group: (code: string) => affiliationTitle(language(), code) };
+    const titleOf = {
+      department: (code: string) => departments.get(code),
+      group: (code: string) => affiliationTitle(language(), code),
+    };
     for (const kind of ["department", "group"] as const)
       for (const { unit } of accounting.ask({ name: "units", kind })) {
         const title = titleOf[kind](unit.name);
@@ -343,7 +418,15 @@ export class SourceRuns {
     const { accounting, language } = this.#deps;
     const id = creditId(source, user);
     if (amount)
-      await accounting.propose({ name: "adjust", by, id, user, amount, reason: say(language(), "import.opening.list"), own: true });
+      await accounting.propose({
+        name: "adjust",
+        by,
+        id,
+        user,
+        amount,
+        reason: say(language(), "import.opening.list"),
+        own: true,
+      });
   }
 
   async #leave(act: RunAct, user: UserId): Promise<boolean> {
@@ -385,12 +468,24 @@ interface RunResult {
 /** A box without a directory never loads what speaks LDAP. */
 const directories = () => import("./directory-reader.ts");
 
-const isSupann = ({ kind, options }: Source): boolean => kind === "directory" && options["preset"] === "supann";
+const isSupann = ({ kind, options }: Source): boolean =>
+  kind === "directory" && options["preset"] === "supann";
 
 /** Vocabulary of eduPersonAffiliation, with what supann adds. */
 const affiliations = [
-  ...(["student", "faculty", "staff", "employee", "member", "affiliate", "alum", "library-walk-in"] as const),
-  ...(["researcher", "retired", "emeritus", "teacher", "registered-reader"] as const),
+  "student",
+  "faculty",
+  "staff",
+  "employee",
+  "member",
+  "affiliate",
+  "alum",
+  "library-walk-in",
+  "researcher",
+  "retired",
+  "emeritus",
+  "teacher",
+  "registered-reader",
 ] as const;
 
 function affiliationTitle(language: Language, code: string): string | undefined {

@@ -11,10 +11,21 @@ const againMs = 30 * minuteMs;
 export type DueRun = "full" | "changes" | undefined;
 
 /** `zone`: of the site, for the hour of the full pass. */
-export function dueRun({ at, everyHours }: Schedule, run: SourceRun | undefined, now: number, zone: string): DueRun {
+export function dueRun(
+  { at, everyHours }: Schedule,
+  run: SourceRun | undefined,
+  now: number,
+  zone: string,
+): DueRun {
   const hasRun = run !== undefined;
-  if (hasRun && (run.endedAt === undefined || run.problem !== undefined) && Math.abs(now - run.startedAt) < againMs) return undefined;
+  if (
+    hasRun &&
+    (run.endedAt === undefined || run.problem !== undefined) &&
+    Math.abs(now - run.startedAt) < againMs
+  )
+    return undefined;
   if (at !== undefined && (run?.fullAt ?? 0) < lastTime(at, now, zone)) return "full";
-  if (everyHours !== undefined && now - (run?.startedAt ?? 0) >= everyHours * hourMs) return run?.marker === undefined ? "full" : "changes";
+  if (everyHours !== undefined && now - (run?.startedAt ?? 0) >= everyHours * hourMs)
+    return run?.marker === undefined ? "full" : "changes";
   return undefined;
 }

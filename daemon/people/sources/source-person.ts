@@ -47,7 +47,8 @@ const groupName = (name: string): string => clean(name).replaceAll(/\s*[,=]\s*/g
 
 export function checkPerson(found: FoundPerson): CheckedPerson {
   const problems: PersonProblem[] = [];
-  const tell = (why: RowProblem, what: string): void => void problems.push({ row: found.row, why, what: shownOf(what) });
+  const tell = (why: RowProblem, what: string): void =>
+    void problems.push({ row: found.row, why, what: shownOf(what) });
   const login = loginOf(found.login);
   if (login === "" || found.id === "") tell("no-login", "");
   else if (!isLogin(login)) tell("bad-login", login);
@@ -59,7 +60,8 @@ export function checkPerson(found: FoundPerson): CheckedPerson {
     if (typeof text === "string" && text.length > longestText) tell("too-long", text);
     else fields[field] = text;
   }
-  if (email !== undefined && email !== "" && !(email.length <= 254 && /^[^\s@]+@[^\s@]+$/.test(email))) tell("bad-email", email);
+  if (email !== undefined && email !== "" && !(email.length <= 254 && /^[^\s@]+@[^\s@]+$/.test(email)))
+    tell("bad-email", email);
   else if (email !== undefined) fields["email"] = email;
   for (const [field, names] of Object.entries({ groups, activities })) {
     if (names === undefined) continue;
@@ -76,12 +78,19 @@ export function checkPerson(found: FoundPerson): CheckedPerson {
   return { person: cards ? { ...person, cards } : person, problems };
 }
 
-function checkCards(typed: readonly string[], tell: (why: RowProblem, what: string) => void): readonly string[] {
+function checkCards(
+  typed: readonly string[],
+  tell: (why: RowProblem, what: string) => void,
+): readonly string[] {
   return typed.flatMap((text) => {
     // `{MIFARE}04A1B2C3`: supann names the technology before the number.
     const card = text.replace(/^\{[^}]*\}/, "").replace(/\s+/g, "");
     if (card === "") return [];
-    const problem = isSpoiltNumber(card) ? "spoilt-card" : /^[\x21-\x7e]{4,64}$/.test(card) ? undefined : "bad-card";
+    const problem = isSpoiltNumber(card)
+      ? "spoilt-card"
+      : /^[\x21-\x7e]{4,64}$/.test(card)
+        ? undefined
+        : "bad-card";
     if (problem) tell(problem, card);
     return problem ? [] : [card];
   });

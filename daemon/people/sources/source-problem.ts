@@ -2,18 +2,37 @@
 
 /** Problems on the way to a directory, which has then said nothing of a person. */
 const connectionProblems = [
-  ...(["name-unknown", "unreachable", "silent", "connection-lost"] as const),
-  ...(["certificate-unknown", "certificate-name", "certificate-expired", "certificate-changed", "no-tls"] as const),
+  "name-unknown",
+  "unreachable",
+  "silent",
+  "connection-lost",
+  "certificate-unknown",
+  "certificate-name",
+  "certificate-expired",
+  "certificate-changed",
+  "no-tls",
 ] as const;
 /** Each has its sentence (`daemon/words/en/sources.ts`). */
 const directoryProblems = [
   ...connectionProblems,
-  ...(["tls-needed"] as const),
-  ...(["password-wrong", "account-refused", "base-missing", "filter-wrong", "size-limit", "time-limit", "refused"] as const),
+  "tls-needed",
+  "password-wrong",
+  "account-refused",
+  "base-missing",
+  "filter-wrong",
+  "size-limit",
+  "time-limit",
+  "refused",
 ] as const;
 /** Problems of a list. */
 const listProblems = [
-  ...(["file-missing", "list-empty", "list-old-excel", "list-damaged", "list-no-list", "list-too-large", "list-no-login"] as const),
+  "file-missing",
+  "list-empty",
+  "list-old-excel",
+  "list-damaged",
+  "list-no-list",
+  "list-too-large",
+  "list-no-login",
 ] as const;
 /** Problems of a run: no person was read, or its box stopped. */
 const runProblems = ["nobody-found", "broken-off"] as const;
@@ -73,7 +92,8 @@ const bySystem: Readonly<Record<string, SourceProblemCode>> = {
 };
 
 /** Says by a code of TLS why a certificate is not trusted. */
-export const certificateProblem = (code: string): SourceProblemCode => bySystem[code] ?? "certificate-unknown";
+export const certificateProblem = (code: string): SourceProblemCode =>
+  bySystem[code] ?? "certificate-unknown";
 
 /** Longest text of a server that is shown. */
 const longestDetail = 200;
@@ -82,8 +102,13 @@ const longestDetail = 200;
 export function problemIn(error: unknown): SourceProblem {
   const { code, message = "" } = error as { readonly code?: number | string; readonly message?: string };
   const known = typeof code === "number" ? byNumber[code] : bySystem[code ?? ""];
-  if (known) return { problem: known, ...(known === "account-refused" ? { detail: message.slice(0, longestDetail) } : {}) };
+  if (known)
+    return {
+      problem: known,
+      ...(known === "account-refused" ? { detail: message.slice(0, longestDetail) } : {}),
+    };
   if (/timed? ?out/i.test(message)) return { problem: "silent" };
-  if (/closed before|socket error|not established|already open/i.test(message)) return { problem: "connection-lost" };
+  if (/closed before|socket error|not established|already open/i.test(message))
+    return { problem: "connection-lost" };
   return { problem: "refused", detail: message.slice(0, longestDetail) };
 }

@@ -16,7 +16,10 @@ const rootOf = (base: string): string => {
 };
 
 /** Code → name. Throws what the search throws. */
-export async function readEntities(client: Client, { base }: Pick<DirectoryOptions, "base">): Promise<ReadonlyMap<string, string>> {
+export async function readEntities(
+  client: Client,
+  { base }: Pick<DirectoryOptions, "base">,
+): Promise<ReadonlyMap<string, string>> {
   const names = new Map<string, string>();
   const pages = client.searchPaginated(rootOf(base), {
     filter: new EqualityFilter({ attribute: "objectClass", value: "supannEntite" }),
@@ -26,7 +29,9 @@ export async function readEntities(client: Client, { base }: Pick<DirectoryOptio
   for await (const { searchEntries } of pages)
     for (const entry of searchEntries) {
       const [code] = valuesOf(entry, "supannCodeEntite");
-      const name = [...valuesOf(entry, "description"), ...valuesOf(entry, "ou")].find((each) => each !== code);
+      const name = [...valuesOf(entry, "description"), ...valuesOf(entry, "ou")].find(
+        (each) => each !== code,
+      );
       if (code !== undefined && name !== undefined) names.set(code, name.slice(0, 200));
     }
   return names;

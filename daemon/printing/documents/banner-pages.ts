@@ -27,7 +27,10 @@ export interface SentDocuments {
 }
 
 /** Separates the documents of a stream, and leaves out a banner at either end. A document that comes alone is never taken for one. */
-export async function separateDocuments(stream: DocumentStream, format: DocumentFormat): Promise<SentDocuments> {
+export async function separateDocuments(
+  stream: DocumentStream,
+  format: DocumentFormat,
+): Promise<SentDocuments> {
   if (!isSeparable(format)) return { first: stream };
   const joined = new JoinedDocuments(stream, format);
   const further = furtherDocuments(joined);
@@ -51,7 +54,9 @@ function readBanner(bytes: Uint8Array): CoverRequest | undefined {
   if (pages?.length !== 1) return undefined;
   const text = [source, ...inflateStreams(source)].join("\n");
   if (!bannerLines.every((line) => text.includes(line))) return undefined;
-  const coverMarking: CoverMarking | undefined = coverMarkings.find((marking) => text.includes(`(${marking})`));
+  const coverMarking: CoverMarking | undefined = coverMarkings.find((marking) =>
+    text.includes(`(${marking})`),
+  );
   return { coverSheet: true, ...(coverMarking ? { coverMarking } : {}) };
 }
 
@@ -61,7 +66,10 @@ function inflateStreams(source: string): readonly string[] {
     const start = index + keyword.length;
     const deflated = Buffer.from(source.slice(start, start + maxStreamBytes), "latin1");
     try {
-      return inflateSync(deflated, { maxOutputLength: maxStreamBytes, finishFlush: constants.Z_SYNC_FLUSH }).toString("latin1");
+      return inflateSync(deflated, {
+        maxOutputLength: maxStreamBytes,
+        finishFlush: constants.Z_SYNC_FLUSH,
+      }).toString("latin1");
     } catch {
       // Not compressed, or larger than a banner's.
       return "";

@@ -52,7 +52,10 @@ function startOf(held: readonly Uint8Array[], bytes: number): Uint8Array {
   return Buffer.concat(parts);
 }
 
-async function* again(held: readonly Uint8Array[], iterator: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* again(
+  held: readonly Uint8Array[],
+  iterator: AsyncIterator<Uint8Array>,
+): AsyncGenerator<Uint8Array> {
   for (const piece of held) yield piece;
   for (let next = await iterator.next(); !next.done; next = await iterator.next()) yield next.value;
 }

@@ -33,7 +33,11 @@ export const isSeparable = (format: DocumentFormat): boolean => format in seamsO
 /** Offset at which the next document starts, for seams whose anchor lies before `limit`. */
 function findSeam(bytes: Buffer, limit: number, seams: readonly Seam[]): number | undefined {
   const found = seams.flatMap(({ anchor, pattern }) => {
-    for (let at = bytes.indexOf(anchor); at >= 0 && at < limit; at = bytes.indexOf(anchor, at + anchor.length)) {
+    for (
+      let at = bytes.indexOf(anchor);
+      at >= 0 && at < limit;
+      at = bytes.indexOf(anchor, at + anchor.length)
+    ) {
       const [seam] = pattern.exec(bytes.toString("latin1", at, at + seamBytes)) ?? [];
       if (seam !== undefined) return [at + seam.length];
     }

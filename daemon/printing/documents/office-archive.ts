@@ -2,7 +2,8 @@
 import { constants, inflateRawSync } from "node:zlib";
 import type { DocumentFormat } from "../../domain/document.ts";
 
-const [opendocument, openxml] = ["application/vnd.oasis.opendocument", "application/vnd.openxmlformats-officedocument"] as const;
+const opendocument = "application/vnd.oasis.opendocument";
+const openxml = "application/vnd.openxmlformats-officedocument";
 
 interface Kind {
   /** The type of its main part, in the list of parts (ECMA-376 part 2 §10.1.2). */
@@ -12,9 +13,21 @@ interface Kind {
 }
 
 const kinds: readonly Kind[] = [
-  { part: /(?:wordprocessingml|ms-word)\.[\w.]+\.main\+xml/, folder: "word/", format: `${openxml}.wordprocessingml.document` },
-  { part: /(?:spreadsheetml|ms-excel)\.[\w.]+\.main\+xml/, folder: "xl/", format: `${openxml}.spreadsheetml.sheet` },
-  { part: /(?:presentationml|ms-powerpoint)\.[\w.]+\.main\+xml/, folder: "ppt/", format: `${openxml}.presentationml.presentation` },
+  {
+    part: /(?:wordprocessingml|ms-word)\.[\w.]+\.main\+xml/,
+    folder: "word/",
+    format: `${openxml}.wordprocessingml.document`,
+  },
+  {
+    part: /(?:spreadsheetml|ms-excel)\.[\w.]+\.main\+xml/,
+    folder: "xl/",
+    format: `${openxml}.spreadsheetml.sheet`,
+  },
+  {
+    part: /(?:presentationml|ms-powerpoint)\.[\w.]+\.main\+xml/,
+    folder: "ppt/",
+    format: `${openxml}.presentationml.presentation`,
+  },
   { format: `${opendocument}.text` },
   { format: `${opendocument}.spreadsheet` },
   { format: `${opendocument}.presentation` },
@@ -40,7 +53,8 @@ export function officeFormat(start: Uint8Array): DocumentFormat | undefined {
     // Some programs write paths as Windows does.
     const path = name.replaceAll("\\", "/");
     const kind = kinds.find(
-      ({ part, folder, format }) => (part ? part.test(said) : said.includes(format)) || (folder !== undefined && path.startsWith(folder)),
+      ({ part, folder, format }) =>
+        (part ? part.test(said) : said.includes(format)) || (folder !== undefined && path.startsWith(folder)),
     );
     if (kind) return kind.format;
   }
@@ -55,7 +69,9 @@ export function likelyOfficeFormat(start: Uint8Array): DocumentFormat | undefine
 
 /** Says whether an OpenDocument has a password: its list of parts then says how they are encrypted (ODF 1.3 part 2 §4.4). */
 export const isLockedArchive = (archive: Uint8Array): boolean =>
-  [...entriesIn(archive)].some(({ name, read }) => name === "META-INF/manifest.xml" && /<(?:\w+:)?encryption-data\b/.test(read()));
+  [...entriesIn(archive)].some(
+    ({ name, read }) => name === "META-INF/manifest.xml" && /<(?:\w+:)?encryption-data\b/.test(read()),
+  );
 
 interface Entry {
   readonly name: string;
@@ -64,7 +80,8 @@ interface Entry {
 }
 
 const localHeader = "PK\x03\x04";
-const isHeader = (bytes: Buffer, at: number): boolean => bytes.toString("latin1", at, at + localHeader.length) === localHeader;
+const isHeader = (bytes: Buffer, at: number): boolean =>
+  bytes.toString("latin1", at, at + localHeader.length) === localHeader;
 const headerBytes = 30;
 /** Lists of parts are shorter; whatever claims to be more is a bomb. */
 const mostRead = 1024 * 1024;
@@ -73,7 +90,8 @@ const mostRead = 1024 * 1024;
 function* entriesIn(start: Uint8Array): Generator<Entry> {
   const bytes = Buffer.from(start.buffer, start.byteOffset, start.length);
   for (let at = 0; at >= 0 && at + headerBytes <= bytes.length && isHeader(bytes, at); ) {
-    const [packed, isDeflated] = [bytes.readUInt32LE(at + 18), bytes.readUInt16LE(at + 8) === 8];
+    const packed = bytes.readUInt32LE(at + 18);
+    const isDeflated = bytes.readUInt16LE(at + 8) === 8;
     const nameEnd = at + headerBytes + bytes.readUInt16LE(at + 26);
     const from = nameEnd + bytes.readUInt16LE(at + 28);
     // A program that writes as it goes gives the size only behind the content.

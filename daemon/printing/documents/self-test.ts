@@ -22,11 +22,19 @@ const raster: ConversionOrder = {
 };
 
 /** Throws what kept the page from being inspected or converted. */
-export async function selfTest(inspection: Pick<Inspection, "inspect">, conversion: Pick<Conversion, "make">): Promise<void> {
-  const expectPage = async (format: DocumentFormat, open: () => AsyncIterable<Uint8Array>, bytes: number): Promise<void> => {
+export async function selfTest(
+  inspection: Pick<Inspection, "inspect">,
+  conversion: Pick<Conversion, "make">,
+): Promise<void> {
+  const expectPage = async (
+    format: DocumentFormat,
+    open: () => AsyncIterable<Uint8Array>,
+    bytes: number,
+  ): Promise<void> => {
     const facts = await inspection.inspect(format, open, bytes);
     if (isRefusal(facts)) throw new Error(`the test page as ${format} was refused: ${facts.refused}`);
-    if (facts.pages.length !== 1 || !facts.pages[0]?.color) throw new Error(`the test page as ${format} is not one page in colour`);
+    if (facts.pages.length !== 1 || !facts.pages[0]?.color)
+      throw new Error(`the test page as ${format} is not one page in colour`);
   };
   const pdf = plainPdf([content]);
   async function* document(): AsyncIterable<Uint8Array> {

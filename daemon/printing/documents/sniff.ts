@@ -47,13 +47,17 @@ const maxHeaderBytes = 16 * 1024 * 1024;
 /** The first document behind a driver's header; undefined: it does not begin in these bytes. */
 function firstDocument(start: Uint8Array, isWhole: boolean): DocumentPiece | undefined {
   const splitter = new Splitter();
-  return [...splitter.push(start), ...(isWhole ? splitter.end() : [])].find((piece) => piece.kind === "document");
+  return [...splitter.push(start), ...(isWhole ? splitter.end() : [])].find(
+    (piece) => piece.kind === "document",
+  );
 }
 
 /** Recognises a format by the start of a document; undefined: none that the box knows. */
 export function sniff(start: Uint8Array): DocumentFormat | undefined {
   if (hasHeader(start)) return firstDocument(start, true)?.format;
-  const head = Buffer.from(start.buffer, start.byteOffset, Math.min(start.length, lookedAt)).toString("latin1");
+  const head = Buffer.from(start.buffer, start.byteOffset, Math.min(start.length, lookedAt)).toString(
+    "latin1",
+  );
   const [, format] = magics.find(([magic]) => head.startsWith(magic)) ?? [];
   if (format) return format;
   if (head.slice(0, pdfWithin).includes("%PDF")) return "application/pdf";
@@ -99,7 +103,10 @@ export async function recognize(
   stream: DocumentStream,
   { format: declared, isPlainText }: DeclaredDocument = {},
 ): Promise<RecognizedDocument> {
-  const { start, first, document, close } = await peek(stream, declared && !mayBeMisnamed.includes(declared) ? 1 : lookedAt);
+  const { start, first, document, close } = await peek(
+    stream,
+    declared && !mayBeMisnamed.includes(declared) ? 1 : lookedAt,
+  );
   if (hasHeader(start)) return { isEmpty: false, format: await behindHeader(first), document, close };
   const plain = isPlainText && textOf(start) !== undefined ? "text/plain" : undefined;
   const format = declared ?? sniff(start) ?? plain ?? (await inArchive(start, first)) ?? notPrinted(start);
@@ -120,8 +127,12 @@ async function behindHeader(first: StreamStart["first"]): Promise<DocumentFormat
   return refuse("document-format-not-supported");
 }
 
-async function inArchive(start: Uint8Array, first: StreamStart["first"]): Promise<DocumentFormat | undefined> {
-  if (!Buffer.from(start.subarray(0, archive.length)).equals(Buffer.from(archive, "latin1"))) return undefined;
+async function inArchive(
+  start: Uint8Array,
+  first: StreamStart["first"],
+): Promise<DocumentFormat | undefined> {
+  if (!Buffer.from(start.subarray(0, archive.length)).equals(Buffer.from(archive, "latin1")))
+    return undefined;
   for (let bytes = 4 * lookedAt; bytes <= lookedAtInArchives; bytes *= 4) {
     const more = await first(bytes);
     const format = officeFormat(more);

@@ -56,11 +56,21 @@ interface TestPageRequest {
  * Keyword of the reason why it did not come out; undefined: the printer reports that it did. Throws Fault printer-failed while nothing was
  * sent.
  */
-async function failureOf(device: PrinterDevice, asked: TestPageRequest, signal: AbortSignal): Promise<string | undefined> {
+async function failureOf(
+  device: PrinterDevice,
+  asked: TestPageRequest,
+  signal: AbortSignal,
+): Promise<string | undefined> {
   const order = testPage(asked, await device.capabilities(signal));
   if (order === undefined) return "calibration-no-pdf";
   let stopped: string | undefined;
-  const progress = ({ state, reasons }: { readonly state: string; readonly reasons?: readonly string[] }): void => {
+  const progress = ({
+    state,
+    reasons,
+  }: {
+    readonly state: string;
+    readonly reasons?: readonly string[];
+  }): void => {
     if (state === "stopped") stopped = reasons?.[0] ?? stopped;
   };
   const { final } = await device.print(order, { signal, progress, started: async () => undefined });
@@ -69,7 +79,10 @@ async function failureOf(device: PrinterDevice, asked: TestPageRequest, signal: 
 }
 
 /** undefined: the printer takes no PDF. */
-function testPage({ reference, printer, by, at }: TestPageRequest, capabilities: Capabilities): PrintOrder | undefined {
+function testPage(
+  { reference, printer, by, at }: TestPageRequest,
+  capabilities: Capabilities,
+): PrintOrder | undefined {
   const ticket = { copies: 1, sides: "one-sided", color: "auto", numberUp: 1 } as const;
   if (lacking(ticket, "application/pdf", capabilities).length > 0) return undefined;
   const bytes = pageOf([
@@ -92,7 +105,9 @@ function testPage({ reference, printer, by, at }: TestPageRequest, capabilities:
 
 /** A heading, a line, a square of each toner, and a frame by which one sees whether the page is whole. */
 function pageOf([heading = "", line = ""]: readonly string[]): Uint8Array {
-  const squares = ["0 0 0 1", "1 0 0 0", "0 1 0 0", "0 0 1 0"].map((ink, i) => `${ink} k ${72 + 118 * i} 480 96 96 re f`);
+  const squares = ["0 0 0 1", "1 0 0 0", "0 1 0 0", "0 0 1 0"].map(
+    (ink, i) => `${ink} k ${72 + 118 * i} 480 96 96 re f`,
+  );
   return plainPdf([
     [
       `BT /F 24 Tf 72 720 Td ${plainText(heading)} Tj /F 12 Tf 0 -32 Td ${plainText(line)} Tj ET`,

@@ -40,13 +40,23 @@ export function readerOf(start: string): Reader | undefined {
   return ofOthers.test(text) ? "program" : undefined;
 }
 
-const [opendocument, openxml] = ["application/vnd.oasis.opendocument", "application/vnd.openxmlformats-officedocument"] as const;
+const opendocument = "application/vnd.oasis.opendocument";
+const openxml = "application/vnd.openxmlformats-officedocument";
 
 /** Office documents in a single XML file: what they say they are (ODF 1.3 part 3 §3.1.2, Office 2003's processing instruction). */
 const inXml: readonly (readonly [said: RegExp, format: DocumentFormat])[] = [
-  [/<office:document\s[^>]*office:mimetype="application\/vnd\.oasis\.opendocument\.text"/, `${opendocument}.text`],
-  [/<office:document\s[^>]*office:mimetype="application\/vnd\.oasis\.opendocument\.spreadsheet"/, `${opendocument}.spreadsheet`],
-  [/<office:document\s[^>]*office:mimetype="application\/vnd\.oasis\.opendocument\.presentation"/, `${opendocument}.presentation`],
+  [
+    /<office:document\s[^>]*office:mimetype="application\/vnd\.oasis\.opendocument\.text"/,
+    `${opendocument}.text`,
+  ],
+  [
+    /<office:document\s[^>]*office:mimetype="application\/vnd\.oasis\.opendocument\.spreadsheet"/,
+    `${opendocument}.spreadsheet`,
+  ],
+  [
+    /<office:document\s[^>]*office:mimetype="application\/vnd\.oasis\.opendocument\.presentation"/,
+    `${opendocument}.presentation`,
+  ],
   // LibreOffice names dozens of namespaces first. It finds out by itself which of the three it is.
   [/<office:document\s/, `${opendocument}.text`],
   [/<\?mso-application\s+progid="Word\.Document"/, `${openxml}.wordprocessingml.document`],

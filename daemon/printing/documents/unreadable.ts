@@ -24,7 +24,8 @@ export function countUnreadable({ accounting, spool, box, log }: Parts): () => n
   };
   const read = async (): Promise<void> => {
     const left = accounting.ask({ name: "jobs" }).filter(({ id }) => waits(id));
-    for (const { id } of left.slice(0, mostRead)) if ((await spool.header(id)) === undefined && waits(id)) found.add(id);
+    for (const { id } of left.slice(0, mostRead))
+      if ((await spool.header(id)) === undefined && waits(id)) found.add(id);
     if (found.size > 0) log.error("documents that wait cannot be decrypted", { documents: found.size });
   };
   read().catch((error: unknown) => log.error("the spool could not be looked through", { error }));

@@ -21,7 +21,10 @@ import { SentLately } from "./recent-jobs.ts";
 
 export interface ArrivalsDeps {
   readonly accounting: Pick<Accounting, "propose" | "ask">;
-  readonly spool: { read(id: JobId): AsyncIterable<Uint8Array>; keepPicture(id: JobId, png: Uint8Array): Promise<void> };
+  readonly spool: {
+    read(id: JobId): AsyncIterable<Uint8Array>;
+    keepPicture(id: JobId, png: Uint8Array): Promise<void>;
+  };
   readonly inspect: (
     format: JobDocument["format"],
     open: () => AsyncIterable<Uint8Array>,
@@ -57,7 +60,8 @@ const againMs = 1_000;
 const resumeWithinMs = 10 * 60_000;
 
 /** After a try in vain: soon, for a sender waits; then ever rarer, for each try leaves a key, and a job is tried 200 times at most. */
-const [firstAgainMs, lastAgainMs] = [10_000, 10 * 60_000];
+const firstAgainMs = 10_000;
+const lastAgainMs = 10 * 60_000;
 
 /** An engine that gave up was perhaps a busy machine's: the document is looked into so often more, in each life of the box. */
 const looksAgain = 2;
@@ -66,7 +70,8 @@ const looksAgain = 2;
  * client that asks before the commit is answered from intake. */
 const gatherMs = 50;
 /** While more than a few still come, as when a bell rings, they are answered first, and nothing else is done for so long at most. */
-const [fewJobs, mostGatherMs] = [8, 500];
+const fewJobs = 8;
+const mostGatherMs = 500;
 
 /** Documents handed to inspection at once; the others wait here, for as long as the spool has room for them. */
 const lookingAtOnce = 32;
@@ -98,7 +103,12 @@ export class Arrivals {
     this.#deps = deps;
     this.#by = { kind: "box", name: deps.box };
     const waiting = { mostWaiting: Number.POSITIVE_INFINITY, patienceMs: 0 };
-    this.#looking = createBoundedQueue({ name: "documents", clock: deps.clock, mostRunning: lookingAtOnce, ...waiting });
+    this.#looking = createBoundedQueue({
+      name: "documents",
+      clock: deps.clock,
+      mostRunning: lookingAtOnce,
+      ...waiting,
+    });
   }
 
   /** Called by intake when a job, or its document, is durable here, or is found so at a start. Steps of one job follow each other. */
@@ -118,7 +128,9 @@ export class Arrivals {
   #next(job: Job, why: FollowReason): void {
     const before = this.#busy.get(job.id) ?? Promise.resolve();
     const since = this.#deps.clock.monotonic();
-    const now = before.then(() => this.#follow(job, why, since)).catch((error: unknown) => this.#left(job, error));
+    const now = before
+      .then(() => this.#follow(job, why, since))
+      .catch((error: unknown) => this.#left(job, error));
     this.#busy.set(job.id, now);
     this.#following.add(job, now);
     void now.then(() => {
@@ -146,22 +158,29 @@ export class Arrivals {
   round(): void {
     this.#goOn();
     this.#resumeStalled();
-    const [before, now] = [this.#tried, this.#deps.clock.monotonic()];
+    const before = this.#tried;
+    const now = this.#deps.clock.monotonic();
     this.#tried = new Map();
     // Only open jobs, which are few among fifty thousand that wait: listing all of them would delay every answer.
     for (const job of this.#waiting({ open: true })) {
       const unread = mayReadBetter(job);
-      if (!unread && !((job.unsent || job.holdUntil) && this.#goesOnAlone(job) && this.#answers(job))) continue;
+      if (!unread && !((job.unsent || job.holdUntil) && this.#goesOnAlone(job) && this.#answers(job)))
+        continue;
       const tried = before.get(job.id) ?? { times: 0, at: now + firstAgainMs };
       const due = tried.at <= now && !this.#busy.has(job.id) && !(unread && tried.times >= looksAgain);
       const times = tried.times + 1;
-      this.#tried.set(job.id, due ? { times, at: now + Math.min(lastAgainMs, firstAgainMs * 2 ** times) } : tried);
+      this.#tried.set(
+        job.id,
+        due ? { times, at: now + Math.min(lastAgainMs, firstAgainMs * 2 ** times) } : tried,
+      );
       if (due) this.#next(job, "once more");
     }
   }
 
   #waiting(filter: { readonly open?: true } = {}): Job[] {
-    return this.#deps.accounting.ask({ name: "jobs", held: true, ...filter }).filter((job) => job.spoolBox === this.#deps.box);
+    return this.#deps.accounting
+      .ask({ name: "jobs", held: true, ...filter })
+      .filter((job) => job.spoolBox === this.#deps.box);
   }
 
   /** Resolves when every job that came in so far has been followed to its wait, or its release. */
@@ -175,19 +194,27 @@ export class Arrivals {
 
   async #follow(arrived: Job, why: FollowReason, since: number): Promise<void> {
     const isNew = why === "sent" || why === "found";
-    const accepted = isNew ? await this.#record(arrived) : this.#deps.accounting.ask({ name: "job", id: arrived.id });
+    const accepted = isNew
+      ? await this.#record(arrived)
+      : this.#deps.accounting.ask({ name: "job", id: arrived.id });
     if (!accepted || isRefusal(accepted) || !arrived.document) return;
-    const known = accepted.document?.facts || (accepted.document?.problem && !(why === "once more" && mayReadBetter(accepted)));
+    const known =
+      accepted.document?.facts ||
+      (accepted.document?.problem && !(why === "once more" && mayReadBetter(accepted)));
     const described = known ? accepted : await this.#describe(arrived, arrived.document);
     if (isRefusal(described)) return;
     // A disk that was full for hours is outwaited above; a person is not kept by it.
-    const standsThere = (why === "sent" || why === "let go") && this.#deps.clock.monotonic() - since < resumeWithinMs;
-    if (standsThere ? this.#printsAlone(described) : this.#goesOnAlone(described)) await this.#releaseInTurn(described, standsThere);
+    const standsThere =
+      (why === "sent" || why === "let go") && this.#deps.clock.monotonic() - since < resumeWithinMs;
+    if (standsThere ? this.#printsAlone(described) : this.#goesOnAlone(described))
+      await this.#releaseInTurn(described, standsThere);
   }
 
   async #record(arrived: Job): Promise<Job | Refusal> {
     await this.#gathered();
-    const accepted = await this.#surely(() => this.#deps.accounting.propose({ name: "accept-job", job: arrived, by: this.#by }));
+    const accepted = await this.#surely(() =>
+      this.#deps.accounting.propose({ name: "accept-job", job: arrived, by: this.#by }),
+    );
     this.#deps.recorded(arrived.id);
     return accepted;
   }
@@ -198,8 +225,12 @@ export class Arrivals {
     // A card prints what has a price, so no document gets one before those ahead of it.
     if (arrived.partOf !== undefined) await this.#following.waitForEarlier(arrived);
     await this.#gathered();
-    const told = isRefusal(found) ? { ...document, problem: found.refused } : { ...document, facts: pack(found) };
-    return this.#surely(() => this.#deps.accounting.propose({ name: "describe-document", job, document: told, by: this.#by }));
+    const told = isRefusal(found)
+      ? { ...document, problem: found.refused }
+      : { ...document, facts: pack(found) };
+    return this.#surely(() =>
+      this.#deps.accounting.propose({ name: "describe-document", job, document: told, by: this.#by }),
+    );
   }
 
   async #look(job: JobId, document: JobDocument): Promise<DocumentFacts | Refusal> {
@@ -229,20 +260,30 @@ export class Arrivals {
   #printsAlone(job: Job): boolean {
     const mode = this.#modeOf(job);
     const untried = job.attempt === 0 || job.unsent === true;
-    const goes = mode === "tracked" || (mode === "direct" && !isSentTwice(job) && !this.#isChosenByOwner(job));
-    const held = job.heldByClient || job.pin !== undefined || !this.#isTimeFor(job) || this.#deps.isLeaving?.(job.id) === true;
+    const goes =
+      mode === "tracked" || (mode === "direct" && !isSentTwice(job) && !this.#isChosenByOwner(job));
+    const held =
+      job.heldByClient ||
+      job.pin !== undefined ||
+      !this.#isTimeFor(job) ||
+      this.#deps.isLeaving?.(job.id) === true;
     return goes && isHeld(job) && !held && untried && job.document?.facts !== undefined;
   }
 
   /** Says whether its owner wants to choose what is printed. */
   #isChosenByOwner({ sender }: Job): boolean {
-    return sender.user !== undefined && this.#deps.accounting.ask({ name: "user", id: sender.user })?.release === "manual";
+    return (
+      sender.user !== undefined &&
+      this.#deps.accounting.ask({ name: "user", id: sender.user })?.release === "manual"
+    );
   }
 
   /** Says whether the job goes on although it was not just sent or released. */
   #goesOnAlone(job: Job): boolean {
     const young = this.#deps.clock.now() - job.createdAt < resumeWithinMs;
-    return this.#printsAlone(job) && (young || job.holdUntil !== undefined || this.#modeOf(job) === "tracked");
+    return (
+      this.#printsAlone(job) && (young || job.holdUntil !== undefined || this.#modeOf(job) === "tracked")
+    );
   }
 
   #isTimeFor({ holdUntil }: Job): boolean {
@@ -283,7 +324,8 @@ export class Arrivals {
       const queue = job && accounting.ask({ name: "queue", queue: job.queue });
       if (queue && isPool(queue)) pools?.pollStopped(queue);
       if (!job || !this.#goesOnAlone(job)) this.#stalled.delete(id);
-      else if (!job.unsent && !this.#busy.has(id) && !this.#isBehindStalled(job) && this.#answers(job)) this.#next(job, "once more");
+      else if (!job.unsent && !this.#busy.has(id) && !this.#isBehindStalled(job) && this.#answers(job))
+        this.#next(job, "once more");
     }
   }
 
@@ -312,7 +354,8 @@ export class Arrivals {
     const queue = accounting.ask({ name: "queue", queue: job.queue });
     const printer = queue?.printers[0];
     if (!queue || !printer) return undefined;
-    if (!pools || !isPool(queue)) return releases.release({ job: job.id, printer, ticket: job.ticket, by: this.#by });
+    if (!pools || !isPool(queue))
+      return releases.release({ job: job.id, printer, ticket: job.ticket, by: this.#by });
     const prefer = job.partOf && accounting.ask({ name: "ended-job", id: job.partOf })?.job.printer;
     return pools.release({ job, queue, by: this.#by, avoid, prefer });
   }
@@ -321,7 +364,9 @@ export class Arrivals {
   async #tryNextPrinter(running: RunningRelease, tried: readonly PrinterName[]): Promise<void> {
     // A release that cannot be settled is recovery's.
     const settled = await running.done.catch(() => undefined);
-    const job = settled?.heldAgain ? this.#deps.accounting.ask({ name: "job", id: running.job.id }) : undefined;
+    const job = settled?.heldAgain
+      ? this.#deps.accounting.ask({ name: "job", id: running.job.id })
+      : undefined;
     if (!job || !this.#printsAlone(job) || this.#stopped) return;
     const avoid = [...tried, running.reservation.printer];
     if (this.#answers(job, avoid)) await this.#releaseAlone(job, false, avoid);
@@ -360,7 +405,10 @@ export class Arrivals {
   async #gather(): Promise<void> {
     const { clock } = this.#deps;
     const latest = clock.monotonic() + mostGatherMs;
-    for (let before = Number.NEGATIVE_INFINITY; this.#came - before > fewJobs && clock.monotonic() < latest; ) {
+    for (
+      let before = Number.NEGATIVE_INFINITY;
+      this.#came - before > fewJobs && clock.monotonic() < latest;
+    ) {
       before = this.#came;
       await clock.sleep(gatherMs);
     }

@@ -4,7 +4,15 @@ import type { PrinterName } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import { keepsColor } from "../../domain/right.ts";
 
-export function mayKeepColor(accounting: Pick<Accounting, "ask">, { sender: { user: id } }: Job, printer: PrinterName): boolean {
+export function mayKeepColor(
+  accounting: Pick<Accounting, "ask">,
+  { sender: { user: id } }: Job,
+  printer: PrinterName,
+): boolean {
   const user = id === undefined ? undefined : accounting.ask({ name: "user", id });
-  return keepsColor(accounting.ask({ name: "rights" }), user?.groups, accounting.ask({ name: "printer", printer }));
+  return keepsColor(
+    accounting.ask({ name: "rights" }),
+    user?.groups,
+    accounting.ask({ name: "printer", printer }),
+  );
 }

@@ -74,16 +74,24 @@ async function printAll(
     // Equal jobs, as many as are needed: 60 and 60 of 120 where 99 are the limit.
     const left = ordered - rounds.done;
     // Printers without Create-Job are searched for the job's name, which must not find the job before.
-    const reference = rounds.done === 0 ? order.reference : (`${order.reference}.${rounds.done}` as ReservationId);
+    const reference =
+      rounds.done === 0 ? order.reference : (`${order.reference}.${rounds.done}` as ReservationId);
     rounds = { ...rounds, reference, now: Math.ceil(left / Math.ceil(left / maxCopies)) };
     const evidence = await printRound(device, order, following, rounds);
-    if (evidence.final !== "completed" || rounds.done + rounds.now === ordered) return together(rounds, evidence);
+    if (evidence.final !== "completed" || rounds.done + rounds.now === ordered)
+      return together(rounds, evidence);
     rounds = after(rounds, evidence);
-    if (following.signal.aborted) return together(rounds, { source: evidence.source, final: "canceled", sent: false });
+    if (following.signal.aborted)
+      return together(rounds, { source: evidence.source, final: "canceled", sent: false });
   }
 }
 
-async function printRound(device: PrinterDevice, order: PrintOrder, following: JobWatcher, rounds: Rounds): Promise<Evidence> {
+async function printRound(
+  device: PrinterDevice,
+  order: PrintOrder,
+  following: JobWatcher,
+  rounds: Rounds,
+): Promise<Evidence> {
   const { now, sides, done, ordered, reference = order.reference } = rounds;
   const copies = (order.expected.copies / ordered) * now;
   const ticket: Ticket = { ...order.ticket, copies: now };
@@ -95,7 +103,10 @@ async function printRound(device: PrinterDevice, order: PrintOrder, following: J
         ...following,
         started: (handle) => following.started(`${mark}${JSON.stringify(rounds)}\n${handle}`),
         progress: ({ impressions, ...progress }) =>
-          following.progress({ ...progress, ...(impressions === undefined && out === 0 ? {} : { impressions: out + (impressions ?? 0) }) }),
+          following.progress({
+            ...progress,
+            ...(impressions === undefined && out === 0 ? {} : { impressions: out + (impressions ?? 0) }),
+          }),
       },
     );
   } catch (error) {
@@ -118,7 +129,13 @@ function parse(handle: string | undefined): { readonly rounds?: Rounds; readonly
 function after(rounds: Rounds, { impressions = 0, sheets = 0 }: Evidence): Rounds {
   const { now, sides, perCopy } = rounds;
   const all = impressions > 0 || sheets > 0 ? impressions * (perCopy ? now : 1) : sides * now;
-  return { ...rounds, done: rounds.done + now, now: 0, impressions: rounds.impressions + all, sheets: rounds.sheets + sheets };
+  return {
+    ...rounds,
+    done: rounds.done + now,
+    now: 0,
+    impressions: rounds.impressions + all,
+    sheets: rounds.sheets + sheets,
+  };
 }
 
 /** One evidence for the jobs before and the last one, as the printer would give it for all copies in one job. */
@@ -137,6 +154,7 @@ function together(rounds: Rounds, last: Evidence): Evidence {
     return { ...rest, impressions: impressions / copies, sheets };
   }
   if (rounds.done === 0) return last;
-  const [impressions, sheets] = [rounds.impressions + (last.impressions ?? 0), rounds.sheets + (last.sheets ?? 0)];
+  const impressions = rounds.impressions + (last.impressions ?? 0);
+  const sheets = rounds.sheets + (last.sheets ?? 0);
   return { ...last, sent: true, impressions, sheets };
 }

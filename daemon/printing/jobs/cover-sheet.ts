@@ -39,13 +39,22 @@ const withinMs = 90_000;
 const hangsMs = 3 * withinMs;
 
 /** Creates the printing of cover sheets, and remembers which have no page behind them yet. */
-export function coverSheets({ accounting, language, zone, taking, own, clock, log }: CoverSheetParts): CoverSheets {
+export function coverSheets({
+  accounting,
+  language,
+  zone,
+  taking,
+  own,
+  clock,
+  log,
+}: CoverSheetParts): CoverSheets {
   /**
    * Owners and printers with a sheet and no page behind it. Without this the box would repeat the sheet with each try of the night, and a
    * user who stops every document after its sheet would print titles for nothing.
    */
   const lying = new Set<string>();
-  const placeOf = ({ sender }: Job, printer: PrinterName): string => `${sender.user ?? sender.address} ${printer}`;
+  const placeOf = ({ sender }: Job, printer: PrinterName): string =>
+    `${sender.user ?? sender.address} ${printer}`;
 
   const print: CoverSheets["print"] = async (id, device, printer, signal) => {
     const job = accounting.ask({ name: "job", id });
@@ -75,7 +84,11 @@ export function coverSheets({ accounting, language, zone, taking, own, clock, lo
             yield bytes;
           },
         },
-        { signal: AbortSignal.any([signal, clock.timeout(withinMs)]), progress: () => undefined, started: async () => undefined },
+        {
+          signal: AbortSignal.any([signal, clock.timeout(withinMs)]),
+          progress: () => undefined,
+          started: async () => undefined,
+        },
       );
       const { sent, final } = await Promise.race([printing, hanging.promise]);
       // Also one that was stopped on its way may have come out.

@@ -51,7 +51,8 @@ export const beginWatch = (now: number, expected: ExpectedPages, limits: Deliver
 
 /** Notes a printer's progress in the watch. One that moves again starts anew: the next stop has its own two minutes. */
 export function seeProgress(watch: Watch, progress: Progress, now: number): Watch {
-  if (progress.state === "stopped") return watch.stoppedAt === undefined ? { ...watch, stoppedAt: now } : watch;
+  if (progress.state === "stopped")
+    return watch.stoppedAt === undefined ? { ...watch, stoppedAt: now } : watch;
   if (watch.stoppedAt === undefined) return watch;
   const { stoppedAt: _, ...moving } = watch;
   return { ...moving, offered: false };

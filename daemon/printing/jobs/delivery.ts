@@ -61,7 +61,11 @@ export interface Delivery {
     stop?: AbortSignal,
   ): Promise<Evidence>;
   /** Has the printer to itself, for a calibration print. */
-  runExclusive<T>(printer: PrinterName, signal: AbortSignal, act: (device: PrinterDevice) => Promise<T>): Promise<T>;
+  runExclusive<T>(
+    printer: PrinterName,
+    signal: AbortSignal,
+    act: (device: PrinterDevice) => Promise<T>,
+  ): Promise<T>;
   /** A job that waits for this printer has it next, or right after another one. False: it does not wait there. */
   next(printer: PrinterName, job: JobId, after?: JobId): boolean;
   /** Jobs that have or wait for this printer. */
@@ -105,7 +109,14 @@ export function createDelivery(deps: DeliveryDeps): Delivery {
           note(printer, now);
           following.progress(now);
         };
-        const evidence = await supervise(deps, limits, order.expected, { ...following, progress: heard }, printer, run).finally(() => {
+        const evidence = await supervise(
+          deps,
+          limits,
+          order.expected,
+          { ...following, progress: heard },
+          printer,
+          run,
+        ).finally(() => {
           guard.over = true;
           note(printer, undefined);
         });
@@ -137,7 +148,9 @@ export function createDelivery(deps: DeliveryDeps): Delivery {
 }
 
 /** A driver that is told to stop before it has found the job asks the printer nothing, and could cancel nothing. */
-function answeredFirst(stop: AbortSignal | undefined): Pick<DeliveryObserver, "progress" | "signal"> & { readonly end: () => void } {
+function answeredFirst(
+  stop: AbortSignal | undefined,
+): Pick<DeliveryObserver, "progress" | "signal"> & { readonly end: () => void } {
   const cancel = new AbortController();
   let isFound = false;
   const pass = (): void => {
@@ -151,10 +164,18 @@ function answeredFirst(stop: AbortSignal | undefined): Pick<DeliveryObserver, "p
   return { progress, signal: cancel.signal, end: () => stop?.removeEventListener("abort", pass) };
 }
 
-const lost = (reason: string): Evidence => ({ source: "quote", final: "unknown", sent: true, reasons: [reason] });
+const lost = (reason: string): Evidence => ({
+  source: "quote",
+  final: "unknown",
+  sent: true,
+  reasons: [reason],
+});
 
 /** Notes that a byte left, so that a driver's own mistake is never taken for "nothing was sent"; gives none to a driver that was given up. */
-async function* guardedDocument(order: PrintOrder, guard: { pulled: boolean; over: boolean }): AsyncGenerator<Uint8Array> {
+async function* guardedDocument(
+  order: PrintOrder,
+  guard: { pulled: boolean; over: boolean },
+): AsyncGenerator<Uint8Array> {
   for await (const chunk of order.document()) {
     if (guard.over) throw new Fault("printer-failed", "this delivery is over", { retry: "never" });
     guard.pulled = true;

@@ -76,7 +76,8 @@ export class DocumentReplicas {
   #lacks(job: Job): boolean {
     const { box, accounting, spool } = this.#deps;
     if (job.spoolBox !== box || !isHeld(job) || !job.document?.facts || !spool.has(job.id)) return false;
-    if (job.copy !== undefined && accounting.ask({ name: "box", id: job.copy })?.removed === undefined) return false;
+    if (job.copy !== undefined && accounting.ask({ name: "box", id: job.copy })?.removed === undefined)
+      return false;
     return accounting.ask({ name: "queue", queue: job.queue })?.mode === "pull";
   }
 
@@ -119,7 +120,8 @@ export class DocumentReplicas {
     const { accounting, documents, spool, mostBytes, log } = this.#deps;
     const job = accounting.ask({ name: "job", id });
     if (job?.spoolBox !== from || !isHeld(job)) return;
-    if (spool.usage().bytes + (job.document?.bytes ?? 0) > mostBytes) return log.warn("no room for a second copy", { job: id, from });
+    if (spool.usage().bytes + (job.document?.bytes ?? 0) > mostBytes)
+      return log.warn("no room for a second copy", { job: id, from });
     if (!spool.has(id)) await documents.take(job, from, { copy: "1" }, this.#stop.signal);
     const kept = await accounting.propose({ name: "keep-copy", job: id, by: this.#by });
     if (isRefusal(kept)) log.info("a second copy is not needed any more", { job: id, refused: kept.refused });

@@ -48,7 +48,8 @@ export class HoldTimes {
     this.#countedAt = boot === time.boot ? Math.min(up, now) : now;
     this.#keptAt = now;
     this.#isKept = this.#waited.size > 0;
-    if (boot !== time.boot && at !== undefined) this.#off = { since: at, openedAt: now, jobs: new Set(this.#waited.keys()) };
+    if (boot !== time.boot && at !== undefined)
+      this.#off = { since: at, openedAt: now, jobs: new Set(this.#waited.keys()) };
   }
 
   static async open(parts: HoldTimesParts): Promise<HoldTimes> {
@@ -81,7 +82,12 @@ export class HoldTimes {
     const isDue = isEnd || time.up() - this.#keptAt >= keepEveryMs;
     if (!isDue || (this.#waited.size === 0 && !this.#isKept)) return;
     const at = time.trust().trusted ? { at: clock.now() } : {};
-    const kept: StoredHoldTimes = { boot: time.boot, up: this.#countedAt, ...at, waited: Object.fromEntries(this.#waited) };
+    const kept: StoredHoldTimes = {
+      boot: time.boot,
+      up: this.#countedAt,
+      ...at,
+      waited: Object.fromEntries(this.#waited),
+    };
     try {
       await replaceFile(this.#file, JSON.stringify(kept));
       this.#keptAt = time.up();
@@ -105,7 +111,9 @@ function readKept(text: string): StoredHoldTimes {
   try {
     const { boot, up, at, waited } = JSON.parse(text) as Partial<StoredHoldTimes>;
     const isSound =
-      typeof boot === "string" && Number.isFinite(up) && Object.values(waited ?? {}).every((ms) => Number.isFinite(ms) && ms >= 0);
+      typeof boot === "string" &&
+      Number.isFinite(up) &&
+      Object.values(waited ?? {}).every((ms) => Number.isFinite(ms) && ms >= 0);
     if (!isSound || up === undefined || waited === undefined) return none;
     return { boot, up, waited, ...(typeof at === "number" && Number.isFinite(at) ? { at } : {}) };
   } catch {

@@ -133,10 +133,16 @@ export class Intake {
   }
 
   /** Print-Job. `announced`: the document's size, where the client said it; refused early when there is no room for it. */
-  submit(submission: Submission, format: DocumentFormat, incoming: RequestDocuments, announced?: number): Promise<Job | Refusal> {
+  submit(
+    submission: Submission,
+    format: DocumentFormat,
+    incoming: RequestDocuments,
+    announced?: number,
+  ): Promise<Job | Refusal> {
     if (submission.queue.closed) return Promise.resolve(closed(submission));
     return this.#counted(submission.sender, async () => {
-      const { first, further, cover } = typeof incoming === "function" ? await incoming() : { first: incoming };
+      const { first, further, cover } =
+        typeof incoming === "function" ? await incoming() : { first: incoming };
       const job = { ...(await this.#newJob(submission, false)), ...cover };
       const file = await this.#parts.spool.create(job, announced);
       if (isRefusal(file)) return file;
@@ -161,7 +167,8 @@ export class Intake {
   async open(submission: Submission): Promise<Job | Refusal> {
     if (submission.queue.closed) return closed(submission);
     const filler = fillsFor(submission.sender);
-    if (this.#openPlaces.full(filler)) throw new Fault("overloaded", "too many open jobs", { retry: "later" });
+    if (this.#openPlaces.full(filler))
+      throw new Fault("overloaded", "too many open jobs", { retry: "later" });
     this.#openPlaces.take(filler);
     try {
       const job = await this.#newJob(submission, true);
@@ -174,10 +181,17 @@ export class Intake {
   }
 
   /** Send-Document. One document a job; without bytes it only closes. Answers the job as it is now. */
-  async receive(id: JobId, format: DocumentFormat, incoming: RequestDocuments, last: boolean): Promise<Job | Refusal> {
+  async receive(
+    id: JobId,
+    format: DocumentFormat,
+    incoming: RequestDocuments,
+    last: boolean,
+  ): Promise<Job | Refusal> {
     const job = this.#open.get(id)?.job;
     if (!job) return this.#notOpen(id);
-    return this.#counted(job.sender, () => this.#exclusively(id, (open) => this.#receive(open, format, incoming, last)));
+    return this.#counted(job.sender, () =>
+      this.#exclusively(id, (open) => this.#receive(open, format, incoming, last)),
+    );
   }
 
   /** Close-Job. */
@@ -226,7 +240,10 @@ export class Intake {
   }
 
   /** Decides what becomes of each spool file after a restart, before anything is taken, by what state and ledger know of its job. */
-  async recover(fate: (id: JobId) => LeftoverState | Promise<LeftoverState>, which?: readonly JobId[]): Promise<RecoveryResult> {
+  async recover(
+    fate: (id: JobId) => LeftoverState | Promise<LeftoverState>,
+    which?: readonly JobId[],
+  ): Promise<RecoveryResult> {
     const counts = { accepted: 0, reopened: 0, removed: 0 };
     for (const id of which ?? (await this.#parts.spool.ids())) {
       const done = await this.#recoverOne(id, await fate(id));
@@ -245,12 +262,17 @@ export class Intake {
   async #newJob(submission: Submission, incoming: boolean): Promise<Job> {
     const { box, clock, random, spool } = this.#parts;
     const at = clock.now();
-    return jobOf(submission, { id: uuidv7(at, random) as JobId, number: await spool.nextNumber(), box, at }, incoming);
+    return jobOf(
+      submission,
+      { id: uuidv7(at, random) as JobId, number: await spool.nextNumber(), box, at },
+      incoming,
+    );
   }
 
   async #counted<T>(sender: Sender, act: () => Promise<T>): Promise<T> {
     const filler = fillsFor(sender);
-    if (this.#incoming.full(filler)) throw new Fault("overloaded", "too many documents at once", { retry: "now" });
+    if (this.#incoming.full(filler))
+      throw new Fault("overloaded", "too many documents at once", { retry: "now" });
     this.#incoming.take(filler);
     try {
       return await act();
@@ -274,7 +296,12 @@ export class Intake {
     }
   }
 
-  async #receive(open: OpenJob, format: DocumentFormat, incoming: RequestDocuments, last: boolean): Promise<Job | Refusal> {
+  async #receive(
+    open: OpenJob,
+    format: DocumentFormat,
+    incoming: RequestDocuments,
+    last: boolean,
+  ): Promise<Job | Refusal> {
     const { first, further, cover } = typeof incoming === "function" ? await incoming() : { first: incoming };
     const { start, document } = await peek(first, 1);
     if (!this.#open.has(open.job.id)) return this.#notOpen(open.job.id);
@@ -290,7 +317,8 @@ export class Intake {
       taken = isRefusal(others) ? others : own;
     } finally {
       // A file's nonces are used once: what broke is not gone on with, a second try is a second job.
-      if ((!taken || isRefusal(taken)) && this.#open.has(open.job.id)) await this.#vanish(open, "aborted", "submission-interrupted");
+      if ((!taken || isRefusal(taken)) && this.#open.has(open.job.id))
+        await this.#vanish(open, "aborted", "submission-interrupted");
     }
     if (isRefusal(taken)) return taken;
     open.job = { ...open.job, ...cover };
@@ -300,7 +328,11 @@ export class Intake {
   }
 
   /** Takes all further documents of a request as jobs of their own, or none: a client that fails sends the whole request again. */
-  async #takeFurther(first: Job, format: DocumentFormat, documents: AsyncIterable<DocumentStream>): Promise<TakenJob[] | Refusal> {
+  async #takeFurther(
+    first: Job,
+    format: DocumentFormat,
+    documents: AsyncIterable<DocumentStream>,
+  ): Promise<TakenJob[] | Refusal> {
     const { clock, random, spool } = this.#parts;
     const { coverSheet: _sheet, coverMarking: _marking, ...shared } = first;
     const taken: TakenJob[] = [];
@@ -368,7 +400,9 @@ export class Intake {
   #startTimer(open: OpenJob): void {
     open.stopTimer();
     open.stopTimer = this.#parts.clock.after(this.#limits.openJobMs, () => {
-      this.#closeOrRefuse(open).catch((error) => this.#parts.log.error("open job not closed", { job: open.job.id, error }));
+      this.#closeOrRefuse(open).catch((error) =>
+        this.#parts.log.error("open job not closed", { job: open.job.id, error }),
+      );
     });
   }
 
@@ -392,7 +426,13 @@ export class Intake {
     if (oldest && this.#furtherDocuments.size > maxRememberedJobs) this.#furtherDocuments.delete(oldest);
     this.#parts.accepted(accepted, why);
     const { bytes, format } = document;
-    this.#parts.log.debug("job accepted", { job: job.id, jobNumber: job.number, queue: job.queue, bytes, format });
+    this.#parts.log.debug("job accepted", {
+      job: job.id,
+      jobNumber: job.number,
+      queue: job.queue,
+      bytes,
+      format,
+    });
     return accepted;
   }
 
@@ -433,7 +473,11 @@ export class Intake {
 const closed = ({ queue }: Submission): Refusal => refuse("queue-closed", { name: queue.name });
 
 /** Reads one document into its file; the file is gone when it did not become whole. */
-async function take(file: SpoolFile, format: DocumentFormat, document: DocumentStream): Promise<JobDocument | Refusal> {
+async function take(
+  file: SpoolFile,
+  format: DocumentFormat,
+  document: DocumentStream,
+): Promise<JobDocument | Refusal> {
   const refused = await pour(document, file);
   if (refused) return refused;
   const whole = await file.finish({ format });
@@ -449,7 +493,11 @@ interface NewJob {
 }
 
 /** A job as it enters the spool. `incoming`: its document comes in a request of its own (RFC 8011 §5.3.8). */
-const jobOf = ({ queue, sender, title, ticket, heldByClient, ...more }: Submission, made: NewJob, incoming: boolean): Job => ({
+const jobOf = (
+  { queue, sender, title, ticket, heldByClient, ...more }: Submission,
+  made: NewJob,
+  incoming: boolean,
+): Job => ({
   id: made.id,
   number: made.number,
   queue: queue.name,

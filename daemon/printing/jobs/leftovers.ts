@@ -36,7 +36,10 @@ interface LeftoverParts {
  * The spool knows whether a file is new; whether its job has ended, the state and the ledger say, which saves one sync for each job. Where
  * no box can answer now, it is asked again, and the result names the files that must be kept until then.
  */
-export async function settleSpool(parts: Parts, { spool, intake, documents }: LeftoverParts): Promise<(id: JobId) => boolean> {
+export async function settleSpool(
+  parts: Parts,
+  { spool, intake, documents }: LeftoverParts,
+): Promise<(id: JobId) => boolean> {
   const { voters, clock, log, shutdown } = parts;
   await sweepScratch(parts.data);
   if (documents) await destroyGuests(parts, spool);
@@ -65,7 +68,8 @@ async function destroyGuests({ accounting, box }: Parts, spool: Spool): Promise<
   for (const id of await spool.ids()) {
     if (accounting.ask({ name: "job", id })?.copy === box) continue;
     const found = await spool.header(id).catch(() => undefined);
-    if (found && found.job.spoolBox !== box && (await spool.deliveryOf(id)) === undefined) await spool.destroy(id);
+    if (found && found.job.spoolBox !== box && (await spool.deliveryOf(id)) === undefined)
+      await spool.destroy(id);
   }
 }
 
@@ -77,7 +81,8 @@ export function highestNumber({ accounting, books, box }: Parts): number {
   let highest = books.highestNumber(box, numbersLookedAt);
   const see = (number: number): void => void (highest = Math.max(highest, number));
   for (const job of accounting.ask({ name: "jobs" })) if (job.spoolBox === box) see(job.number);
-  for (const { row } of accounting.rows(Number.POSITIVE_INFINITY)) if (row.kind === "job" && row.box === box) see(row.number);
+  for (const { row } of accounting.rows(Number.POSITIVE_INFINITY))
+    if (row.kind === "job" && row.box === box) see(row.number);
   return highest;
 }
 
@@ -85,7 +90,10 @@ export function highestNumber({ accounting, books, box }: Parts): number {
 function fateOf({ accounting, books, box }: Parts, id: JobId): LeftoverState {
   if (accounting.ask({ name: "job", id })) return "live";
   // The job ended elsewhere, and its delivery from here is not settled.
-  if (accounting.ask({ name: "reservations" }).some(({ job, settler }) => job === id && settler === box)) return "live";
-  const onItsWay = accounting.rows(Number.POSITIVE_INFINITY).some(({ row }) => row.kind === "job" && row.job === id);
+  if (accounting.ask({ name: "reservations" }).some(({ job, settler }) => job === id && settler === box))
+    return "live";
+  const onItsWay = accounting
+    .rows(Number.POSITIVE_INFINITY)
+    .some(({ row }) => row.kind === "job" && row.job === id);
   return onItsWay || books.findJob(id) ? "ended" : "unknown";
 }

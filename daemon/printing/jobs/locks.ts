@@ -99,7 +99,10 @@ export class Locks {
 
   /** `check` answers undefined to what is wrong. Counted for the owner: people give all their jobs one PIN, and each job would be five more guesses. */
   async #tried<T>(job: Job, check: () => Promise<T | undefined>): Promise<T | Refusal> {
-    const found = await this.#parts.tries.attempt([{ subject: `jobs.${job.sender.user ?? job.id}`, limit: triesPerAccount }], check);
+    const found = await this.#parts.tries.attempt(
+      [{ subject: `jobs.${job.sender.user ?? job.id}`, limit: triesPerAccount }],
+      check,
+    );
     if (!isRefusal(found) || found.refused !== "sign-in-failed") return found;
     return refuse(lockOf(job) === "pin" ? "pin-wrong" : "password-wrong");
   }
@@ -107,7 +110,8 @@ export class Locks {
   /** Opens a locked document at the box that has it. */
   async #unlockDocument(id: JobId, secret: string, by: Actor): Promise<UnlockDone | Refusal> {
     const job = this.#parts.accounting.ask({ name: "job", id });
-    if (!job || !isHeld(job) || lockOf(job) !== "document" || this.#busy.has(id)) return refuse("job-not-possible");
+    if (!job || !isHeld(job) || lockOf(job) !== "document" || this.#busy.has(id))
+      return refuse("job-not-possible");
     this.#busy.add(id);
     try {
       return await this.#takeOpen(job, secret, by);
@@ -123,7 +127,8 @@ export class Locks {
       return isRefusal(found) && found.refused === "document-password-error" ? undefined : found;
     });
     if (isRefusal(opened)) return opened;
-    const cancel = (id: JobId) => accounting.propose({ name: "cancel-job", job: id, reason: "opened with its password", by });
+    const cancel = (id: JobId) =>
+      accounting.propose({ name: "cancel-job", job: id, reason: "opened with its password", by });
     try {
       // The job may have been deleted since, or given to another user.
       const now = accounting.ask({ name: "job", id: job.id });

@@ -30,7 +30,11 @@ type DeliveryControls = Parameters<Deliver>[3];
 export function deliverOriginals(parts: OriginalDeliveryParts): Deliver {
   const { accounting, conversion, send, convert } = parts;
   /** Some protocols announce a document's length, so a changed one is written out first. */
-  const withDocument = async (order: Order, document: AsyncIterable<Uint8Array>, deliver: (order: Order) => Promise<Evidence>) => {
+  const withDocument = async (
+    order: Order,
+    document: AsyncIterable<Uint8Array>,
+    deliver: (order: Order) => Promise<Evidence>,
+  ) => {
     const kept = await conversion.keep(document);
     try {
       return await deliver({ ...order, bytes: kept.bytes, document: () => kept.read() });
@@ -42,22 +46,39 @@ export function deliverOriginals(parts: OriginalDeliveryParts): Deliver {
     const { original, facts } = reservation;
     if (original === undefined)
       return order.format === "application/pdf" && facts.driver?.hasHeader
-        ? withDocument(order, withoutCommands(order.document()), (bare) => convert(bare, job, reservation, following))
+        ? withDocument(order, withoutCommands(order.document()), (bare) =>
+            convert(bare, job, reservation, following),
+          )
         : convert(order, job, reservation, following);
     const { raw, gray, times } = original;
     const locked = isLockedPrint(reservation) || undefined;
-    const asOriginal = { ...order, ticket: { ...order.ticket, copies: times }, original: defined({ raw, gray, locked }) };
+    const asOriginal = {
+      ...order,
+      ticket: { ...order.ticket, copies: times },
+      original: defined({ raw, gray, locked }),
+    };
     if (raw) return send(asOriginal, job, reservation, following);
-    const makeModel = accounting.ask({ name: "printer", printer: reservation.printer })?.capabilities?.makeModel ?? "";
-    const accountingCode = facts.driver?.options?.includes("user-code") ? undefined : codeFor(parts, reservation.printer, reservation.id);
-    const document = originalOf(order.document(), ordersFor(reservation, original, makeModel, accountingCode));
+    const makeModel =
+      accounting.ask({ name: "printer", printer: reservation.printer })?.capabilities?.makeModel ?? "";
+    const accountingCode = facts.driver?.options?.includes("user-code")
+      ? undefined
+      : codeFor(parts, reservation.printer, reservation.id);
+    const document = originalOf(
+      order.document(),
+      ordersFor(reservation, original, makeModel, accountingCode),
+    );
     return withDocument({ ...asOriginal, ...defined({ accountingCode }) }, document, (ready) =>
       stopAtOverrun(reservation, following, (guarded) => send(ready, job, reservation, guarded)),
     );
   };
 }
 
-function ordersFor(reservation: Reservation, { gray }: OriginalPlan, makeModel: string, code: AccountingCode | undefined): OriginalOrders {
+function ordersFor(
+  reservation: Reservation,
+  { gray }: OriginalPlan,
+  makeModel: string,
+  code: AccountingCode | undefined,
+): OriginalOrders {
   const { driver, original } = reservation.facts;
   return {
     headerCopies: driver?.copiesInDocument ? 1 : (original?.own.copies ?? 1),
@@ -81,7 +102,14 @@ async function stopAtOverrun(
     following.progress(now);
     if ((now.impressions ?? 0) > limit) overrun.abort();
   };
-  const evidence = await send({ ...following, progress, signal: AbortSignal.any([following.signal, overrun.signal]) });
+  const evidence = await send({
+    ...following,
+    progress,
+    signal: AbortSignal.any([following.signal, overrun.signal]),
+  });
   if (!overrun.signal.aborted) return evidence;
-  return { ...evidence, reasons: [overrunReason, ...(evidence.reasons ?? []).filter((reason) => reason !== stoppedByPerson)] };
+  return {
+    ...evidence,
+    reasons: [overrunReason, ...(evidence.reasons ?? []).filter((reason) => reason !== stoppedByPerson)],
+  };
 }

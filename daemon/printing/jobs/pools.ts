@@ -47,22 +47,30 @@ export class Pools {
     const able = this.#offersFor(job, queue);
     const [first] = queue.printers;
     // The release tells why, and records it.
-    if (able.length === 0 && first) return this.#deps.releases.release({ job: job.id, printer: first, ticket: job.ticket, by });
+    if (able.length === 0 && first)
+      return this.#deps.releases.release({ job: job.id, printer: first, ticket: job.ticket, by });
     const offers = able.filter(({ printer }) => !avoid.includes(printer));
     // A printer may have been mended since it was last asked. One that was silent is waited for only where no other works.
     const stopped = offers.map(({ printer }) => printer).filter((printer) => !this.#works(printer));
-    const answering = stopped.filter((printer) => this.#deps.monitor.condition(printer).state !== "unreachable");
+    const answering = stopped.filter(
+      (printer) => this.#deps.monitor.condition(printer).state !== "unreachable",
+    );
     const polls = stopped.map((printer) => this.#poll(printer));
     await Promise.all(answering.map((printer) => this.#poll(printer)));
     const outcome = await this.#releaseAtBest(request, offers);
     if (outcome) return outcome;
     await Promise.all(polls);
-    return (await this.#releaseAtBest(request, offers)) ?? refuse("pool-stopped", { name: queue.title ?? queue.name });
+    return (
+      (await this.#releaseAtBest(request, offers)) ??
+      refuse("pool-stopped", { name: queue.title ?? queue.name })
+    );
   }
 
   /** Says whether a printer outside `avoid` can print the job and worked when it was last asked. */
   hasPrinterFor(job: Job, queue: Queue, avoid: readonly PrinterName[] = []): boolean {
-    return this.#offersFor(job, queue).some(({ printer }) => !avoid.includes(printer) && this.#works(printer));
+    return this.#offersFor(job, queue).some(
+      ({ printer }) => !avoid.includes(printer) && this.#works(printer),
+    );
   }
 
   /** Asks the printers of a pool that stand still whether they work again. A job waits for them, so the usual poll is too rare. */
@@ -71,24 +79,35 @@ export class Pools {
   }
 
   /** undefined: none of them works. */
-  async #releaseAtBest(request: PoolRequest, offers: readonly Offer[]): Promise<RunningRelease | Refusal | undefined> {
+  async #releaseAtBest(
+    request: PoolRequest,
+    offers: readonly Offer[],
+  ): Promise<RunningRelease | Refusal | undefined> {
     const candidates = offers
       .filter(({ printer }) => this.#works(printer))
-      .map((offer) => ({ ...offer, load: this.#loadOf(offer.printer), hasEarlierDocument: offer.printer === request.prefer }));
+      .map((offer) => ({
+        ...offer,
+        load: this.#loadOf(offer.printer),
+        hasEarlierDocument: offer.printer === request.prefer,
+      }));
     const [best] = rankCandidates(candidates);
     if (!best) return undefined;
     const others = offers.filter(({ printer }) => printer !== best.printer);
     const outcome = await this.#releaseAt(request, best.printer);
     if (outcome === undefined) return this.#releaseAtBest(request, others);
     if (!isRefusal(outcome)) return outcome;
-    if (outcome.refused === "copier-code-missing") return (await this.#releaseAtBest(request, others)) ?? outcome;
+    if (outcome.refused === "copier-code-missing")
+      return (await this.#releaseAtBest(request, others)) ?? outcome;
     if (outcome.refused !== "account-limit-reached") return outcome;
     const cheaper = others.filter(({ price }) => price < best.price);
     return (await this.#releaseAtBest(request, cheaper)) ?? outcome;
   }
 
   /** undefined: the printer has stopped since the last poll. */
-  async #releaseAt(request: PoolRequest, printer: PrinterName): Promise<RunningRelease | Refusal | undefined> {
+  async #releaseAt(
+    request: PoolRequest,
+    printer: PrinterName,
+  ): Promise<RunningRelease | Refusal | undefined> {
     const { job, by } = request;
     // A printer that has a job of this box reports through that job, and some take no second connection.
     const isWatched = this.#reservationsAt(printer) > 0;
@@ -108,7 +127,8 @@ export class Pools {
   #leaveWhenBlocked(running: RunningRelease, { job, queue, avoid = [] }: PoolRequest): void {
     running.follow(({ state, reasons, ahead }) => {
       const isBlocked = state === "waiting" && (reasons !== undefined || ahead === undefined);
-      if (isBlocked && this.hasPrinterFor(job, queue, [...avoid, running.reservation.printer])) queueMicrotask(running.withdraw);
+      if (isBlocked && this.hasPrinterFor(job, queue, [...avoid, running.reservation.printer]))
+        queueMicrotask(running.withdraw);
     });
   }
 
@@ -120,7 +140,11 @@ export class Pools {
     const offers = queue.printers.flatMap((printer) => {
       const quote = accounting.ask({ name: "quote", job: job.id, printer });
       if (isRefusal(quote)) return [];
-      const changes = leftOut(job.ticket, facts, accounting.ask({ name: "printer", printer })?.capabilities).length;
+      const changes = leftOut(
+        job.ticket,
+        facts,
+        accounting.ask({ name: "printer", printer })?.capabilities,
+      ).length;
       return [{ printer, price: quote.total, changes }];
     });
     const fewest = Math.min(...offers.map(({ changes }) => changes));
@@ -132,7 +156,9 @@ export class Pools {
   }
 
   #reservationsAt(printer: PrinterName): number {
-    return this.#deps.accounting.ask({ name: "reservations" }).filter((reservation) => reservation.printer === printer).length;
+    return this.#deps.accounting
+      .ask({ name: "reservations" })
+      .filter((reservation) => reservation.printer === printer).length;
   }
 
   #loadOf(printer: PrinterName): number {
@@ -142,7 +168,9 @@ export class Pools {
 
   /** Asks a printer for its state, once for all jobs that want to know at the same moment. */
   #poll(printer: PrinterName): Promise<void> {
-    const poll = this.#polls.get(printer) ?? this.#deps.monitor.again(printer).finally(() => this.#polls.delete(printer));
+    const poll =
+      this.#polls.get(printer) ??
+      this.#deps.monitor.again(printer).finally(() => this.#polls.delete(printer));
     this.#polls.set(printer, poll);
     return poll;
   }

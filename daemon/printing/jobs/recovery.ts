@@ -22,7 +22,10 @@ export interface DeliveryRecord {
 
 export interface RecoveryDeps {
   readonly accounting: Pick<Accounting, "propose" | "ask">;
-  readonly spool: { deliveryOf(id: JobId): Promise<DeliveryRecord | undefined>; clearDelivery(id: JobId): Promise<void> };
+  readonly spool: {
+    deliveryOf(id: JobId): Promise<DeliveryRecord | undefined>;
+    clearDelivery(id: JobId): Promise<void>;
+  };
   readonly releases: Pick<Releases, "knows" | "settle">;
   /** Asks the printer what became of it: throws while the printer cannot be reached, `unknown` when it answers and cannot tell. */
   readonly recall: (
@@ -41,7 +44,12 @@ export interface RecoveryDeps {
 export const giveUpMs = 15 * 60_000;
 
 /** There was a record, so something may have left; the job at the printer is unknown. */
-const unreadable: Evidence = { source: "quote", final: "unknown", sent: true, reasons: ["delivery-record-damaged"] };
+const unreadable: Evidence = {
+  source: "quote",
+  final: "unknown",
+  sent: true,
+  reasons: ["delivery-record-damaged"],
+};
 
 interface Stop {
   readonly signal: AbortController;
@@ -67,7 +75,9 @@ export class Recovery {
 
   /** One pass over every open reservation of this box that no running release looks after. Run at start, then every few seconds. */
   async pass(): Promise<void> {
-    const mine = this.#deps.accounting.ask({ name: "reservations" }).filter((reservation) => reservation.settler === this.#deps.box);
+    const mine = this.#deps.accounting
+      .ask({ name: "reservations" })
+      .filter((reservation) => reservation.settler === this.#deps.box);
     await Promise.all(mine.map((reservation) => this.#resolve(reservation)));
   }
 
@@ -80,7 +90,10 @@ export class Recovery {
   }
 
   #stopOf(reservation: ReservationId) {
-    const stop: Stop = this.#stops.get(reservation) ?? { signal: new AbortController(), over: Promise.withResolvers<SettlementAnswer>() };
+    const stop: Stop = this.#stops.get(reservation) ?? {
+      signal: new AbortController(),
+      over: Promise.withResolvers<SettlementAnswer>(),
+    };
     this.#stops.set(reservation, stop);
     return stop;
   }
@@ -95,12 +108,17 @@ export class Recovery {
     this.#asking.add(reservation.id);
     try {
       const record = await this.#recordOf(reservation.job);
-      if (record === "damaged") this.#over(reservation.id, await this.#deps.releases.settle(reservation.job, reservation, unreadable));
+      if (record === "damaged")
+        this.#over(
+          reservation.id,
+          await this.#deps.releases.settle(reservation.job, reservation, unreadable),
+        );
       else if (record?.reservation === reservation.id) await this.#settle(reservation, record);
       else await this.#void(reservation);
     } catch (error) {
       if (error instanceof ReservationClosed) this.#stops.delete(reservation.id);
-      else this.#deps.log.warn("not resolved yet; tried again shortly", { error, reservation: reservation.id });
+      else
+        this.#deps.log.warn("not resolved yet; tried again shortly", { error, reservation: reservation.id });
     } finally {
       this.#asking.delete(reservation.id);
     }
@@ -148,7 +166,11 @@ export class Recovery {
     } catch (error) {
       this.#silentSince.set(reservation.id, since);
       if (clock.monotonic() - since < giveUpMs) {
-        log.warn("printer silent, asked again shortly", { error, reservation: reservation.id, printer: reservation.printer });
+        log.warn("printer silent, asked again shortly", {
+          error,
+          reservation: reservation.id,
+          printer: reservation.printer,
+        });
         return undefined;
       }
       this.#silentSince.delete(reservation.id);

@@ -148,7 +148,8 @@ export class Releases {
       const before = accounting.ask({ name: "job", id });
       const reserved = await this.#reserve(request);
       if (isRefusal(reserved)) return reserved;
-      if (accounting.ask({ name: "resolution", id: reserved.id })) return refuse("job-not-possible", { reservation: reserved.id });
+      if (accounting.ask({ name: "resolution", id: reserved.id }))
+        return refuse("job-not-possible", { reservation: reserved.id });
       const job = accounting.ask({ name: "job", id });
       // A reservation of an earlier asking is this process's already, or recovery's, or over.
       const made = before?.reservation !== reserved.id && job?.reservation === reserved.id;
@@ -164,7 +165,8 @@ export class Releases {
   /** An attempt that is over still clears up behind itself. The next one begins after that, or its delivery record would be cleared too. */
   async #cleared(id: JobId): Promise<void> {
     const running = this.#running.get(id);
-    if (!running || running.reservation.id === this.#deps.accounting.ask({ name: "job", id })?.reservation) return;
+    if (!running || running.reservation.id === this.#deps.accounting.ask({ name: "job", id })?.reservation)
+      return;
     await running.done.catch(() => undefined);
   }
 
@@ -188,31 +190,48 @@ export class Releases {
       return refuse("job-password-wait", request.by.kind === "operator" ? { number: job.number } : undefined);
     const unfit = job && isHeld(job) ? refuses?.(job, request.printer) : undefined;
     const reserved =
-      unfit ?? (await accounting.propose({ name: "reserve", settler: box, engines: accounting.ask({ name: "engines" }), ...request }));
+      unfit ??
+      (await accounting.propose({
+        name: "reserve",
+        settler: box,
+        engines: accounting.ask({ name: "engines" }),
+        ...request,
+      }));
     if (isRefusal(reserved)) await this.refused(request, reserved);
     return reserved;
   }
 
   /** Records for its owner's history that a job was not printed, and why. Never rejects. */
-  async refused({ job, printer, by }: Pick<ReleaseRequest, "job" | "printer" | "by">, refusal: Refusal): Promise<void> {
+  async refused(
+    { job, printer, by }: Pick<ReleaseRequest, "job" | "printer" | "by">,
+    refusal: Refusal,
+  ): Promise<void> {
     const { accounting, clock, log } = this.#deps;
     if (passing.has(refusal.refused)) return;
     const recorded = accounting
       .propose({ name: "record-refusal", job, printer, refusal, by })
-      .catch((error: unknown) => log.warn("a refusal was not recorded", { error, job, refused: refusal.refused }));
+      .catch((error: unknown) =>
+        log.warn("a refusal was not recorded", { error, job, refused: refusal.refused }),
+      );
     await Promise.race([recorded, clock.sleep(recordPatienceMs)]);
   }
 
   #start(job: Job, reservation: Reservation): RunningRelease {
     const followers = new Set<(progress: Progress) => void>();
-    const [stop, left] = [new AbortController(), new AbortController()];
+    const stop = new AbortController();
+    const left = new AbortController();
     let stopper: Actor | undefined;
     let latest: Progress = { state: "sending" };
     const progress = (now: Progress): void => {
       latest = now;
       for (const tell of followers) tell(now);
     };
-    const done = this.#print(job, reservation, { progress, signal: stop.signal, left: left.signal }, () => stopper).finally(() => {
+    const done = this.#print(
+      job,
+      reservation,
+      { progress, signal: stop.signal, left: left.signal },
+      () => stopper,
+    ).finally(() => {
       if (this.#running.get(job.id) === running) this.#running.delete(job.id);
       this.#settling.delete(done);
     });
@@ -256,18 +275,32 @@ export class Releases {
     try {
       await this.#deps.documents?.bring(job, reservation, following.signal);
       if (job.partOf !== undefined) await this.#order.waitForEarlier(job, following.signal);
-      evidence = await this.#deps.deliver(this.#orderFor(job, reservation, document), job, reservation, following);
+      evidence = await this.#deps.deliver(
+        this.#orderFor(job, reservation, document),
+        job,
+        reservation,
+        following,
+      );
     } catch (error) {
       // Delivery throws only while nothing was sent (delivery.ts): nothing can have come out.
       this.#deps.log.warn("nothing sent", { error, job: job.id, printer: reservation.printer });
-      evidence = { source: "quote", final: "aborted", sent: false, reasons: [stopper() ? stoppedByPerson : whyOf(error)] };
+      evidence = {
+        source: "quote",
+        final: "aborted",
+        sent: false,
+        reasons: [stopper() ? stoppedByPerson : whyOf(error)],
+      };
     }
     const settled = await this.#settle(job.id, reservation, stoppedBy(evidence, stopper()));
     if (spoiled && settled.heldAgain && job.document) await this.#tellSpoiled(job.id, job.document);
     return settled;
   }
 
-  #orderFor(job: Job, reservation: Reservation, document: () => AsyncIterable<Uint8Array>): Parameters<Deliver>[0] {
+  #orderFor(
+    job: Job,
+    reservation: Reservation,
+    document: () => AsyncIterable<Uint8Array>,
+  ): Parameters<Deliver>[0] {
     const { ticket } = reservation;
     const { user, named } = job.sender;
     const owner = user && this.#deps.accounting.ask({ name: "user", id: user });
@@ -295,12 +328,20 @@ export class Releases {
   }
 
   /** Settles for recovery. No release of the job begins until its delivery record is removed, which would remove the new one, too. */
-  settle(job: JobId, reservation: Pick<Reservation, "id" | "by">, evidence: Evidence): Promise<SettlementAnswer> {
+  settle(
+    job: JobId,
+    reservation: Pick<Reservation, "id" | "by">,
+    evidence: Evidence,
+  ): Promise<SettlementAnswer> {
     return this.#exclusive(job, () => this.#settle(job, reservation, evidence));
   }
 
   /** Commits the end of a reservation, asking until the store can answer, and forgets the delivery. */
-  async #settle(job: JobId, reservation: Pick<Reservation, "id" | "by">, evidence: Evidence): Promise<SettlementAnswer> {
+  async #settle(
+    job: JobId,
+    reservation: Pick<Reservation, "id" | "by">,
+    evidence: Evidence,
+  ): Promise<SettlementAnswer> {
     const settled = await this.#committed(reservation, evidence);
     await this.#left(job);
     // A job that ended takes its spool file, delivery record included, with it; one held again should not look half sent. A record that
@@ -315,14 +356,26 @@ export class Releases {
   /** A copy that stays behind is found, and destroyed, at the next start. */
   async #left(id: JobId): Promise<void> {
     const { documents, accounting, log } = this.#deps;
-    const job = documents && (accounting.ask({ name: "job", id }) ?? accounting.ask({ name: "ended-job", id })?.job);
-    if (job) await documents.leave(job).catch((error: unknown) => log.warn("a copy of a document was not destroyed", { error, job: id }));
+    const job =
+      documents && (accounting.ask({ name: "job", id }) ?? accounting.ask({ name: "ended-job", id })?.job);
+    if (job)
+      await documents
+        .leave(job)
+        .catch((error: unknown) => log.warn("a copy of a document was not destroyed", { error, job: id }));
   }
 
-  async #committed(reservation: Pick<Reservation, "id" | "by">, evidence: Evidence): Promise<SettlementAnswer> {
+  async #committed(
+    reservation: Pick<Reservation, "id" | "by">,
+    evidence: Evidence,
+  ): Promise<SettlementAnswer> {
     for (;;) {
       try {
-        const settled = await this.#deps.accounting.propose({ name: "settle", reservation: reservation.id, evidence, by: reservation.by });
+        const settled = await this.#deps.accounting.propose({
+          name: "settle",
+          reservation: reservation.id,
+          evidence,
+          by: reservation.by,
+        });
         if (isRefusal(settled)) throw new ReservationClosed(settled);
         return settled;
       } catch (error) {

@@ -32,7 +32,12 @@ export interface DocumentPeers {
   call(
     node: string,
     path: string,
-    asked: { readonly query?: Record<string, string>; readonly body?: object; readonly timeoutMs: number; readonly signal?: AbortSignal },
+    asked: {
+      readonly query?: Record<string, string>;
+      readonly body?: object;
+      readonly timeoutMs: number;
+      readonly signal?: AbortSignal;
+    },
   ): Promise<{ readonly body: AsyncIterable<Uint8Array> }>;
 }
 
@@ -88,13 +93,17 @@ export class Documents {
         reservation: query.get("reservation") as ReservationId,
         from: Number(query.get("from") ?? 0),
       };
-      return query.get("copy") === "1" ? this.#copy(node as BoxId, asked, signal) : this.#give(node as BoxId, asked, signal);
+      return query.get("copy") === "1"
+        ? this.#copy(node as BoxId, asked, signal)
+        : this.#give(node as BoxId, asked, signal);
     });
   }
 
   /** Answers boxes whose ledger does not say what became of a job of theirs. */
   serveFates(fate: (id: JobId) => LeftoverState): void {
-    this.#deps.peers.serve(fatePath, async ({ query }) => ({ body: { fate: fate(query.get("job") as JobId) } }));
+    this.#deps.peers.serve(fatePath, async ({ query }) => ({
+      body: { fate: fate(query.get("job") as JobId) },
+    }));
   }
 
   /** Fate of a job according to one of the voters; unsure: none answers. */
@@ -124,7 +133,8 @@ export class Documents {
   away({ spoolBox, copy }: Pick<Job, "spoolBox" | "copy">): AwayBox | undefined {
     const { box, accounting, seen } = this.#deps;
     const isThere = (one: BoxId): boolean =>
-      one === box || (accounting.ask({ name: "box", id: one })?.removed === undefined && seen(one)?.silent !== true);
+      one === box ||
+      (accounting.ask({ name: "box", id: one })?.removed === undefined && seen(one)?.silent !== true);
     if (isThere(spoolBox) || (copy !== undefined && isThere(copy))) return undefined;
     const at = seen(spoolBox)?.at;
     return { box: accounting.ask({ name: "box", id: spoolBox })?.name ?? "", ...defined({ seenAt: at }) };
@@ -142,8 +152,13 @@ export class Documents {
       if (isKept) await this.#ask(job, purpose, signal);
       else await this.take(job, job.spoolBox, purpose, signal);
     } catch (error) {
-      if (job.copy === undefined || signal.aborted || knowsBetter(error)) throw isFault(error) ? error : elsewhere(sayOf(error), error);
-      log.warn("the box that took the document does not answer: its copy is printed", { job: job.id, box: job.spoolBox, copy: job.copy });
+      if (job.copy === undefined || signal.aborted || knowsBetter(error))
+        throw isFault(error) ? error : elsewhere(sayOf(error), error);
+      log.warn("the box that took the document does not answer: its copy is printed", {
+        job: job.id,
+        box: job.spoolBox,
+        copy: job.copy,
+      });
       if (!isKept) await this.take(job, job.copy, purpose, signal);
     }
   }
@@ -190,7 +205,13 @@ export class Documents {
     if (this.isGuest(job) && job.copy !== this.#deps.box) await this.#deps.spool.destroy(job.id);
   }
 
-  async *#resumed(job: Job, box: BoxId, purpose: Purpose, signal: AbortSignal, behind = 0): AsyncGenerator<Uint8Array> {
+  async *#resumed(
+    job: Job,
+    box: BoxId,
+    purpose: Purpose,
+    signal: AbortSignal,
+    behind = 0,
+  ): AsyncGenerator<Uint8Array> {
     const { peers, clock, log, seen } = this.#deps;
     const bytes = job.document?.bytes ?? 0;
     const timeoutMs = seen(box)?.silent ? silentMs : beginsWithinMs;
@@ -215,7 +236,11 @@ export class Documents {
   }
 
   /** Only to the box that the ledger says releases it now, and written down before the first byte. */
-  async #give(node: BoxId, { job: id, reservation, from }: { job: JobId; reservation: ReservationId; from: number }, signal: AbortSignal) {
+  async #give(
+    node: BoxId,
+    { job: id, reservation, from }: { job: JobId; reservation: ReservationId; from: number },
+    signal: AbortSignal,
+  ) {
     const { spool, accounting } = this.#deps;
     const job = await this.#reservedFor(node, id, reservation);
     if (!job) return problem(403, "not-reserved", "the ledger does not say that this box releases that job");
@@ -225,7 +250,12 @@ export class Documents {
       before !== undefined &&
       before.reservation !== reservation &&
       accounting.ask({ name: "resolution", id: before.reservation }) === undefined;
-    if (isOpen) return problem(409, "handed-over", "that document was handed to another box, which has not told its end");
+    if (isOpen)
+      return problem(
+        409,
+        "handed-over",
+        "that document was handed to another box, which has not told its end",
+      );
     if (this.#serving >= mostAtOnce) return problem(429, "busy", "this box gives too many documents at once");
     if (before?.reservation !== reservation) await spool.handed.give(id, { to: node, reservation });
     return { headers: { "content-type": "application/octet-stream" }, body: this.#bytes(id, from, signal) };
@@ -276,13 +306,19 @@ export async function textOf(body: AsyncIterable<Uint8Array>): Promise<string> {
 
 /** The box that took the job decides: the copy counts only where that one is silent, or has lost the document. */
 const knowsBetter = (error: unknown): boolean => {
-  const said = isFault(error) ? (error.cause as { readonly code?: unknown } | undefined) : (error as { readonly code?: unknown });
+  const said = isFault(error)
+    ? (error.cause as { readonly code?: unknown } | undefined)
+    : (error as { readonly code?: unknown });
   return said === undefined || noes.some((no) => no === said.code);
 };
 const noes = ["not-reserved", "handed-over", "busy"] as const;
 
 const sayOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-const problem = (status: number, code: string, sentence: string) => ({ status, body: { code, problem: sentence } });
+const problem = (status: number, code: string, sentence: string) => ({
+  status,
+  body: { code, problem: sentence },
+});
 
-const elsewhere = (why: string, cause?: unknown): Fault => new Fault("document-elsewhere", why, { retry: "later", ...defined({ cause }) });
+const elsewhere = (why: string, cause?: unknown): Fault =>
+  new Fault("document-elsewhere", why, { retry: "later", ...defined({ cause }) });

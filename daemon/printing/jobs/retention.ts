@@ -15,10 +15,15 @@ export const overdue = (jobs: readonly Job[], holdMs: number, waitedMs: (job: Jo
     .sort((a, b) => waitedMs(b.id) - waitedMs(a.id));
 
 /** Part of its time that is left when the owner of a job is warned, and the longest such time. */
-const [warnedPart, longestWarningMs] = [1 / 6, 24 * 60 * 60_000];
+const warnedPart = 1 / 6;
+const longestWarningMs = 24 * 60 * 60_000;
 
 /** Held jobs whose owners are to be warned, with the time that is left. */
-export const expiring = (jobs: readonly Job[], holdMs: number, waitedMs: (job: JobId) => number): { job: JobId; leftMs: number }[] =>
+export const expiring = (
+  jobs: readonly Job[],
+  holdMs: number,
+  waitedMs: (job: JobId) => number,
+): { job: JobId; leftMs: number }[] =>
   jobs.flatMap((job) => {
     const wholeMs = holdMs + (job.holdUntil ? longestHoldMs : 0);
     const leftMs = wholeMs - waitedMs(job.id);
@@ -35,7 +40,10 @@ export const unneeded = (
   before: ReadonlySet<JobId>,
 ): { destroy: JobId[]; watch: Set<JobId> } => {
   const idle = ids.filter((id) => !needed(id));
-  return { destroy: idle.filter((id) => before.has(id)), watch: new Set(idle.filter((id) => !before.has(id))) };
+  return {
+    destroy: idle.filter((id) => before.has(id)),
+    watch: new Set(idle.filter((id) => !before.has(id))),
+  };
 };
 
 /** Two looks make 40 s at most; with the work itself that is within the minute promised. */
@@ -105,7 +113,8 @@ export function createRetention(parts: RetentionParts): Retention {
     for (const id of destroy) await destroyOne(id);
   };
 
-  const destroyOne = (id: JobId): Promise<void> => attempt("document not destroyed yet", id, () => spool.destroy(id));
+  const destroyOne = (id: JobId): Promise<void> =>
+    attempt("document not destroyed yet", id, () => spool.destroy(id));
 
   /** One job that cannot be dealt with does not keep the others: it is met again at the next look. */
   const attempt = async (otherwise: string, job: JobId, act: () => Promise<unknown>): Promise<void> => {

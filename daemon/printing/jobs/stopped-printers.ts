@@ -6,7 +6,10 @@ export interface Standstills {
   /** Records the running job's progress; undefined once it is over. */
   note(printer: PrinterName, running: Progress | undefined): void;
   /** Registers a waiting job: `waiting` is told how many are ahead, `begun` ends it, once or more often. */
-  wait(printer: PrinterName, tell: (progress: Progress) => void): { readonly waiting: (ahead: number) => void; readonly begun: () => void };
+  wait(
+    printer: PrinterName,
+    tell: (progress: Progress) => void,
+  ): { readonly waiting: (ahead: number) => void; readonly begun: () => void };
 }
 
 /** Reasons of a stopped printer that does not say why (RFC 8011 §5.4.12). */
@@ -29,7 +32,11 @@ export function createStandstills(): Standstills {
     wait(printer, tell) {
       let ahead = 0;
       const again = (): void =>
-        tell({ state: "waiting", ahead, ...(stopped.has(printer) ? { reasons: stopped.get(printer) ?? unsaid } : {}) });
+        tell({
+          state: "waiting",
+          ahead,
+          ...(stopped.has(printer) ? { reasons: stopped.get(printer) ?? unsaid } : {}),
+        });
       const begun = (): void => {
         const others = waiters.get(printer);
         others?.delete(again);

@@ -65,7 +65,8 @@ export class Stops {
   async stop(request: StopRequest): Promise<StopResult | Refusal> {
     const { accounting, box, peers } = this.#parts;
     const reservation = this.#reservationOf(request.job);
-    if (!reservation) return refuse(accounting.ask({ name: "job", id: request.job }) ? "job-not-printing" : "job-not-found");
+    if (!reservation)
+      return refuse(accounting.ask({ name: "job", id: request.job }) ? "job-not-printing" : "job-not-found");
     if (reservation.settler === box || !peers) return this.#here(request, reservation);
     return this.#there(peers, request, reservation);
   }
@@ -82,7 +83,9 @@ export class Stops {
     const { releases, recovery, clock, log } = this.#parts;
     const running = releases.running(request.job);
     running?.stop(request.by);
-    const over = (running ? running.done : recovery.stop(id, request.by)).then((settled) => this.#over(request, settled));
+    const over = (running ? running.done : recovery.stop(id, request.by)).then((settled) =>
+      this.#over(request, settled),
+    );
     const known = over.catch((error: unknown) => {
       log.warn("a job was stopped, and its end is not known here", { job: request.job, error });
       return {};
@@ -90,14 +93,21 @@ export class Stops {
     return { printer, ...(await Promise.race([known, clock.sleep(stopPatienceMs).then(() => ({}))])) };
   }
 
-  async #over({ job, by, delete: reason }: StopRequest, settled: SettlementAnswer): Promise<Pick<StopResult, "settled" | "deleted">> {
+  async #over(
+    { job, by, delete: reason }: StopRequest,
+    settled: SettlementAnswer,
+  ): Promise<Pick<StopResult, "settled" | "deleted">> {
     if (reason === undefined || !settled.heldAgain) return { settled };
     const gone = await this.#parts.accounting.propose({ name: "cancel-job", job, reason, by });
     return isRefusal(gone) ? { settled } : { settled, deleted: true };
   }
 
   /** Only the box that prints a job can tell the printer; where that one is silent, a person has to go there. */
-  async #there(peers: DocumentPeers, request: StopRequest, { settler, printer }: Reservation): Promise<StopResult | Refusal> {
+  async #there(
+    peers: DocumentPeers,
+    request: StopRequest,
+    { settler, printer }: Reservation,
+  ): Promise<StopResult | Refusal> {
     const { accounting, clock, log } = this.#parts;
     try {
       const signal = clock.timeout(peerPatienceMs);
@@ -105,8 +115,12 @@ export class Stops {
       return JSON.parse(await textOf(body)) as StopResult | Refusal;
     } catch (error) {
       log.warn("the box that prints a job does not answer", { box: settler, job: request.job, error });
-      const [box, at] = [accounting.ask({ name: "box", id: settler }), accounting.ask({ name: "printer", printer })];
-      return refuse("job-prints-elsewhere", { box: box?.name ?? settler, printer: at ? displayName(at) : printer });
+      const box = accounting.ask({ name: "box", id: settler });
+      const at = accounting.ask({ name: "printer", printer });
+      return refuse("job-prints-elsewhere", {
+        box: box?.name ?? settler,
+        printer: at ? displayName(at) : printer,
+      });
     }
   }
 }

@@ -20,28 +20,48 @@ export interface AccountingCodeDeps {
 const postScript = "application/postscript";
 
 /** The printer's own code; undefined where the site's key does not open it. */
-export function unsealCode({ unseal }: Pick<Secrets, "unseal">, { sealed }: PrinterAccounting): CodeSecret | undefined {
+export function unsealCode(
+  { unseal }: Pick<Secrets, "unseal">,
+  { sealed }: PrinterAccounting,
+): CodeSecret | undefined {
   const text = unseal(sealed);
   return text === undefined ? undefined : (JSON.parse(text) as CodeSecret);
 }
 
 /** Refuses a job whose payer has no copier code, at a printer that would delete it for that. A tracked queue holds nothing back. */
-export function refuseWithoutCode(deps: AccountingCodeDeps, job: Job, name: PrinterName): Refusal | undefined {
+export function refuseWithoutCode(
+  deps: AccountingCodeDeps,
+  job: Job,
+  name: PrinterName,
+): Refusal | undefined {
   const printer = deps.accounting.ask({ name: "printer", printer: name });
   const { user, visit } = job.sender;
-  if (!printer?.accounting?.payers || user === undefined || visit || job.order !== undefined) return undefined;
-  if (deps.accounting.ask({ name: "queue", queue: job.queue })?.mode === "tracked" || copierCodeOf(deps, user)) return undefined;
+  if (!printer?.accounting?.payers || user === undefined || visit || job.order !== undefined)
+    return undefined;
+  if (
+    deps.accounting.ask({ name: "queue", queue: job.queue })?.mode === "tracked" ||
+    copierCodeOf(deps, user)
+  )
+    return undefined;
   return refuse("copier-code-missing", { name: displayName(printer) });
 }
 
 /** The code for one print; undefined: its printer asks for none. Throws Fault printer-failed where the code cannot be read. */
-export function codeFor(deps: AccountingCodeDeps, name: PrinterName, reference: ReservationId): AccountingCode | undefined {
+export function codeFor(
+  deps: AccountingCodeDeps,
+  name: PrinterName,
+  reference: ReservationId,
+): AccountingCode | undefined {
   const { accounting, secrets } = deps;
   const setting = accounting.ask({ name: "printer", printer: name })?.accounting;
   if (!setting) return undefined;
   const { make } = setting;
   const own = unsealCode(secrets, setting);
-  if (!own) throw new Fault("printer-failed", "the accounting code cannot be unsealed", { retry: "never", trouble: "printer-cannot" });
+  if (!own)
+    throw new Fault("printer-failed", "the accounting code cannot be unsealed", {
+      retry: "never",
+      trouble: "printer-cannot",
+    });
   const [hold] = (setting.payers && accounting.ask({ name: "reservation", id: reference })?.holds) || [];
   const payer = hold && accounting.ask({ name: "user", id: ownerOf(hold.account) });
   const code = payer && copierCodeOf(deps, payer.id)?.code;
@@ -51,7 +71,11 @@ export function codeFor(deps: AccountingCodeDeps, name: PrinterName, reference: 
 }
 
 /** The device, with a code on each of its prints for as long as the printer has one. */
-export function withAccountingCodes(deps: AccountingCodeDeps, device: PrinterDevice, name: PrinterName): PrinterDevice {
+export function withAccountingCodes(
+  deps: AccountingCodeDeps,
+  device: PrinterDevice,
+  name: PrinterName,
+): PrinterDevice {
   const printer = () => deps.accounting.ask({ name: "printer", printer: name });
   return {
     status: (signal) => device.status(signal),
@@ -67,9 +91,13 @@ export function withAccountingCodes(deps: AccountingCodeDeps, device: PrinterDev
       if (!accountingCode) return device.print(order, watcher);
       const line = postScriptCodeLine(accountingCode);
       if (line === undefined) return device.print({ ...order, accountingCode }, watcher);
-      if (order.format === postScript) return device.print({ ...withPostScriptLine(order, line), accountingCode }, watcher);
+      if (order.format === postScript)
+        return device.print({ ...withPostScriptLine(order, line), accountingCode }, watcher);
       if (/^ipps?:/.test(printer()?.uri ?? "")) return device.print({ ...order, accountingCode }, watcher);
-      throw new Fault("printer-failed", "only PostScript carries this printer's code", { retry: "never", trouble: "printer-cannot" });
+      throw new Fault("printer-failed", "only PostScript carries this printer's code", {
+        retry: "never",
+        trouble: "printer-cannot",
+      });
     },
   };
 }
@@ -92,7 +120,9 @@ function withPostScriptLine(order: PrintOrder, line: string): PrintOrder {
         else if (state === "in first line" && (byte === 0x0a || byte === 0x0d)) state = "done";
         previous = byte;
       }
-      yield state === "done" && at > 0 ? Buffer.concat([chunk.subarray(0, at), inserted, chunk.subarray(at)]) : chunk;
+      yield state === "done" && at > 0
+        ? Buffer.concat([chunk.subarray(0, at), inserted, chunk.subarray(at)])
+        : chunk;
     }
     // The announced length counts the line.
     if (state !== "done") yield inserted;

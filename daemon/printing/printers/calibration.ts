@@ -11,7 +11,13 @@ import { plainPdf } from "../documents/plain-pdf.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder } from "./drivers/contract.ts";
 
 /** Reason why nothing was learnt. `lacks`: the printer cannot print the test page as required. */
-export type CalibrationFailure = "lacks" | "passes-on" | "not-finished" | "nothing-counted" | "ambiguous" | "counts-in-no-known-way";
+export type CalibrationFailure =
+  | "lacks"
+  | "passes-on"
+  | "not-finished"
+  | "nothing-counted"
+  | "ambiguous"
+  | "counts-in-no-known-way";
 
 export interface Calibration {
   readonly profile?: EvidenceProfile;
@@ -32,12 +38,17 @@ export interface TestPrint {
 type CountingRule = Omit<EvidenceProfile, "calibratedAt">;
 
 /** Ways in which a counter may run, with the number that each shows for one copy. */
-const waysToCount = (duplex: boolean): readonly { readonly shows: number; readonly counting: CountingRule }[] => [
+const waysToCount = (
+  duplex: boolean,
+): readonly { readonly shows: number; readonly counting: CountingRule }[] => [
   { shows: pages, counting: { perCopy: false, countsBlankBacks: false } },
   ...(duplex
     ? [
         { shows: pages + (pages % 2), counting: { perCopy: false, countsBlankBacks: true } },
-        { shows: sheetsInCopy(duplex), counting: { perCopy: false, countsBlankBacks: false, inSheets: true as const } },
+        {
+          shows: sheetsInCopy(duplex),
+          counting: { perCopy: false, countsBlankBacks: false, inSheets: true as const },
+        },
       ]
     : []),
 ];
@@ -54,16 +65,24 @@ export function deriveProfile(
   const hasAllSheets = sheets === copies * sheetsInCopy(duplex);
   if (!impressions) {
     if (hasAllSheets) return { perCopy: false, countsBlankBacks: false };
-    return sheets === sheetsInCopy(duplex) ? { perCopy: false, countsBlankBacks: false, singleCopies: true } : "nothing-counted";
+    return sheets === sheetsInCopy(duplex)
+      ? { perCopy: false, countsBlankBacks: false, singleCopies: true }
+      : "nothing-counted";
   }
   const ways = waysToCount(duplex);
-  const ofAllCopies = ways.filter(({ shows }) => shows * copies === impressions).map(({ counting }) => counting);
+  const ofAllCopies = ways
+    .filter(({ shows }) => shows * copies === impressions)
+    .map(({ counting }) => counting);
   // Sheets in one counter that the other contradicts are no way of counting.
   const ofOneCopy = ways
-    .filter(({ shows, counting }) => copies > 1 && shows === impressions && !(hasAllSheets && counting.inSheets))
+    .filter(
+      ({ shows, counting }) => copies > 1 && shows === impressions && !(hasAllSheets && counting.inSheets),
+    )
     .map(
       ({ counting }): CountingRule =>
-        hasAllSheets ? { ...counting, perCopy: true, copiesProven: true } : { ...counting, singleCopies: true },
+        hasAllSheets
+          ? { ...counting, perCopy: true, copiesProven: true }
+          : { ...counting, singleCopies: true },
     );
   const [only, another] = [...ofAllCopies, ...ofOneCopy];
   if (only === undefined) return "counts-in-no-known-way";
@@ -96,15 +115,23 @@ export async function calibrate(
     const evidence = await device.print(order, { ...following, started: async () => undefined });
     const derived = deriveProfile(evidence, print);
     if (typeof derived === "object")
-      return { profile: { ...derived, ...untested, calibratedAt: clock.now(), source: evidence.source }, evidence };
+      return {
+        profile: { ...derived, ...untested, calibratedAt: clock.now(), source: evidence.source },
+        evidence,
+      };
     if (derived !== "ambiguous" || copies === maxCopies) return { why: derived, evidence };
   }
   return { why: "ambiguous" };
 }
 
-function testOrder({ copies, duplex }: TestPrint, capabilities: Capabilities, reference: ReservationId): PrintOrder {
+function testOrder(
+  { copies, duplex }: TestPrint,
+  capabilities: Capabilities,
+  reference: ReservationId,
+): PrintOrder {
   const bytes = testDocument();
-  const color: Ticket["color"] = capabilities.color && capabilities.colorModes?.includes("color") ? "color" : "auto";
+  const color: Ticket["color"] =
+    capabilities.color && capabilities.colorModes?.includes("color") ? "color" : "auto";
   return {
     reference,
     title: "Quoin calibration",
@@ -123,5 +150,8 @@ function testOrder({ copies, duplex }: TestPrint, capabilities: Capabilities, re
 /** Three A4 pages, the second in colour. */
 export const testDocument = (title = "Quoin calibration"): Uint8Array =>
   plainPdf(
-    Array.from({ length: pages }, (_, i) => `${i === 1 ? "1 0 0 rg " : ""}BT /F 24 Tf 72 720 Td (${title} ${i + 1}/${pages}) Tj ET`),
+    Array.from(
+      { length: pages },
+      (_, i) => `${i === 1 ? "1 0 0 rg " : ""}BT /F 24 Tf 72 720 Td (${title} ${i + 1}/${pages}) Tj ET`,
+    ),
   );

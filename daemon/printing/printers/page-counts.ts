@@ -67,7 +67,11 @@ export class PageCounts {
   printedOwn(device: string, { min, max }: CountRange): void {
     const known = this.#records.get(device);
     if (known === undefined) return;
-    const own = { min: (known.own?.min ?? 0) + min, max: (known.own?.max ?? 0) + max, at: this.#deps.clock.now() };
+    const own = {
+      min: (known.own?.min ?? 0) + min,
+      max: (known.own?.max ?? 0) + max,
+      at: this.#deps.clock.now(),
+    };
     this.#records.set(device, { ...known, own });
     this.#write();
   }
@@ -79,7 +83,12 @@ export class PageCounts {
     const stretches = (known?.stretches ?? []).filter(({ until }) => until > now - keptMs);
     // Another unit, or a count that went back: another machine, or another life of it.
     if (known === undefined || known.last.unit !== count.unit || count.count < known.last.count) {
-      this.#records.set(device, { at: now, last: count, stretches, watchedSince: known?.watchedSince ?? now });
+      this.#records.set(device, {
+        at: now,
+        last: count,
+        stretches,
+        watchedSince: known?.watchedSince ?? now,
+      });
       this.#write();
       return;
     }
@@ -95,7 +104,9 @@ export class PageCounts {
       at: now,
       last: count,
       stretches: pages > 0 ? withMove(stretches, move) : stretches,
-      moves: (pages > 0 ? [...moves, move] : moves).filter(({ until }) => until > now - keptMs).slice(-maxMoves),
+      moves: (pages > 0 ? [...moves, move] : moves)
+        .filter(({ until }) => until > now - keptMs)
+        .slice(-maxMoves),
       ...(isOwnLagging ? { own: { min: own.min - ownPages, max: own.max - ownPages, at: own.at } } : {}),
     });
     if (moved > 0) this.#write();
@@ -113,6 +124,12 @@ export class PageCounts {
 /** Adds a move to the stretch of its hour, or begins the next. */
 function withMove(stretches: readonly CountedInterval[], move: CountedInterval): CountedInterval[] {
   const open = stretches.at(-1);
-  if (!open || Math.floor(open.since / hourMs) !== Math.floor(move.until / hourMs)) return [...stretches, move];
-  return stretches.with(-1, { since: open.since, until: move.until, pages: open.pages + move.pages, color: open.color + move.color });
+  if (!open || Math.floor(open.since / hourMs) !== Math.floor(move.until / hourMs))
+    return [...stretches, move];
+  return stretches.with(-1, {
+    since: open.since,
+    until: move.until,
+    pages: open.pages + move.pages,
+    color: open.color + move.color,
+  });
 }

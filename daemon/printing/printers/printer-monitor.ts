@@ -5,7 +5,13 @@ import type { CountingProfile } from "../../domain/evidence.ts";
 import type { BoxId, PrinterName, ReservationId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import type { PaperLevel } from "../../domain/paper-level.ts";
-import { type Capabilities, deviceOf, type Printer, type SnmpReader, type Supply } from "../../domain/printing.ts";
+import {
+  type Capabilities,
+  deviceOf,
+  type Printer,
+  type SnmpReader,
+  type Supply,
+} from "../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { authorityOf } from "../../ipp/protocol/client.ts";
 import type { Secrets } from "../../people/secrets.ts";
@@ -93,9 +99,11 @@ export class PrinterMonitor {
   deviceFor(name: PrinterName, uri = this.addressOf(name)): PrinterDevice {
     const known = this.#devices.get(name);
     const snmp = this.#parts.accounting.ask({ name: "printer", printer: name })?.snmp;
-    if (known?.uri === uri && known.snmp?.keys === snmp?.keys && known.snmp?.user === snmp?.user) return known.device;
+    if (known?.uri === uri && known.snmp?.keys === snmp?.keys && known.snmp?.user === snmp?.user)
+      return known.device;
     const driver = openPrinter(uri, this.#depsFor(snmp));
-    if (isRefusal(driver)) throw new Fault("printer-failed", `no driver takes the address of ${name}`, { retry: "never" });
+    if (isRefusal(driver))
+      throw new Fault("printer-failed", `no driver takes the address of ${name}`, { retry: "never" });
     const device = this.#parts.wrap?.(driver, name) ?? driver;
     this.#devices.set(name, { uri, snmp, device });
     return device;
@@ -123,7 +131,9 @@ export class PrinterMonitor {
   refuses(uri: string): Refusal | undefined {
     const device = openPrinter(uri, this.#parts);
     if (isRefusal(device)) return device;
-    return isHostBased(uri, this.#parts.usb) ? refuse("bad-input", { field: "uri", detail: "needs-driver" }) : undefined;
+    return isHostBased(uri, this.#parts.usb)
+      ? refuse("bad-input", { field: "uri", detail: "needs-driver" })
+      : undefined;
   }
 
   /** Probes after the operator set the printer: the certificate that it shows now is trusted, also when it was replaced. */
@@ -159,20 +169,26 @@ export class PrinterMonitor {
   }
 
   /** Prints the calibration pages while the printer is left alone. */
-  async calibrate(name: PrinterName, delivery: Pick<Delivery, "runExclusive">): Promise<CountingProfile | Refusal> {
+  async calibrate(
+    name: PrinterName,
+    delivery: Pick<Delivery, "runExclusive">,
+  ): Promise<CountingProfile | Refusal> {
     const { clock, random } = this.#parts;
     const signal = clock.timeout(calibrateMs);
     const reference = (): ReservationId => `calibration.${uuidv7(clock.now(), random)}` as ReservationId;
     const refused = (reason: string): Refusal => refuse("printer-not-calibrated", { name, reason });
     const result = await delivery
-      .runExclusive(name, signal, (device) => calibrate({ device, clock, reference }, { progress: () => {}, signal }))
+      .runExclusive(name, signal, (device) =>
+        calibrate({ device, clock, reference }, { progress: () => {}, signal }),
+      )
       .catch((error: unknown) => {
         if (!isFault(error) || error.trouble === undefined) throw error;
         this.#parts.log.warn("printer not calibrated", { printer: name, error });
         return refused(error.trouble);
       });
     if (isRefusal(result)) return result;
-    if (result.lacks) return refused(result.lacks.includes("document-format") ? "calibration-no-pdf" : "printer-cannot");
+    if (result.lacks)
+      return refused(result.lacks.includes("document-format") ? "calibration-no-pdf" : "printer-cannot");
     if (result.why === "nothing-counted" || result.why === "passes-on")
       return (await this.#report({ printer: name, countsNothing: true }, true)) ?? "none";
     if (!result.profile) return refused(`calibration-${result.why ?? "not-finished"}`);
@@ -199,7 +215,8 @@ export class PrinterMonitor {
     const now = { ...defined({ supplies: before.supplies, paperLevels: before.paperLevels }), ...told };
     this.#conditions.set(told.name, now);
     const sameSupplies =
-      JSON.stringify([now.supplies, now.paperLevels, now.snmp]) === JSON.stringify([before.supplies, before.paperLevels, before.snmp]);
+      JSON.stringify([now.supplies, now.paperLevels, now.snmp]) ===
+      JSON.stringify([before.supplies, before.paperLevels, before.snmp]);
     if (now.state === before.state && now.reasons.join() === before.reasons.join() && sameSupplies) return;
     for (const changed of this.#followers) changed();
   }
@@ -207,7 +224,8 @@ export class PrinterMonitor {
   /** A job knows sooner how its printer is than the next round does; at its end the printer is asked. */
   heard(name: PrinterName, progress: Progress | undefined): void {
     if (progress === undefined) void this.again(name);
-    else if (progress.state === "stopped") this.#stands({ name, state: "stopped", reasons: progress.reasons ?? [] });
+    else if (progress.state === "stopped")
+      this.#stands({ name, state: "stopped", reasons: progress.reasons ?? [] });
     else if (progress.state !== "waiting") this.#stands({ name, state: "processing", reasons: [] });
   }
 
@@ -241,7 +259,8 @@ export class PrinterMonitor {
       else await this.probe(name);
     } catch (error) {
       if (this.#closing.signal.aborted) return;
-      if (this.#conditions.get(name)?.state !== "unreachable") this.#parts.log.warn("printer does not answer", { printer: name, error });
+      if (this.#conditions.get(name)?.state !== "unreachable")
+        this.#parts.log.warn("printer does not answer", { printer: name, error });
       this.#stands(unreachable(name, error));
     }
   }
@@ -251,8 +270,10 @@ export class PrinterMonitor {
     this.#stands({ name, ...told });
     const known = this.#parts.accounting.ask({ name: "printer", printer: name })?.capabilities;
     // Other paper is loaded: the next round asks for the capabilities.
-    if (mediaReady && known?.mediaReady && mediaReady.join() !== known.mediaReady.join()) this.#probedAt.delete(name);
-    if (loaded && known?.loaded && JSON.stringify(loaded) !== JSON.stringify(known.loaded)) this.#probedAt.delete(name);
+    if (mediaReady && known?.mediaReady && mediaReady.join() !== known.mediaReady.join())
+      this.#probedAt.delete(name);
+    if (loaded && known?.loaded && JSON.stringify(loaded) !== JSON.stringify(known.loaded))
+      this.#probedAt.delete(name);
     if (lifeCount) this.#parts.pages?.note(deviceOf({ uri: this.addressOf(name) }), lifeCount);
   }
 
@@ -272,8 +293,12 @@ export class PrinterMonitor {
 const unreachable = (name: PrinterName, error: unknown): PrinterCondition => ({
   name,
   state: "unreachable",
-  reasons: isFault(error) && error.trouble !== undefined && error.trouble !== "printer-unreachable" ? [error.trouble] : [],
+  reasons:
+    isFault(error) && error.trouble !== undefined && error.trouble !== "printer-unreachable"
+      ? [error.trouble]
+      : [],
 });
 
 const sameAs = (before: Capabilities | undefined, now: Capabilities): boolean =>
-  before !== undefined && JSON.stringify({ ...before, askedAt: 0 }) === JSON.stringify({ ...now, askedAt: 0 });
+  before !== undefined &&
+  JSON.stringify({ ...before, askedAt: 0 }) === JSON.stringify({ ...now, askedAt: 0 });

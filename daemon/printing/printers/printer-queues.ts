@@ -7,7 +7,13 @@ export interface PrinterQueues<Name> {
    * Runs `act` when the printer is free. `waiting` is told how many are ahead, first and whenever that changes. Throws Fault overloaded when too
    * many wait or the wait was too long, and Fault printer-failed when the signal aborted first: `act` was not called. `who`: for `next`.
    */
-  runExclusive<T>(name: Name, signal: AbortSignal, waiting: (ahead: number) => void, act: () => Promise<T>, who?: string): Promise<T>;
+  runExclusive<T>(
+    name: Name,
+    signal: AbortSignal,
+    waiting: (ahead: number) => void,
+    act: () => Promise<T>,
+    who?: string,
+  ): Promise<T>;
   /** Moves a waiting job to the front, or right after another. False: it does not wait there. */
   next(name: Name, who: string, after?: string): boolean;
   length(name: Name): number;
@@ -18,7 +24,8 @@ export const mostWaiting = 50;
 /** Longest wait: no user stays at a terminal for longer, and a reservation must not bind money for nothing. */
 export const longestWaitMs = 30 * 60_000;
 
-const givenUp = (): Fault => new Fault("printer-failed", "given up while waiting for the printer", { retry: "later" });
+const givenUp = (): Fault =>
+  new Fault("printer-failed", "given up while waiting for the printer", { retry: "later" });
 
 interface QueueEntry {
   readonly who: string | undefined;
@@ -33,7 +40,8 @@ export function createPrinterQueues<Name>(clock: Clock): PrinterQueues<Name> {
   const queues = new Map<Name, QueueEntry[]>();
 
   const count = (queue: readonly QueueEntry[]): void => {
-    for (const [ahead, each] of queue.entries()) if (ahead > 0 && ahead !== each.ahead) each.tell((each.ahead = ahead));
+    for (const [ahead, each] of queue.entries())
+      if (ahead > 0 && ahead !== each.ahead) each.tell((each.ahead = ahead));
   };
 
   const leave = (name: Name, entry: QueueEntry): void => {
@@ -53,7 +61,10 @@ export function createPrinterQueues<Name>(clock: Clock): PrinterQueues<Name> {
   ): { entry: QueueEntry; reached: Promise<void> } => {
     const queue = queues.get(name) ?? [];
     if (queue.length > mostWaiting)
-      throw new Fault("overloaded", `${mostWaiting} jobs wait for this printer already`, { retry: "later", trouble: "printer-busy" });
+      throw new Fault("overloaded", `${mostWaiting} jobs wait for this printer already`, {
+        retry: "later",
+        trouble: "printer-busy",
+      });
     queues.set(name, queue);
     let begin = (): void => undefined;
     const reached = new Promise<void>((resolve, reject) => {
@@ -65,7 +76,12 @@ export function createPrinterQueues<Name>(clock: Clock): PrinterQueues<Name> {
       const abort = (): void => giveUp(givenUp());
       const stopTimer = clock.after(longestWaitMs, () => {
         signal.removeEventListener("abort", abort);
-        giveUp(new Fault("overloaded", "the printer did not become free in time", { retry: "later", trouble: "printer-busy" }));
+        giveUp(
+          new Fault("overloaded", "the printer did not become free in time", {
+            retry: "later",
+            trouble: "printer-busy",
+          }),
+        );
       });
       signal.addEventListener("abort", abort, { once: true });
       begin = () => {

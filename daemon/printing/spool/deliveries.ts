@@ -30,11 +30,18 @@ export function writeSending(path: string, sending: SendingRecord, directory: Di
   return replace(path, sending, directory, "recording a delivery");
 }
 
-async function replace(path: string, record: SendingRecord | HandOver, directory: DirectorySync, doing: string): Promise<void> {
+async function replace(
+  path: string,
+  record: SendingRecord | HandOver,
+  directory: DirectorySync,
+  doing: string,
+): Promise<void> {
   try {
     await unlink(path).catch(ignoreMissing);
-    await withFile(path, constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL | constants.O_DSYNC, (file) =>
-      Promise.all([writeAll(file, [line(record)], 0), directory.sync()]),
+    await withFile(
+      path,
+      constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL | constants.O_DSYNC,
+      (file) => Promise.all([writeAll(file, [line(record)], 0), directory.sync()]),
     );
   } catch (error) {
     throw diskFault(error, doing);
@@ -81,10 +88,15 @@ export async function writeHandle(path: string, handle: string): Promise<void> {
  */
 export async function readDelivery(path: string, id: JobId): Promise<Delivery | undefined> {
   const { first, second } = await firstOf(path, id);
-  return first === undefined ? undefined : { ...(first as SendingRecord), ...(second as { handle: string } | undefined) };
+  return first === undefined
+    ? undefined
+    : { ...(first as SendingRecord), ...(second as { handle: string } | undefined) };
 }
 
-async function firstOf(path: string, id: JobId): Promise<{ readonly first?: unknown; readonly second?: unknown }> {
+async function firstOf(
+  path: string,
+  id: JobId,
+): Promise<{ readonly first?: unknown; readonly second?: unknown }> {
   const bytes = await readFile(path).catch((error) => {
     if (isMissing(error)) return undefined;
     throw diskFault(error, "reading a delivery");

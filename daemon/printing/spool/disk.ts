@@ -2,7 +2,17 @@
 //
 // Plain descriptors instead of Node's FileHandle: taking a one-page job costs 30 µs less of processor time, a tenth of the whole. On ext4 a
 // new file's directory entry is durable with the file's own sync; elsewhere the directory is synced, too.
-import { close as closeFile, closeSync, fdatasync, fsync, open as openFile, read, unlink as unlinkFile, writev, writevSync } from "node:fs";
+import {
+  close as closeFile,
+  closeSync,
+  fdatasync,
+  fsync,
+  open as openFile,
+  read,
+  unlink as unlinkFile,
+  writev,
+  writevSync,
+} from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import type { JobId } from "../../domain/ids.ts";
@@ -15,7 +25,8 @@ export const jobSuffix = ".job";
 /** Path of a job's spool file. */
 export const jobFile = (directory: string, id: JobId): string => join(directory, id + jobSuffix);
 
-export const open: (path: string, flags: number | string) => Promise<Descriptor> = (path, flags) => openWithMode(path, flags, 0o600);
+export const open: (path: string, flags: number | string) => Promise<Descriptor> = (path, flags) =>
+  openWithMode(path, flags, 0o600);
 export const datasync = promisify(fdatasync);
 export const sync = promisify(fsync);
 const openWithMode = promisify(openFile);
@@ -26,28 +37,35 @@ const writeOnce = promisify(writev);
 /** Closes a synced file at once: that only gives back a number, which is quicker than a thread. */
 export const closeSynced = (file: Descriptor): void => closeSync(file);
 /** Closes a descriptor, and ignores a failure. */
-export const close = (file: Descriptor): Promise<void> => new Promise((resolve) => closeFile(file, () => resolve()));
+export const close = (file: Descriptor): Promise<void> =>
+  new Promise((resolve) => closeFile(file, () => resolve()));
 
-const errorCode = (error: unknown): string | undefined => (error instanceof Error && "code" in error ? String(error.code) : undefined);
+const errorCode = (error: unknown): string | undefined =>
+  error instanceof Error && "code" in error ? String(error.code) : undefined;
 
 /** Says whether an error means that there is no such file. */
 export const isMissing = (error: unknown): boolean => errorCode(error) === "ENOENT";
 /** Says whether an error means no room. EDQUOT: the file system's own quota; EFBIG: its largest file. */
-export const isFull = (error: unknown): boolean => ["ENOSPC", "EDQUOT", "EFBIG"].includes(errorCode(error) ?? "");
+export const isFull = (error: unknown): boolean =>
+  ["ENOSPC", "EDQUOT", "EFBIG"].includes(errorCode(error) ?? "");
 
 /** A failed write or sync as a fault. A sync that failed is never tried again: the kernel may have dropped what it could not write. */
 export function diskFault(error: unknown, doing: string): Fault {
   if (error instanceof Fault) return error;
   return isFull(error)
     ? new Fault("disk-full", `${doing}: no space left`, { retry: "later", cause: error })
-    : new Fault("data-damaged", `${doing}: ${errorCode(error) ?? "failed"}`, { retry: "later", cause: error });
+    : new Fault("data-damaged", `${doing}: ${errorCode(error) ?? "failed"}`, {
+        retry: "later",
+        cause: error,
+      });
 }
 
 /** Writes all pieces from `offset` on; answers their length. A short write is the way a filling disk announces itself. */
 export async function writeAll(file: Descriptor, pieces: readonly Buffer[], offset: number): Promise<number> {
   const length = pieces.reduce((sum, piece) => sum + piece.length, 0);
   let { bytesWritten: done } = await writeOnce(file, pieces, offset);
-  while (done < length) done += (await writeOnce(file, [Buffer.concat(pieces).subarray(done)], offset + done)).bytesWritten;
+  while (done < length)
+    done += (await writeOnce(file, [Buffer.concat(pieces).subarray(done)], offset + done)).bytesWritten;
   return length;
 }
 
@@ -72,7 +90,11 @@ export async function readUpTo(file: Descriptor, offset: number, length: number)
 }
 
 /** Runs `act` on an open file and closes it, whatever happens. */
-export async function withFile<T>(path: string, flags: number | string, act: (file: Descriptor) => Promise<T>): Promise<T> {
+export async function withFile<T>(
+  path: string,
+  flags: number | string,
+  act: (file: Descriptor) => Promise<T>,
+): Promise<T> {
   const file = await open(path, flags);
   try {
     return await act(file);

@@ -7,7 +7,15 @@
 //
 // Every record is AES-256-GCM under the file's key. A nonce names the record's kind and place and is used once, because a file is written
 // once from front to back and never appended to after a restart: cut, exchanged, repeated and flipped bytes all fail to open.
-import { type CipherGCM, createCipheriv, createDecipheriv, createHmac, createSecretKey, hkdfSync, type KeyObject } from "node:crypto";
+import {
+  type CipherGCM,
+  createCipheriv,
+  createDecipheriv,
+  createHmac,
+  createSecretKey,
+  hkdfSync,
+  type KeyObject,
+} from "node:crypto";
 import { assert } from "../../domain/bug.ts";
 import type { DocumentFormat } from "../../domain/document.ts";
 import type { JobId } from "../../domain/ids.ts";
@@ -44,7 +52,8 @@ export interface EndRecord {
 /** Derives the spool's keys from the box key: one wraps the keys of files, one makes the tags of their senders. */
 export function spoolKeys(boxKey: Uint8Array): SpoolKeys {
   assert(boxKey.length === 32, "the box key has 32 bytes");
-  const derive = (use: string): KeyObject => createSecretKey(Buffer.from(hkdfSync("sha256", boxKey, "", `quoin spool ${use}`, 32)));
+  const derive = (use: string): KeyObject =>
+    createSecretKey(Buffer.from(hkdfSync("sha256", boxKey, "", `quoin spool ${use}`, 32)));
   return { wrap: derive("wrap"), person: derive("person") };
 }
 
@@ -53,7 +62,13 @@ export const personTag = (keys: SpoolKeys, person: string): string =>
   createHmac("sha256", keys.person).update(person).digest().subarray(0, personPlace.length).toString("hex");
 
 /** Builds a file's slot: the sender's tag in the clear, and the file's key wrapped and bound to the job's id. */
-export function writeSlot(keys: Pick<SpoolKeys, "wrap">, id: JobId, person: string, key: Uint8Array, nonce: Uint8Array): Buffer {
+export function writeSlot(
+  keys: Pick<SpoolKeys, "wrap">,
+  id: JobId,
+  person: string,
+  key: Uint8Array,
+  nonce: Uint8Array,
+): Buffer {
   const slot = Buffer.alloc(slotBytes);
   magic.copy(slot);
   slot.writeUInt16BE(version, magic.length);
@@ -68,7 +83,11 @@ export function writeSlot(keys: Pick<SpoolKeys, "wrap">, id: JobId, person: stri
 
 /** The tag of who fills the file, or undefined when this is no slot of ours. */
 export function slotPerson(slot: Buffer): string | undefined {
-  if (slot.length < slotBytes || !slot.subarray(0, magic.length).equals(magic) || slot.readUInt16BE(magic.length) !== version)
+  if (
+    slot.length < slotBytes ||
+    !slot.subarray(0, magic.length).equals(magic) ||
+    slot.readUInt16BE(magic.length) !== version
+  )
     return undefined;
   return slot.toString("hex", personPlace.offset, personPlace.offset + personPlace.length);
 }
@@ -152,7 +171,8 @@ export class SealedBytes {
   /** Hands out the sealed bytes, in order and once. */
   take(): Buffer[] {
     const sealed = this.#sealed;
-    [this.#sealed, this.waiting] = [[], 0];
+    this.#sealed = [];
+    this.waiting = 0;
     return sealed;
   }
 }
@@ -185,7 +205,8 @@ export function nonceOf(kind: keyof typeof kinds, index: number): Buffer {
 }
 
 /** The nonce for a page's picture. `chance`: 11 random bytes, for a document may be drawn again. */
-export const nonceOfPicture = (chance: Uint8Array): Buffer => Buffer.concat([Buffer.of(kinds.picture), chance]);
+export const nonceOfPicture = (chance: Uint8Array): Buffer =>
+  Buffer.concat([Buffer.of(kinds.picture), chance]);
 
 /** The data that is authenticated with a file's key: magic, version and sender, which are in the clear, and the job's id. */
 const bound = (slot: Buffer, id: JobId): Buffer =>

@@ -35,8 +35,11 @@ export class JobNumbers {
 
   static async open(path: string): Promise<JobNumbers> {
     const file = await open(path, constants.O_RDWR | constants.O_CREAT);
-    const slots = await Promise.all([0, 1].map(async (slot) => readMark(await readUpTo(file, slot * slotOffset, slotLength))));
-    if (slots.every((mark) => mark === undefined)) throw new Fault("data-damaged", `${path}: both marks are spoiled`, { retry: "never" });
+    const slots = await Promise.all(
+      [0, 1].map(async (slot) => readMark(await readUpTo(file, slot * slotOffset, slotLength))),
+    );
+    if (slots.every((mark) => mark === undefined))
+      throw new Fault("data-damaged", `${path}: both marks are spoiled`, { retry: "never" });
     const best = Math.max(1, ...slots.map((mark) => mark ?? 0));
     // A spoiled slot held at most one block more than the other.
     const mark = slots.includes(undefined) ? best + blockSize : best;

@@ -49,7 +49,10 @@ export class Pictures {
   /** undefined: there is none, or it cannot be opened. */
   async read(id: JobId): Promise<Uint8Array | undefined> {
     if (!this.has(id)) return undefined;
-    const [key, record] = await Promise.all([this.#keyOf(id), readFile(this.#parts.pathOf(id, "picture")).catch(() => undefined)]);
+    const [key, record] = await Promise.all([
+      this.#keyOf(id),
+      readFile(this.#parts.pathOf(id, "picture")).catch(() => undefined),
+    ]);
     return key && record && unseal(key, record.subarray(0, nonceBytes), record.subarray(nonceBytes));
   }
 
@@ -61,7 +64,9 @@ export class Pictures {
   }
 
   async #keyOf(id: JobId): Promise<KeyObject | undefined> {
-    const slot = await withFile(this.#parts.pathOf(id, "job"), "r", (file) => readUpTo(file, 0, slotBytes)).catch(() => undefined);
+    const slot = await withFile(this.#parts.pathOf(id, "job"), "r", (file) =>
+      readUpTo(file, 0, slotBytes),
+    ).catch(() => undefined);
     return slot && slotKey(this.#parts.keys, id, slot);
   }
 }

@@ -100,7 +100,8 @@ async function readEnds(file: Descriptor, id: JobId, keys: SpoolKeys): Promise<O
   if (!job) return undefined;
   const first = slotBytes + length;
   const { size } = await stat(file);
-  const end = size < first + endBytes ? undefined : openEnd(key, await readUpTo(file, size - endBytes, endBytes));
+  const end =
+    size < first + endBytes ? undefined : openEnd(key, await readUpTo(file, size - endBytes, endBytes));
   // An end in the wrong place: something between was cut out or put in.
   const whole = end !== undefined && first + sealedBytes(end.bytes) + endBytes === size;
   return { file, key, job, start: first, ...(whole ? { end } : {}) };
@@ -108,4 +109,5 @@ async function readEnds(file: Descriptor, id: JobId, keys: SpoolKeys): Promise<O
 
 const stat = promisify(fstat);
 
-const damaged = (id: JobId, what: string): Fault => new Fault("data-damaged", `spool file ${id}: ${what}`, { retry: "never" });
+const damaged = (id: JobId, what: string): Fault =>
+  new Fault("data-damaged", `spool file ${id}: ${what}`, { retry: "never" });

@@ -116,7 +116,10 @@ export class SmallFileWriter {
     const { wrap } = this.#keys;
     const shared = new Uint8Array(new SharedArrayBuffer(bufferBytes));
     const workerData: Tools = { wrap, shared, directory: this.#directory };
-    const worker = new Worker(new URL("./small-file-writer-thread.ts", import.meta.url), { resourceLimits, workerData });
+    const worker = new Worker(new URL("./small-file-writer-thread.ts", import.meta.url), {
+      resourceLimits,
+      workerData,
+    });
     worker.on("message", (written: readonly FileResult[]) => this.#told(worker, written));
     worker.on("error", (error) => this.#lost(worker, error));
     worker.on("exit", () => this.#lost(worker));
@@ -164,7 +167,8 @@ export class SmallFileWriter {
   }
 
   #giveUp(cause: unknown): void {
-    for (const { reject } of this.#takeBack()) reject(new Fault("data-damaged", "the spool's writer ended", { retry: "later", cause }));
+    for (const { reject } of this.#takeBack())
+      reject(new Fault("data-damaged", "the spool's writer ended", { retry: "later", cause }));
   }
 }
 

@@ -75,7 +75,8 @@ export class SpoolQuota {
   refuses(person: string, sofar: number, more: number): Refusal | undefined {
     const { documentBytes, personBytes, totalBytes, keepFreeBytes } = this.limits;
     if (sofar + more > documentBytes) return refuse("document-too-large", { limit: documentBytes });
-    if ((this.persons.get(person) ?? 0) + more > personBytes) return refuse("spool-quota-reached", { limit: personBytes });
+    if ((this.persons.get(person) ?? 0) + more > personBytes)
+      return refuse("spool-quota-reached", { limit: personBytes });
     if (this.total + more > totalBytes || this.freeBytes - more < keepFreeBytes) return refuse("spool-full");
     return undefined;
   }
@@ -84,7 +85,9 @@ export class SpoolQuota {
   refusesJob(person: string): Refusal | undefined {
     const full = this.jobs.full(person);
     if (full === undefined) return undefined;
-    return full === "each" ? refuse("spool-quota-reached", { jobs: this.limits.personJobs }) : refuse("spool-full");
+    return full === "each"
+      ? refuse("spool-quota-reached", { jobs: this.limits.personJobs })
+      : refuse("spool-full");
   }
 
   enter(person: string): void {

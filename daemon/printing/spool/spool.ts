@@ -8,8 +8,26 @@ import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { Random } from "../../runtime/random.ts";
-import { type Delivery, readDelivery, removeDelivery, type SendingRecord, writeHandle, writeSending } from "./deliveries.ts";
-import { destroyFile, DirectorySync, diskFault, entersWithFile, isMissing, jobSuffix, open, readUpTo, sync, withFile } from "./disk.ts";
+import {
+  type Delivery,
+  readDelivery,
+  removeDelivery,
+  type SendingRecord,
+  writeHandle,
+  writeSending,
+} from "./deliveries.ts";
+import {
+  destroyFile,
+  DirectorySync,
+  diskFault,
+  entersWithFile,
+  isMissing,
+  jobSuffix,
+  open,
+  readUpTo,
+  sync,
+  withFile,
+} from "./disk.ts";
 import { personTag, slotBytes, slotPerson, spoolKeys, type SpoolKeys } from "./format.ts";
 import { HandOvers, handedSuffix } from "./hand-overs.ts";
 import { JobNumbers } from "./numbers.ts";
@@ -78,7 +96,13 @@ export class Spool {
   /** Resolves when quotas know every file that was here at start. Until then they count what was seen so far. */
   readonly counted: Promise<void>;
 
-  private constructor(parts: SpoolParts, directory: DirectorySync, numbers: JobNumbers, ids: readonly JobId[], drawn: readonly JobId[]) {
+  private constructor(
+    parts: SpoolParts,
+    directory: DirectorySync,
+    numbers: JobNumbers,
+    ids: readonly JobId[],
+    drawn: readonly JobId[],
+  ) {
     this.directory = parts.directory;
     this.keys = spoolKeys(parts.boxKey);
     this.smallFiles = new SmallFileWriter(parts.directory, this.keys, parts.clock);
@@ -87,7 +111,12 @@ export class Spool {
     this.entriesSync = directory;
     this.numbers = numbers;
     this.handed = new HandOvers(directory, (id) => this.path(id, "handed"));
-    this.pictures = new Pictures({ keys: this.keys, random: parts.random, pathOf: (id, kind) => this.path(id, kind), ids: drawn });
+    this.pictures = new Pictures({
+      keys: this.keys,
+      random: parts.random,
+      pathOf: (id, kind) => this.path(id, kind),
+      ids: drawn,
+    });
     this.entries = new Map(ids.map((id) => [id, undefined]));
     this.room = new SpoolQuota(parts.limits, parts.clock, async () => {
       const { bavail, bsize } = await statfs(parts.directory);
@@ -106,7 +135,9 @@ export class Spool {
       await WriteAheadLog.recover(parts.directory, parts.clock, parts.random);
       const names = await readdir(parts.directory);
       const idsOf = (kind: keyof typeof suffix): JobId[] =>
-        names.filter((name) => name.endsWith(suffix[kind])).map((name) => name.slice(0, -suffix[kind].length) as JobId);
+        names
+          .filter((name) => name.endsWith(suffix[kind]))
+          .map((name) => name.slice(0, -suffix[kind].length) as JobId);
       const ids = idsOf("job");
       const numbers = await JobNumbers.open(join(parts.directory, "numbers"));
       const { type } = await statfs(parts.directory);
@@ -151,7 +182,9 @@ export class Spool {
   /** A picture of its first page; kept only where the disk has room to spare. */
   async keepPicture(id: JobId, png: Uint8Array): Promise<void> {
     if (this.room.refuses("", 0, leastFreeForPictures)) return;
-    await this.pictures.keep(id, png).catch((error: unknown) => this.log.warn("picture not kept", { job: id, error }));
+    await this.pictures
+      .keep(id, png)
+      .catch((error: unknown) => this.log.warn("picture not kept", { job: id, error }));
   }
 
   /** `document` is absent while it is incomplete; undefined: no such file, or one that was never acknowledged. */
@@ -239,7 +272,8 @@ export class Spool {
     await this.room.refresh().catch((error) => {
       throw diskFault(error, "asking for free space");
     });
-    const refused = this.room.refusesJob(person) ?? this.room.refuses(person, 0, Math.max(announced, blocks(0)));
+    const refused =
+      this.room.refusesJob(person) ?? this.room.refuses(person, 0, Math.max(announced, blocks(0)));
     if (refused) return refused;
     const ended = (id: JobId, cost: number | undefined): void => {
       this.writing.delete(id);
@@ -292,7 +326,10 @@ export class Spool {
   private async countOne(id: JobId): Promise<Entry | undefined> {
     try {
       const path = this.path(id, "job");
-      const [slot, { size }] = await Promise.all([withFile(path, "r", (file) => readUpTo(file, 0, slotBytes)), stat(path)]);
+      const [slot, { size }] = await Promise.all([
+        withFile(path, "r", (file) => readUpTo(file, 0, slotBytes)),
+        stat(path),
+      ]);
       return { person: slotPerson(slot) ?? "", cost: blocks(size) };
     } catch (error) {
       if (!isMissing(error)) this.log.warn("spool file not counted", { job: id, error });
@@ -306,4 +343,9 @@ export class Spool {
   }
 }
 
-const suffix = { job: jobSuffix, delivery: ".delivery", handed: handedSuffix, picture: pictureSuffix } as const;
+const suffix = {
+  job: jobSuffix,
+  delivery: ".delivery",
+  handed: handedSuffix,
+  picture: pictureSuffix,
+} as const;

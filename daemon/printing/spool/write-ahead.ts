@@ -56,7 +56,8 @@ const halfStarts = [0, halfBytes] as const;
  * Emptied after a quiet time, so that new documents find room and a disk that is not busy; and after a longer one in any case: until then,
  * and while files are synced, the box's key can still open deleted documents here.
  */
-const [calmMs, emptyAfterMs] = [500, 20_000];
+const calmMs = 500;
+const emptyAfterMs = 20_000;
 /** More than these reach the disk by one sync of the whole file system. */
 const fewFiles = 32;
 
@@ -77,14 +78,23 @@ export class WriteAheadLog {
   #failure: { readonly error: unknown } | undefined;
 
   private constructor(directory: string, clock: Clock, random: Random, file: Descriptor, whole: WholeSync) {
-    [this.#directory, this.#clock, this.#random, this.#file, this.#whole] = [directory, clock, random, file, whole];
+    this.#directory = directory;
+    this.#clock = clock;
+    this.#random = random;
+    this.#file = file;
+    this.#whole = whole;
     [this.#now, this.#next] = [this.#begin(halfStarts[0]), this.#begin(halfStarts[1])];
     fdatasyncSync(file);
   }
 
   /** Brings to the disk what an earlier one left. Of files that are gone, those that a power cut took are made again; others were destroyed.
    * Throws what the disk says. */
-  static async open(directory: string, clock: Clock, random: Random, gone: "cut" | "destroyed" = "destroyed"): Promise<WriteAheadLog> {
+  static async open(
+    directory: string,
+    clock: Clock,
+    random: Random,
+    gone: "cut" | "destroyed" = "destroyed",
+  ): Promise<WriteAheadLog> {
     const file = openSync(join(directory, fileName), flags, 0o600);
     const whole = new WholeSync(directory);
     try {
@@ -106,7 +116,8 @@ export class WriteAheadLog {
 
   /** Run before the files are counted. A directory without a log has nothing to bring back. */
   static async recover(directory: string, clock: Clock, random: Random): Promise<void> {
-    if (existsSync(join(directory, fileName))) await (await WriteAheadLog.open(directory, clock, random, "cut")).close();
+    if (existsSync(join(directory, fileName)))
+      await (await WriteAheadLog.open(directory, clock, random, "cut")).close();
   }
 
   /**
@@ -122,7 +133,11 @@ export class WriteAheadLog {
     const record = sealed(half.key, nonceOf("batch", half.end), Buffer.from(JSON.stringify(list)));
     const length = Buffer.alloc(4);
     length.writeUInt32BE(record.length);
-    const written = writeAllSync(this.#file, [length, record, ...files.flatMap(({ pieces }) => pieces.slice(1))], half.end);
+    const written = writeAllSync(
+      this.#file,
+      [length, record, ...files.flatMap(({ pieces }) => pieces.slice(1))],
+      half.end,
+    );
     fdatasyncSync(this.#file);
     half.end = nextPage(half.end + written);
     half.ids.push(...files.map(({ id }) => id));
@@ -204,7 +219,8 @@ function* filesIn(log: Descriptor, start: number): Generator<{ id: JobId; bytes:
   if (key.length < keyBytes) return;
   for (let end = start + pageBytes; end < start + halfBytes; ) {
     const length = read(log, end, 4);
-    const record = length.length === 4 ? read(log, end + 4, Math.min(length.readUInt32BE(), halfBytes)) : length;
+    const record =
+      length.length === 4 ? read(log, end + 4, Math.min(length.readUInt32BE(), halfBytes)) : length;
     const list = unseal(createSecretKey(key), nonceOf("batch", end), record);
     if (list === undefined) return;
     end += 4 + record.length;

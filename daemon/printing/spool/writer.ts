@@ -9,7 +9,17 @@ import type { JobId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Random } from "../../runtime/random.ts";
-import { closeSynced, datasync, type Descriptor, destroyFile, type DirectorySync, diskFault, isFull, open, writeAll } from "./disk.ts";
+import {
+  closeSynced,
+  datasync,
+  type Descriptor,
+  destroyFile,
+  type DirectorySync,
+  diskFault,
+  isFull,
+  open,
+  writeAll,
+} from "./disk.ts";
 import type { SpoolKeys } from "./format.ts";
 import { blocks, type SpoolQuota } from "./spool-quota.ts";
 import type { SmallFileWriter } from "./small-file-writer.ts";
@@ -196,7 +206,10 @@ export class SpoolWriter implements SpoolFile {
     this.entryDurable = true;
   }
 
-  private async finishSealing(sealing: Sealing, format: DocumentFormat): Promise<{ bytes: number; hash: string }> {
+  private async finishSealing(
+    sealing: Sealing,
+    format: DocumentFormat,
+  ): Promise<{ bytes: number; hash: string }> {
     const document = sealing.end(format);
     await this.flushDurably(sealing);
     return document;

@@ -23,7 +23,14 @@ export function reportAlert(command: Command<"report-alert">, view: View): { don
   const { cause, supply, keywords } = before ?? command;
   const facts = { cause, ...defined({ supply, keywords }) };
   const append = (times: Pick<Alert, "since" | "until">): void =>
-    void view.append(command.id, { kind: "alert", by: { kind: "box", name: box }, device, ...facts, ...times, legs: [] });
+    void view.append(command.id, {
+      kind: "alert",
+      by: { kind: "box", name: box },
+      device,
+      ...facts,
+      ...times,
+      legs: [],
+    });
   const seeing = (before?.boxes ?? []).filter((each) => each !== box && !view.get(keys.box(each))?.removed);
   if (until === undefined) {
     if (!before && all.length >= mostAlerts) return done;
@@ -50,7 +57,12 @@ export function endAlerts(view: View, device: AlertDevice): void {
     ...alert
   } of open)
     view.append(`alert.${device.kind}.${device.name}.${view.at}`, {
-      ...{ kind: "alert", by: { kind: "box", name: box ?? view.box }, device, ...alert, until: Math.max(alert.since, view.at), legs: [] },
+      kind: "alert",
+      by: { kind: "box", name: box ?? view.box },
+      device,
+      ...alert,
+      until: Math.max(alert.since, view.at),
+      legs: [],
     });
   view.delete(keys.alerts(device));
 }

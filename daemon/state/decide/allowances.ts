@@ -13,7 +13,11 @@ import { accountNow } from "./grants.ts";
 import { saveQuotaAccount } from "./quota-counts.ts";
 
 /** Grants an allowance to a box while its user is there. What was recalled is given back before more is granted. */
-export function grantAllowance(command: Command<"grant-allowance">, view: View, stamp: Stamp): { granted: Money } | Refusal {
+export function grantAllowance(
+  command: Command<"grant-allowance">,
+  view: View,
+  stamp: Stamp,
+): { granted: Money } | Refusal {
   const { box, account: id, wanted } = command;
   if (box !== stamp.box) return refuse("account-authorization-failed");
   const record = current(view, { box, account: id, epoch: epochOf(view, box) });
@@ -22,7 +26,9 @@ export function grantAllowance(command: Command<"grant-allowance">, view: View, 
   if (!account.limited || record?.recalled) return { granted: zero };
   const there = record ? outstanding(record) : zero;
   const free = money(Math.max(0, left(account)));
-  const granted = isQuotaAccount(id) ? quotaGrantOf(account, { free, there }) : grantOf({ free, there, wanted });
+  const granted = isQuotaAccount(id)
+    ? quotaGrantOf(account, { free, there })
+    : grantOf({ free, there, wanted });
   if (granted === 0) return { granted };
   const before = record ?? openAllowance(box, id, epochOf(view, box), stamp.at);
   view.put(keys.allowance(box, id), { ...before, granted: money(before.granted + granted), at: stamp.at });
@@ -33,14 +39,16 @@ export function grantAllowance(command: Command<"grant-allowance">, view: View, 
 }
 
 function accountOfUser(view: View, id: AccountId): Account | undefined {
-  const [user, account] = [view.get(keys.user(ownerOf(id))), view.get(keys.account(id))];
+  const user = view.get(keys.user(ownerOf(id)));
+  const account = view.get(keys.account(id));
   return user && account ? accountNow(view, user, account) : account;
 }
 
 /** Asks a box to give an allowance back: only the box knows what of it is unspent. */
 export function recallAllowance({ box, account }: Command<"recall-allowance">, view: View): { done: true } {
   const record = current(view, { box, account, epoch: epochOf(view, box) });
-  if (record && outstanding(record) > 0 && !record.recalled) view.put(keys.allowance(box, account), { ...record, recalled: true });
+  if (record && outstanding(record) > 0 && !record.recalled)
+    view.put(keys.allowance(box, account), { ...record, recalled: true });
   return { done: true };
 }
 
@@ -64,7 +72,11 @@ export function current(view: View, { box, account, epoch }: AllowanceKey): Allo
 /** Deletes an allowance, and frees in its account what was still set aside. */
 export function release(view: View, record: Allowance): void {
   const account = view.get(keys.account(record.account));
-  if (account) view.put(keys.account(account.id), { ...account, allowances: money(account.allowances - outstanding(record)) });
+  if (account)
+    view.put(keys.account(account.id), {
+      ...account,
+      allowances: money(account.allowances - outstanding(record)),
+    });
   view.delete(keys.allowance(record.box, record.account));
 }
 
@@ -87,7 +99,8 @@ export function use(view: View, { amount, as, ...place }: AllowanceChange): void
   const stillRecalled = recalled && as !== "returned" && outstanding(after) > 0;
   view.put(keys.allowance(place.box, place.account), stillRecalled ? { ...after, recalled } : after);
   const freed = { ...account, allowances: money(account.allowances - (amount - short)) };
-  if (amount > short) view.put(keys.account(account.id), as === "returned" ? owing(freed, freed.owed ?? 0) : freed);
+  if (amount > short)
+    view.put(keys.account(account.id), as === "returned" ? owing(freed, freed.owed ?? 0) : freed);
 }
 
 /** Sets aside a payment at a box that was cut off: the user may have spent it there already. */
@@ -97,5 +110,8 @@ export function keepThere(view: View, { amount, ...place }: AllowanceKey & { rea
   if (!account || record.epoch !== place.epoch) return;
   view.put(keys.allowance(place.box, place.account), { ...record, paidIn: money(record.paidIn + amount) });
   // The payment paid a debt, but the box may spend it: the debt can come back.
-  view.put(keys.account(account.id), owing({ ...account, allowances: money(account.allowances + amount) }, (account.owed ?? 0) + amount));
+  view.put(
+    keys.account(account.id),
+    owing({ ...account, allowances: money(account.allowances + amount) }, (account.owed ?? 0) + amount),
+  );
 }

@@ -11,13 +11,15 @@ const done = { done: true } as const;
 const all = (view: View): Readonly<Record<string, ApiKey>> => view.get(keys.apiKeys) ?? {};
 
 /** Finds an API key by its name, also an expired one. */
-export const apiKeyOf = (view: View, name: string): ApiKey | undefined => (Object.hasOwn(all(view), name) ? all(view)[name] : undefined);
+export const apiKeyOf = (view: View, name: string): ApiKey | undefined =>
+  Object.hasOwn(all(view), name) ? all(view)[name] : undefined;
 
 /** Adds an API key by its hash. Refuses a name that is taken, and too many keys. */
 export function addApiKey(command: Command<"add-api-key">, view: View, { at }: Stamp): ApiKey | Refusal {
   const { name, hash, scopes, endsAt } = command.key;
   if (apiKeyOf(view, name)) return refuse("already-exists", { kind: "api-key", name });
-  if (Object.keys(all(view)).length >= mostKeys) return refuse("bad-input", { field: "keys", detail: "too-many", n: mostKeys });
+  if (Object.keys(all(view)).length >= mostKeys)
+    return refuse("bad-input", { field: "keys", detail: "too-many", n: mostKeys });
   const key: ApiKey = { name, hash, scopes, createdAt: at, by: command.by.name, ...defined({ endsAt }) };
   view.put(keys.apiKeys, { ...all(view), [name]: key });
   audit(view, command, "api key added", name, scopes.join(", "));

@@ -1,5 +1,11 @@
 // Acts above a limit: they wait for an administrator other than the one who asked.
-import { type ApprovalRule, approvalMs, isAwaited, type LargeAct, mostLargeActs } from "../../domain/approval.ts";
+import {
+  type ApprovalRule,
+  approvalMs,
+  isAwaited,
+  type LargeAct,
+  mostLargeActs,
+} from "../../domain/approval.ts";
 import { keyOfActor, mostKeys } from "../../domain/api-key.ts";
 import { programs } from "../../domain/permissions.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
@@ -12,7 +18,8 @@ import { withoutEmpty } from "./emptied.ts";
 import { audit } from "./users.ts";
 
 const all = (view: View): Readonly<Record<string, LargeAct>> => view.get(keys.largeActs) ?? {};
-const own = (view: View, id: string): LargeAct | undefined => (Object.hasOwn(all(view), id) ? all(view)[id] : undefined);
+const own = (view: View, id: string): LargeAct | undefined =>
+  Object.hasOwn(all(view), id) ? all(view)[id] : undefined;
 
 /** A limit of 0 is none. */
 export function setApprovalRule(command: Command<"set-approval-rule">, view: View): ApprovalRule {
@@ -27,8 +34,11 @@ export function askApproval(command: Command<"ask-approval">, view: View, { at }
   const asked = own(view, command.act.id);
   if (asked) return asked;
   // Ended ones stay on the list for as long as they could have waited.
-  const kept = Object.fromEntries(Object.entries(all(view)).filter(([, each]) => !(at >= each.at + approvalMs)));
-  if (Object.keys(kept).length >= mostLargeActs) return refuse("bad-input", { field: "acts", detail: "too-many", n: mostLargeActs });
+  const kept = Object.fromEntries(
+    Object.entries(all(view)).filter(([, each]) => !(at >= each.at + approvalMs)),
+  );
+  if (Object.keys(kept).length >= mostLargeActs)
+    return refuse("bad-input", { field: "acts", detail: "too-many", n: mostLargeActs });
   const act: LargeAct = { ...command.act, by: command.by.name, at, state: "waiting" };
   view.put(keys.largeActs, { ...kept, [act.id]: act });
   audit(view, command, "approval asked", act.kind, `${act.people}`);

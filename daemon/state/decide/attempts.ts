@@ -1,6 +1,13 @@
 // Attempts to print that brought no paper: refused before the printer, or stopped at it. Rows of the ledger, kept as long as the history.
 import type { Actor } from "../../domain/actor.ts";
-import { type CommandId, type JobId, type PrinterName, type QueueName, rowId, type UserId } from "../../domain/ids.ts";
+import {
+  type CommandId,
+  type JobId,
+  type PrinterName,
+  type QueueName,
+  rowId,
+  type UserId,
+} from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { Reservation } from "../../domain/reservation.ts";
@@ -27,7 +34,12 @@ const mostADay = 10;
 const dayMs = 24 * 60 * 60_000;
 
 /** Appends one row for the same document, printer and cause within some minutes, and few a day; none before every box can read it. */
-export function appendRefusal(view: View, past: EarlierRows, by: Command["by"], refused: RefusedAttempt): void {
+export function appendRefusal(
+  view: View,
+  past: EarlierRows,
+  by: Command["by"],
+  refused: RefusedAttempt,
+): void {
   if (!knowsAttempts(view)) return;
   const { user, job = user, printer, refusal } = refused;
   const day = `refusal.${job}.${Math.floor(view.at / dayMs)}`;
@@ -35,8 +47,15 @@ export function appendRefusal(view: View, past: EarlierRows, by: Command["by"], 
     const act = `${day}.${nth}`;
     const row = view.get(keys.row(rowId(act, 0))) ?? past(act as CommandId)[0];
     if (row === undefined)
-      return void view.append(act, { kind: "attempt", by: withoutName(by), ...refused, refusal: withoutManager(refusal), legs: [] });
-    const isSame = row.kind === "attempt" && row.printer === printer && row.refusal?.refused === refusal.refused;
+      return void view.append(act, {
+        kind: "attempt",
+        by: withoutName(by),
+        ...refused,
+        refusal: withoutManager(refusal),
+        legs: [],
+      });
+    const isSame =
+      row.kind === "attempt" && row.printer === printer && row.refusal?.refused === refusal.refused;
     if (isSame && Math.abs(view.at - row.at) < sameMs) return;
   }
 }
@@ -51,14 +70,22 @@ function withoutManager({ refused, with: facts }: Refusal): Refusal {
 const withoutName = (by: Actor): Actor => (by.kind === "user" ? { kind: "user", name: "" } : by);
 
 /** Appends a row for a stop without paper. Repeated tries of the box itself leave one row. */
-export function appendStop(view: View, job: Job, reservation: Reservation, { evidence }: Pick<Settlement, "evidence">): void {
+export function appendStop(
+  view: View,
+  job: Job,
+  reservation: Reservation,
+  { evidence }: Pick<Settlement, "evidence">,
+): void {
   const { user } = job.sender;
   if (user === undefined || !knowsAttempts(view) || (job.unsent && reservation.by.kind === "box")) return;
   const { reasons = [], stoppedBy } = evidence;
   view.append(`stop.${reservation.id}`, {
     kind: "attempt",
     by: withoutName(stoppedBy ?? reservation.by),
-    ...{ user, job: job.id, queue: job.queue, printer: reservation.printer },
+    user,
+    job: job.id,
+    queue: job.queue,
+    printer: reservation.printer,
     ...(reasons.length > 0 ? { reason: reasons.join(", ") } : {}),
     legs: [],
   });

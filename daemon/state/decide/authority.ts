@@ -195,10 +195,19 @@ export const needs: { readonly [N in CommandName]: Need } = {
 };
 
 /** Fields that users may change about themselves; the rest needs an administrator. */
-const ownFields: ReadonlySet<string> = new Set(["email", "release", "titlesHidden", "moreTime", "password", "pin", "language"]);
+const ownFields: ReadonlySet<string> = new Set([
+  "email",
+  "release",
+  "titlesHidden",
+  "moreTime",
+  "password",
+  "pin",
+  "language",
+]);
 
 /** Says whether the box that requests a command is an observer. */
-export const observes = (view: View, { box }: Pick<Stamp, "box">): boolean => view.get(keys.box(box))?.role === "observer";
+export const observes = (view: View, { box }: Pick<Stamp, "box">): boolean =>
+  view.get(keys.box(box))?.role === "observer";
 
 /**
  * Reason why this box may not request the command; undefined: it may. Acts of a box that is cut off are judged when its journal is booked.
@@ -208,12 +217,16 @@ export function refusesBox(command: Command, view: View, stamp: Stamp): Refusal 
   const need = command.name === "top-up" && command.till !== undefined ? "nothing" : needs[command.name];
   if (need === "nothing" || stamp.journal !== undefined || !observes(view, stamp)) return undefined;
   if (need === "voter") return refuse("box-observes");
-  if (need === "itself") return "box" in command && command.box === stamp.box ? undefined : refuse("box-observes");
+  if (need === "itself")
+    return "box" in command && command.box === stamp.box ? undefined : refuse("box-observes");
   if (isKeyShown(command, view, stamp)) return undefined;
   const user = shownBy(view, stamp);
   // Operators are judged by their roles after this (`daemon/state/decide/operators.ts`).
-  const operates = user !== undefined && command.by.kind === "operator" && hasPermission(user, "console.open");
-  const may = user?.login === command.by.name && (isAdministrator(user) || operates || (need === "person" && isOwn(command, user)));
+  const operates =
+    user !== undefined && command.by.kind === "operator" && hasPermission(user, "console.open");
+  const may =
+    user?.login === command.by.name &&
+    (isAdministrator(user) || operates || (need === "person" && isOwn(command, user)));
   return may ? undefined : refuse("browser-needed");
 }
 
@@ -245,7 +258,8 @@ export function takeIn(
   if (!observes(view, { box })) return undefined;
   const before = view.get(keys.taken(box));
   const taken = takenNow(before, now);
-  if (taken + amount > most) return refuse("box-takes-no-more", { most: mostTakenADay, left: Math.max(0, most - taken) });
+  if (taken + amount > most)
+    return refuse("box-takes-no-more", { most: mostTakenADay, left: Math.max(0, most - taken) });
   view.put(keys.taken(box), { ...before, amount: money(taken + amount), at: Math.max(now, before?.at ?? 0) });
   return undefined;
 }

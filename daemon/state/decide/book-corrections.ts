@@ -21,7 +21,8 @@ export function correctBooks(
   let corrected = 0;
   for (const correction of corrections) {
     const { row } = correction;
-    if (!fitsRow(correction, findRow(view, row, past))) return refuse("no-such-thing", { kind: "receipt", name: row });
+    if (!fitsRow(correction, findRow(view, row, past)))
+      return refuse("no-such-thing", { kind: "receipt", name: row });
     const id = "vat" in correction ? correctionOf(row) : receiptCorrectionOf(row);
     if (findRow(view, rowId(id, 0), past)) continue;
     const content =
@@ -39,5 +40,9 @@ function fitsRow(correction: BookCorrection, row: Row | undefined): boolean {
   if (!row || !isPosted(row)) return false;
   if ("receipt" in correction) return row.till?.receipt === correction.receipt;
   const moved = Math.abs(row.legs[0]?.amount ?? 0);
-  return isMoneyRow(row) && correction.vat.length > 0 && correction.vat.every(({ net, amount }) => Math.abs(net + amount) <= moved);
+  return (
+    isMoneyRow(row) &&
+    correction.vat.length > 0 &&
+    correction.vat.every(({ net, amount }) => Math.abs(net + amount) <= moved)
+  );
 }

@@ -2,7 +2,15 @@
 import { left, post } from "../../domain/account.ts";
 import { assert } from "../../domain/bug.ts";
 import { defined } from "../../domain/defined.ts";
-import { cash, type CommandId, type JobId, type ReservationId, reservationId, revenue, userAccount } from "../../domain/ids.ts";
+import {
+  cash,
+  type CommandId,
+  type JobId,
+  type ReservationId,
+  reservationId,
+  revenue,
+  userAccount,
+} from "../../domain/ids.ts";
 import { money } from "../../domain/money.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Hold } from "../../domain/reservation.ts";
@@ -60,10 +68,14 @@ export function bookFact(drain: Drain, view: View, told: BookingContext): void {
 function amountsIn(fact: JournalFact): readonly number[] {
   if (fact.kind === "paid-in") return [fact.command.amount];
   if (fact.kind === "returned") return [fact.amount];
-  if (fact.kind === "settled") return [...fact.settlement.charges, ...(fact.settlement.used ?? [])].map(({ amount }) => amount);
+  if (fact.kind === "settled")
+    return [...fact.settlement.charges, ...(fact.settlement.used ?? [])].map(({ amount }) => amount);
   if (fact.kind !== "reserved") return [];
   const { holds, quotas = [] } = fact.reservation;
-  return [...holds.flatMap(({ amount, owed = 0 }) => [owed, amount - owed]), ...quotas.map(({ amount }) => amount)];
+  return [
+    ...holds.flatMap(({ amount, owed = 0 }) => [owed, amount - owed]),
+    ...quotas.map(({ amount }) => amount),
+  ];
 }
 
 /** One of a later version is left until this box knows it, too. */
@@ -82,7 +94,12 @@ const books: { readonly [K in JournalFact["kind"]]: Book<K> } = {
 
 /** Repeats an act of the journal. One that is no longer possible is dropped: no money depends on it. */
 function act(command: Command<PlainAct>, view: View, stamp: Stamp, past: EarlierRows): void {
-  const decide = acts[command.name] as (command: Command, view: View, stamp: Stamp, past: EarlierRows) => unknown;
+  const decide = acts[command.name] as (
+    command: Command,
+    view: View,
+    stamp: Stamp,
+    past: EarlierRows,
+  ) => unknown;
   view.part(
     stamp.at,
     (part, when) => decide(command, part, when, past),
@@ -105,9 +122,12 @@ function isDone(view: View, id: CommandId, past: EarlierRows): boolean {
   return (record !== undefined && !isRefusal(record.outcome)) || past(id).length > 0;
 }
 
-const acts: { readonly [N in PlainAct]: (command: Command<N>, view: View, stamp: Stamp, past: EarlierRows) => unknown } = {
+const acts: {
+  readonly [N in PlainAct]: (command: Command<N>, view: View, stamp: Stamp, past: EarlierRows) => unknown;
+} = {
   // Its record may have been taken before, unheard, and the job have ended since.
-  "accept-job": (command, view, stamp, past) => (hasEnded(view, command.job.id, past) ? undefined : acceptJob(command, view, stamp, past)),
+  "accept-job": (command, view, stamp, past) =>
+    hasEnded(view, command.job.id, past) ? undefined : acceptJob(command, view, stamp, past),
   "describe-document": describeDocument,
   "change-job": changeJob,
   "claim-job": claimJob,
@@ -126,19 +146,22 @@ const acts: { readonly [N in PlainAct]: (command: Command<N>, view: View, stamp:
   "close-till": atTill,
   "report-unclaimed": atTill,
   // A stolen observer could use up the codes of everybody.
-  "spend-second-factor": (command, view, stamp) => (observes(view, stamp) ? undefined : spendSecondFactor(command, view)),
+  "spend-second-factor": (command, view, stamp) =>
+    observes(view, stamp) ? undefined : spendSecondFactor(command, view),
 };
 
 function cancel(command: Command<"cancel-job">, view: View): void {
   undoOpen(view, command.job);
   const job = view.get(keys.job(command.job));
-  if (job && job.reservation === undefined) endJob(view, { job, ended: "canceled", by: command.by, reason: command.reason });
+  if (job && job.reservation === undefined)
+    endJob(view, { job, ended: "canceled", by: command.by, reason: command.reason });
 }
 
 /** Ends an open reservation of a job whose document never left the box, or is gone: no other box can have it. A copy may be coming out. */
 function undoOpen(view: View, id: JobId): void {
   const job = view.get(keys.job(id));
-  const reservation = job?.reservation !== undefined && job.copy === undefined && view.get(keys.reservation(job.reservation));
+  const reservation =
+    job?.reservation !== undefined && job.copy === undefined && view.get(keys.reservation(job.reservation));
   if (reservation) giveBack(view, reservation);
 }
 
@@ -154,7 +177,12 @@ function undo(view: View, id: ReservationId, jobId: JobId): void {
 }
 
 /** One that never came to be has used its attempt up all the same: the next is another. */
-function bookVoided({ box }: Drain, view: View, { command }: Extract<JournalFact, { kind: "voided" }>, { entry }: BookingContext): void {
+function bookVoided(
+  { box }: Drain,
+  view: View,
+  { command }: Extract<JournalFact, { kind: "voided" }>,
+  { entry }: BookingContext,
+): void {
   undo(view, command.reservation, command.job);
   const job = view.get(keys.job(command.job));
   if (job && command.reservation === reservationId(job.id, box, entry.epoch, job.attempt + 1))
@@ -182,8 +210,12 @@ function bookReservation(
   // Its job may be over, or be printed elsewhere from a copy: then the reservation is booked without it.
   if (job && job.reservation === undefined)
     view.put(keys.job(job.id), {
-      ...{ ...job, reservation: id, printer, ticket: command.ticket ?? job.ticket },
-      ...{ state: "processing", reasons: ["job-printing"] },
+      ...job,
+      reservation: id,
+      printer,
+      ticket: command.ticket ?? job.ticket,
+      state: "processing",
+      reasons: ["job-printing"],
     });
   if (command.id !== undefined) remember(view, command.id, command, { id, holds, quote: reservation.quote });
 }
@@ -197,7 +229,12 @@ function setAside(view: View, hold: Hold): Hold {
   return { ...hold, amount };
 }
 
-function bookSettled(drain: Drain, view: View, fact: Extract<JournalFact, { kind: "settled" }>, { past }: BookingContext): void {
+function bookSettled(
+  drain: Drain,
+  view: View,
+  fact: Extract<JournalFact, { kind: "settled" }>,
+  { past }: BookingContext,
+): void {
   const { settlement, of } = fact;
   const { reservation: id, by } = fact.command;
   const reservation = view.get(keys.reservation(id));
@@ -206,7 +243,14 @@ function bookSettled(drain: Drain, view: View, fact: Extract<JournalFact, { kind
   const amount = settlement.charges.reduce((sum, charge) => sum + charge.amount, 0);
   if (amount === 0) return;
   // The print came out, but the box was declared dead before it reported that.
-  const row = { kind: "charge", by, user: of.user ?? ("" as never), login: of.login ?? "", reservation: id, job: of.job } as const;
+  const row = {
+    kind: "charge",
+    by,
+    user: of.user ?? ("" as never),
+    login: of.login ?? "",
+    reservation: id,
+    job: of.job,
+  } as const;
   suspend(drain, view, {
     act: `settle.${id}`,
     amount: money(-amount),
@@ -217,7 +261,12 @@ function bookSettled(drain: Drain, view: View, fact: Extract<JournalFact, { kind
 }
 
 /** Line of a payment at a till, with the receipt that was handed out. */
-const tillLineOf = (view: View, { name, form }: PayingTill, { by, amount }: Command<"top-up">, receipt: string | undefined): TillLine =>
+const tillLineOf = (
+  view: View,
+  { name, form }: PayingTill,
+  { by, amount }: Command<"top-up">,
+  receipt: string | undefined,
+): TillLine =>
   recordLate(view, by, name, { act: "paid", forms: { [form]: amount }, receipt: receipt ?? true });
 
 /** Money in is always credited, once. */
@@ -236,15 +285,29 @@ function bookPayment(
   const against = till ? tillAccount(till.name) : cash;
   const names = { ...taxPayment(view, command.user, amount), ...defined({ till }) };
   if (!account || !user || isTooMuch) {
-    const row = { kind: "top-up", by, reason, user: command.user, login: user?.login ?? "", ...names } as const;
-    suspend(drain, view, { act: id, amount, against, row, why: isTooMuch ? "box-takes-no-more" : "account-gone" });
+    const row = {
+      kind: "top-up",
+      by,
+      reason,
+      user: command.user,
+      login: user?.login ?? "",
+      ...names,
+    } as const;
+    suspend(drain, view, {
+      act: id,
+      amount,
+      against,
+      row,
+      why: isTooMuch ? "box-takes-no-more" : "account-gone",
+    });
     return remember(view, id, command, { balance: money(0) });
   }
   const after = post(account, amount);
   view.put(keys.account(account.id), after);
   const legs = [customerLeg(after, amount), contraLeg(against, amount)];
   const row = view.append(id, { kind: "top-up", by, reason, legs, ...whose(user), ...names });
-  if (till && command.till) keepReceipt(view, command, { row, balance: after.balance, ...names, till, form: command.till.form });
+  if (till && command.till)
+    keepReceipt(view, command, { row, balance: after.balance, ...names, till, form: command.till.form });
   if (here && entry.epoch === epoch) keepThere(view, { box: drain.box, account: account.id, epoch, amount });
   remember(view, id, command, { balance: after.balance, ...defined({ receipt }) });
 }

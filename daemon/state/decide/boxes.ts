@@ -25,14 +25,24 @@ const longestIssuer = 300;
 const longestKeys = 2_000;
 
 /** Records the hash of a token that lets one box join: a new one, one from a list, or one that replaces another. */
-export function addJoinToken(command: Command<"add-join-token">, view: View, stamp: Stamp): { done: true } | Refusal {
+export function addJoinToken(
+  command: Command<"add-join-token">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
   const { hash, replaces, invited } = command;
   if (invited && levelOf(view.get(keys.meta)) < invitedFrom) return refuse("upgrade-under-way");
   if (invited && (!isName(invited.name) || (invited.place ?? "").length > longestName))
     return refuse("bad-input", { field: "name", detail: "name" });
   const former = replaces === undefined ? undefined : view.get(keys.box(replaces));
-  if (replaces !== undefined && (!former || former.removed)) return refuse("no-such-thing", { kind: "box", name: replaces });
-  view.put(keys.joinToken(hash), { hash, madeAt: stamp.at, madeBy: stamp.box, ...defined({ replaces, invited }) });
+  if (replaces !== undefined && (!former || former.removed))
+    return refuse("no-such-thing", { kind: "box", name: replaces });
+  view.put(keys.joinToken(hash), {
+    hash,
+    madeAt: stamp.at,
+    madeBy: stamp.box,
+    ...defined({ replaces, invited }),
+  });
   audit(view, command, "join token made", former?.name ?? invited?.name ?? "");
   return done;
 }
@@ -92,18 +102,27 @@ function refusesFacts({
 }: Pick<Command<"report-box">, "boxName" | "addresses" | "issuer" | "keys">): Refusal | undefined {
   if (boxName !== undefined && (boxName === "" || boxName.length > longestName))
     return refuse("bad-input", { field: "name", detail: "too-long", n: longestName });
-  if (issuer.length > longestIssuer) return refuse("bad-input", { field: "issuer", detail: "too-long", n: longestIssuer });
+  if (issuer.length > longestIssuer)
+    return refuse("bad-input", { field: "issuer", detail: "too-long", n: longestIssuer });
   if (addresses && addresses.length > mostAddresses)
     return refuse("bad-input", { field: "addresses", detail: "too-many", n: mostAddresses });
-  if (JSON.stringify(fingerprints).length > longestKeys) return refuse("bad-input", { field: "keys", detail: "too-long", n: longestKeys });
+  if (JSON.stringify(fingerprints).length > longestKeys)
+    return refuse("bad-input", { field: "keys", detail: "too-long", n: longestKeys });
   return undefined;
 }
 
 /** Records what a box reports about itself, or the voter that renewed its certificate. An equal report changes nothing. */
-export function reportBox(command: Command<"report-box">, view: View, stamp: Stamp): { done: true } | Refusal {
+export function reportBox(
+  command: Command<"report-box">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
   const before = view.get(keys.box(command.box));
   if (!before || before.removed) return refuse("no-such-thing", { kind: "box", name: command.box });
-  if ((command.renewed !== undefined || (command.role === "voter" && !before.promoted)) && observes(view, stamp))
+  if (
+    (command.renewed !== undefined || (command.role === "voter" && !before.promoted)) &&
+    observes(view, stamp)
+  )
     return refuse("box-observes");
   const { boxName, addresses, version, level, overdraft, role, renewed, shows } = command;
   const refused = refusesFacts(command) ?? (level === undefined ? undefined : refusesOlder(view, level));
@@ -125,7 +144,8 @@ export function reportBox(command: Command<"report-box">, view: View, stamp: Sta
 /** Records a new issuer: a receipt is made when it is opened, and shows the one of its own time. */
 function issues(view: View, box: BoxId, name: string): void {
   const before = view.get(keys.issuers(box)) ?? [];
-  if (name !== (before[0]?.name ?? "")) view.put(keys.issuers(box), [{ name, since: view.at }, ...before].slice(0, mostIssuers));
+  if (name !== (before[0]?.name ?? ""))
+    view.put(keys.issuers(box), [{ name, since: view.at }, ...before].slice(0, mostIssuers));
 }
 
 const dayMs = 24 * 60 * 60_000;
@@ -139,9 +159,15 @@ function heard({ passedOver: _back, standIn: _standIn, ...before }: BoxRecord, a
 }
 
 /** The one it shows stays good until it says that it holds the new one: the answer that brings it may be lost, and the next one, too. */
-function certified(before: BoxRecord, { fingerprint, serial }: { fingerprint: string; serial: string }): Partial<BoxRecord> {
+function certified(
+  before: BoxRecord,
+  { fingerprint, serial }: { fingerprint: string; serial: string },
+): Partial<BoxRecord> {
   const serials = [serial, ...(before.serials ?? [])].slice(0, mostSerials);
-  return { serials, ...(before.fingerprint === undefined ? { fingerprint } : { nextFingerprint: fingerprint }) };
+  return {
+    serials,
+    ...(before.fingerprint === undefined ? { fingerprint } : { nextFingerprint: fingerprint }),
+  };
 }
 
 function shown(before: BoxRecord, shows: string | undefined): BoxRecord {
@@ -155,7 +181,12 @@ function shown(before: BoxRecord, shows: string | undefined): BoxRecord {
 function asRole(box: BoxRecord, role: BoxRole): BoxRecord {
   if (box.role !== "voter" || role === "voter") return { ...box, role };
   const { promoted: _promoted, serials = [], revoked = [], ...rest } = box;
-  return { ...rest, serials, role, revoked: [...new Set([...serials, ...revoked])].slice(0, 2 * mostSerials) };
+  return {
+    ...rest,
+    serials,
+    role,
+    revoked: [...new Set([...serials, ...revoked])].slice(0, 2 * mostSerials),
+  };
 }
 
 /** Lets a box become a voter; a second time changes nothing. */
@@ -169,7 +200,11 @@ export function promoteBox(command: Command<"promote-box">, view: View): { done:
 }
 
 /** Removes a box from the cluster for ever, and ends its alerts. */
-export function removeBox(command: Command<"remove-box">, view: View, stamp: Stamp): { done: true } | Refusal {
+export function removeBox(
+  command: Command<"remove-box">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
   const former = view.get(keys.box(command.box));
   if (!former) return refuse("no-such-thing", { kind: "box", name: command.box });
   if (former.removed) return done;
@@ -180,7 +215,8 @@ export function removeBox(command: Command<"remove-box">, view: View, stamp: Sta
 
 /** Turns a voter into an observer, and records the box that replaces it. */
 export function demoteBox(command: Command<"demote-box">, view: View): { done: true } | Refusal {
-  const [box, standIn] = [view.get(keys.box(command.box)), view.get(keys.box(command.standIn))];
+  const box = view.get(keys.box(command.box));
+  const standIn = view.get(keys.box(command.standIn));
   if (!box || box.removed || !standIn) return refuse("no-such-thing", { kind: "box", name: command.box });
   if (box.role !== "voter") return done;
   putBox(view, { ...asRole(box, "observer"), standIn: standIn.id });
@@ -192,22 +228,38 @@ export function demoteBox(command: Command<"demote-box">, view: View): { done: t
 const mostFormer = 16;
 
 /** Takes the votes of the others, which become observers should they return: a stolen one has no vote any more. */
-export function recoverCluster(command: Command<"recover-cluster">, view: View, stamp: Stamp): { done: true } | Refusal {
+export function recoverCluster(
+  command: Command<"recover-cluster">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
   const { box, others, incarnation } = command;
-  const [meta, trimmed, own] = [view.get(keys.meta), view.get(keys.trimmed), view.get(keys.box(box))];
+  const meta = view.get(keys.meta);
+  const trimmed = view.get(keys.trimmed);
+  const own = view.get(keys.box(box));
   if (!meta || !own) return refuse("no-such-thing", { kind: "box", name: box });
   if (stamp.box !== box || own.role !== "voter") return refuse("box-observes");
   if (meta.incarnation === incarnation) return done;
-  view.put(keys.meta, { ...meta, incarnation, former: [meta.incarnation, ...(meta.former ?? [])].slice(0, mostFormer) });
+  view.put(keys.meta, {
+    ...meta,
+    incarnation,
+    former: [meta.incarnation, ...(meta.former ?? [])].slice(0, mostFormer),
+  });
   if (trimmed) view.put(keys.trimmed, { ...trimmed, incarnation });
-  const lost = others.flatMap((id) => view.get(keys.box(id)) ?? []).filter(({ id, role }) => id !== box && role === "voter");
+  const lost = others
+    .flatMap((id) => view.get(keys.box(id)) ?? [])
+    .filter(({ id, role }) => id !== box && role === "voter");
   for (const other of lost) putBox(view, asRole(other, "observer"));
   audit(view, command, "box goes on alone", own.name, lost.map(({ name }) => name).join(", "));
   return done;
 }
 
 /** Stops waiting for a box in an upgrade. With its old software it ends when it returns; upgraded, it reports what it did before. */
-export function passOverBox(command: Command<"pass-over-box">, view: View, stamp: Stamp): { done: true } | Refusal {
+export function passOverBox(
+  command: Command<"pass-over-box">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
   const box = view.get(keys.box(command.box));
   if (!box || box.removed) return refuse("no-such-thing", { kind: "box", name: command.box });
   const day = (box.saidAt ?? stamp.at) + inDrawerMs;
@@ -221,14 +273,20 @@ export function passOverBox(command: Command<"pass-over-box">, view: View, stamp
 /** To what every box can do that is waited for. Never lowered: what was written since, older code would not keep true. */
 export function raiseLevel(command: Command<"raise-level">, view: View): { level: number } {
   const meta = view.get(keys.meta);
-  const [now, all] = [levelOf(meta), Math.min(...Object.keys(view.get(keys.levels) ?? {}).map(Number))];
+  const now = levelOf(meta);
+  const all = Math.min(...Object.keys(view.get(keys.levels) ?? {}).map(Number));
   if (!meta || !Number.isFinite(all) || all <= now) return { level: now };
   view.put(keys.meta, { ...meta, level: all });
   audit(view, command, "level raised", `${all}`);
   return { level: all };
 }
 
-function remove(command: Command, view: View, stamp: Stamp, { former, reason }: { former: BoxRecord; reason: string }): void {
+function remove(
+  command: Command,
+  view: View,
+  stamp: Stamp,
+  { former, reason }: { former: BoxRecord; reason: string },
+): void {
   putBox(view, { ...former, removed: { at: stamp.at, reason } });
   audit(view, command, "box removed", former.name, undefined, reason);
 }

@@ -7,7 +7,11 @@ import type { Stamp, View } from "../view.ts";
 const done = { done: true } as const;
 
 /** Stores a user's permission for one cloud, over the one before. */
-export function setCloudAccess({ user: id, access }: Command<"set-cloud-access">, view: View, { at }: Stamp): { done: true } | Refusal {
+export function setCloudAccess(
+  { user: id, access }: Command<"set-cloud-access">,
+  view: View,
+  { at }: Stamp,
+): { done: true } | Refusal {
   const user = view.get(keys.user(id));
   if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: id });
   const before = view.get(keys.clouds(id)) ?? {};
@@ -16,7 +20,10 @@ export function setCloudAccess({ user: id, access }: Command<"set-cloud-access">
 }
 
 /** Forgets a user's permission for one cloud. */
-export function removeCloudAccess({ user, kind }: Command<"remove-cloud-access">, view: View): { done: true } {
+export function removeCloudAccess(
+  { user, kind }: Command<"remove-cloud-access">,
+  view: View,
+): { done: true } {
   const { [kind]: access, ...others } = view.get(keys.clouds(user)) ?? {};
   if (!access) return done;
   if (Object.keys(others).length === 0) view.delete(keys.clouds(user));

@@ -20,11 +20,19 @@ const usesFullTrial = ({ ignoreScans, trial }: Partial<Copier>): boolean =>
 export function setCopier(command: Command<"set-copier">, view: View, { box }: Stamp): Copier | Refusal {
   const { name } = command.copier;
   if (!isName(name)) return refuse("bad-input", { field: "copier", detail: "name" });
-  if (usesFullTrial(command.copier) && levelOf(view.get(keys.meta)) < fullCopierTrialFrom) return refuse("upgrade-under-way");
+  if (usesFullTrial(command.copier) && levelOf(view.get(keys.meta)) < fullCopierTrialFrom)
+    return refuse("upgrade-under-way");
   const before = view.get(keys.copier(name));
-  if (isStale(command, before)) return refuse(command.version === 0 ? "already-exists" : "changed-meanwhile", { kind: "copier", name });
+  if (isStale(command, before))
+    return refuse(command.version === 0 ? "already-exists" : "changed-meanwhile", { kind: "copier", name });
   const { trial, found, ...known } = before ?? {};
-  const copier = withoutEmpty<Copier>({ interface: "none", box, ...known, ...command.copier, version: nextVersion(before) });
+  const copier = withoutEmpty<Copier>({
+    interface: "none",
+    box,
+    ...known,
+    ...command.copier,
+    version: nextVersion(before),
+  });
   if (copier.address === undefined) return refuse("bad-input", { field: "address", detail: "host" });
   const { terminal, printer, price } = copier;
   if (!view.get(keys.box(copier.box ?? box))) return unknown("box", copier.box ?? box);
@@ -38,7 +46,11 @@ export function setCopier(command: Command<"set-copier">, view: View, { box }: S
   const movedAt = before && before.box !== copier.box ? view.at : undefined;
   const saved = {
     ...copier,
-    ...defined({ movedAt, trial: command.copier.trial ?? (isSame ? trial : undefined), found: isSame ? found : undefined }),
+    ...defined({
+      movedAt,
+      trial: command.copier.trial ?? (isSame ? trial : undefined),
+      found: isSame ? found : undefined,
+    }),
   };
   view.put(keys.copier(name), saved);
   view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
@@ -47,7 +59,10 @@ export function setCopier(command: Command<"set-copier">, view: View, { box }: S
 }
 
 /** Records the counters that a box found. The copier's version stays, so that a form which is open can still be saved. */
-export function reportCopier({ copier: name, version, found }: Command<"report-copier">, view: View): { done: true } | Refusal {
+export function reportCopier(
+  { copier: name, version, found }: Command<"report-copier">,
+  view: View,
+): { done: true } | Refusal {
   const copier = view.get(keys.copier(name));
   if (!copier) return unknown("copier", name);
   if (copier.version !== version) return { done: true };

@@ -4,7 +4,14 @@ import type { Copier, CopierReview, CopierService } from "../../domain/copier.ts
 import { defined } from "../../domain/defined.ts";
 import type { Tally } from "../../domain/document.ts";
 import { takenFromGrants } from "../../domain/grant.ts";
-import { type CopierName, copyingOf, type PrinterName, type QueueName, revenue, userAccount } from "../../domain/ids.ts";
+import {
+  type CopierName,
+  copyingOf,
+  type PrinterName,
+  type QueueName,
+  revenue,
+  userAccount,
+} from "../../domain/ids.ts";
 import type { JobReport } from "../../domain/ledger.ts";
 import { type Money, money, zero } from "../../domain/money.ts";
 import { type OwnPrices, type PriceProfile, pricesFor, type Quote, quoteCopies } from "../../domain/price.ts";
@@ -32,10 +39,19 @@ import { taxCharge } from "./vat.ts";
 const mostCopied = 100_000;
 
 /** Charges counted pages as far as the credit covers them, and writes their row of the ledger, once for each `job`. */
-export function bookCopies(command: Command<"book-copies">, view: View, _stamp: unknown, past: EarlierRows): CopiesAnswer | Refusal {
+export function bookCopies(
+  command: Command<"book-copies">,
+  view: View,
+  _stamp: unknown,
+  past: EarlierRows,
+): CopiesAnswer | Refusal {
   const { job, service, sides, by } = command;
   const count = sides.reduce((sum, each) => sum + each.count, 0);
-  if (!sides.every((each) => Number.isSafeInteger(each.count) && each.count >= 0) || count === 0 || count > mostCopied)
+  if (
+    !sides.every((each) => Number.isSafeInteger(each.count) && each.count >= 0) ||
+    count === 0 ||
+    count > mostCopied
+  )
     return refuse("bad-input", { field: "pages", detail: "too-many", n: mostCopied });
   // The command is repeated after an answer that was lost.
   if (hasEnded(view, job, past)) return { impressions: count, charged: zero, isRepeat: true };
@@ -43,23 +59,53 @@ export function bookCopies(command: Command<"book-copies">, view: View, _stamp: 
   const user = command.user === undefined ? undefined : view.get(keys.user(command.user));
   const own = pricesThere(view, copier, user);
   const whole = quoteCopies(service, sides, own);
-  const verdict = user && service === "copy" ? judgeCopies(view, { copier, user, own, sides, at: command.madeAt ?? view.at }) : undefined;
+  const verdict =
+    user && service === "copy"
+      ? judgeCopies(view, { copier, user, own, sides, at: command.madeAt ?? view.at })
+      : undefined;
   const activity = user && (verdict?.activity ?? activityOf(view, user, command.activity));
-  if (user && command.activity !== undefined && activity === command.activity && user.lastActivity !== activity && hasChoice(user))
+  if (
+    user &&
+    command.activity !== undefined &&
+    activity === command.activity &&
+    user.lastActivity !== activity &&
+    hasChoice(user)
+  )
     view.put(keys.user(user.id), { ...user, lastActivity: activity });
   const counted = user && countedUseOf(view, user, activity, service, whole);
-  const { quote, charged } = user ? charge(view, { command, user, activity, counted, own, whole }) : { quote: whole, charged: zero };
-  const review = command.review ?? reviewOf(view, copier, user, { command, quote, whole, isRuledOut: isRuledOut(verdict, sides) });
+  const { quote, charged } = user
+    ? charge(view, { command, user, activity, counted, own, whole })
+    : { quote: whole, charged: zero };
+  const review =
+    command.review ??
+    reviewOf(view, copier, user, { command, quote, whole, isRuledOut: isRuledOut(verdict, sides) });
   const color = sides.reduce((sum, each) => sum + (each.color ? each.count : 0), 0);
   view.append(endOf(job), {
     kind: "job",
-    ...{ job, number: command.number, spoolBox: view.box, service, by },
+    job,
+    number: command.number,
+    spoolBox: view.box,
+    service,
+    by,
     queue: copier.name as string as QueueName,
     printer: copier.printer ?? (copier.name as string as PrinterName),
     ...(user ? { user: user.id, login: user.login } : {}),
-    ...{ named: "", strength: user ? ("proven" as const) : ("none" as const), title: command.title, ended: "completed" as const },
-    ...{ impressions: count, impressionsColor: color, sheets: whole.sheets, charged, verified: true, reservation: copyingOf(job) },
-    ...defined({ price: charged < whole.total && !command.received ? whole.total : undefined, activity, review, counted }),
+    named: "",
+    strength: user ? ("proven" as const) : ("none" as const),
+    title: command.title,
+    ended: "completed" as const,
+    impressions: count,
+    impressionsColor: color,
+    sheets: whole.sheets,
+    charged,
+    verified: true,
+    reservation: copyingOf(job),
+    ...defined({
+      price: charged < whole.total && !command.received ? whole.total : undefined,
+      activity,
+      review,
+      counted,
+    }),
     report: reportOf(user, sides),
   });
   return { impressions: count, charged, ...defined({ review }) };
@@ -75,7 +121,10 @@ interface Charge {
 }
 
 /** Charges as many pages as the credit covers, the cheapest first, and counts all of them in the quotas. */
-function charge(view: View, { command, user, activity, counted, own, whole }: Charge): { readonly quote: Quote; readonly charged: Money } {
+function charge(
+  view: View,
+  { command, user, activity, counted, own, whole }: Charge,
+): { readonly quote: Quote; readonly charged: Money } {
   const { job, service, sides, by } = command;
   const known = view.get(keys.account(userAccount(user.id)));
   const quotas = counted ? countUse(view, counted) : [];
@@ -92,7 +141,9 @@ function charge(view: View, { command, user, activity, counted, own, whole }: Ch
     legs: [customerLeg(after, money(-quote.total)), contraLeg(revenue, money(-quote.total))],
     ...whose(user),
     ...defined({ activity }),
-    ...{ reservation: copyingOf(job), job, lines: quote.lines },
+    reservation: copyingOf(job),
+    job,
+    lines: quote.lines,
     ...(grants.length > 0 ? { grants } : {}),
     ...(quotas.length > 0 ? { quotas } : {}),
     ...taxCharge(view, { before, after, permille: vat }),
@@ -112,7 +163,8 @@ function covered(
   const costOf = (each: Tally[number]): number => quoteCopies(service, [{ ...each, count: 1 }], own).total;
   for (const each of sides.toSorted((a, b) => costOf(a) - costOf(b))) {
     // The largest number that is still covered, by halves.
-    let [fits, beyond] = [0, each.count + 1];
+    let fits = 0;
+    let beyond = each.count + 1;
     while (beyond - fits > 1) {
       const half = Math.floor((fits + beyond) / 2);
       if (quoteCopies(service, [...paid, { ...each, count: half }], own).total <= credit) fits = half;
@@ -124,13 +176,22 @@ function covered(
 }
 
 /** All that came out counts, also beyond a limit. A scan and a fax take no paper. */
-function countedUseOf(view: View, user: User, activity: string | undefined, service: CopierService, whole: Quote): CountedUse | undefined {
+function countedUseOf(
+  view: View,
+  user: User,
+  activity: string | undefined,
+  service: CopierService,
+  whole: Quote,
+): CountedUse | undefined {
   const { quotas } = attribute(view, user, activity);
-  return quotas && { use: service === "copy" ? quotaUseOf(whole) : { ...noUse, amount: whole.total }, quotas };
+  return (
+    quotas && { use: service === "copy" ? quotaUseOf(whole) : { ...noUse, amount: whole.total }, quotas }
+  );
 }
 
 const isRuledOut = (verdict: CopyVerdict | undefined, sides: Tally): boolean =>
-  verdict !== undefined && !(sides.some(({ color, count }) => color && count > 0) ? verdict.allowsColor : verdict.allowed);
+  verdict !== undefined &&
+  !(sides.some(({ color, count }) => color && count > 0) ? verdict.allowsColor : verdict.allowed);
 
 interface CopyReview {
   readonly command: Command<"book-copies">;
@@ -148,15 +209,24 @@ function reviewOf(
 ): CopierReview | undefined {
   if (!user) return received ? undefined : "copied-by-nobody";
   const hasColor = service === "copy" && sides.some(({ color, count }) => color && count > 0);
-  const isAllowed = service === "scan" ? mayScan(view, copier, user) : mayUse(view, copier, user, isInternetFax ? "ifax" : service);
-  if (isRuledOut || !isAllowed || (hasColor && !mayUse(view, copier, user, "copy-color"))) return "copied-without-right";
+  const isAllowed =
+    service === "scan"
+      ? mayScan(view, copier, user)
+      : mayUse(view, copier, user, isInternetFax ? "ifax" : service);
+  if (isRuledOut || !isAllowed || (hasColor && !mayUse(view, copier, user, "copy-color")))
+    return "copied-without-right";
   return quote.impressions < whole.impressions ? "copied-beyond-credit" : undefined;
 }
 
 type Reads = Pick<View, "get" | "at">;
 
 /** Says whether a group of the person may use this function of the copier: by the ticks of the printer that is the same machine. */
-export function mayUse(view: Pick<Reads, "get">, copier: Copier, { groups = [] }: User, wanted: PrinterFunction): boolean {
+export function mayUse(
+  view: Pick<Reads, "get">,
+  copier: Copier,
+  { groups = [] }: User,
+  wanted: PrinterFunction,
+): boolean {
   const rights = view.get(keys.rights);
   return rights === undefined || judgeRight(rights, groups, wanted, machineOf(view, copier)).allowed;
 }
@@ -170,14 +240,20 @@ export const copierNamed = (view: Pick<Reads, "get">, name: CopierName): Copier 
   view.get(keys.copier(name)) ?? { name, address: "", interface: "none" };
 
 const machineOf = (view: Pick<Reads, "get">, { name, printer }: Copier) =>
-  (printer === undefined ? undefined : view.get(keys.printer(printer))) ?? { name: name as string as PrinterName };
+  (printer === undefined ? undefined : view.get(keys.printer(printer))) ?? {
+    name: name as string as PrinterName,
+  };
 
 /** Prices of a person at a copier: its own profile, else that of its printer. */
 export function pricesThere(view: Reads, copier: Copier, user: User | undefined): OwnPrices {
-  const name = copier.price ?? (copier.printer === undefined ? undefined : view.get(keys.printer(copier.printer))?.price) ?? defaultPrice;
+  const name =
+    copier.price ??
+    (copier.printer === undefined ? undefined : view.get(keys.printer(copier.printer))?.price) ??
+    defaultPrice;
   const profile: PriceProfile = view.get(keys.price(name)) ?? { name, mono: zero, color: zero, sizes: {} };
   const own = pricesFor(profile, view.at, user?.groups);
-  const isFree = user !== undefined && view.get(keys.rights) !== undefined && mayUse(view, copier, user, "free");
+  const isFree =
+    user !== undefined && view.get(keys.rights) !== undefined && mayUse(view, copier, user, "free");
   return isFree ? { ...own, group: { name: "free", permille: 0 } } : own;
 }
 
@@ -191,6 +267,7 @@ function reportOf(owner: User | undefined, tally: Tally): JobReport {
     ...defined({ department: owner?.department }),
     groups: owner?.groups ?? [],
     ...(owner?.visit === undefined ? {} : { visit: true as const }),
-    ...{ sides, twoSided: 0 },
+    sides,
+    twoSided: 0,
   };
 }

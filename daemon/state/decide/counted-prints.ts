@@ -20,22 +20,31 @@ export interface CountingAnswer {
   readonly impressions: number;
 }
 
-export function countPrints(command: Command<"count-prints">, view: View, _stamp: Stamp, past: EarlierRows): CountingAnswer | Refusal {
+export function countPrints(
+  command: Command<"count-prints">,
+  view: View,
+  _stamp: Stamp,
+  past: EarlierRows,
+): CountingAnswer | Refusal {
   const printer = view.get(keys.printer(command.printer));
   if (!printer) return refuse("no-such-thing", { kind: "printer", name: command.printer });
-  if (command.prints.length > mostCountedAtOnce) return refuse("bad-input", { field: "prints", detail: "too-many", n: mostCountedAtOnce });
+  if (command.prints.length > mostCountedAtOnce)
+    return refuse("bad-input", { field: "prints", detail: "too-many", n: mostCountedAtOnce });
   const profile = view.get(keys.price(printer.price));
   // Two exports that overlap, sent as one file, have the same print twice.
   const fresh = [...new Map(command.prints.map((print) => [print.job, print])).values()]
     .filter(({ job }) => !hasEnded(view, job, past))
     .map((print) => ({ ...print, impressions: print.impressions - countedEarlier(view, print, past) }))
     .filter(({ impressions }) => impressions > 0);
-  for (const print of fresh) view.part(print.at, (part) => record(command, part, { printer, profile, print }));
+  for (const print of fresh)
+    view.part(print.at, (part) => record(command, part, { printer, profile, print }));
   return { counted: fresh.length, impressions: fresh.reduce((sum, { impressions }) => sum + impressions, 0) };
 }
 
 const countedEarlier = (view: View, { earlier = [] }: CountedPrint, past: EarlierRows): number =>
-  earlier.slice(-maxEarlierLines).reduce((sum, job) => sum + (endingOf(view, job, past)?.impressions ?? 0), 0);
+  earlier
+    .slice(-maxEarlierLines)
+    .reduce((sum, job) => sum + (endingOf(view, job, past)?.impressions ?? 0), 0);
 
 interface PrintRecord {
   readonly printer: Printer;
@@ -56,13 +65,25 @@ function record({ by }: Command, view: View, { printer, profile, print }: PrintR
   const owner = print.user === undefined ? undefined : view.get(keys.user(print.user));
   const priced = profile && quote(facts, ticket, pricesFor(profile, view.at, owner?.groups));
   const job: Job = {
-    ...{ id: print.job, number: print.number, title: print.title, ticket },
+    id: print.job,
+    number: print.number,
+    title: print.title,
+    ticket,
     queue: printer.name as string as QueueName,
     sender: { strength: "named", named: print.named, address: "", ...(owner ? { user: owner.id } : {}) },
-    ...{ state: "completed", reasons: [], spoolBox: view.box, attempt: 0, resolved: [], createdAt: print.at, heldByClient: false },
+    state: "completed",
+    reasons: [],
+    spoolBox: view.box,
+    attempt: 0,
+    resolved: [],
+    createdAt: print.at,
+    heldByClient: false,
   };
   endJob(view, {
-    ...{ job, by, ended: "completed", isSilent: true },
+    job,
+    by,
+    ended: "completed",
+    isSilent: true,
     // A log names no activity, and its prints count in no budget.
     attribution: defined({ department: owner?.department }),
     ...(priced ? { lines: priced.lines } : {}),

@@ -1,7 +1,14 @@
 // Credentials: cards, codes, personal queue URIs. Numbers and codes arrive here only as keyed hashes.
 import { defined } from "../../domain/defined.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { codeDigits, codeDigitsToSet, isAdministrator, isCardValid, isPresent, type User } from "../../domain/user.ts";
+import {
+  codeDigits,
+  codeDigitsToSet,
+  isAdministrator,
+  isCardValid,
+  isPresent,
+  type User,
+} from "../../domain/user.ts";
 import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import { levelOf, profiledFrom } from "../levels.ts";
@@ -33,12 +40,15 @@ export function addCard(command: Command<"add-card">, view: View, stamp: Stamp):
   if (holder && !isOwn && isCardValid(holder, stamp.at)) return refuse("card-taken");
   if (isOwn && holder.endsAt === endsAt) return user;
   if (holder && !isOwn) takeBack(view, holder.user, index);
-  if (!isOwn && isFull(user.cards)) return refuse("bad-input", { field: "card", detail: "too-many", n: mostCards });
+  if (!isOwn && isFull(user.cards))
+    return refuse("bad-input", { field: "card", detail: "too-many", n: mostCards });
   const changed: User = isOwn ? user : { ...user, cards: [...user.cards, index] };
   view.put(keys.user(user.id), changed);
   const { endsAt: _former, ...kept } = isOwn ? holder : {};
   view.put(keys.card(index), {
-    ...{ ...kept, user: user.id, addedAt: stamp.at },
+    ...kept,
+    user: user.id,
+    addedAt: stamp.at,
     ...defined({ ends, endsAt }),
   });
   audit(view, command, "card added", user.login);
@@ -74,7 +84,8 @@ export function setCode(command: Command<"set-code">, view: View): User | Refusa
   const users = view.get(keys.userCount) ?? 0;
   const asked = codeDigitsToSet(users);
   if (holder?.user === user.id && command.digits >= codeDigits(users)) return user;
-  if (holder || command.digits < asked) return refuse("code-refused", { digits: Math.max(asked, command.digits + 1) });
+  if (holder || command.digits < asked)
+    return refuse("code-refused", { digits: Math.max(asked, command.digits + 1) });
   if (user.code !== undefined) view.delete(keys.code(user.code));
   const changed: User = { ...user, code: command.index };
   view.put(keys.user(user.id), changed);
@@ -96,13 +107,18 @@ export function removeCode(command: Command<"remove-code">, view: View): User | 
 }
 
 /** A browser signs in: the proof was made at the door, where tries are counted. */
-export function openSession(command: Command<"open-session">, view: View, stamp: Stamp): { done: true } | Refusal {
+export function openSession(
+  command: Command<"open-session">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
   const user = openUser(view, command.user);
   if ("refused" in user || !isPresent(user, stamp.at)) return refuse("account-closed");
   const { hash: id, address, agent, oldest, signIn } = command;
   const origin = signIn === undefined ? {} : useSignIn(view, signIn, { user: user.id, at: stamp.at });
   if ("refused" in origin) return origin;
-  if (oldest !== undefined && view.get(keys.session(oldest))?.user === user.id) view.delete(keys.session(oldest));
+  if (oldest !== undefined && view.get(keys.session(oldest))?.user === user.id)
+    view.delete(keys.session(oldest));
   const seen = { createdAt: stamp.at, seenAt: stamp.at, address, agent: agent.slice(0, longestAgent) };
   const stay = {
     ...defined({ returns: user.returns }),
@@ -127,9 +143,14 @@ export function endSession({ hash: id }: Command<"end-session">, view: View): { 
 }
 
 /** Binds a screen to a terminal, by the hash of its token. */
-export function addScreen(command: Command<"add-screen">, view: View, stamp: Stamp): { done: true } | Refusal {
+export function addScreen(
+  command: Command<"add-screen">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
   const { hash: id, terminal } = command;
-  if (!view.get(keys.terminal(terminal))) return refuse("no-such-thing", { kind: "terminal", name: terminal });
+  if (!view.get(keys.terminal(terminal)))
+    return refuse("no-such-thing", { kind: "terminal", name: terminal });
   view.put(keys.screen(id), { id, terminal, createdAt: stamp.at });
   audit(view, command, "screen added", terminal);
   return done;
@@ -145,7 +166,11 @@ export function removeScreen(command: Command<"remove-screen">, view: View): { d
 }
 
 /** Records the token of a user's personal address of a queue, by its hash. */
-export function addQueueToken(command: Command<"add-queue-token">, view: View, stamp: Stamp): { done: true } | Refusal {
+export function addQueueToken(
+  command: Command<"add-queue-token">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
   const user = openUser(view, command.user);
   if ("refused" in user) return user;
   const { hash: id, queue, device } = command;
@@ -156,7 +181,10 @@ export function addQueueToken(command: Command<"add-queue-token">, view: View, s
 }
 
 /** Revokes a personal address of a queue. That of another user is refused as unknown. */
-export function removeQueueToken(command: Command<"remove-queue-token">, view: View): { done: true } | Refusal {
+export function removeQueueToken(
+  command: Command<"remove-queue-token">,
+  view: View,
+): { done: true } | Refusal {
   const token = view.get(keys.token(command.hash));
   if (token?.user !== command.user) return refuse("no-such-thing", { kind: "personal queue", name: "" });
   view.delete(keys.token(command.hash));

@@ -17,7 +17,8 @@ export function declareDead(command: Command<"declare-dead">, view: View): { don
   if (!record) return refuse("no-such-thing", { kind: "box", name: box });
   if (command.reservations.length + command.accounts.length > mostListed)
     return refuse("bad-input", { field: "reservations", detail: "too-many", n: mostListed });
-  if (record.epoch < epoch) return refuse("changed-meanwhile", { kind: "box", name: view.get(keys.box(box))?.name ?? box });
+  if (record.epoch < epoch)
+    return refuse("changed-meanwhile", { kind: "box", name: view.get(keys.box(box))?.name ?? box });
   if (record.epoch === epoch) {
     view.put(keys.epoch(box), { ...record, epoch: epoch + 1 });
     audit(view, command, "box declared dead", view.get(keys.box(box))?.name ?? box, undefined, reason);

@@ -17,14 +17,20 @@ const mayGive = ({ by }: Command<"set-delegation" | "remove-delegation">, { logi
   by.kind === "operator" || (by.kind === "user" && by.name === login);
 
 /** Gives or renews a delegation between two present users. Its end must be in the future, and within the longest time. */
-export function setDelegation(command: Command<"set-delegation">, view: View, { at }: Stamp): Delegation | Refusal {
-  const [from, to] = [view.get(keys.user(command.user)), view.get(keys.user(command.to))];
+export function setDelegation(
+  command: Command<"set-delegation">,
+  view: View,
+  { at }: Stamp,
+): Delegation | Refusal {
+  const from = view.get(keys.user(command.user));
+  const to = view.get(keys.user(command.to));
   if (!from || !isPresent(from, at)) return refuse("no-such-thing", { kind: "user", name: command.user });
   if (!to || !isPresent(to, at)) return refuse("no-such-thing", { kind: "user", name: command.to });
   if (!mayGive(command, from)) return refuse("account-authorization-failed");
   if (from.id === to.id) return refuse("bad-input", { field: "login", detail: "self" });
   const { endsAt } = command;
-  if (endsAt <= at || endsAt > at + longestDelegationMs) return refuse("bad-input", { field: "until", detail: "delegation-end" });
+  if (endsAt <= at || endsAt > at + longestDelegationMs)
+    return refuse("bad-input", { field: "until", detail: "delegation-end" });
   const delegation: Delegation = { from: from.id, to: to.id, endsAt, createdAt: at };
   view.put(keys.delegation(from.id, to.id), { ...view.get(keys.delegation(from.id, to.id)), ...delegation });
   audit(view, command, "delegation given", from.login, `to ${to.login}`);
@@ -32,8 +38,12 @@ export function setDelegation(command: Command<"set-delegation">, view: View, { 
 }
 
 /** Ends a delegation; one that does not exist is no refusal. */
-export function removeDelegation(command: Command<"remove-delegation">, view: View): { done: true } | Refusal {
-  const [from, to] = [view.get(keys.user(command.user)), view.get(keys.user(command.to))];
+export function removeDelegation(
+  command: Command<"remove-delegation">,
+  view: View,
+): { done: true } | Refusal {
+  const from = view.get(keys.user(command.user));
+  const to = view.get(keys.user(command.to));
   if (!view.get(keys.delegation(command.user, command.to))) return { done: true };
   if (from && !mayGive(command, from)) return refuse("account-authorization-failed");
   view.delete(keys.delegation(command.user, command.to));
@@ -45,19 +55,29 @@ export function removeDelegation(command: Command<"remove-delegation">, view: Vi
  * Says whether a user may release a job at a printer: its owner, whom the owner named, an operator of the owner's site or department, or
  * a user whose group has the right "Admin" at that printer. Those others print it as its owner sent it.
  */
-export function mayReleaseAsUser(view: Pick<View, "get" | "at">, job: Job, { name }: Actor, printer: PrinterName): boolean {
+export function mayReleaseAsUser(
+  view: Pick<View, "get" | "at">,
+  job: Job,
+  { name }: Actor,
+  printer: PrinterName,
+): boolean {
   const owner = job.sender.user === undefined ? undefined : view.get(keys.user(job.sender.user));
   if (!owner) return false;
   if (owner.login === name) return true;
   const id = isShareable(job) ? view.get(keys.login("local", name)) : undefined;
   const user = id === undefined ? undefined : view.get(keys.user(id));
   if (!user || !isPresent(user, view.at)) return false;
-  return isInForce(view.get(keys.delegation(owner.id, user.id)), view.at) || operatesFor(user, owner) || administers(view, user, printer);
+  return (
+    isInForce(view.get(keys.delegation(owner.id, user.id)), view.at) ||
+    operatesFor(user, owner) ||
+    administers(view, user, printer)
+  );
 }
 
 /** Says whether a group of the user has the right "Admin" at a printer. */
 export function administers(view: Pick<View, "get">, { groups = [] }: User, printer: PrinterName): boolean {
-  const [rights, found] = [view.get(keys.rights), view.get(keys.printer(printer))];
+  const rights = view.get(keys.rights);
+  const found = view.get(keys.printer(printer));
   return rights !== undefined && found !== undefined && judgeRight(rights, groups, "admin", found).allowed;
 }
 

@@ -12,7 +12,12 @@ import { raiseAlarm } from "./suspense.ts";
  * The number and the head of the chain are compared: of a message that comes twice or late nothing is booked again, and of a copy of the
  * box's disk nothing at all. Stops, and says how far it is, before a fact that only a later version knows.
  */
-export function drainJournal(command: Command<"drain">, view: View, stamp: Stamp, past: EarlierRows): DrainPosition | Refusal {
+export function drainJournal(
+  command: Command<"drain">,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): DrainPosition | Refusal {
   const { box, entries } = command;
   if (box !== stamp.box) return refuse("account-authorization-failed");
   const before = view.get(keys.epoch(box));
@@ -26,9 +31,11 @@ export function drainJournal(command: Command<"drain">, view: View, stamp: Stamp
     // A store restored from before the box was declared dead.
     epoch = Math.max(epoch, entry.epoch);
     book(command, view, { entry, epoch, stamp, past });
-    [drained, head] = [entry.sequence, entry.hash];
+    drained = entry.sequence;
+    head = entry.hash;
   }
-  if (drained !== (before.drained ?? 0) || epoch !== before.epoch) view.put(keys.epoch(box), { ...before, epoch, drained, head });
+  if (drained !== (before.drained ?? 0) || epoch !== before.epoch)
+    view.put(keys.epoch(box), { ...before, epoch, drained, head });
   return { epoch, drained, head };
 }
 
@@ -36,7 +43,8 @@ export function drainJournal(command: Command<"drain">, view: View, stamp: Stamp
 export function recordBackup({ boxes }: Command<"record-backup">, view: View): { done: true } {
   for (const { box, held, safe } of boxes) {
     const before = view.get(keys.epoch(box));
-    if (before && held + safe > (before.held ?? 0) + (before.safe ?? 0)) view.put(keys.epoch(box), { ...before, held, safe });
+    if (before && held + safe > (before.held ?? 0) + (before.safe ?? 0))
+      view.put(keys.epoch(box), { ...before, held, safe });
   }
   return { done: true };
 }
@@ -52,7 +60,9 @@ interface DrainedEntry {
 function book(command: Command<"drain">, view: View, { entry, epoch, stamp, past }: DrainedEntry): void {
   const at = Math.min(entry.at, stamp.at); // a clock that runs ahead tells no future
   try {
-    view.part(at, (part, when) => bookFact(command, part, { entry, epoch, stamp: when, now: stamp.at, past }));
+    view.part(at, (part, when) =>
+      bookFact(command, part, { entry, epoch, stamp: when, now: stamp.at, past }),
+    );
   } catch (error) {
     const why = `entry ${entry.sequence} of ${command.box} (${entry.fact.kind}): ${error instanceof Error ? error.message : error}`;
     view.part(at, (part) => raiseAlarm(command, part, { amount: zero, why, whom: "" }));

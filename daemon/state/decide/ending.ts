@@ -84,9 +84,16 @@ export function endJob(view: View, ending: Ending): void {
     charged: money(0),
     ...(printed ? {} : spared(job)),
     ...(owner ? { user: owner.id, login: owner.login } : {}),
-    ...defined({ activity, namedActivity: activity === undefined ? job.activity : undefined, fields: job.fields, reason }),
+    ...defined({
+      activity,
+      namedActivity: activity === undefined ? job.activity : undefined,
+      fields: job.fields,
+      reason,
+    }),
     ...printed,
-    ...(levelOf(view.get(keys.meta)) >= reportedFrom ? { report: { ...defined({ department }), ...reportOf(view, owner, ending) } } : {}),
+    ...(levelOf(view.get(keys.meta)) >= reportedFrom
+      ? { report: { ...defined({ department }), ...reportOf(view, owner, ending) } }
+      : {}),
   });
   if (owner) forgetWait(view, owner.id, job.id);
   if (job.order !== undefined && !printed) endOrderOf(view, job);
@@ -100,13 +107,17 @@ export function unitsOfJob(view: View, { sender, queue, activity }: Job): Attrib
   if (!owner) return {};
   const mode = view.get(keys.queue(queue))?.mode ?? "tracked";
   const isCharged = mode !== "tracked" || atLeast(sender.strength, "bound");
-  return defined({ department: owner.department, activity: isCharged ? activityOf(view, owner, activity) : undefined });
+  return defined({
+    department: owner.department,
+    activity: isCharged ? activityOf(view, owner, activity) : undefined,
+  });
 }
 
 function reportOf(view: View, owner: User | undefined, ending: Ending): JobReport {
   const { lines = [], printed: { impressions, sheets } = { impressions: 0, sheets: 0 } } = ending;
   const { document, source } = ending.job;
-  const saved = ending.printed || ending.ended !== "canceled" ? ending.savings : notReleased(view, owner, ending.job);
+  const saved =
+    ending.printed || ending.ended !== "canceled" ? ending.savings : notReleased(view, owner, ending.job);
   const sides: Partial<Record<SizeClass, [number, number]>> = {};
   for (const { size, color, impressions: count } of lines) {
     if (count === 0) continue; // a line of paper or staples
@@ -125,12 +136,20 @@ function reportOf(view: View, owner: User | undefined, ending: Ending): JobRepor
 }
 
 /** Paper and price of a document that was never released, at the first printer of its queue. */
-function notReleased(view: View, owner: User | undefined, { queue, document, ticket }: Job): Savings | undefined {
+function notReleased(
+  view: View,
+  owner: User | undefined,
+  { queue, document, ticket }: Job,
+): Savings | undefined {
   const first = view.get(keys.queue(queue))?.printers[0];
   const printer = first && view.get(keys.printer(first));
   const profile = printer && view.get(keys.price(printer.price));
   if (!document?.facts || !profile) return undefined;
-  const { total, impressions, sheets } = quote(document.facts, ticket, pricesFor(profile, view.at, owner?.groups));
+  const { total, impressions, sheets } = quote(
+    document.facts,
+    ticket,
+    pricesFor(profile, view.at, owner?.groups),
+  );
   return impressions === 0 ? undefined : { "not-released": { amount: total, sides: impressions, sheets } };
 }
 
@@ -147,13 +166,31 @@ function tellEnd(view: View, owner: User, { job, ended, by, reason, printed, los
     // Without a card nobody has read beforehand what the conversion loses.
     const loss = by.kind === "box" && lost ? { facts: { lost: lost.join(" ") } } : undefined;
     const notify = wasChosen || loss ? tellSurely : tell;
-    if (refunded === undefined) notify(view, owner, "printed", { id: `${id} printed`, title, ...at, impressions, amount, ...loss });
-    else notify(view, owner, "refunded", { id: `${id} refunded`, title, ...(wasChosen ? at : {}), impressions, amount, refunded });
+    if (refunded === undefined)
+      notify(view, owner, "printed", { id: `${id} printed`, title, ...at, impressions, amount, ...loss });
+    else
+      notify(view, owner, "refunded", {
+        id: `${id} refunded`,
+        title,
+        ...(wasChosen ? at : {}),
+        impressions,
+        amount,
+        refunded,
+      });
   } else if (ended === "canceled" && reason === "retention") {
     const sheets = notReleased(view, owner, job)?.["not-released"]?.sheets;
     tell(view, owner, "expired", { id: `${id} expired`, title, ...(sheets ? { facts: { sheets } } : {}) });
-  } else if (ended === "canceled" && by.kind === "operator" && by.name !== owner.login && levelOf(view.get(keys.meta)) >= attemptsSince)
-    tellSurely(view, owner, "expired", { id: `${id} deleted`, title, facts: { reason: reason ?? unexplained } });
+  } else if (
+    ended === "canceled" &&
+    by.kind === "operator" &&
+    by.name !== owner.login &&
+    levelOf(view.get(keys.meta)) >= attemptsSince
+  )
+    tellSurely(view, owner, "expired", {
+      id: `${id} deleted`,
+      title,
+      facts: { reason: reason ?? unexplained },
+    });
 }
 
 /** Number of impressions that an unprinted document would have had. */

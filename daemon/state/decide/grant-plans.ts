@@ -15,9 +15,11 @@ const mostBooked = 100;
 
 /** Books the grants that are due or have ended for these users, a limited number at a time. */
 export function bookGrants({ users }: Command<"book-grants">, view: View): { done: true } | Refusal {
-  if (users.length > mostBooked) return refuse("bad-input", { field: "users", detail: "too-many", n: mostBooked });
+  if (users.length > mostBooked)
+    return refuse("bad-input", { field: "users", detail: "too-many", n: mostBooked });
   for (const id of users) {
-    const [user, account] = [view.get(keys.user(id)), view.get(keys.account(userAccount(id)))];
+    const user = view.get(keys.user(id));
+    const account = view.get(keys.account(userAccount(id)));
     if (user && account) accountNow(view, user, account);
   }
   return { done: true };
@@ -27,10 +29,17 @@ export function bookGrants({ users }: Command<"book-grants">, view: View): { don
 export function setGrantPlan(command: Command<"set-grant-plan">, view: View): GrantPlans | Refusal {
   const { group, plan } = command;
   const { [plain(group)]: _before, ...others } = view.get(keys.grantPlans) ?? {};
-  if (plan && Object.keys(others).length >= mostPlans) return refuse("bad-input", { field: "group", detail: "too-many", n: mostPlans });
+  if (plan && Object.keys(others).length >= mostPlans)
+    return refuse("bad-input", { field: "group", detail: "too-many", n: mostPlans });
   if (plan && plan.amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
   const plans: GrantPlans = plan ? { ...others, [plain(group)]: { group, ...plan } } : others;
   view.put(keys.grantPlans, plans);
-  audit(view, command, plan ? "regular grant set" : "regular grant removed", group, plan && `${plan.amount} each ${plan.span}`);
+  audit(
+    view,
+    command,
+    plan ? "regular grant set" : "regular grant removed",
+    group,
+    plan && `${plan.amount} each ${plan.span}`,
+  );
   return plans;
 }

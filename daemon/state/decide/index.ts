@@ -59,7 +59,14 @@ import { bookGrants, setGrantPlan } from "./grant-plans.ts";
 import { adjust, grantCredit, takeBackGrant, topUp } from "./money.ts";
 import { clearOverrun } from "./originals.ts";
 import { recordPaymentFinding, settlePaymentFinding, withdrawPaymentFinding } from "./payment-findings.ts";
-import { beginPayment, changePayment, creditPayment, removePaymentContract, reversePayment, setPaymentContract } from "./payments.ts";
+import {
+  beginPayment,
+  changePayment,
+  creditPayment,
+  removePaymentContract,
+  reversePayment,
+  setPaymentContract,
+} from "./payments.ts";
 import {
   removePrice,
   removePrinter,
@@ -72,9 +79,21 @@ import {
   setQueue,
   setTerminal,
 } from "./printing.ts";
-import { beginNightlyBackup, endNightlyBackup, removeNightlyBackup, setNightlyBackup } from "./nightly-backup.ts";
+import {
+  beginNightlyBackup,
+  endNightlyBackup,
+  removeNightlyBackup,
+  setNightlyBackup,
+} from "./nightly-backup.ts";
 import { eraseUser, setRetention } from "./privacy.ts";
-import { recordSignIn, removeProvider, removeSecondFactor, setProvider, setSecondFactor, spendSecondFactor } from "./providers.ts";
+import {
+  recordSignIn,
+  removeProvider,
+  removeSecondFactor,
+  setProvider,
+  setSecondFactor,
+  spendSecondFactor,
+} from "./providers.ts";
 import { answerOrder, finishOrder, placeOrder, quoteOrder, setPrintRoom } from "./orders.ts";
 import { setScanning } from "./scans.ts";
 import { payOut, setTransfers, transfer } from "./pay-outs.ts";
@@ -98,7 +117,16 @@ import { actAtOpenTill, closeTillPeriods, openTill, reportUnclaimed } from "./ti
 import { handOutReceipt, payOutCash, removeTill, setTill, takeBack } from "./tills.ts";
 import { removeUnit, setUnit } from "./units.ts";
 import { refusesLevel } from "./upgrades.ts";
-import { addUser, changeUser, claimBox, closeUser, countWrongTry, forgiveTries, initBox, recordRestore } from "./users.ts";
+import {
+  addUser,
+  changeUser,
+  claimBox,
+  closeUser,
+  countWrongTry,
+  forgiveTries,
+  initBox,
+  recordRestore,
+} from "./users.ts";
 import { setVat } from "./vat-rule.ts";
 import { beginVisit, sellCard } from "./visits.ts";
 import { addVouchers, endVouchers, giveVoucher, redeemVoucher } from "./vouchers.ts";
@@ -132,13 +160,15 @@ const nothingTrimmed: EarlierRows = () => [];
 function once(command: Command, id: CommandId, view: View, stamp: Stamp, past: EarlierRows): Outcome {
   const fingerprint = fingerprintOf(command);
   const before = view.get(keys.receipt(id));
-  if (before) return before.fingerprint === fingerprint ? (before.outcome as Outcome) : refuse("command-conflict");
+  if (before)
+    return before.fingerprint === fingerprint ? (before.outcome as Outcome) : refuse("command-conflict");
   const answered = answerOfPast(command, past(id));
   if (answered) return answered;
   const outcome = act(command, view, stamp, past);
   // A refusal must stay true while the same command may still be under way at another voter, so its answer is kept. A late release is
   // recognised by its number and may be repeated under the next; a refund has one id for ever, under which another amount may be requested.
-  const isFinal = !isRefusal(outcome) || (stamp.again === true && command.name !== "reserve" && command.name !== "refund");
+  const isFinal =
+    !isRefusal(outcome) || (stamp.again === true && command.name !== "reserve" && command.name !== "refund");
   if (isFinal) view.put(keys.receipt(id), { fingerprint, outcome, at: stamp.at });
   return outcome;
 }
@@ -149,7 +179,14 @@ const act = (command: Command, view: View, stamp: Stamp, past: EarlierRows): Out
   deciders[command.name](command as never, view, stamp, past);
 
 /** A command without a decision does not compile. */
-const deciders: { readonly [N in CommandName]: (command: Command<N>, view: View, stamp: Stamp, past: EarlierRows) => Outcome<N> } = {
+const deciders: {
+  readonly [N in CommandName]: (
+    command: Command<N>,
+    view: View,
+    stamp: Stamp,
+    past: EarlierRows,
+  ) => Outcome<N>;
+} = {
   "init-box": initBox,
   "add-join-token": addJoinToken,
   "end-join-token": endJoinToken,

@@ -35,7 +35,12 @@ const held = (job: Job): Job => ({ ...job, state: "pending-held", reasons: waiti
  * The same job twice is one job. One that has ended does not come back, however soon the second telling comes: the first may have waited at a
  * box that stood still, and a short job is printed in seconds.
  */
-export function acceptJob(command: Command<"accept-job">, view: View, _stamp: Stamp, past: EarlierRows): Job | Refusal {
+export function acceptJob(
+  command: Command<"accept-job">,
+  view: View,
+  _stamp: Stamp,
+  past: EarlierRows,
+): Job | Refusal {
   const before = view.get(keys.job(command.job.id));
   if (before) return before;
   if (hasEnded(view, command.job.id, past)) return notFound;
@@ -63,7 +68,9 @@ export function describeDocument(command: Command<"describe-document">, view: Vi
   const asked = mayPass ? describeArrival(job.ticket, { format: document.format, facts }, queue) : undefined;
   const described = held({
     ...job,
-    ...(asked ? { ticket: asked.ticket, document: { ...document, facts: asked.facts } } : { document: command.document }),
+    ...(asked
+      ? { ticket: asked.ticket, document: { ...document, facts: asked.facts } }
+      : { document: command.document }),
   });
   view.put(keys.job(job.id), described);
   const problem = asked ? undefined : found;
@@ -78,13 +85,15 @@ export function changeJob(command: Command<"change-job">, view: View): Job | Ref
   if (!job) return notFound;
   if (!isHeld(job)) return busy(view, job);
   if (job.order !== undefined && command.by.kind !== "operator") return refuse("order-state");
-  const problem = command.ticket && (ticketProblem(command.ticket) ?? checkOptionsLevel(view, command.ticket));
+  const problem =
+    command.ticket && (ticketProblem(command.ticket) ?? checkOptionsLevel(view, command.ticket));
   if (problem) return problem;
   const unfit = command.fields && refusesValues(view.get(keys.jobFields) ?? [], command.fields);
   if (unfit) return unfit;
   const { holdUntil, agreed: before, confidential: wasConfidential, ...anytime } = job;
   // A yes is for the document as it was shown.
-  const isSame = command.ticket === undefined || JSON.stringify(command.ticket) === JSON.stringify(job.ticket);
+  const isSame =
+    command.ticket === undefined || JSON.stringify(command.ticket) === JSON.stringify(job.ticket);
   const agreed = command.agreed ?? (isSame ? before : undefined);
   const { confidential = wasConfidential ?? false } = command;
   const until = command.heldByClient === undefined ? holdUntil : command.holdUntil;
@@ -107,7 +116,8 @@ export function changeJob(command: Command<"change-job">, view: View): Job | Ref
 /** The activity that a person chose last is offered first. */
 function rememberActivity(view: View, { sender: { user: id } }: Job, activity: string): void {
   const user = id === undefined ? undefined : view.get(keys.user(id));
-  if (user && user.lastActivity !== activity && hasChoice(user)) view.put(keys.user(user.id), { ...user, lastActivity: activity });
+  if (user && user.lastActivity !== activity && hasChoice(user))
+    view.put(keys.user(user.id), { ...user, lastActivity: activity });
 }
 
 /** Rejects tickets that no printer can print, before they are priced. */
@@ -142,7 +152,8 @@ export function assignJob(command: Command<"assign-job">, view: View): Job | Ref
   if (!job) return notFound;
   if (!isHeld(job)) return busy(view, job);
   if (job.order !== undefined) return refuse("order-state");
-  if (command.reason.trim() === "") return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  if (command.reason.trim() === "")
+    return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
   const before = job.sender.user;
   if (before === command.user) return job;
   const from = before && view.get(keys.user(before))?.login;
@@ -165,7 +176,11 @@ export function moveJob(command: Command<"move-job">, view: View): Job | Refusal
   if (isUnowned(job) || queue.mode === "tracked") return notPossible;
   if (job.queue === queue.name) return job;
   const isConfidential = view.get(keys.queue(job.queue))?.confidential;
-  const moved: Job = { ...job, queue: queue.name, ticket: isConfidential ? { ...job.ticket, confidential: true } : job.ticket };
+  const moved: Job = {
+    ...job,
+    queue: queue.name,
+    ticket: isConfidential ? { ...job.ticket, confidential: true } : job.ticket,
+  };
   view.put(keys.job(job.id), moved);
   audit(view, command, "job moved", `${numberOf(view, job)} to ${queue.name}`, job.queue);
   return moved;
@@ -175,17 +190,30 @@ export function moveJob(command: Command<"move-job">, view: View): Job | Refusal
  * Records a second copy, only for jobs that wait for a person: a box that is cut off prints jobs of a direct queue by itself, and could not
  * know that the copy was printed elsewhere. A copy made before the queue became direct shows in the job.
  */
-export function keepCopy({ job: id }: Command<"keep-copy">, view: View, { box }: Stamp): { done: true } | Refusal {
+export function keepCopy(
+  { job: id }: Command<"keep-copy">,
+  view: View,
+  { box }: Stamp,
+): { done: true } | Refusal {
   const job = view.get(keys.job(id));
   if (!job) return notFound;
-  if (!isHeld(job) || job.spoolBox === box || view.get(keys.queue(job.queue))?.mode !== "pull") return notPossible;
+  if (!isHeld(job) || job.spoolBox === box || view.get(keys.queue(job.queue))?.mode !== "pull")
+    return notPossible;
   if (job.copy !== box) view.put(keys.job(id), { ...job, copy: box });
   return { done: true };
 }
 
-const numberOf = (view: View, { number, spoolBox }: Job): string => loggedNumber(number, view.get(keys.box(spoolBox)));
+const numberOf = (view: View, { number, spoolBox }: Job): string =>
+  loggedNumber(number, view.get(keys.box(spoolBox)));
 
-function own(command: Command, view: View, job: Job, act: string, reason?: string, from?: string): Job | Refusal {
+function own(
+  command: Command,
+  view: View,
+  job: Job,
+  act: string,
+  reason?: string,
+  from?: string,
+): Job | Refusal {
   const user = job.sender.user && view.get(keys.user(job.sender.user));
   if (!user) return refuse("no-such-thing", { kind: "user", name: job.sender.user ?? "" });
   if (!isPresent(user, view.at)) return refuse("account-closed");
@@ -215,7 +243,8 @@ export function warnExpiry({ job: id, until }: Command<"warn-expiry">, view: Vie
   if (!isHeld(job) || job.warned) return { done: true };
   view.put(keys.job(id), { ...job, warned: true });
   const owner = job.sender.user && view.get(keys.user(job.sender.user));
-  if (owner) tell(view, owner, "expired", { id: `${id} expiring`, job: id, title: job.title, facts: { until } });
+  if (owner)
+    tell(view, owner, "expired", { id: `${id} expiring`, job: id, title: job.title, facts: { until } });
   return { done: true };
 }
 

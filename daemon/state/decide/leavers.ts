@@ -14,11 +14,17 @@ import type { EarlierRows } from "./repeat.ts";
 const removalOf = (user: UserId): CommandId => `removed.${user}` as CommandId;
 
 /** Removes a closed user and their account once the retention is over. Refused while money is left, or a source still has them. */
-export function removeUser(command: Command<"remove-user">, view: View, { at }: Stamp, past: EarlierRows): { removed: boolean } | Refusal {
+export function removeUser(
+  command: Command<"remove-user">,
+  view: View,
+  { at }: Stamp,
+  past: EarlierRows,
+): { removed: boolean } | Refusal {
   const { user: id, linked, by } = command;
   const user = view.get(keys.user(id));
   if (!user) return refuse("no-such-thing", { kind: "user", name: id });
-  if (!user.closed || isStillInSource(view, user)) return refuse("still-in-use", { kind: "user", name: user.login });
+  if (!user.closed || isStillInSource(view, user))
+    return refuse("still-in-use", { kind: "user", name: user.login });
   // A clock that was ahead would keep them for as long.
   if (user.closedAt === undefined || user.closedAt > at) {
     view.put(keys.user(id), { ...user, closedAt: at });
@@ -30,18 +36,29 @@ export function removeUser(command: Command<"remove-user">, view: View, { at }: 
   const open = refusesLeaver(view, user);
   if (open) return open;
   const theirs: readonly Key[] = [
-    ...[keys.user(id), keys.account(userAccount(id)), keys.quota("user", id), keys.quotaUsage({ kind: "user", name: id })],
-    ...[keys.secondFactor(id), keys.messages(id), keys.pushAddresses(id), keys.taxedCredit(id)],
+    keys.user(id),
+    keys.account(userAccount(id)),
+    keys.quota("user", id),
+    keys.quotaUsage({ kind: "user", name: id }),
+    keys.secondFactor(id),
+    keys.messages(id),
+    keys.pushAddresses(id),
+    keys.taxedCredit(id),
   ];
   for (const key of theirs) if (view.get(key) !== undefined) view.delete(key);
   for (const source of linked) if (view.get(keys.linked(source)) === id) view.delete(keys.linked(source));
   // The row names them by their id: their name has left the history of jobs.
-  if (!wasRemoved(view, id, past)) view.append(removalOf(id), { kind: "audit", act: "user removed", subject: id, by });
+  if (!wasRemoved(view, id, past))
+    view.append(removalOf(id), { kind: "audit", act: "user removed", subject: id, by });
   return { removed: true };
 }
 
 /** Books the end of a closed user's last grants, and refuses while other money of theirs is open. `payments`: theirs, as the asker knows. */
-export function refusesLeaver(view: View, user: User, payments: readonly PaymentId[] = []): Refusal | undefined {
+export function refusesLeaver(
+  view: View,
+  user: User,
+  payments: readonly PaymentId[] = [],
+): Refusal | undefined {
   const stored = view.get(keys.account(userAccount(user.id)));
   if (!stored) return undefined;
   const account = accountNow(view, user, stored);

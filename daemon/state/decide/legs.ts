@@ -16,7 +16,11 @@ export const customerLeg = (after: Account, amount: Money): Leg => ({
 });
 
 /** Leg that balances an amount of money on another account; never -0. */
-export const contraLeg = (account: AccountId, amount: Money): Leg => ({ account, currency: "money", amount: amount === 0 ? 0 : -amount });
+export const contraLeg = (account: AccountId, amount: Money): Leg => ({
+  account,
+  currency: "money",
+  amount: amount === 0 ? 0 : -amount,
+});
 
 /** User of a row, with the department of that day: history keeps it when they move. A charge passes the units that were checked for it. */
 export const whose = (

@@ -11,16 +11,23 @@ import type { View } from "../view.ts";
 const done = { done: true } as const;
 
 /** Orders that wait where no box has a mail server: the newest, and none for longer than a day. */
-const [mostOrders, orderMs] = [200, 24 * 60 * 60_000];
+const mostOrders = 200;
+const orderMs = 24 * 60 * 60_000;
 /** Length of their record: with sealed titles, which are up to four times as long, it fits into the store. */
 const mostLength = 36_000;
 /** Incidents at once: with more, something else is wrong. */
 const mostIncidents = 200;
 
-type OrderContent = MailOrder extends infer Order ? (Order extends MailOrder ? Omit<Order, "at"> : never) : never;
+type OrderContent = MailOrder extends infer Order
+  ? Order extends MailOrder
+    ? Omit<Order, "at">
+    : never
+  : never;
 
 function order(view: View, mail: OrderContent): void {
-  const waiting = (view.get(keys.mailOrders) ?? []).filter(({ id, at }) => id !== mail.id && view.at - at < orderMs);
+  const waiting = (view.get(keys.mailOrders) ?? []).filter(
+    ({ id, at }) => id !== mail.id && view.at - at < orderMs,
+  );
   let length = 0;
   const newest = [{ ...mail, at: view.at } as MailOrder, ...waiting.toReversed()].slice(0, mostOrders);
   const kept = newest.filter((each) => (length += JSON.stringify(each).length) <= mostLength);
@@ -28,7 +35,13 @@ function order(view: View, mail: OrderContent): void {
 }
 
 /** Sends a message to a person's devices, and by mail where they chose that for such events. */
-export function orderMessage(view: View, user: User, event: NoticeEvent, message: Message, isShown: boolean): void {
+export function orderMessage(
+  view: View,
+  user: User,
+  event: NoticeEvent,
+  message: Message,
+  isShown: boolean,
+): void {
   if (isShown && (view.get(keys.pushAddresses(user.id))?.length ?? 0) > 0)
     order(view, { id: `push ${user.id} ${message.id}`, kind: "push", user: user.id, message });
   if (user.email !== undefined && user.mailed?.includes(event))
@@ -38,7 +51,9 @@ export function orderMessage(view: View, user: User, event: NoticeEvent, message
 /** Adds a browser's address for push messages to a user; the oldest make room. */
 export function addPush({ user, push }: Command<"add-push">, view: View): { done: true } | Refusal {
   if (!view.get(keys.user(user))) return refuse("no-such-thing", { kind: "user", name: user });
-  const others = (view.get(keys.pushAddresses(user)) ?? []).filter(({ endpoint }) => endpoint !== push.endpoint);
+  const others = (view.get(keys.pushAddresses(user)) ?? []).filter(
+    ({ endpoint }) => endpoint !== push.endpoint,
+  );
   view.put(keys.pushAddresses(user), [...others, push].slice(-mostPushAddresses));
   return done;
 }
@@ -53,7 +68,10 @@ export function removePush({ user, endpoint: gone }: Command<"remove-push">, vie
 }
 
 /** Answers those that this box sends: each of the orders that still waits. They are kept until their mails are safe. */
-export function claimMailOrders({ ids, isOver }: Command<"claim-mail-orders">, view: View): { mine: readonly string[] } {
+export function claimMailOrders(
+  { ids, isOver }: Command<"claim-mail-orders">,
+  view: View,
+): { mine: readonly string[] } {
   const waiting = view.get(keys.mailOrders) ?? [];
   const mine = waiting.filter((each) => ids.includes(each.id) && (isOver || isWaiting(each, view.at)));
   if (mine.length === 0) return { mine: [] };
@@ -67,7 +85,8 @@ export function claimMailOrders({ ids, isOver }: Command<"claim-mail-orders">, v
 /** Time after which another box takes a mail whose box was lost while it took its documents. */
 const takingMs = 10 * 60_000;
 /** Mail servers deliver again for up to five days. */
-const [mostReceived, receivedMs] = [1_000, 5 * 24 * 60 * 60_000];
+const mostReceived = 1_000;
+const receivedMs = 5 * 24 * 60 * 60_000;
 
 /** Lets one box take a received mail, or marks it as done: a mail that is delivered twice is taken once. */
 export function claimReceivedMail(
@@ -87,7 +106,10 @@ export function claimReceivedMail(
 }
 
 /** Mails once when something begins to be wrong, however many boxes see it, and once when none sees it any longer. */
-export function reportIncident({ box, incident: id, texts }: Command<"report-incident">, view: View): { done: true } {
+export function reportIncident(
+  { box, incident: id, texts }: Command<"report-incident">,
+  view: View,
+): { done: true } {
   const all = view.get(keys.incidents) ?? {};
   const before = Object.hasOwn(all, id) ? all[id] : undefined;
   if (!before && (texts === undefined || Object.keys(all).length >= mostIncidents)) return done;
@@ -95,12 +117,16 @@ export function reportIncident({ box, incident: id, texts }: Command<"report-inc
   const boxes = texts === undefined ? others : [...others, box];
   const wasOver = (before?.boxes ?? []).length === 0;
   const now: Incident = {
-    ...{ ...before, boxes, texts: texts ?? before?.texts ?? {}, since: wasOver ? view.at : (before?.since ?? view.at) },
+    ...before,
+    boxes,
+    texts: texts ?? before?.texts ?? {},
+    since: wasOver ? view.at : (before?.since ?? view.at),
     isMailed: !wasOver && (before?.isMailed ?? false),
   };
   const { since } = now;
   if (boxes.length === 0) {
-    if (now.isMailed) order(view, { id: `${id} ${since} over`, kind: "incident", texts: now.texts, since, isOver: true });
+    if (now.isMailed)
+      order(view, { id: `${id} ${since} over`, kind: "incident", texts: now.texts, since, isOver: true });
     put(view, id, { ...now, isMailed: false });
   } else if (isDue(now, view.at)) {
     order(view, { id: `${id} ${since}`, kind: "incident", texts: now.texts, since, isOver: false });
@@ -111,7 +137,8 @@ export function reportIncident({ box, incident: id, texts }: Command<"report-inc
 
 /** Incidents that are over are kept for as long as they would not be mailed again. */
 function put(view: View, id: string, incident: Incident): void {
-  const isOld = ({ boxes, mailedAt = 0 }: Incident): boolean => boxes?.length === 0 && view.at - mailedAt >= mailPauseMs;
+  const isOld = ({ boxes, mailedAt = 0 }: Incident): boolean =>
+    boxes?.length === 0 && view.at - mailedAt >= mailPauseMs;
   const all = { ...view.get(keys.incidents), [id]: incident };
   view.put(keys.incidents, Object.fromEntries(Object.entries(all).filter(([, each]) => !isOld(each))));
 }

@@ -23,13 +23,20 @@ export function setNotices({ notices }: Command<"set-notices">, view: View): { d
 }
 
 /** Sets how a user is notified of one event, and whether by mail. Without `notice` the default holds again. */
-export function chooseNotice({ user: id, event, notice, mail }: Command<"choose-notice">, view: View): User | Refusal {
+export function chooseNotice(
+  { user: id, event, notice, mail }: Command<"choose-notice">,
+  view: View,
+): User | Refusal {
   const user = view.get(keys.user(id));
   if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: id });
   const { [event]: _before, ...others } = user.notices ?? {};
-  const mailed = mail === undefined ? user.mailed : [...(user.mailed ?? []).filter((each) => each !== event), ...(mail ? [event] : [])];
+  const mailed =
+    mail === undefined
+      ? user.mailed
+      : [...(user.mailed ?? []).filter((each) => each !== event), ...(mail ? [event] : [])];
   const changed: User = {
-    ...{ ...user, notices: notice === undefined ? others : { ...others, [event]: notice } },
+    ...user,
+    notices: notice === undefined ? others : { ...others, [event]: notice },
     ...(mailed === undefined || levelOf(view.get(keys.meta)) < mailedFrom ? {} : { mailed }),
   };
   view.put(keys.user(id), changed);
@@ -64,18 +71,25 @@ export const forgetWait = (view: View, user: UserId, job: JobId): void =>
 function change(view: View, user: UserId, to: (message: Message) => readonly Message[]): void {
   const before = view.get(keys.messages(user)) ?? [];
   const after = before.flatMap(to);
-  if (after.length < before.length || after.some((message, place) => message !== before[place])) view.put(keys.messages(user), after);
+  if (after.length < before.length || after.some((message, place) => message !== before[place]))
+    view.put(keys.messages(user), after);
 }
 
 /** A client that tries again at once means the same job: it is told once a minute. */
 const againMs = 60_000;
 
 /** Notifies a user of a refused document: the same refusal of the same title once a minute. */
-export function tellRefusal(command: Command<"tell-refusal">, view: View, { secrecy }: Stamp, past: EarlierRows): { done: true } {
+export function tellRefusal(
+  command: Command<"tell-refusal">,
+  view: View,
+  { secrecy }: Stamp,
+  past: EarlierRows,
+): { done: true } {
   const { user: id, title, refusal, job, strength = "none", by } = command;
   const user = view.get(keys.user(id));
   // The refused release of a waiting job is recorded already. A mere name is no proof that its user sent anything.
-  if (user && job === undefined && atLeast(strength, "bound")) appendRefusal(view, past, by, { user: id, refusal });
+  if (user && job === undefined && atLeast(strength, "bound"))
+    appendRefusal(view, past, by, { user: id, refusal });
   const { refused: problem, with: facts } = refusal;
   const minute = Math.floor(view.at / againMs);
   const told = {
@@ -85,7 +99,8 @@ export function tellRefusal(command: Command<"tell-refusal">, view: View, { secr
     ...(facts ? { facts } : {}),
     ...(job ? { job } : {}),
   };
-  if (user && !user.closed && !view.get(keys.messages(id))?.some((message) => message.id === told.id)) tell(view, user, "refused", told);
+  if (user && !user.closed && !view.get(keys.messages(id))?.some((message) => message.id === told.id))
+    tell(view, user, "refused", told);
   return done;
 }
 

@@ -21,14 +21,23 @@ export function topUp(command: Command<"top-up">, view: View, stamp: Stamp): Out
   const { amount, by, till: asked } = command;
   if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
   if (asked === undefined)
-    return move(command, view, stamp, { kind: "top-up", against: cash, names: taxPayment(view, command.user, amount) });
+    return move(command, view, stamp, {
+      kind: "top-up",
+      against: cash,
+      names: taxPayment(view, command.user, amount),
+    });
   const here = openTillOf(view, asked.name, by, stamp);
   if (isRefusal(here)) return here;
   const forms = { [asked.form]: amount };
   const till = recordReceipt(view, command, here.till, { act: "paid", forms });
   if (isRefusal(till)) return till;
   const names = { till, ...taxPayment(view, command.user, amount) };
-  const moved = moveWithRow(command, view, stamp, { kind: "top-up", against: tillAccount(asked.name), names, most: here.till.mostADay });
+  const moved = moveWithRow(command, view, stamp, {
+    kind: "top-up",
+    against: tillAccount(asked.name),
+    names,
+    most: here.till.mostADay,
+  });
   return isRefusal(moved) ? moved : keepReceipt(view, command, { ...moved, ...names, form: asked.form });
 }
 
@@ -49,20 +58,36 @@ export function adjust(command: Command<"adjust">, view: View, stamp: Stamp): { 
 }
 
 /** Gives a user granted money, whose end must not have passed. */
-export function grantCredit(command: Command<"grant-credit">, view: View, stamp: Stamp): { balance: Money } | Refusal {
+export function grantCredit(
+  command: Command<"grant-credit">,
+  view: View,
+  stamp: Stamp,
+): { balance: Money } | Refusal {
   const { amount, next, zone } = command;
   if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
   if (hasEnded({ next, zone }, view.today)) return refuse("bad-input", { field: "until", detail: "past" });
-  return move(command, view, stamp, { kind: "adjustment", against: grants, names: { grants: [{ amount, next, zone }] } });
+  return move(command, view, stamp, {
+    kind: "adjustment",
+    against: grants,
+    names: { grants: [{ amount, next, zone }] },
+  });
 }
 
 /** Refused once a part of it was spent, or is set aside. */
-export function takeBackGrant(command: Command<"take-back-grant">, view: View, stamp: Stamp): { balance: Money } | Refusal {
+export function takeBackGrant(
+  command: Command<"take-back-grant">,
+  view: View,
+  stamp: Stamp,
+): { balance: Money } | Refusal {
   const { amount, next, zone } = command;
   const account = creditNow(view, command.user, view.today)?.account;
   const found = account && leftOfGrants(account).find((grant) => endTogether(grant, command));
   if (!account || !found || found.amount < amount || account.reserved > 0)
     return refuse("account-limit-reached", { missing: amount - (found?.amount ?? 0) });
   const names = { grants: [{ amount, next, zone }] };
-  return move({ ...command, amount: money(-amount) }, view, stamp, { kind: "adjustment", against: grants, names });
+  return move({ ...command, amount: money(-amount) }, view, stamp, {
+    kind: "adjustment",
+    against: grants,
+    names,
+  });
 }

@@ -30,7 +30,12 @@ interface Movement {
   readonly kind: Exclude<MoneyRow["kind"], "charge">;
   readonly against: AccountId;
   /** References of the row. `grants`: the part of the amount that is granted money; the rest is own money. */
-  readonly names?: Partial<Pick<MoneyRow, "corrects" | "job" | "vat" | "moreVat" | "untaxed" | "grants" | "means" | "till" | "voucher">>;
+  readonly names?: Partial<
+    Pick<
+      MoneyRow,
+      "corrects" | "job" | "vat" | "moreVat" | "untaxed" | "grants" | "means" | "till" | "voucher"
+    >
+  >;
   /** Pages of a refund, and the department and activity of its charge. */
   readonly refunded?: Pick<MoneyRow, "department" | "activity" | "pages" | "colorPages" | "quotas">;
   /** The same amount leaves another account: it is nothing that the box took in. */
@@ -51,14 +56,18 @@ export function move(...asked: Parameters<typeof moveWithRow>): { balance: Money
 
 /** The same, with the row that it left. */
 export function moveWithRow(
-  command: Pick<Command<"adjust">, "by" | "id" | "user" | "amount" | "reason"> & { readonly name: CommandName },
+  command: Pick<Command<"adjust">, "by" | "id" | "user" | "amount" | "reason"> & {
+    readonly name: CommandName;
+  },
   view: View,
   { box, at: now }: Stamp,
   { kind, against, names, refunded, within, most = mostTakenADay, limit = "overdraft", chargedAt }: Movement,
 ): { balance: Money; row: RowId } | Refusal {
   if (command.id === undefined) return refuse("bad-input", { field: "id", detail: "key" });
-  if (Math.abs(command.amount) > mostAtOnce) return refuse("bad-input", { field: "amount", detail: "most-money", total: mostAtOnce });
-  if (command.reason.trim() === "") return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  if (Math.abs(command.amount) > mostAtOnce)
+    return refuse("bad-input", { field: "amount", detail: "most-money", total: mostAtOnce });
+  if (command.reason.trim() === "")
+    return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
   const user = view.get(keys.user(command.user));
   const before = view.get(keys.account(userAccount(command.user)));
   if (!user || !before) return refuse("no-such-thing", { kind: "user", name: command.user });
@@ -68,10 +77,14 @@ export function moveWithRow(
   const after = amount < 0 ? takeMoney(account, money(-amount), parts) : addMoney(account, amount, parts);
   // Closed users are paid out or pay their debt. Refunds and reversals still reach them, until they are erased.
   const isUndoing = user.erasedAt === undefined && (kind === "refund" || limit === "none");
-  if (user.closed && !isUndoing && !settles(ownBalance(account), amount)) return refuse("account-closed", { balance: ownBalance(account) });
+  if (user.closed && !isUndoing && !settles(ownBalance(account), amount))
+    return refuse("account-closed", { balance: ownBalance(account) });
   const beyond = amount < 0 ? refusesTaking(account, after, limit) : undefined;
   if (beyond) return beyond;
-  const refused = command.amount > 0 && !within && most !== "any" ? takeIn(view, box, { amount: command.amount, now, most }) : undefined;
+  const refused =
+    command.amount > 0 && !within && most !== "any"
+      ? takeIn(view, box, { amount: command.amount, now, most })
+      : undefined;
   if (refused) return refused;
   view.put(keys.account(account.id), after);
   if (command.amount > 0) forgetLack(view, user.id);
@@ -84,7 +97,10 @@ export function moveWithRow(
     ...refunded,
     ...names,
   });
-  const reclaimed = chargedAt === undefined ? after : reclaimWriteOff(view, user, { before: account, after, causedAt: chargedAt });
+  const reclaimed =
+    chargedAt === undefined
+      ? after
+      : reclaimWriteOff(view, user, { before: account, after, causedAt: chargedAt });
   // A refund may go back to a grant that has ended.
   return { balance: accountNow(view, user, reclaimed).balance, row };
 }
@@ -96,7 +112,9 @@ function refusesTaking(before: Account, after: Account, limit: TakingLimit): Ref
   const missingAfter = (account: Account): number => {
     // Taking granted money alone only has to leave what is set aside covered.
     const takesOwn = ownBalance(account) < ownBalance(before);
-    return takesOwn ? -(freeOwnBalance(account) + overdraft) : Math.min(-left(account), account.reserved + account.allowances);
+    return takesOwn
+      ? -(freeOwnBalance(account) + overdraft)
+      : Math.min(-left(account), account.reserved + account.allowances);
   };
   const missing = missingAfter(after);
   if (missing <= 0) return undefined;

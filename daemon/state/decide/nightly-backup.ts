@@ -11,19 +11,30 @@ import { audit } from "./users.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
 /** A folder of the machine by its whole path, or one on a file server. */
-const isFolder = (path: string): boolean => (path.startsWith("//") ? folderPath.test(path) : /^\/[^\0]+$/.test(path));
+const isFolder = (path: string): boolean =>
+  path.startsWith("//") ? folderPath.test(path) : /^\/[^\0]+$/.test(path);
 
 /** Sets the plan of nightly backups, which needs a passphrase. Another folder begins a new list of files. */
-export function setNightlyBackup(command: Command<"set-nightly-backup">, view: View): NightlyBackup | Refusal {
+export function setNightlyBackup(
+  command: Command<"set-nightly-backup">,
+  view: View,
+): NightlyBackup | Refusal {
   const before = view.get(keys.nightlyBackup);
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const { plan, secrets } = command;
   if (!isFolder(plan.folder)) return refuse("bad-input", { field: "folder", detail: "backup-folder" });
   if (!timePattern.test(plan.at)) return refuse("bad-input", { field: "at", detail: "time" });
-  if (plan.keep < 1 || plan.keep > mostKept) return refuse("bad-input", { field: "keep", detail: "too-many", n: mostKept });
+  if (plan.keep < 1 || plan.keep > mostKept)
+    return refuse("bad-input", { field: "keep", detail: "too-many", n: mostKept });
   const passphrase = secrets.passphrase ?? view.get(keys.backupSecrets)?.passphrase;
   if (passphrase === undefined) return refuse("bad-input", { field: "passphrase", detail: "missing" });
-  const { failure: _mended, paused: _confirmed, user: _user, otherDisk: _disk, ...kept } = before ?? { since: view.at, files: [] };
+  const {
+    failure: _mended,
+    paused: _confirmed,
+    user: _user,
+    otherDisk: _disk,
+    ...kept
+  } = before ?? { since: view.at, files: [] };
   const isSamePlace = before?.folder === plan.folder;
   const place = isSamePlace ? {} : { since: view.at, files: [] };
   const after: NightlyBackup = { ...kept, ...plan, ...place, version: nextVersion(before) };
@@ -44,7 +55,10 @@ export function removeNightlyBackup(command: Command<"remove-nightly-backup">, v
 }
 
 /** `mine`: this box makes it, and says how it ended. */
-export function beginNightlyBackup({ box, asked }: Command<"begin-nightly-backup">, view: View): { mine: boolean } {
+export function beginNightlyBackup(
+  { box, asked }: Command<"begin-nightly-backup">,
+  view: View,
+): { mine: boolean } {
   const plan = view.get(keys.nightlyBackup);
   if (!plan || isElsewhere(plan, box, view.at)) return { mine: false };
   if (!asked && dueSince(plan, box, view.at) === undefined) return { mine: false };
@@ -64,7 +78,10 @@ export function endNightlyBackup(command: Command<"end-nightly-backup">, view: V
     view.put(keys.nightlyBackup, { ...kept, ...defined({ running: others, failure: before }) });
     return { done: true };
   }
-  const files = [...(file ? [{ ...file, box }] : []), ...plan.files.filter(({ name }) => name !== file?.name && !gone.includes(name))];
+  const files = [
+    ...(file ? [{ ...file, box }] : []),
+    ...plan.files.filter(({ name }) => name !== file?.name && !gone.includes(name)),
+  ];
   const now = failure ? { ...failure, at: view.at, box } : file ? undefined : before;
   view.put(keys.nightlyBackup, { ...kept, files, ...defined({ running: others, failure: now }) });
   return { done: true };

@@ -18,7 +18,12 @@ type ReadText = (key: string) => { readonly value: string; readonly revision: nu
 
 const absent = { value: undefined, revision: 0 };
 
-export function decideOnKeys(command: Command, read: ReadText, stamp: Stamp, past?: EarlierRows): DecisionOnKeys {
+export function decideOnKeys(
+  command: Command,
+  read: ReadText,
+  stamp: Stamp,
+  past?: EarlierRows,
+): DecisionOnKeys {
   const view = new View((key) => {
     const found = read(key);
     return found ? { value: JSON.parse(found.value), revision: found.revision } : absent;
@@ -27,6 +32,7 @@ export function decideOnKeys(command: Command, read: ReadText, stamp: Stamp, pas
   const writes = new Map<string, string | undefined>();
   const receipt = command.id && keys.receipt(command.id);
   for (const [key, value] of view.writes)
-    if (!isRefusal(outcome) || key === receipt) writes.set(key, value === undefined ? undefined : JSON.stringify(value));
+    if (!isRefusal(outcome) || key === receipt)
+      writes.set(key, value === undefined ? undefined : JSON.stringify(value));
   return { outcome, reads: view.reads, writes };
 }

@@ -119,7 +119,12 @@ const needed: { readonly [N in CommandName]?: Permission | "none" } = {
 const notAllowed = refuse("account-authorization-failed");
 
 /** Reason why an operator may not request the command. Programs that come with the token or by the socket may request all. */
-export function refusesOperator(command: Command, view: View, stamp: Stamp, past: EarlierRows): Refusal | undefined {
+export function refusesOperator(
+  command: Command,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): Refusal | undefined {
   const { by, name } = command;
   if (by.kind !== "operator" || programs.has(by.name) || needed[name] === "none") return undefined;
   const key = keyOfActor(by.name);
@@ -129,13 +134,15 @@ export function refusesOperator(command: Command, view: View, stamp: Stamp, past
   // The name of a program.
   if (!user) return undefined;
   const permission = permissionFor(command);
-  if (!isPresent(user, stamp.at) || permission === undefined) return isAdministrator(user) ? undefined : notAllowed;
+  if (!isPresent(user, stamp.at) || permission === undefined)
+    return isAdministrator(user) ? undefined : notAllowed;
   if (isAdministrator(user)) return shutsOut(command, user) ? refuse("shuts-you-out") : undefined;
   if (!hasPermission(user, permission)) return notAllowed;
   if (permission === "printers.change") return refusesPrinter(command, view, reachOf(user, permission, []));
   const isSeen = (person: Pick<User, "site" | "department"> | undefined): boolean => {
     const department = person?.department;
-    const isHead = department !== undefined && view.get(keys.unit("department", department))?.manager === user.id;
+    const isHead =
+      department !== undefined && view.get(keys.unit("department", department))?.manager === user.id;
     const reach = reachOf(user, permission, isHead ? [department] : []);
     return reach === "everywhere" || (person !== undefined && isWithin(reach, person));
   };
@@ -180,10 +187,16 @@ function permissionFor(command: Command): Permission | undefined {
 }
 
 /** People whose affairs the command changes. undefined: an unknown user, or a job without an owner. None: it concerns no person. */
-function concerned(command: Command, view: View, past: EarlierRows): readonly (Pick<User, "site" | "department"> | undefined)[] {
+function concerned(
+  command: Command,
+  view: View,
+  past: EarlierRows,
+): readonly (Pick<User, "site" | "department"> | undefined)[] {
   if (command.name === "add-user") return [command];
-  const person = (id: UserId | undefined): User | undefined => (id === undefined ? undefined : view.get(keys.user(id)));
-  const owner = (id: JobId): User | undefined => person((view.get(keys.job(id))?.sender ?? endingOf(view, id, past))?.user);
+  const person = (id: UserId | undefined): User | undefined =>
+    id === undefined ? undefined : view.get(keys.user(id));
+  const owner = (id: JobId): User | undefined =>
+    person((view.get(keys.job(id))?.sender ?? endingOf(view, id, past))?.user);
   return [
     ...("job" in command && typeof command.job === "string" ? [owner(command.job)] : []),
     ...("user" in command ? [person(command.user)] : []),
@@ -194,9 +207,12 @@ function concerned(command: Command, view: View, past: EarlierRows): readonly (P
 function refusesPrinter(command: Command, view: View, reach: Reach): Refusal | undefined {
   if (!("printer" in command) || typeof command.printer !== "string") return undefined;
   const before = view.get(keys.printer(command.printer));
-  if (before && !mayChangePrinter(reach, before)) return refuse("no-such-thing", { kind: "printer", name: command.printer });
+  if (before && !mayChangePrinter(reach, before))
+    return refuse("no-such-thing", { kind: "printer", name: command.printer });
   const site = (command.name === "set-printer" ? command.site : undefined) ?? before?.site ?? "";
-  return mayChangePrinter(reach, { site }) ? undefined : refuse("bad-input", { field: "site", detail: "outside" });
+  return mayChangePrinter(reach, { site })
+    ? undefined
+    : refuse("bad-input", { field: "site", detail: "outside" });
 }
 
 /** Refuses as if the subject did not exist. */
@@ -214,7 +230,8 @@ function refusesTaking(
   isSeen: (person: Pick<User, "site" | "department">) => boolean,
 ): Refusal | undefined {
   const permission = permissionFor(command);
-  if (permission !== "people.change" && permission !== "cards.change" && permission !== "roles.give") return undefined;
+  if (permission !== "people.change" && permission !== "cards.change" && permission !== "roles.give")
+    return undefined;
   const before = "user" in command ? view.get(keys.user(command.user)) : undefined;
   if (!before) return undefined;
   const has = ({ roles = [], scope }: { roles?: User["roles"]; scope?: RoleScope }): boolean =>

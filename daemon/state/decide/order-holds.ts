@@ -30,12 +30,21 @@ export function putOrder(view: View, before: PrintRoomOrder, state: OrderState):
   if (!user || user.closed || !told.has(state)) return order;
   const { id, title, price, answer = "" } = order;
   const facts = { order: state, ...(answer === "" ? {} : { answer }) };
-  tellSurely(view, user, "printed", { id: `order ${id} ${state}`, title, facts, ...defined({ amount: price }) });
+  tellSurely(view, user, "printed", {
+    id: `order ${id} ${state}`,
+    title,
+    facts,
+    ...defined({ amount: price }),
+  });
   return order;
 }
 
 /** Ends an order that is not printed: its money is free again, and its document an ordinary one. */
-export function cancelOrder(view: View, order: PrintRoomOrder, state: "refused" | "canceled"): PrintRoomOrder {
+export function cancelOrder(
+  view: View,
+  order: PrintRoomOrder,
+  state: "refused" | "canceled",
+): PrintRoomOrder {
   if (order.state === "accepted") lift(view, order, zero);
   const job = view.get(keys.job(order.job));
   if (job?.order === order.id) view.put(keys.job(job.id), withoutOrder(job));
@@ -67,12 +76,24 @@ interface CapturedOrder {
 }
 
 /** Charges the accepted price, and counts the order in its quotas whatever they have left by now. */
-export function captureOrder(view: View, order: PrintRoomOrder, { by, reservation, printed }: Charge): CapturedOrder {
+export function captureOrder(
+  view: View,
+  order: PrintRoomOrder,
+  { by, reservation, printed }: Charge,
+): CapturedOrder {
   const { price = zero, title, job } = order;
   const user = view.get(keys.user(order.user));
   assert(user, `order ${order.id} belongs to nobody known`);
-  const use = quotaUseOf({ impressions: 0, impressionsColor: 0, sheets: 0, ...order.pages, ...printed, total: price });
-  const attribution = order.attribution ?? attribute(view, user, activityOf(view, user, view.get(keys.job(job))?.activity));
+  const use = quotaUseOf({
+    impressions: 0,
+    impressionsColor: 0,
+    sheets: 0,
+    ...order.pages,
+    ...printed,
+    total: price,
+  });
+  const attribution =
+    order.attribution ?? attribute(view, user, activityOf(view, user, view.get(keys.job(job))?.activity));
   const { quotas } = attribution;
   const counted = quotas && { use, quotas };
   // An order that an earlier version accepted has set nothing aside in quotas.
@@ -107,7 +128,12 @@ function vatAt(view: View, id: JobId): number {
   return (printer && view.get(keys.price(printer.price))?.vat) ?? 0;
 }
 
-function lift(view: View, { id, user, price = zero, quotas = [] }: PrintRoomOrder, charged: Money, use: QuotaUse = noUse) {
+function lift(
+  view: View,
+  { id, user, price = zero, quotas = [] }: PrintRoomOrder,
+  charged: Money,
+  use: QuotaUse = noUse,
+) {
   for (const hold of quotas) liftQuotaHold(view, hold, use[hold.counts]);
   const before = view.get(keys.account(userAccount(user)));
   assert(before, `order ${id} stands on an account that is gone`);

@@ -5,7 +5,13 @@ import { isHeld } from "../../domain/job.ts";
 import { userAccount } from "../../domain/ids.ts";
 import { type Money, zero } from "../../domain/money.ts";
 import { pricesFor, quote } from "../../domain/price.ts";
-import { isOpenOrder, mostOptions, noPrintRoom, type PrintRoomOrder, type PrintRoom } from "../../domain/order.ts";
+import {
+  isOpenOrder,
+  mostOptions,
+  noPrintRoom,
+  type PrintRoomOrder,
+  type PrintRoom,
+} from "../../domain/order.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import { activityOf, needsActivity } from "../activities.ts";
@@ -40,7 +46,11 @@ const notPossible = refuse("order-state");
 const noOrder = (name: string): Refusal => refuse("no-such-thing", { kind: "order", name });
 
 /** Turns a user's held job into an order of the print room. A repeated request answers the same order. */
-export function placeOrder(command: Command<"place-order">, view: View, { at }: Stamp): PrintRoomOrder | Refusal {
+export function placeOrder(
+  command: Command<"place-order">,
+  view: View,
+  { at }: Stamp,
+): PrintRoomOrder | Refusal {
   const { user, order: id, job: jobId, wish } = command;
   const before = view.get(keys.order(id));
   if (before) return before.user === user && before.job === jobId ? before : refuse("command-conflict");
@@ -61,13 +71,25 @@ export function placeOrder(command: Command<"place-order">, view: View, { at }: 
   const unchosen = person && needsActivity(person, activityOf(view, person, job.activity));
   if (unchosen) return unchosen;
   view.put(keys.job(job.id), { ...job, ticket, order: id });
-  const order: PrintRoomOrder = { ...wish, id, user, job: job.id, title: job.title, state: "asked", at, changedAt: at };
+  const order: PrintRoomOrder = {
+    ...wish,
+    id,
+    user,
+    job: job.id,
+    title: job.title,
+    state: "asked",
+    at,
+    changedAt: at,
+  };
   view.put(keys.order(id), order);
   return order;
 }
 
 /** Gives an order its price; without a price the print room refuses it. */
-export function quoteOrder({ user, order: id, price, answer }: Command<"quote-order">, view: View): PrintRoomOrder | Refusal {
+export function quoteOrder(
+  { user, order: id, price, answer }: Command<"quote-order">,
+  view: View,
+): PrintRoomOrder | Refusal {
   const order = view.get(keys.order(id));
   if (order?.user !== user) return noOrder(id);
   if (order.state !== "asked" && order.state !== "quoted") return notPossible;
@@ -79,7 +101,10 @@ export function quoteOrder({ user, order: id, price, answer }: Command<"quote-or
 }
 
 /** Accepts the quoted price, which is then set aside; without a price the owner cancels the order. */
-export function answerOrder({ user, order: id, price }: Command<"answer-order">, view: View): PrintRoomOrder | Refusal {
+export function answerOrder(
+  { user, order: id, price }: Command<"answer-order">,
+  view: View,
+): PrintRoomOrder | Refusal {
   const order = view.get(keys.order(id));
   if (order?.user !== user) return noOrder(id);
   if (price === undefined) {
@@ -89,7 +114,8 @@ export function answerOrder({ user, order: id, price }: Command<"answer-order">,
   if (order.state === "accepted" && order.price === price) return order;
   if (order.state !== "quoted" || order.price === undefined) return notPossible;
   if (order.price !== price) return refuse("price-changed", { total: order.price });
-  const [person, before] = [view.get(keys.user(user)), view.get(keys.account(userAccount(user)))];
+  const person = view.get(keys.user(user));
+  const before = view.get(keys.account(userAccount(user)));
   if (!person || person.closed || !before) return refuse("account-closed");
   const counted = keepsQuotaUsage(view) ? holdPages(view, order, person, price) : {};
   if (isRefusal(counted)) return counted;
@@ -108,7 +134,11 @@ function holdPages(
 ): Pick<PrintRoomOrder, "attribution" | "pages" | "quotas"> | Refusal {
   const job = view.get(keys.job(order.job));
   const facts = job?.document?.facts;
-  const { impressions = 0, impressionsColor = 0, sheets = 0 } = facts ? quote(facts, job.ticket, noPrices) : {};
+  const {
+    impressions = 0,
+    impressionsColor = 0,
+    sheets = 0,
+  } = facts ? quote(facts, job.ticket, noPrices) : {};
   const pages = { impressions, impressionsColor, sheets };
   const activity = activityOf(view, payer, job?.activity);
   const quotas = holdQuotas(view, { payer, activity, use: { ...pages, total: price }, lenient: false });
@@ -120,16 +150,27 @@ function holdPages(
 const noPrices = pricesFor({ name: defaultPrice, mono: zero, color: zero, sizes: {} }, 0);
 
 /** Marks an accepted order as printed, which charges it and ends its job, or a printed one as collected. */
-export function finishOrder({ user, order: id, state, by }: Command<"finish-order">, view: View): PrintRoomOrder | Refusal {
+export function finishOrder(
+  { user, order: id, state, by }: Command<"finish-order">,
+  view: View,
+): PrintRoomOrder | Refusal {
   const order = view.get(keys.order(id));
   if (order?.user !== user) return noOrder(id);
   if (order.state === state) return order;
-  if (state === "collected") return order.state === "printed" ? putOrder(view, order, "collected") : notPossible;
+  if (state === "collected")
+    return order.state === "printed" ? putOrder(view, order, "collected") : notPossible;
   const job = view.get(keys.job(order.job));
   if (order.state !== "accepted" || (job && !isHeld(job))) return notPossible;
   const { order: printed, charged, counted } = captureOrder(view, order, { by });
   // Printed at a machine that no box knows: nothing is known of its pages.
   const pages = { impressions: 0, impressionsColor: 0, sheets: 0, charged, ...defined({ counted }) };
-  if (job) endJob(view, { job, ended: "completed", by, printed: pages, ...defined({ attribution: order.attribution }) });
+  if (job)
+    endJob(view, {
+      job,
+      ended: "completed",
+      by,
+      printed: pages,
+      ...defined({ attribution: order.attribution }),
+    });
   return printed;
 }

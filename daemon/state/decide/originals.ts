@@ -2,7 +2,13 @@
 import type { Actor } from "../../domain/actor.ts";
 import { type Engine, type MissingFeatures, wayToPrint } from "../../domain/conversion.ts";
 import { defined } from "../../domain/defined.ts";
-import { type DocumentFormat, drawnByPrinters, type PackedFacts, printedAs, type Ticket } from "../../domain/document.ts";
+import {
+  type DocumentFormat,
+  drawnByPrinters,
+  type PackedFacts,
+  printedAs,
+  type Ticket,
+} from "../../domain/document.ts";
 import type { DriverOption } from "../../domain/driver-file.ts";
 import { trustedCapabilities } from "../../domain/format-support.ts";
 import type { Job } from "../../domain/job.ts";
@@ -20,15 +26,23 @@ import type { View } from "../view.ts";
 import { audit } from "./users.ts";
 
 /** Checks the driver and the raw mode of a queue that is being set. */
-export function checkOriginals(view: View, { driver, raw, printers }: Queue, given: Partial<Queue>): Refusal | undefined {
-  if ((given.driver || given.raw) && levelOf(view.get(keys.meta)) < originalsFrom) return refuse("upgrade-under-way");
+export function checkOriginals(
+  view: View,
+  { driver, raw, printers }: Queue,
+  given: Partial<Queue>,
+): Refusal | undefined {
+  if ((given.driver || given.raw) && levelOf(view.get(keys.meta)) < originalsFrom)
+    return refuse("upgrade-under-way");
   if (driver && raw) return refuse("bad-input", { field: "raw", detail: "raw-or-driver" });
-  const stranger = given.driver ? given.driver.printers.find(({ name }) => !printers.includes(name)) : undefined;
+  const stranger = given.driver
+    ? given.driver.printers.find(({ name }) => !printers.includes(name))
+    : undefined;
   return stranger && refuse("bad-input", { field: "driver", detail: "not-in-queue", name: stranger.name });
 }
 
 /** Tells the audit log in which way a queue passes originals. */
-export const originalsNote = ({ driver, raw }: Queue): string => (driver ? `, originals of ${driver.name}` : raw ? ", raw" : "");
+export const originalsNote = ({ driver, raw }: Queue): string =>
+  driver ? `, originals of ${driver.name}` : raw ? ", raw" : "";
 
 /** The way in which a job is printed at one printer. */
 export interface PrintWay {
@@ -48,15 +62,23 @@ interface WayRequest {
 }
 
 /** Finds the way of a job to a printer, for any ticket. */
-export function waysOf(view: Pick<View, "get">, request: WayRequest): (ticket: Ticket, printer: Printer) => PrintWay | MissingFeatures {
+export function waysOf(
+  view: Pick<View, "get">,
+  request: WayRequest,
+): (ticket: Ticket, printer: Printer) => PrintWay | MissingFeatures {
   const { job, format, facts, queue, engines } = request;
   const { user } = job.sender;
   const isBarred =
-    facts.original?.driver !== undefined && user !== undefined && view.get(keys.overruns)?.some((overrun) => overrun.user === user);
+    facts.original?.driver !== undefined &&
+    user !== undefined &&
+    view.get(keys.overruns)?.some((overrun) => overrun.user === user);
   const canConvert = !drawnByPrinters.includes(format) && engines.includes("ghostscript");
   const convert = (ticket: Ticket, printer: Printer): ReturnType<typeof wayToPrint> => {
     const way = wayToPrint(ticket, facts, printedAs(format), trustedCapabilities(printer), engines);
-    const without = "lacks" in way ? way.lacks.flatMap((feature) => withoutDriverOption(ticket, facts, feature) ?? [])[0] : undefined;
+    const without =
+      "lacks" in way
+        ? way.lacks.flatMap((feature) => withoutDriverOption(ticket, facts, feature) ?? [])[0]
+        : undefined;
     return without ? convert(without, printer) : way;
   };
   return (ticket, printer) => {
@@ -64,9 +86,11 @@ export function waysOf(view: Pick<View, "get">, request: WayRequest): (ticket: T
     if (facts.original?.uncounted || (original && !queue.raw)) return original ?? unchangeable;
     const way = convert(ticket, printer);
     if ("lacks" in way && facts.original && !canConvert && !original) return unchangeable;
-    if (!queue.raw) return "lacks" in way ? way : { ticket: way.ticket, lost: lostOptions(facts, ticket, way.ticket) };
+    if (!queue.raw)
+      return "lacks" in way ? way : { ticket: way.ticket, lost: lostOptions(facts, ticket, way.ticket) };
     // IPP carries the options beside the document, so there they change no byte of it.
-    const isUntouched = !("lacks" in way) && !way.making && printedAs(format) === format && facts.driver === undefined;
+    const isUntouched =
+      !("lacks" in way) && !way.making && printedAs(format) === format && facts.driver === undefined;
     return isUntouched && /^ipps?:/.test(printer.uri) && !drawnByPrinters.includes(format)
       ? { ticket: way.ticket }
       : (original ?? unchangeable);
@@ -80,8 +104,16 @@ export const unchangeable: MissingFeatures = { lacks: ["document-format"] };
  * Says whether a rule may give a job this ticket; a rule that may not is passed over. An original that cannot be made black is refused
  * instead, or its driver would be a way round the rule. A tracked queue holds nothing back, and so leaves a locked print as it is.
  */
-export function mayRuleChange({ mode }: Queue, facts: PackedFacts, ticket: Ticket, way: PrintWay | MissingFeatures): boolean {
-  if ("lacks" in way) return way === unchangeable && mode !== "tracked" && ticket.color === "monochrome" && /[A-Z]/.test(facts.pages);
+export function mayRuleChange(
+  { mode }: Queue,
+  facts: PackedFacts,
+  ticket: Ticket,
+  way: PrintWay | MissingFeatures,
+): boolean {
+  if ("lacks" in way)
+    return (
+      way === unchangeable && mode !== "tracked" && ticket.color === "monochrome" && /[A-Z]/.test(facts.pages)
+    );
   return !(mode === "tracked" && facts.original && way.lost?.includes("locked-print"));
 }
 
@@ -90,18 +122,32 @@ export const wayInQuote = ({ original, lost = [] }: PrintWay): Pick<Quote, "orig
   original ? { original: true } : lost.length > 0 ? { lost } : {};
 
 /** Refuses to print a locked print of a tied queue unattended and without its lock. */
-export const refusesUnlocked = ({ lost }: Quote, { original }: PackedFacts, by: Actor): Refusal | undefined =>
+export const refusesUnlocked = (
+  { lost }: Quote,
+  { original }: PackedFacts,
+  by: Actor,
+): Refusal | undefined =>
   by.kind === "box" && original && lost?.includes("locked-print") ? refuse("locked-print-lost") : undefined;
 
 /** Completes a driver with the models of its printers. */
 export function tiedDriver(view: View, driver: QueueDriver): QueueDriver {
-  const printers = driver.printers.map(({ name }) => ({ name, makeModel: view.get(keys.printer(name))?.capabilities?.makeModel ?? "" }));
+  const printers = driver.printers.map(({ name }) => ({
+    name,
+    makeModel: view.get(keys.printer(name))?.capabilities?.makeModel ?? "",
+  }));
   return { ...driver, printers };
 }
 
 /** Records that a printer counted more than was reserved. It replaces an earlier entry of the same sender. */
-export function recordOverrun(view: View, { job, printer, quote }: Reservation, user: Job["sender"]["user"], counted: number): void {
-  const others = (view.get(keys.overruns) ?? []).filter((each) => each.user !== user || (user === undefined && each.printer !== printer));
+export function recordOverrun(
+  view: View,
+  { job, printer, quote }: Reservation,
+  user: Job["sender"]["user"],
+  counted: number,
+): void {
+  const others = (view.get(keys.overruns) ?? []).filter(
+    (each) => each.user !== user || (user === undefined && each.printer !== printer),
+  );
   const overrun = { job, printer, counted, reserved: quote.impressions, at: view.at, ...defined({ user }) };
   view.put(keys.overruns, [...others, overrun].slice(-maxOverruns));
 }

@@ -15,16 +15,24 @@ import { taxPayOut, transferTaxedCredit } from "./vat.ts";
 type MovementCommand = Pick<Command<"adjust">, "by" | "id" | "user" | "reason">;
 const moving = ({ by, id, user, reason }: MovementCommand, amount: Money): Command<"adjust"> => ({
   name: "adjust",
-  ...{ by, user, reason, amount },
+  by,
+  user,
+  reason,
+  amount,
   ...defined({ id }),
 });
 
 /** Refuses more than a person's own money, limited or not: what the place gave them stays here. */
-function refusesBeyond(view: View, { user, amount }: Pick<Command<"pay-out">, "user" | "amount">): Refusal | undefined {
+function refusesBeyond(
+  view: View,
+  { user, amount }: Pick<Command<"pay-out">, "user" | "amount">,
+): Refusal | undefined {
   if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
   const account = view.get(keys.account(userAccount(user)));
   const own = account ? ownMoney(account) : money(0);
-  return amount > own ? refuse("bad-input", { field: "amount", detail: "most-money", total: own }) : undefined;
+  return amount > own
+    ? refuse("bad-input", { field: "amount", detail: "most-money", total: own })
+    : undefined;
 }
 
 /** Books a pay-out of a user's own money; granted money is never paid out. */
@@ -38,7 +46,11 @@ export const payOut = (command: Command<"pay-out">, view: View, stamp: Stamp): {
   });
 
 /** Both accounts in one transaction, each with its own row. */
-export function transfer(command: Command<"transfer">, view: View, stamp: Stamp): { balance: Money } | Refusal {
+export function transfer(
+  command: Command<"transfer">,
+  view: View,
+  stamp: Stamp,
+): { balance: Money } | Refusal {
   const { user, to, amount } = command;
   if (!view.get(keys.transfers)?.open) return refuse("transfers-off");
   if (user === to) return refuse("bad-input", { field: "login", detail: "yourself" });
@@ -46,7 +58,13 @@ export function transfer(command: Command<"transfer">, view: View, stamp: Stamp)
   if (!taker || taker.closed) return refuse("no-such-thing", { kind: "user", name: taker?.login ?? to });
   const refused = refusesBeyond(view, command);
   if (refused) return refused;
-  const how = { kind: "adjustment", against: transfers, names: { means: "transfer" }, within: true, limit: "payable" } as const;
+  const how = {
+    kind: "adjustment",
+    against: transfers,
+    names: { means: "transfer" },
+    within: true,
+    limit: "payable",
+  } as const;
   const given = move(moving(command, money(-amount)), view, stamp, how);
   if (isRefusal(given)) return given;
   transferTaxedCredit(view, user, to, amount);

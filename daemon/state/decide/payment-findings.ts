@@ -4,7 +4,11 @@ import { defined } from "../../domain/defined.ts";
 import { type CommandId, creditOf, paymentTime, reversalOf, rowId, type UserId } from "../../domain/ids.ts";
 import { type Money, money, unit } from "../../domain/money.ts";
 import type { Payment } from "../../domain/payment.ts";
-import { maxPaymentFindings, type NewPaymentFinding, type PaymentFinding } from "../../domain/payment-finding.ts";
+import {
+  maxPaymentFindings,
+  type NewPaymentFinding,
+  type PaymentFinding,
+} from "../../domain/payment-finding.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
@@ -19,7 +23,8 @@ const done = { done: true } as const;
 /** The limit of a top-up holds for an amount that is typed here. */
 const maxTypedAmount = money(10_000 * unit);
 
-const hasRow = (view: View, act: CommandId, past: EarlierRows): boolean => findRow(view, rowId(act, 0), past) !== undefined;
+const hasRow = (view: View, act: CommandId, past: EarlierRows): boolean =>
+  findRow(view, rowId(act, 0), past) !== undefined;
 
 /** Acts that record a settlement: one for the amount, and one for a reversed total, so that a later reversal is a finding again. */
 function settlementActs({ id, amount = money(0), reversed }: NewPaymentFinding): readonly CommandId[] {
@@ -37,7 +42,10 @@ export function recordPaymentFinding(
   const { id, kind, payment } = finding;
   // The box that asks may lag behind the one that began or credited the payment.
   const isCredited = (): boolean => hasRow(view, creditOf(payment), past);
-  if ((kind === "unknown" && (view.get(keys.payment(payment)) || isCredited())) || (kind === "account" && isCredited()))
+  if (
+    (kind === "unknown" && (view.get(keys.payment(payment)) || isCredited())) ||
+    (kind === "account" && isCredited())
+  )
     return refuse("changed-meanwhile", { kind: "payment", name: payment });
   const before = view.get(keys.paymentFinding(id));
   if (!before) {
@@ -51,28 +59,45 @@ export function recordPaymentFinding(
 }
 
 /** Removes a finding whose cause is gone: the provider has answered since, or has given the money back. */
-export function withdrawPaymentFinding({ finding }: Command<"withdraw-payment-finding">, view: View): { done: true } {
+export function withdrawPaymentFinding(
+  { finding }: Command<"withdraw-payment-finding">,
+  view: View,
+): { done: true } {
   dropFinding(view, finding);
   return done;
 }
 
 /** Ends a finding: with credit for `user`, or without moving money. */
-export function settlePaymentFinding(command: Settlement, view: View, stamp: Stamp, past: EarlierRows): { balance?: Money } | Refusal {
+export function settlePaymentFinding(
+  command: Settlement,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): { balance?: Money } | Refusal {
   const { user, reason, by } = command;
   const finding = view.get(keys.paymentFinding(command.finding));
   if (!finding) return refuse("no-such-thing", { kind: "payment finding", name: command.finding });
   if (reason.trim() === "") return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
-  if (user === undefined && command.amount !== undefined) return refuse("bad-input", { field: "login", detail: "missing" });
+  if (user === undefined && command.amount !== undefined)
+    return refuse("bad-input", { field: "login", detail: "missing" });
   const credit = finding.kind === "reinstated" ? reinstateFinding : creditFinding;
   const outcome = user === undefined ? {} : credit({ command, finding, user, stamp, past }, view);
   if (isRefusal(outcome)) return outcome;
   dropFinding(view, finding.id);
   const uncredited = view.get(keys.payment(finding.payment));
-  if (uncredited?.state === "doubt") view.put(keys.payment(finding.payment), { ...uncredited, settledAt: stamp.at });
+  if (uncredited?.state === "doubt")
+    view.put(keys.payment(finding.payment), { ...uncredited, settledAt: stamp.at });
   for (const [place, act] of settlementActs(finding).entries()) {
     if (hasRow(view, act, past)) continue;
     const name = place === 0 ? "payment finding settled" : "reversal finding settled";
-    view.append(act, { kind: "audit", act: name, subject: finding.reference ?? finding.payment, detail: finding.kind, reason, by });
+    view.append(act, {
+      kind: "audit",
+      act: name,
+      subject: finding.reference ?? finding.payment,
+      detail: finding.kind,
+      reason,
+      by,
+    });
   }
   return outcome;
 }
@@ -86,7 +111,10 @@ interface FindingCredit {
 }
 
 /** Credits under the payment's own id: a later notification finds it booked, and a later reversal finds its person. */
-function creditFinding({ command, finding, user, stamp, past }: FindingCredit, view: View): { balance: Money } | Refusal {
+function creditFinding(
+  { command, finding, user, stamp, past }: FindingCredit,
+  view: View,
+): { balance: Money } | Refusal {
   const { by, reason, amount = finding.amount } = command;
   const { payment: id, contract, reference } = finding;
   if (hasRow(view, creditOf(id), past)) return refuse("payment-credited");
@@ -95,10 +123,21 @@ function creditFinding({ command, finding, user, stamp, past }: FindingCredit, v
   if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
   if (amount > max) return refuse("bad-input", { field: "amount", detail: "most-money", total: max });
   const at = paymentTime(id) || stamp.at;
-  const known = view.get(keys.payment(id)) ?? { id, contract, box: stamp.box, at, until: at, ...defined({ reference }) };
+  const known = view.get(keys.payment(id)) ?? {
+    id,
+    contract,
+    box: stamp.box,
+    at,
+    until: at,
+    ...defined({ reference }),
+  };
   const payment: Payment = { ...known, user, amount, mode: "live", state: "open" };
   view.put(keys.payment(id), payment);
-  const credited = creditPayment({ name: "credit-payment", by, id: creditOf(id), payment: id, user, amount, reason }, view, stamp);
+  const credited = creditPayment(
+    { name: "credit-payment", by, id: creditOf(id), payment: id, user, amount, reason },
+    view,
+    stamp,
+  );
   const total = money(Math.min(amount, finding.reversed ?? 0));
   if (isRefusal(credited) || total === 0) return credited;
   // The box books what the provider took back, so that the provider can also undo it.
@@ -112,11 +151,20 @@ function creditFinding({ command, finding, user, stamp, past }: FindingCredit, v
 }
 
 /** Lowers a reversal that was booked by hand to the provider's total. The money can only return to the payer. */
-function reinstateFinding({ command, finding, user, stamp, past }: FindingCredit, view: View): { balance: Money } | Refusal {
+function reinstateFinding(
+  { command, finding, user, stamp, past }: FindingCredit,
+  view: View,
+): { balance: Money } | Refusal {
   const { by, reason } = command;
   const { payment: id, reversed: total = money(0) } = finding;
   const payment = completePayment(id, view.get(keys.paid(user, id)), past);
-  if (payment?.user !== user || command.amount !== undefined || total >= (payment.reversed ?? 0)) return refuse("payment-credited");
+  if (payment?.user !== user || command.amount !== undefined || total >= (payment.reversed ?? 0))
+    return refuse("payment-credited");
   const act = reversalOf(id, total, reversalRound(payment, total));
-  return reversePayment({ name: "reverse-payment", by, id: act, payment: id, user, total, reason }, view, stamp, past);
+  return reversePayment(
+    { name: "reverse-payment", by, id: act, payment: id, user, total, reason },
+    view,
+    stamp,
+    past,
+  );
 }

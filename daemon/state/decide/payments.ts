@@ -26,22 +26,45 @@ import { taxPayment, taxReversal } from "./vat.ts";
 const done = { done: true } as const;
 
 /** Adds or changes a contract with a payment provider. Its secrets are a record of their own. */
-export function setPaymentContract(command: Command<"set-payment-contract">, view: View): PaymentContract | Refusal {
+export function setPaymentContract(
+  command: Command<"set-payment-contract">,
+  view: View,
+): PaymentContract | Refusal {
   const { contract, secrets } = command;
   const { name } = contract;
   const before = view.get(keys.contract(name));
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "contract", name });
-  const merged = { mode: "test", fields: {}, amounts: [], ...before, ...contract, version: nextVersion(before), changedAt: view.at };
+  const merged = {
+    mode: "test",
+    fields: {},
+    amounts: [],
+    ...before,
+    ...contract,
+    version: nextVersion(before),
+    changedAt: view.at,
+  };
   const after = withoutEmpty<PaymentContract>(merged, ["fields", "amounts"]);
   view.put(keys.contract(name), after);
   if (secrets) view.put(keys.contractSecrets(name), { ...view.get(keys.contractSecrets(name)), ...secrets });
-  const fields = [...Object.keys(contract).filter((field) => field !== "name"), ...Object.keys(secrets ?? {})];
-  audit(view, command, before ? "payment contract changed" : "payment contract added", name, fields.join(", "));
+  const fields = [
+    ...Object.keys(contract).filter((field) => field !== "name"),
+    ...Object.keys(secrets ?? {}),
+  ];
+  audit(
+    view,
+    command,
+    before ? "payment contract changed" : "payment contract added",
+    name,
+    fields.join(", "),
+  );
   return after;
 }
 
 /** Removes a contract with a payment provider, and its secrets. */
-export function removePaymentContract(command: Command<"remove-payment-contract">, view: View): { done: true } {
+export function removePaymentContract(
+  command: Command<"remove-payment-contract">,
+  view: View,
+): { done: true } {
   const { contract } = command;
   if (!view.get(keys.contract(contract))) return done;
   view.delete(keys.contract(contract));
@@ -67,17 +90,27 @@ export function beginPayment({ payment, by }: Command<"begin-payment">, view: Vi
 const isEnded = (state: PaymentState): boolean => state !== "open" && state !== "pending";
 
 /** Only a trial becomes paid here: real money is credited. */
-export function changePayment({ payment: id, change }: Command<"change-payment">, view: View, { at }: Stamp): Payment | Refusal {
+export function changePayment(
+  { payment: id, change }: Command<"change-payment">,
+  view: View,
+  { at }: Stamp,
+): Payment | Refusal {
   const before = view.get(keys.payment(id));
   if (!before || (change.state === "paid" && before.mode === "live")) return noPayment(id);
   const { page, ...after } = { ...before, ...change };
-  const changed: Payment = isEnded(after.state) ? { endedAt: at, ...after } : { ...after, ...defined({ page }) };
+  const changed: Payment = isEnded(after.state)
+    ? { endedAt: at, ...after }
+    : { ...after, ...defined({ page }) };
   view.put(keys.payment(id), changed);
   return changed;
 }
 
 /** Credits a live payment to its user, once, and moves it from the open ones to the paid ones. */
-export function creditPayment(command: Command<"credit-payment">, view: View, { at }: Stamp): { balance: Money } | Refusal {
+export function creditPayment(
+  command: Command<"credit-payment">,
+  view: View,
+  { at }: Stamp,
+): { balance: Money } | Refusal {
   const { id, payment: payed, user: who, amount, reason, by } = command;
   const user = view.get(keys.user(who));
   const account = view.get(keys.account(userAccount(who)));
@@ -92,7 +125,18 @@ export function creditPayment(command: Command<"credit-payment">, view: View, { 
   forgetLack(view, who);
   const provider = { contract: payment.contract, ...defined({ reference: payment.reference }) };
   const vat = taxPayment(view, who, amount);
-  appendMovement(view, { id, by, reason, user, after, amount, means: "online", payment: payed, provider, ...vat });
+  appendMovement(view, {
+    id,
+    by,
+    reason,
+    user,
+    after,
+    amount,
+    means: "online",
+    payment: payed,
+    provider,
+    ...vat,
+  });
   for (const kind of uncreditedKinds) dropFinding(view, findingId(payed, kind));
   const { page: _page, doubt: _doubt, reported: _reported, settledAt: _settledAt, ...rest } = payment;
   view.delete(keys.payment(payed));
@@ -122,12 +166,15 @@ export function reversePayment(
   if (payment?.user !== who) return noPayment(payed);
   const user = view.get(keys.user(who));
   const account = view.get(keys.account(userAccount(who)));
-  if (id === undefined) return confirmReversed(view, payment, total) ?? { balance: account?.balance ?? money(0) };
+  if (id === undefined)
+    return confirmReversed(view, payment, total) ?? { balance: account?.balance ?? money(0) };
   if (!user || !account || user.erasedAt !== undefined) return noPayer(who);
-  if (total > payment.amount) return refuse("bad-input", { field: "amount", detail: "most-money", total: payment.amount });
+  if (total > payment.amount)
+    return refuse("bad-input", { field: "amount", detail: "most-money", total: payment.amount });
   const amount = money(total - (payment.reversed ?? 0));
   // A lower total under the current round's id is an old report.
-  if (amount <= 0 && id === reversalOf(payed, total, payment.reinstatements)) return { balance: account.balance };
+  if (amount <= 0 && id === reversalOf(payed, total, payment.reinstatements))
+    return { balance: account.balance };
   const isBelowFloor = total < (by.kind === "box" ? (payment.reversedByHand ?? 0) : 0);
   const isOvertaken = command.after !== undefined && command.after < (payment.confirmations ?? 0);
   if (id !== reversalOf(payed, total, reversalRound(payment, total)) || isBelowFloor || isOvertaken)
@@ -136,29 +183,59 @@ export function reversePayment(
   const before = accountNow(view, user, account);
   const after = post(before, money(-amount), "own");
   view.put(keys.account(account.id), after);
-  const vat = taxReversal(view, { user: who, payment: rowId(creditOf(payed), 0), before: payment.reversed ?? 0, after: total }, past);
-  appendMovement(view, { id, by, reason, user, after, amount: money(-amount), means: "reversal", payment: payed, ...vat });
-  view.put(keys.paid(who, payed), { ...payment, ...changeReversed(payment, total, by.kind !== "box"), reversedAt: view.at });
+  const vat = taxReversal(
+    view,
+    { user: who, payment: rowId(creditOf(payed), 0), before: payment.reversed ?? 0, after: total },
+    past,
+  );
+  appendMovement(view, {
+    id,
+    by,
+    reason,
+    user,
+    after,
+    amount: money(-amount),
+    means: "reversal",
+    payment: payed,
+    ...vat,
+  });
+  view.put(keys.paid(who, payed), {
+    ...payment,
+    ...changeReversed(payment, total, by.kind !== "box"),
+    reversedAt: view.at,
+  });
   if (amount < 0) forgetLack(view, who);
-  return { balance: reclaimWriteOff(view, user, { before, after, causedAt: payment.reversedAt ?? payment.at }).balance };
+  return {
+    balance: reclaimWriteOff(view, user, { before, after, causedAt: payment.reversedAt ?? payment.at })
+      .balance,
+  };
 }
 
 /** Refuses unless `total` is booked. Reversals that are still on their way were made of older answers, and count no more. */
 function confirmReversed(view: View, payment: Payment, total: Money): Refusal | undefined {
-  if (total !== (payment.reversed ?? 0)) return refuse("changed-meanwhile", { kind: "payment", name: payment.id });
+  if (total !== (payment.reversed ?? 0))
+    return refuse("changed-meanwhile", { kind: "payment", name: payment.id });
   if (levelOf(view.get(keys.meta)) >= reinstatementsFrom)
-    view.put(keys.paid(payment.user, payment.id), { ...payment, confirmations: (payment.confirmations ?? 0) + 1 });
+    view.put(keys.paid(payment.user, payment.id), {
+      ...payment,
+      confirmations: (payment.confirmations ?? 0) + 1,
+    });
   return undefined;
 }
 
-interface MovementOfPayment extends Required<Pick<MoneyRow, "by" | "reason" | "means" | "payment">>, Pick<MoneyRow, "vat" | "provider"> {
+interface MovementOfPayment
+  extends Required<Pick<MoneyRow, "by" | "reason" | "means" | "payment">>,
+    Pick<MoneyRow, "vat" | "provider"> {
   readonly id: string;
   readonly user: User;
   readonly after: Account;
   readonly amount: Money;
 }
 
-function appendMovement(view: View, { id, by, reason, user, after, amount, means, payment, vat, provider }: MovementOfPayment): void {
+function appendMovement(
+  view: View,
+  { id, by, reason, user, after, amount, means, payment, vat, provider }: MovementOfPayment,
+): void {
   const legs = [customerLeg(after, amount), contraLeg(online, amount)];
   const kind = means === "online" ? "top-up" : "adjustment";
   view.append(id, { kind, by, reason, legs, means, payment, ...defined({ vat, provider }), ...whose(user) });

@@ -84,17 +84,31 @@ export function priceRelease(
   const way = waysTo(ruled.ticket);
   if (way === unchangeable) return refuse("document-unchangeable");
   if ("lacks" in way)
-    return unableTo(view, queue, printer, printedAs(format), way.lacks[0], (other) => !("lacks" in waysTo(ruled.ticket, other)));
+    return unableTo(
+      view,
+      queue,
+      printer,
+      printedAs(format),
+      way.lacks[0],
+      (other) => !("lacks" in waysTo(ruled.ticket, other)),
+    );
   const own = pricesAfter(prices, ruled);
   const total = quote(facts, way.ticket, own);
   if (total.impressions === 0) return refuse("document-empty");
   const activity = ruled.activity ?? (payer && activityOf(view, payer, job.activity));
   // A tracked queue records, and holds nothing back.
-  const refused = queue.mode === "tracked" ? undefined : refusesPrint(view, { ruled, user: payer, printer, quote: total });
+  const refused =
+    queue.mode === "tracked" ? undefined : refusesPrint(view, { ruled, user: payer, printer, quote: total });
   if (refused) return refused;
   return {
-    ...{ ticket: way.ticket, facts, profile: own, queue },
-    quote: { ...(ruled.applied.length === 0 ? total : withRules(total, ruled, asked, priced)), ...wayInQuote(way) },
+    ticket: way.ticket,
+    facts,
+    profile: own,
+    queue,
+    quote: {
+      ...(ruled.applied.length === 0 ? total : withRules(total, ruled, asked, priced)),
+      ...wayInQuote(way),
+    },
     ...defined({ original: way.original }),
     ...(payer ? { payer } : {}),
     ...defined({ activity }),
@@ -106,26 +120,43 @@ function pricesAfter(prices: OwnPrices, { permille, applied }: RuleOutcome): Own
   if (permille === undefined) return prices;
   const rule = applied.findLast(({ action }) => action.do === "price");
   const name = rule?.title ?? rule?.id ?? "";
-  return { ...prices, group: { name, permille: Math.round(((prices.group?.permille ?? 1000) * permille) / 1000) } };
+  return {
+    ...prices,
+    group: { name, permille: Math.round(((prices.group?.permille ?? 1000) * permille) / 1000) },
+  };
 }
 
-function withRules(quote: Quote, ruled: RuleOutcome, asked: Ticket, priced: (ticket: Ticket) => Quote): Quote {
+function withRules(
+  quote: Quote,
+  ruled: RuleOutcome,
+  asked: Ticket,
+  priced: (ticket: Ticket) => Quote,
+): Quote {
   const savings = savingsOf(ruled, asked, priced);
   return { ...quote, ruled: ruledQuote(ruled), ...(Object.keys(savings).length === 0 ? {} : { savings }) };
 }
 
 /** Price of the same print at another printer. undefined: it cannot be printed there. */
-export function priceElsewhere(view: Reads, { payer, facts, ticket }: PricedJob, name: PrinterName): Money | undefined {
+export function priceElsewhere(
+  view: Reads,
+  { payer, facts, ticket }: PricedJob,
+  name: PrinterName,
+): Money | undefined {
   const printer = view.get(keys.printer(name));
   const profile = printer && view.get(keys.price(printer.price));
-  return profile && quote(facts, ticket, freeFor(view, payer, printer) ?? pricesFor(profile, view.at, payer?.groups)).total;
+  return (
+    profile &&
+    quote(facts, ticket, freeFor(view, payer, printer) ?? pricesFor(profile, view.at, payer?.groups)).total
+  );
 }
 
 /** Prices of people whose group prints here for nothing. */
 function freeFor(view: Reads, payer: User | undefined, printer: Printer): OwnPrices | undefined {
   const rights = payer && view.get(keys.rights);
   const profile =
-    rights && judgeRight(rights, payer.groups ?? [], "free", printer).allowed ? view.get(keys.price(printer.price)) : undefined;
+    rights && judgeRight(rights, payer.groups ?? [], "free", printer).allowed
+      ? view.get(keys.price(printer.price))
+      : undefined;
   return profile && { ...pricesFor(profile, view.at), group: { name: "free", permille: 0 } };
 }
 
@@ -133,7 +164,11 @@ function freeFor(view: Reads, payer: User | undefined, printer: Printer): OwnPri
 function askedTicket(
   view: Reads,
   { asSent, ...ticket }: Ticket,
-  { queue, payer, printer }: { readonly queue: Queue; readonly payer: User | undefined; readonly printer: Printer },
+  {
+    queue,
+    payer,
+    printer,
+  }: { readonly queue: Queue; readonly payer: User | undefined; readonly printer: Printer },
 ): Ticket {
   return {
     ...ticket,
@@ -145,7 +180,8 @@ function askedTicket(
 function payerOf(view: Reads, job: Job, queue: Queue): User | Refusal | undefined {
   const proven = atLeast(job.sender.strength, "bound");
   if (queue.mode === "tracked" && !proven) return undefined;
-  if (job.sender.user === undefined) return queue.mode === "tracked" ? undefined : refuse("account-info-needed");
+  if (job.sender.user === undefined)
+    return queue.mode === "tracked" ? undefined : refuse("account-info-needed");
   const user = view.get(keys.user(job.sender.user));
   return user && isPresent(user, view.at) ? user : refuse("account-closed");
 }
@@ -159,16 +195,24 @@ function unableTo(
   feature: Feature,
   can: (other: Printer) => boolean,
 ): Refusal {
-  const others = queue.printers.filter((name) => name !== printer.name).flatMap((name) => view.get(keys.printer(name)) ?? []);
+  const others = queue.printers
+    .filter((name) => name !== printer.name)
+    .flatMap((name) => view.get(keys.printer(name)) ?? []);
   const able = others.find(can);
   const other = able ? displayName(able) : "";
-  if (feature === "document-format") return refuse("document-format-not-supported", { name: printer.name, format, other });
+  if (feature === "document-format")
+    return refuse("document-format-not-supported", { name: printer.name, format, other });
   const option = optionFeatures.find((each) => each === feature);
   return refuse("printer-not-compatible", { name: printer.name, feature, other, ...defined({ option }) });
 }
 
 /** Says whether `by` may have the job printed at this printer: an operator, a user who may release it, or the box itself where the queue prints without a card. */
-export function mayRelease(view: Reads, job: Job, queue: Queue, { by, printer }: Pick<Command<"reserve">, "by" | "printer">): boolean {
+export function mayRelease(
+  view: Reads,
+  job: Job,
+  queue: Queue,
+  { by, printer }: Pick<Command<"reserve">, "by" | "printer">,
+): boolean {
   if (by.kind === "operator") return true;
   if (by.kind === "user") return mayReleaseAsUser(view, job, by, printer);
   if (queue.mode === "tracked") return true;

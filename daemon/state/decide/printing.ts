@@ -6,7 +6,13 @@ import { zero } from "../../domain/money.ts";
 import { isPool } from "../../domain/pool.ts";
 import { comingAfter, type PriceProfile, type Prices, pricesAt } from "../../domain/price.ts";
 import { plainPaper } from "../../domain/print-options.ts";
-import { type Capabilities, isSameModel, type Printer, type Queue, type Terminal } from "../../domain/printing.ts";
+import {
+  type Capabilities,
+  isSameModel,
+  type Printer,
+  type Queue,
+  type Terminal,
+} from "../../domain/printing.ts";
 import { mostProfiles, type ReaderProfiles } from "../../domain/reader-profile.ts";
 import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
@@ -43,11 +49,14 @@ function changed(view: View, command: Command, act: string, subject: string, det
 export function setPrinter(command: Command<"set-printer">, view: View): PrintingOutcome {
   if (!isName(command.printer)) return badName("printer");
   if (
-    [command.open, command.cleared, command.site, command.groups, command.pinNeeded].some((given) => given !== undefined) &&
+    [command.open, command.cleared, command.site, command.groups, command.pinNeeded].some(
+      (given) => given !== undefined,
+    ) &&
     levelOf(view.get(keys.meta)) < profiledFrom
   )
     return refuse("upgrade-under-way");
-  if (typeof command.accounting === "object" && levelOf(view.get(keys.meta)) < accountingCodesFrom) return refuse("upgrade-under-way");
+  if (typeof command.accounting === "object" && levelOf(view.get(keys.meta)) < accountingCodesFrom)
+    return refuse("upgrade-under-way");
   const before = view.get(keys.printer(command.printer));
   if (isStale(command, before)) return stale(command, "printer", command.printer);
   const price = command.price ?? before?.price ?? defaultPrice;
@@ -64,7 +73,10 @@ export function setPrinter(command: Command<"set-printer">, view: View): Printin
   }: Partial<Printer> = before ?? {};
   for (const field of ownFields) delete (known as Partial<Record<OwnField, unknown>>)[field];
   const isThere = before?.uri === command.uri;
-  const measured = { ...(isThere && capabilities ? { capabilities } : {}), ...countedBy(isThere ? before : command) };
+  const measured = {
+    ...(isThere && capabilities ? { capabilities } : {}),
+    ...countedBy(isThere ? before : command),
+  };
   const own = ownSettings(command, before);
   const snmp = command.snmp ?? reader ?? "none";
   const accounting = command.accounting === "none" ? undefined : (command.accounting ?? coded);
@@ -98,7 +110,10 @@ type OwnSettings = Pick<Printer, OwnField>;
 const ownSettings = (changed: OwnSettings, before: OwnSettings = {}): OwnSettings =>
   withoutEmpty(Object.fromEntries(ownFields.map((field) => [field, changed[field] ?? before[field]])));
 
-const countedBy = ({ evidence, countsNothing }: Pick<Printer, "evidence" | "countsNothing">): Partial<Printer> =>
+const countedBy = ({
+  evidence,
+  countsNothing,
+}: Pick<Printer, "evidence" | "countsNothing">): Partial<Printer> =>
   evidence ? { evidence } : countsNothing ? { countsNothing } : {};
 
 /** Says whether another printer was put in the place of the old one, at its address. */
@@ -113,7 +128,11 @@ export function reportPrinter(command: Command<"report-printer">, view: View): P
   const { evidence: _1, countsNothing: _2, ...rest } = before;
   const isMeasured = command.evidence !== undefined || command.countsNothing !== undefined;
   const measured = countedBy(isMeasured || isAnotherModel(before, capabilities) ? command : before);
-  view.put(keys.printer(command.printer), { ...rest, ...(capabilities ? { capabilities } : {}), ...measured });
+  view.put(keys.printer(command.printer), {
+    ...rest,
+    ...(capabilities ? { capabilities } : {}),
+    ...measured,
+  });
   view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
   return done;
 }
@@ -122,7 +141,8 @@ export function reportPrinter(command: Command<"report-printer">, view: View): P
 export function removePrinter(command: Command<"remove-printer">, view: View): PrintingOutcome {
   if (!view.get(keys.printer(command.printer))) return unknown("printer", command.printer);
   for (const name of command.usedBy) {
-    if (view.get(keys.queue(name))?.printers.includes(command.printer)) return refuse("still-in-use", { kind: "queue", name });
+    if (view.get(keys.queue(name))?.printers.includes(command.printer))
+      return refuse("still-in-use", { kind: "queue", name });
   }
   view.delete(keys.printer(command.printer));
   endAlerts(view, { kind: "printer", name: command.printer });
@@ -135,7 +155,14 @@ export function setQueue(command: Command<"set-queue">, view: View): Queue | Ref
   if (isStale(command, before)) return stale(command, "queue", command.queue.name);
   const version = nextVersion(before);
   const driver = command.queue.driver ? { driver: tiedDriver(view, command.queue.driver) } : {};
-  const queue: Queue = { leastStrength: "named", tell: "auto", ...before, ...command.queue, ...driver, version };
+  const queue: Queue = {
+    leastStrength: "named",
+    tell: "auto",
+    ...before,
+    ...command.queue,
+    ...driver,
+    version,
+  };
   if (!isName(queue.name)) return badName("queue");
   if (queue.printers.length === 0) return refuse("bad-input", { field: "printers", detail: "too-few", n: 1 });
   if (isPool(queue) && levelOf(view.get(keys.meta)) < poolsFrom) return refuse("upgrade-under-way");
@@ -144,7 +171,13 @@ export function setQueue(command: Command<"set-queue">, view: View): Queue | Ref
   if (problem) return problem;
   view.put(keys.queue(queue.name), queue);
   if (command.makeDefault || !view.get(keys.defaultQueue)) view.put(keys.defaultQueue, queue.name);
-  changed(view, command, "queue set", queue.name, `${queue.mode} ${queue.printers.join(" ")}${originalsNote(queue)}`);
+  changed(
+    view,
+    command,
+    "queue set",
+    queue.name,
+    `${queue.mode} ${queue.printers.join(" ")}${originalsNote(queue)}`,
+  );
   return queue;
 }
 
@@ -169,7 +202,13 @@ export function setPrice(command: Command<"set-price">, view: View): PriceProfil
   const { mono = basis?.mono, color = basis?.color } = change;
   if (mono === undefined || color === undefined || (isLater && !before))
     return refuse("bad-input", { field: "price", detail: "new-price", name });
-  const prices: Prices = { ...pricesOf(basis), ...change, mono, color, sizes: { ...basis?.sizes, ...change.sizes } };
+  const prices: Prices = {
+    ...pricesOf(basis),
+    ...change,
+    mono,
+    color,
+    sizes: { ...basis?.sizes, ...change.sizes },
+  };
   const problem = priceProblem(prices) ?? checkOptionPrices(view, prices);
   if (problem) return problem;
   const planned = from !== "never" && kept?.next && kept.next.from > view.at ? kept.next : undefined;
@@ -189,14 +228,20 @@ const maxPricedPaperTypes = 64;
 
 function checkOptionPrices(view: View, { finishes = {}, paperTypes = {} }: Prices): Refusal | undefined {
   const amounts = [...Object.values(finishes), ...Object.values(paperTypes)];
-  if (amounts.some((amount) => amount < 0)) return refuse("bad-input", { field: "price", detail: "too-small", n: 0 });
+  if (amounts.some((amount) => amount < 0))
+    return refuse("bad-input", { field: "price", detail: "too-small", n: 0 });
   if (Object.keys(paperTypes).length > maxPricedPaperTypes)
     return refuse("bad-input", { field: "paperType", detail: "too-many", n: maxPricedPaperTypes });
-  if (Object.hasOwn(paperTypes, plainPaper)) return refuse("bad-input", { field: "paperType", detail: "plain-paper" });
-  return amounts.length > 0 && levelOf(view.get(keys.meta)) < printOptionsFrom ? refuse("upgrade-under-way") : undefined;
+  if (Object.hasOwn(paperTypes, plainPaper))
+    return refuse("bad-input", { field: "paperType", detail: "plain-paper" });
+  return amounts.length > 0 && levelOf(view.get(keys.meta)) < printOptionsFrom
+    ? refuse("upgrade-under-way")
+    : undefined;
 }
 
-function pricesOf<P extends Partial<PriceProfile>>(profile: P | undefined): Omit<P, "name" | "version" | "next"> {
+function pricesOf<P extends Partial<PriceProfile>>(
+  profile: P | undefined,
+): Omit<P, "name" | "version" | "next"> {
   const { name: _name, version: _version, next: _next, ...prices } = profile ?? ({} as P);
   return prices;
 }
@@ -212,20 +257,26 @@ function priceProblem({
   groups = {},
   vat = 0,
 }: Prices): Refusal | undefined {
-  if (mono < 0 || color < 0 || sheet < 0 || finishing < 0) return refuse("bad-input", { field: "price", detail: "too-small", n: 0 });
-  if (Object.values(copier).some((price) => price < 0)) return refuse("bad-input", { field: "price", detail: "too-small", n: 0 });
-  const isShare = (permille: number): boolean => Number.isSafeInteger(permille) && permille >= 0 && permille <= mostPermille;
+  if (mono < 0 || color < 0 || sheet < 0 || finishing < 0)
+    return refuse("bad-input", { field: "price", detail: "too-small", n: 0 });
+  if (Object.values(copier).some((price) => price < 0))
+    return refuse("bad-input", { field: "price", detail: "too-small", n: 0 });
+  const isShare = (permille: number): boolean =>
+    Number.isSafeInteger(permille) && permille >= 0 && permille <= mostPermille;
   if (!Object.values(groups).every(isShare)) return refuse("bad-input", { field: "groups", detail: "times" });
   if (!isShare(vat) || vat > 1000) return refuse("bad-input", { field: "vat", detail: "percent" });
   const isPrice = (permille: number): boolean => isShare(permille) && permille > 0;
-  return [...Object.values(sizes), duplex].every(isPrice) ? undefined : refuse("bad-input", { field: "size", detail: "times" });
+  return [...Object.values(sizes), duplex].every(isPrice)
+    ? undefined
+    : refuse("bad-input", { field: "size", detail: "times" });
 }
 
 /** Removes a price profile. Refused while a printer of `usedBy` has it. */
 export function removePrice(command: Command<"remove-price">, view: View): PrintingOutcome {
   if (!view.get(keys.price(command.price))) return unknown("price", command.price);
   const using = command.usedBy.filter((name) => view.get(keys.printer(name))?.price === command.price);
-  if (using.length > 0) return refuse("still-in-use", { kind: "printer", name: using.slice(0, mostNamed).join(", ") });
+  if (using.length > 0)
+    return refuse("still-in-use", { kind: "printer", name: using.slice(0, mostNamed).join(", ") });
   view.delete(keys.price(command.price));
   return changed(view, command, "price removed", command.price);
 }
@@ -245,7 +296,10 @@ export function setTerminal(command: Command<"set-terminal">, view: View): Termi
 }
 
 /** Sets a reader profile, or removes it where the command has no `form`. */
-export function setReaderProfile(command: Command<"set-reader-profile">, view: View): ReaderProfiles | Refusal {
+export function setReaderProfile(
+  command: Command<"set-reader-profile">,
+  view: View,
+): ReaderProfiles | Refusal {
   const { profile: name, form } = command;
   if (!isName(name)) return badName("profile");
   const { [name]: before, ...others } = view.get(keys.readerProfiles) ?? {};
@@ -261,7 +315,8 @@ export function setReaderProfile(command: Command<"set-reader-profile">, view: V
 /** Removes a terminal, and unbinds its screens. */
 export function removeTerminal(command: Command<"remove-terminal">, view: View): PrintingOutcome {
   if (!view.get(keys.terminal(command.terminal))) return unknown("terminal", command.terminal);
-  for (const id of command.screens) if (view.get(keys.screen(id))?.terminal === command.terminal) view.delete(keys.screen(id));
+  for (const id of command.screens)
+    if (view.get(keys.screen(id))?.terminal === command.terminal) view.delete(keys.screen(id));
   view.delete(keys.terminal(command.terminal));
   return changed(view, command, "terminal removed", command.terminal);
 }

@@ -1,6 +1,11 @@
 // Privacy: how long data is kept, and the erasure of a person.
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { defaultRetention, longestRetention, type Retention, retentionKinds } from "../../domain/retention.ts";
+import {
+  defaultRetention,
+  longestRetention,
+  type Retention,
+  retentionKinds,
+} from "../../domain/retention.ts";
 import type { User } from "../../domain/user.ts";
 import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
@@ -17,13 +22,20 @@ export function setRetention(command: Command<"set-retention">, view: View): Ret
     const days = command.retention[kind];
     return days !== undefined && !(Number.isInteger(days) && days >= 1 && days <= longestRetention);
   });
-  if (wrong !== undefined) return refuse("bad-input", { field: wrong, detail: "too-big", n: longestRetention });
+  if (wrong !== undefined)
+    return refuse("bad-input", { field: wrong, detail: "too-big", n: longestRetention });
   const before: Retention = { ...defaultRetention, ...view.get(keys.retention) };
   const after: Retention = { ...before, ...command.retention };
   const changed = retentionKinds.filter((kind) => before[kind] !== after[kind]);
   if (changed.length === 0) return before;
   view.put(keys.retention, after);
-  audit(view, command, "retention changed", "retention", changed.map((kind) => `${kind}: ${after[kind]}`).join(", "));
+  audit(
+    view,
+    command,
+    "retention changed",
+    "retention",
+    changed.map((kind) => `${kind}: ${after[kind]}`).join(", "),
+  );
   return after;
 }
 
@@ -31,7 +43,12 @@ export function setRetention(command: Command<"set-retention">, view: View): Ret
  * Takes a closed person's name out of the state. Their id and their account stay, so that every sum does; their words in the ledgers are
  * deleted by each box, which finds them by the id and by `marks`.
  */
-export function eraseUser(command: Command<"erase-user">, view: View, stamp: Stamp, past: EarlierRows): { done: true } | Refusal {
+export function eraseUser(
+  command: Command<"erase-user">,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): { done: true } | Refusal {
   const { user: id, marks, tokens, sessions, signIns = [], refunds = [] } = command;
   const before = view.get(keys.user(id));
   if (!before && wasRemoved(view, id, past)) {
@@ -44,16 +61,27 @@ export function eraseUser(command: Command<"erase-user">, view: View, stamp: Sta
   const open = refusesLeaver(view, before, command.payments);
   if (open) return open;
   for (const token of tokens) if (view.get(keys.token(token))?.user === id) view.delete(keys.token(token));
-  for (const session of sessions) if (view.get(keys.session(session))?.user === id) view.delete(keys.session(session));
-  for (const signIn of signIns) if (view.get(keys.signIn(signIn))?.user === id) view.delete(keys.signIn(signIn));
-  for (const refund of refunds) if (view.get(keys.refundRequest(refund))?.user === id) view.delete(keys.refundRequest(refund));
+  for (const session of sessions)
+    if (view.get(keys.session(session))?.user === id) view.delete(keys.session(session));
+  for (const signIn of signIns)
+    if (view.get(keys.signIn(signIn))?.user === id) view.delete(keys.signIn(signIn));
+  for (const refund of refunds)
+    if (view.get(keys.refundRequest(refund))?.user === id) view.delete(keys.refundRequest(refund));
   if (view.get(keys.secondFactor(id))) view.delete(keys.secondFactor(id));
   if (view.get(keys.clouds(id))) view.delete(keys.clouds(id));
   if (view.get(keys.messages(id))) view.delete(keys.messages(id));
   if (view.get(keys.pushAddresses(id))) view.delete(keys.pushAddresses(id));
   const nobody: User = {
-    ...{ id, realm: before.realm, login: "", name: "", limited: before.limited, release: "default", cards: [] },
-    ...{ closed: true, closedAt: before.closedAt ?? stamp.at, erasedAt: stamp.at },
+    id,
+    realm: before.realm,
+    login: "",
+    name: "",
+    limited: before.limited,
+    release: "default",
+    cards: [],
+    closed: true,
+    closedAt: before.closedAt ?? stamp.at,
+    erasedAt: stamp.at,
   };
   view.put(keys.user(id), nobody);
   view.put(keys.erased(id), { user: id, at: stamp.at, marks });

@@ -1,6 +1,11 @@
 // Services where people sign in, their answers, and second factors.
 import { defined } from "../../domain/defined.ts";
-import { type IdentityProvider, rememberedMs, type SecondFactor, signInMs } from "../../domain/identity-provider.ts";
+import {
+  type IdentityProvider,
+  rememberedMs,
+  type SecondFactor,
+  signInMs,
+} from "../../domain/identity-provider.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { BrowserSession, User } from "../../domain/user.ts";
 import type { Command } from "../commands.ts";
@@ -17,7 +22,12 @@ export function setProvider(command: Command<"set-provider">, view: View): Ident
   const { name } = command.provider;
   const before = view.get(keys.provider(name));
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "provider", name });
-  const provider = withoutEmpty<IdentityProvider>({ finds: "login", ...before, ...command.provider, version: nextVersion(before) });
+  const provider = withoutEmpty<IdentityProvider>({
+    finds: "login",
+    ...before,
+    ...command.provider,
+    version: nextVersion(before),
+  });
   view.put(keys.provider(name), provider);
   const fields = Object.keys(command.provider).filter((field) => field !== "name");
   audit(view, command, before ? "sign-in service changed" : "sign-in service added", name, fields.join(", "));
@@ -33,7 +43,11 @@ export function removeProvider(command: Command<"remove-provider">, view: View):
 }
 
 /** Records a provider's answer, which counts once, and deletes those of `over` that are old enough. */
-export function recordSignIn({ signIn, over }: Command<"record-sign-in">, view: View, { at }: Stamp): { done: true } | Refusal {
+export function recordSignIn(
+  { signIn, over }: Command<"record-sign-in">,
+  view: View,
+  { at }: Stamp,
+): { done: true } | Refusal {
   if (view.get(keys.signIn(signIn.id))) return refuse("sign-in-over");
   for (const id of over) {
     const old = view.get(keys.signIn(id));
@@ -50,7 +64,13 @@ export function useSignIn(
   { user, at }: { readonly user: User["id"]; readonly at: number },
 ): Pick<BrowserSession, "provider" | "ticket"> | Refusal {
   const answer = view.get(keys.signIn(id));
-  if (!answer || answer.used || answer.trial !== undefined || answer.user !== user || Math.abs(at - answer.at) >= signInMs)
+  if (
+    !answer ||
+    answer.used ||
+    answer.trial !== undefined ||
+    answer.user !== user ||
+    Math.abs(at - answer.at) >= signInMs
+  )
     return refuse("sign-in-over");
   if (!view.get(keys.provider(answer.provider))?.offered) return refuse("provider-off");
   const { provider, ticket, user: _user, ticket: _ticket, ...rest } = answer;
@@ -60,11 +80,22 @@ export function useSignIn(
 }
 
 /** Sets or replaces a user's second factor, with its recovery codes. */
-export function setSecondFactor(command: Command<"set-second-factor">, view: View, { at }: Stamp): { done: true } | Refusal {
+export function setSecondFactor(
+  command: Command<"set-second-factor">,
+  view: View,
+  { at }: Stamp,
+): { done: true } | Refusal {
   const user = view.get(keys.user(command.user));
   if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: command.user });
   const { secret, recovery, period } = command;
-  const factor: SecondFactor = { ...view.get(keys.secondFactor(user.id)), user: user.id, secret, recovery, period, since: at };
+  const factor: SecondFactor = {
+    ...view.get(keys.secondFactor(user.id)),
+    user: user.id,
+    secret,
+    recovery,
+    period,
+    since: at,
+  };
   view.put(keys.secondFactor(user.id), factor);
   audit(view, command, "second factor set", user.login);
   return done;
@@ -79,13 +110,19 @@ export function removeSecondFactor(command: Command<"remove-second-factor">, vie
 }
 
 /** Uses up a recovery code, or the period of an app's code: that period and earlier ones are refused afterwards. */
-export function spendSecondFactor(command: Command<"spend-second-factor">, view: View): { done: true } | Refusal {
+export function spendSecondFactor(
+  command: Command<"spend-second-factor">,
+  view: View,
+): { done: true } | Refusal {
   const { user, period, recovery } = command;
   const factor = view.get(keys.secondFactor(user));
   if (!factor) return refuse("code-wrong");
   if (recovery !== undefined) {
     if (!factor.recovery.includes(recovery)) return refuse("code-wrong");
-    view.put(keys.secondFactor(user), { ...factor, recovery: factor.recovery.filter((each) => each !== recovery) });
+    view.put(keys.secondFactor(user), {
+      ...factor,
+      recovery: factor.recovery.filter((each) => each !== recovery),
+    });
     return done;
   }
   if (period === undefined || period <= (factor.period ?? 0)) return refuse("code-wrong");

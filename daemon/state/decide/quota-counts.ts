@@ -36,7 +36,12 @@ export function saveQuotaAccount(view: View, account: QuotaAccount): void {
 }
 
 /** Pins a user's department, the checked activity, and the quotas that count a job of theirs today. */
-export function attribute(view: View, user: User, activity: string | undefined, holds: readonly QuotaHold[] = []): Attribution {
+export function attribute(
+  view: View,
+  user: User,
+  activity: string | undefined,
+  holds: readonly QuotaHold[] = [],
+): Attribution {
   const quotas: CountedQuota[] = [];
   for (const { owner, quota } of limitsFor(view, user, activity)) {
     if (quotas.some((each) => isSameOwner(each.owner, owner))) continue;
@@ -44,7 +49,9 @@ export function attribute(view: View, user: User, activity: string | undefined, 
     const earlier = holds.flatMap(({ account }) => {
       const parts = partsOfQuota(account);
       const next = storedQuotaAccount(view, account)?.next;
-      return parts && isSameOwner(parts.owner, owner) && next !== undefined && next <= day ? [[parts.unit, lastDayBefore(next, day)]] : [];
+      return parts && isSameOwner(parts.owner, owner) && next !== undefined && next <= day
+        ? [[parts.unit, lastDayBefore(next, day)]]
+        : [];
     });
     quotas.push({ owner, day, ...(earlier.length > 0 ? { earlier: Object.fromEntries(earlier) } : {}) });
   }
@@ -52,7 +59,11 @@ export function attribute(view: View, user: User, activity: string | undefined, 
 }
 
 /** Quotas behind the accounts that a reservation or a row of an earlier version names. `at`: its time. */
-export function quotasOfAccounts(view: View, accounts: readonly { readonly account: AccountId }[], at: number): readonly CountedQuota[] {
+export function quotasOfAccounts(
+  view: View,
+  accounts: readonly { readonly account: AccountId }[],
+  at: number,
+): readonly CountedQuota[] {
   const quotas: CountedQuota[] = [];
   for (const { account } of accounts) {
     const owner = partsOfQuota(account)?.owner;
@@ -84,17 +95,24 @@ export function liftQuotaHold(view: View, { account: id, amount, allowance }: Qu
  * Counts use for which nothing was set aside: copies, or with negative numbers a refund. Only periods that hold the job's day change, and
  * none gets more than its limit. Answers the change of each account.
  */
-export function countUse(view: View, { use, quotas }: CountedUse): readonly { readonly account: AccountId; readonly amount: number }[] {
+export function countUse(
+  view: View,
+  { use, quotas }: CountedUse,
+): readonly { readonly account: AccountId; readonly amount: number }[] {
   const changes = quotas.flatMap((counted) =>
     limitsOfOwner(view, counted.owner).flatMap((limit) => {
       const account = quotaAccountOf(view, view.today, counted.owner, limit);
       const day = countedDay(counted, limit.unit);
       const { first, next } = spanAt(limit.quota, view.today);
-      const amount = Math.max(use[measureOf(limit.unit, account)], Math.min(0, account.balance - account.limit));
+      const amount = Math.max(
+        use[measureOf(limit.unit, account)],
+        Math.min(0, account.balance - account.limit),
+      );
       return amount === 0 || day < first || day >= next ? [] : [{ account, amount }];
     }),
   );
   recordUse(view, { use, quotas });
-  for (const { account, amount } of changes) saveQuotaAccount(view, { ...account, ...post(account, money(-amount)) });
+  for (const { account, amount } of changes)
+    saveQuotaAccount(view, { ...account, ...post(account, money(-amount)) });
   return changes.map(({ account, amount }) => ({ account: account.id, amount }));
 }

@@ -3,7 +3,14 @@ import { left } from "../../domain/account.ts";
 import { dateAt } from "../../domain/calendar.ts";
 import type { AccountId, UserId } from "../../domain/ids.ts";
 import { money } from "../../domain/money.ts";
-import { immediateTerms, type PrintUse, type Quota, type QuotaOwner, quotaUnits, usedOf } from "../../domain/quota.ts";
+import {
+  immediateTerms,
+  type PrintUse,
+  type Quota,
+  type QuotaOwner,
+  quotaUnits,
+  usedOf,
+} from "../../domain/quota.ts";
 import { forgetUse, measureOf } from "../../domain/quota-usage.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { plain } from "../../domain/plain.ts";
@@ -12,7 +19,14 @@ import type { User } from "../../domain/user.ts";
 import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import { usageOf } from "../quota-usage.ts";
-import { type CountedLimit, lentAccountOf, limitsFor, limitsOfOwner, quotaAccountOf, quotaOf } from "../quotas.ts";
+import {
+  type CountedLimit,
+  lentAccountOf,
+  limitsFor,
+  limitsOfOwner,
+  quotaAccountOf,
+  quotaOf,
+} from "../quotas.ts";
 import type { View } from "../view.ts";
 import { saveQuotaAccount } from "./quota-counts.ts";
 import { audit } from "./users.ts";
@@ -75,7 +89,12 @@ export function holdQuotas(
     activity,
     use,
     lenient,
-  }: { readonly payer: User; readonly activity: string | undefined; readonly use: PrintUse; readonly lenient: boolean },
+  }: {
+    readonly payer: User;
+    readonly activity: string | undefined;
+    readonly use: PrintUse;
+    readonly lenient: boolean;
+  },
 ): readonly QuotaHold[] | Refusal {
   const holds: QuotaHold[] = [];
   for (const each of limitsFor(view, payer, activity)) {
@@ -85,7 +104,11 @@ export function holdQuotas(
     if (amount === 0) continue;
     // A job that is only recorded counts all the same: the quota goes below 0.
     if (amount > left(before) && !lenient)
-      return refuseQuota(view, each, { account: before.id, missing: amount - left(before), left: Math.max(0, left(before)) });
+      return refuseQuota(view, each, {
+        account: before.id,
+        missing: amount - left(before),
+        left: Math.max(0, left(before)),
+      });
     saveQuotaAccount(view, { ...before, reserved: money(before.reserved + amount) });
     holds.push({ account: before.id, amount, counts });
   }
@@ -101,7 +124,11 @@ function refuseQuota(
   const manager = unitRecord?.manager && view.get(keys.user(unitRecord.manager))?.name;
   const { left: rest, ...facts } = lack;
   return refuse("quota-reached", {
-    ...{ owner: owner.kind, unit, span: quota.span, ...facts, [unit === "amount" ? "left" : unit]: rest },
+    owner: owner.kind,
+    unit,
+    span: quota.span,
+    ...facts,
+    [unit === "amount" ? "left" : unit]: rest,
     ...(owner.kind === "user" ? {} : { name: unitRecord?.title ?? owner.name }),
     ...(manager ? { manager } : {}),
   });

@@ -12,7 +12,11 @@ import { refund } from "./refund.ts";
 import { type EarlierRows, fingerprintOf } from "./repeat.ts";
 
 /** Records a user's request for a refund. A repeated one answers the first, until that is decided. */
-export function requestRefund({ user, request }: Command<"request-refund">, view: View, { at }: Stamp): RefundRequest | Refusal {
+export function requestRefund(
+  { user, request }: Command<"request-refund">,
+  view: View,
+  { at }: Stamp,
+): RefundRequest | Refusal {
   const before = view.get(keys.refundRequest(request.reservation));
   if (before) return before.user === user && !before.decision ? before : refuse("refunded-before");
   const asked: RefundRequest = { ...request, user, at };
@@ -21,18 +25,36 @@ export function requestRefund({ user, request }: Command<"request-refund">, view
 }
 
 /** Grants a request for a refund, or refuses it with an amount of 0, and notifies its user. Both need a reason. */
-export function decideRefund(command: Command<"decide-refund">, view: View, stamp: Stamp, past: EarlierRows): RefundRequest | Refusal {
+export function decideRefund(
+  command: Command<"decide-refund">,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): RefundRequest | Refusal {
   const { user: id, reservation, amount, pages, reason, title, granted, order, by } = command;
   const request = view.get(keys.refundRequest(reservation));
   const user = view.get(keys.user(id));
-  if (!user || request?.user !== id) return refuse("no-such-thing", { kind: "refund request", name: reservation });
+  if (!user || request?.user !== id)
+    return refuse("no-such-thing", { kind: "refund request", name: reservation });
   if (request.decision) return refuse("refunded-before");
   if (reason.trim() === "") return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
   const isGranted = amount > 0 || granted === true;
   if (isGranted) {
     // Below that level the pages follow from the amount.
-    const size = defined({ pages: levelOf(view.get(keys.meta)) >= pageRefundsFrom ? pages : undefined, order });
-    const given: Command<"refund"> = { name: "refund", by, id: refundOf(reservation), user: id, reservation, amount, reason, ...size };
+    const size = defined({
+      pages: levelOf(view.get(keys.meta)) >= pageRefundsFrom ? pages : undefined,
+      order,
+    });
+    const given: Command<"refund"> = {
+      name: "refund",
+      by,
+      id: refundOf(reservation),
+      user: id,
+      reservation,
+      amount,
+      reason,
+      ...size,
+    };
     const refused = refundOnce(given, view, stamp, past);
     if (refused) return refused;
   }
@@ -40,12 +62,23 @@ export function decideRefund(command: Command<"decide-refund">, view: View, stam
   const decided: RefundRequest = { ...request, decision };
   view.put(keys.refundRequest(reservation), decided);
   const facts = { decision: isGranted ? "given" : "refused", reason, ...(granted ? defined({ pages }) : {}) };
-  if (!user.closed) tellSurely(view, user, "refunded", { id: `refund ${reservation}`, refunded: amount, facts, ...defined({ title }) });
+  if (!user.closed)
+    tellSurely(view, user, "refunded", {
+      id: `refund ${reservation}`,
+      refunded: amount,
+      facts,
+      ...defined({ title }),
+    });
   return decided;
 }
 
 /** Refunds a charge that no operator has refunded since the request, and keeps the answer as if it had been asked for by itself. */
-function refundOnce(command: Command<"refund">, view: View, stamp: Stamp, past: EarlierRows): Refusal | undefined {
+function refundOnce(
+  command: Command<"refund">,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): Refusal | undefined {
   const id = refundOf(command.reservation);
   if (view.get(keys.receipt(id)) || past(id).length > 0) return refuse("refunded-before");
   const outcome = refund(command, view, stamp, past);

@@ -3,7 +3,15 @@ import { loggedNumber } from "../../domain/box.ts";
 import { dateAt } from "../../domain/calendar.ts";
 import { defined } from "../../domain/defined.ts";
 import { givenBackToGrants } from "../../domain/grant.ts";
-import { approvalOf, chargingOf, type CommandId, jobOfCharge, refundOf, revenue, rowId } from "../../domain/ids.ts";
+import {
+  approvalOf,
+  chargingOf,
+  type CommandId,
+  jobOfCharge,
+  refundOf,
+  revenue,
+  rowId,
+} from "../../domain/ids.ts";
 import { atLeast } from "../../domain/job.ts";
 import type { JobRow, MoneyRow, Row } from "../../domain/ledger.ts";
 import { type Money, zero } from "../../domain/money.ts";
@@ -35,7 +43,12 @@ import { settlingOf } from "./settle.ts";
 import { taxRefund } from "./vat.ts";
 
 /** Refunds a charge once, in whole or in part: money to the account that paid, pages and money to the quotas that counted them. */
-export function refund(command: Command<"refund">, view: View, stamp: Stamp, past: EarlierRows): { balance: Money } | Refusal {
+export function refund(
+  command: Command<"refund">,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): { balance: Money } | Refusal {
   const { id, reservation, amount } = command;
   const rows = rowsOfCharge(view, command, past);
   const whole = refundableOf(rows);
@@ -56,26 +69,42 @@ export function refund(command: Command<"refund">, view: View, stamp: Stamp, pas
   const changes = countUse(view, { use: mapUse((measure) => -use[measure]), quotas: counted?.quotas ?? [] });
   const quotas = changes.map((change) => ({ ...change, amount: -change.amount }));
   const refunded = { ...unitsOfCharge(rows), ...pages, ...(quotas.length > 0 ? { quotas } : {}) };
-  return move(command, view, stamp, { kind: "refund", against: revenue, names, refunded, ...defined({ chargedAt: charge?.at }) });
+  return move(command, view, stamp, {
+    kind: "refund",
+    against: revenue,
+    names,
+    refunded,
+    ...defined({ chargedAt: charge?.at }),
+  });
 }
 
-function refusesSize({ user, amount }: Command<"refund">, whole: Refundable, { pages, colorPages }: RefundedPages): Refusal | undefined {
+function refusesSize(
+  { user, amount }: Command<"refund">,
+  whole: Refundable,
+  { pages, colorPages }: RefundedPages,
+): Refusal | undefined {
   const paid = user === whole.user ? whole.paid : zero;
-  if (amount < 0 || (amount === 0 && pages === 0)) return refuse("bad-input", { field: "amount", detail: "positive" });
+  if (amount < 0 || (amount === 0 && pages === 0))
+    return refuse("bad-input", { field: "amount", detail: "positive" });
   if (amount > paid) return refuse("bad-input", { field: "amount", detail: "most-money", total: paid });
   if (user !== whole.user) return refuse("job-not-possible");
-  if (!Number.isSafeInteger(pages) || pages < 0) return refuse("bad-input", { field: "pages", detail: "too-small", n: 0 });
+  if (!Number.isSafeInteger(pages) || pages < 0)
+    return refuse("bad-input", { field: "pages", detail: "too-small", n: 0 });
   if (pages > whole.pages) return refuse("bad-input", { field: "pages", detail: "too-big", n: whole.pages });
   const maxColor = Math.min(pages, whole.colorPages);
   const minColor = Math.max(0, pages - (whole.pages - whole.colorPages));
-  if (colorPages > maxColor) return refuse("bad-input", { field: "colorPages", detail: "too-big", n: maxColor });
+  if (colorPages > maxColor)
+    return refuse("bad-input", { field: "colorPages", detail: "too-big", n: maxColor });
   if (!Number.isSafeInteger(colorPages) || colorPages < minColor)
     return refuse("bad-input", { field: "colorPages", detail: "too-small", n: minColor });
   return undefined;
 }
 
 /** A box of an earlier version would read such a refund as one of money alone, or not find its charge. */
-function refusesLevel(view: View, { amount, pages, colorPages, order }: Command<"refund">): Refusal | undefined {
+function refusesLevel(
+  view: View,
+  { amount, pages, colorPages, order }: Command<"refund">,
+): Refusal | undefined {
   const isNew = amount === 0 || pages !== undefined || colorPages !== undefined || order !== undefined;
   return isNew && levelOf(view.get(keys.meta)) < pageRefundsFrom ? refuse("upgrade-under-way") : undefined;
 }
@@ -88,7 +117,8 @@ function countedUseOf(view: View, { charge, ending }: ChargeRows): CountedUse | 
   const pages = isPaper ? quotaUseOf({ ...ending, total: zero }) : noUse;
   if (!charge) return ending && { use: pages, quotas: carriedQuotas(view, ending) };
   const accounts = charge.quotas ?? [];
-  const named = (unit: QuotaUnit): number | undefined => accounts.find(({ account }) => partsOfQuota(account)?.unit === unit)?.amount;
+  const named = (unit: QuotaUnit): number | undefined =>
+    accounts.find(({ account }) => partsOfQuota(account)?.unit === unit)?.amount;
   const use = mapUse((measure) =>
     isPaper && measure !== "amount" ? pages[measure] : (named(measure === "sheets" ? "pages" : measure) ?? 0),
   );
@@ -96,13 +126,17 @@ function countedUseOf(view: View, { charge, ending }: ChargeRows): CountedUse | 
 }
 
 /** Quotas of a free job that ended before the counters of an earlier version were taken over. */
-function carriedQuotas(view: View, { user, activity, report, reservation, strength, price, at }: JobRow): readonly CountedQuota[] {
+function carriedQuotas(
+  view: View,
+  { user, activity, report, reservation, strength, price, at }: JobRow,
+): readonly CountedQuota[] {
   const isOnlyRecorded = reservation === undefined || (price !== undefined && !atLeast(strength, "bound"));
   if (user === undefined || isOnlyRecorded) return [];
   const person = view.get(keys.user(user));
   const owners: QuotaOwner[] = [{ kind: "user", name: user }];
   if (report?.department !== undefined) owners.push({ kind: "department", name: report.department });
-  if (person && activity !== undefined && mayPrintFor(view, person, activity)) owners.push({ kind: "activity", name: activity });
+  if (person && activity !== undefined && mayPrintFor(view, person, activity))
+    owners.push({ kind: "activity", name: activity });
   return owners.flatMap((owner) => {
     const zone = zoneOfOwner(view, owner);
     const carriedAt = usageOf(view, view.today, owner, zone)?.carriedAt;
@@ -139,6 +173,7 @@ function rowsOfCharge(view: View, { reservation, order }: Command<"refund">, pas
   const charge = rows.find((row): row is MoneyRow => row?.kind === "charge");
   const ending = endingOf(view, job, past);
   // An order has one id for its refund, as every charge: that of its release, else that of its job.
-  if (order !== undefined && (charge?.job !== job || reservation !== chargeIdOf({ ...charge, job }))) return {};
+  if (order !== undefined && (charge?.job !== job || reservation !== chargeIdOf({ ...charge, job })))
+    return {};
   return defined({ charge, ending: ending && chargeIdOf(ending) === reservation ? ending : undefined });
 }

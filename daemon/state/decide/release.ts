@@ -30,7 +30,11 @@ import type { EarlierRows } from "./repeat.ts";
 const mostAttempts = 200;
 
 /** Prices a release, checks who asks for it, and sets the price aside. Refused if the price is not the one that was shown. */
-export function reserveJob(command: Command<"reserve">, view: View, stamp: Stamp): ReservationAnswer | Refusal {
+export function reserveJob(
+  command: Command<"reserve">,
+  view: View,
+  stamp: Stamp,
+): ReservationAnswer | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return refuse("job-not-found");
   const late = refusesAttempt(view, job, command, stamp);
@@ -42,11 +46,14 @@ export function reserveJob(command: Command<"reserve">, view: View, stamp: Stamp
     return refuse(command.by.kind === "box" ? "strength-too-low" : "account-authorization-failed");
   const unsaid =
     job.order === undefined
-      ? (needsWord(priced, job) ?? needsField(view, priced, job) ?? refusesUnlocked(priced.quote, priced.facts, command.by))
+      ? (needsWord(priced, job) ??
+        needsField(view, priced, job) ??
+        refusesUnlocked(priced.quote, priced.facts, command.by))
       : undefined;
   if (unsaid) return unsaid;
   const isOwner = command.by.kind !== "user" || (priced.payer?.login ?? command.by.name) === command.by.name;
-  if (!isOwner && JSON.stringify(ticket) !== JSON.stringify(job.ticket)) return refuse("account-authorization-failed");
+  if (!isOwner && JSON.stringify(ticket) !== JSON.stringify(job.ticket))
+    return refuse("account-authorization-failed");
   const changed = refusesChange(command, priced.quote);
   if (changed) return changed;
 
@@ -80,7 +87,10 @@ export function reserveJob(command: Command<"reserve">, view: View, stamp: Stamp
     at: stamp.at,
   };
   view.put(keys.reservation(id), reservation);
-  view.put(keys.job(job.id), markPrinting({ ...job, ticket, ...defined({ activity: priced.activity }) }, reservation));
+  view.put(
+    keys.job(job.id),
+    markPrinting({ ...job, ticket, ...defined({ activity: priced.activity }) }, reservation),
+  );
   return { id, holds, quote: priced.quote };
 }
 
@@ -89,7 +99,10 @@ function markPrinting(job: Job, { id, attempt, printer }: Reservation): Job {
 }
 
 /** Refuses where the price, or what the rules make of the job, is not what the person saw. */
-function refusesChange({ shown, effect: shownEffect }: Command<"reserve">, quote: Quote): Refusal | undefined {
+function refusesChange(
+  { shown, effect: shownEffect }: Command<"reserve">,
+  quote: Quote,
+): Refusal | undefined {
   const { total } = quote;
   const effect = effectOf(quote);
   if (shownEffect !== undefined && shownEffect !== effect) return refuse("price-changed", { total, effect });
@@ -97,7 +110,12 @@ function refusesChange({ shown, effect: shownEffect }: Command<"reserve">, quote
 }
 
 /** Reason why the job cannot be released in its state; undefined: it can. */
-function refusesAttempt(view: View, job: Job, command: Command<"reserve">, stamp: Stamp): Refusal | undefined {
+function refusesAttempt(
+  view: View,
+  job: Job,
+  command: Command<"reserve">,
+  stamp: Stamp,
+): Refusal | undefined {
   if (job.reservation !== undefined || !isHeld(job) || job.heldByClient) return refuse("job-not-possible");
   if (isLeaving(job, stamp.at)) return refuse("job-not-found");
   if (job.order !== undefined && !isAccepted(view, job.order, command.by)) return refuse("order-state");
@@ -119,7 +137,12 @@ const withoutPayer = ({ payer: _payer, ...priced }: PricedJob): PricedJob => pri
  * Quote with what the person saves by printing here, and not where a rule sent them away or a page suggested this printer; or with what they would
  * have saved at the printer that a rule suggested.
  */
-function withMove(view: View, job: Job, { printer, instead = job.turnedAway }: Command<"reserve">, priced: PricedJob): Quote {
+function withMove(
+  view: View,
+  job: Job,
+  { printer, instead = job.turnedAway }: Command<"reserve">,
+  priced: PricedJob,
+): Quote {
   const { quote, queue } = priced;
   const suggested = queue.mode === "pull" ? quote.ruled?.suggested : undefined;
   const [dearer, offered] = [instead, suggested].map((other) =>
@@ -127,7 +150,9 @@ function withMove(view: View, job: Job, { printer, instead = job.turnedAway }: C
   );
   const cheaper = dearer === undefined ? undefined : difference(dearer, quote.total, quote);
   const declined = offered === undefined ? undefined : difference(quote.total, offered, quote);
-  return cheaper || declined ? { ...quote, savings: { ...quote.savings, ...defined({ cheaper, declined }) } } : quote;
+  return cheaper || declined
+    ? { ...quote, savings: { ...quote.savings, ...defined({ cheaper, declined }) } }
+    : quote;
 }
 
 const difference = (dear: Money, cheap: Money, { impressions }: Quote): Saving | undefined =>
@@ -150,19 +175,32 @@ function needsField(view: View, { queue }: PricedJob, { fields }: Job): Refusal 
 }
 
 /** Records a refusal. The job may have ended before a box that was cut off reports it: then the row of its end names the owner. */
-export function recordRefusal(command: Command<"record-refusal">, view: View, _stamp: Stamp, past: EarlierRows): { done: true } {
+export function recordRefusal(
+  command: Command<"record-refusal">,
+  view: View,
+  _stamp: Stamp,
+  past: EarlierRows,
+): { done: true } {
   const { job: id, printer, refusal, by } = command;
   // A mistyped name is no attempt of the owner.
   if (!view.get(keys.printer(printer))) return { done: true };
   const job = view.get(keys.job(id));
   if (job && refusal.refused === "rule-redirects") view.put(keys.job(id), { ...job, turnedAway: printer });
-  const { user, queue } = job ? { user: job.sender.user, queue: job.queue } : (endingOf(view, id, past) ?? {});
-  if (user !== undefined && queue !== undefined) appendRefusal(view, past, by, { user, refusal, job: id, queue, printer });
+  const { user, queue } = job
+    ? { user: job.sender.user, queue: job.queue }
+    : (endingOf(view, id, past) ?? {});
+  if (user !== undefined && queue !== undefined)
+    appendRefusal(view, past, by, { user, refusal, job: id, queue, printer });
   return { done: true };
 }
 
 /** A job without a payer is only recorded: for the department of the person whom it names, and for no activity but that of a rule. */
-function attributionOf(view: View, { sender }: Job, { payer, activity }: PricedJob, holds: readonly QuotaHold[]): Attribution {
+function attributionOf(
+  view: View,
+  { sender }: Job,
+  { payer, activity }: PricedJob,
+  holds: readonly QuotaHold[],
+): Attribution {
   if (payer) return attribute(view, payer, activity, holds);
   return defined({ department: sender.user && view.get(keys.user(sender.user))?.department, activity });
 }

@@ -60,5 +60,9 @@ function isSame(command: Command, row: MoneyRow): boolean {
   const [kind, amount] = rowOf(command) ?? [];
   if (kind !== row.kind || !("user" in command) || !("reason" in command)) return false;
   const isAmount = amount === undefined || amount === row.legs[0]?.amount;
-  return isAmount && command.user === row.user && (command.reason === row.reason || row.deleted?.["reason"] !== undefined);
+  return (
+    isAmount &&
+    command.user === row.user &&
+    (command.reason === row.reason || row.deleted?.["reason"] !== undefined)
+  );
 }

@@ -14,21 +14,33 @@ const own = (mails: Readonly<Record<string, ReportMail>>, id: string): ReportMai
   Object.hasOwn(mails, id) ? mails[id] : undefined;
 
 /** Adds or changes a report by mail. A new one, or one with another span, is first sent when the current period ends. */
-export function setReportMail(command: Command<"set-report-mail">, view: View, stamp: Stamp): ReportMail | Refusal {
+export function setReportMail(
+  command: Command<"set-report-mail">,
+  view: View,
+  stamp: Stamp,
+): ReportMail | Refusal {
   const mails = all(view);
   const before = own(mails, command.mail.id);
-  if (!before && Object.keys(mails).length >= mostMails) return refuse("bad-input", { field: "mails", detail: "too-many", n: mostMails });
+  if (!before && Object.keys(mails).length >= mostMails)
+    return refuse("bad-input", { field: "mails", detail: "too-many", n: mostMails });
   const { span, zone, id } = command.mail;
   const progress = before?.span === span ? before : undefined;
   const sent = progress?.sent ?? lastEnded(span, stamp.at, zone);
-  const mail: ReportMail = { ...command.mail, sent, ...defined({ upTo: progress?.upTo, sending: progress?.sending }) };
+  const mail: ReportMail = {
+    ...command.mail,
+    sent,
+    ...defined({ upTo: progress?.upTo, sending: progress?.sending }),
+  };
   view.put(keys.reportMails, { ...mails, [id]: mail });
   audit(view, command, "report mail set", mail.report, mail.to.join(", "));
   return mail;
 }
 
 /** Stops mailing a report. */
-export function removeReportMail(command: Command<"remove-report-mail">, view: View): { done: true } | Refusal {
+export function removeReportMail(
+  command: Command<"remove-report-mail">,
+  view: View,
+): { done: true } | Refusal {
   const { [command.mail]: _gone, ...rest } = all(view);
   const mail = own(all(view), command.mail);
   if (!mail) return refuse("no-such-thing", { kind: "report", name: command.mail });
@@ -38,7 +50,10 @@ export function removeReportMail(command: Command<"remove-report-mail">, view: V
 }
 
 /** `mine`: this box sends it, and tells with `isOver` when its mails are safe. */
-export function claimReportMail({ mail: id, first, upTo, isOver }: Command<"claim-report-mail">, view: View): { mine: boolean } {
+export function claimReportMail(
+  { mail: id, first, upTo, isOver }: Command<"claim-report-mail">,
+  view: View,
+): { mine: boolean } {
   const mails = all(view);
   const mail = own(mails, id);
   if (!mail) return { mine: false };
@@ -50,6 +65,11 @@ export function claimReportMail({ mail: id, first, upTo, isOver }: Command<"clai
   }
   if (!isToSend(mail, first, view.at)) return { mine: false };
   const after = sending ? sending.after : last;
-  put({ ...kept, sent: first, ...defined({ upTo: upTo ?? last }), sending: { at: view.at, ...defined({ after }) } });
+  put({
+    ...kept,
+    sent: first,
+    ...defined({ upTo: upTo ?? last }),
+    sending: { at: view.at, ...defined({ after }) },
+  });
   return { mine: true };
 }

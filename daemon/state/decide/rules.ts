@@ -5,7 +5,13 @@ import type { Job } from "../../domain/job.ts";
 import type { Printer } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { type GroupRights, judgeRight, type PrinterFunction, type Ticks } from "../../domain/right.ts";
-import { type RuleBook, type RuledJob, type RuleOutcome, type RulePrinter, runRules } from "../../domain/rule.ts";
+import {
+  type RuleBook,
+  type RuledJob,
+  type RuleOutcome,
+  type RulePrinter,
+  runRules,
+} from "../../domain/rule.ts";
 import type { PackedFacts, Ticket } from "../../domain/document.ts";
 import type { Quote, RuledQuote } from "../../domain/price.ts";
 import type { User } from "../../domain/user.ts";
@@ -20,12 +26,20 @@ const mostRules = 200;
 const versionsKept = 20;
 
 /** Changes the ticks of a group for one printer, a group of printers, or all. `null` takes a tick away. */
-export function setRight({ group, ticks, printer, printerGroup, ...command }: Command<"set-right">, view: View): GroupRights {
+export function setRight(
+  { group, ticks, printer, printerGroup, ...command }: Command<"set-right">,
+  view: View,
+): GroupRights {
   const rights = view.get(keys.rights) ?? {};
   const row: GroupRights = Object.hasOwn(rights, group) ? (rights[group] ?? { all: {} }) : { all: {} };
   const after = (before: Ticks = {}): Ticks =>
-    Object.fromEntries(Object.entries({ ...before, ...ticks }).filter(([, tick]) => typeof tick === "boolean"));
-  const put = (name: string, list: Readonly<Record<string, Ticks>> = {}): Readonly<Record<string, Ticks>> => ({
+    Object.fromEntries(
+      Object.entries({ ...before, ...ticks }).filter(([, tick]) => typeof tick === "boolean"),
+    );
+  const put = (
+    name: string,
+    list: Readonly<Record<string, Ticks>> = {},
+  ): Readonly<Record<string, Ticks>> => ({
     ...list,
     [name]: after(list[name]),
   });
@@ -39,9 +53,17 @@ export function setRight({ group, ticks, printer, printerGroup, ...command }: Co
   };
   view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
   view.put(keys.rights, { ...rights, [group]: changed });
-  const list = Object.entries(ticks).map(([name, tick]) => `${name} ${tick === null ? "-" : tick ? "yes" : "no"}`);
+  const list = Object.entries(ticks).map(
+    ([name, tick]) => `${name} ${tick === null ? "-" : tick ? "yes" : "no"}`,
+  );
   const where = printer ?? printerGroup;
-  audit(view, { group, ticks, ...command }, "right set", group, [...(where === undefined ? [] : [where]), ...list].join(", "));
+  audit(
+    view,
+    { group, ticks, ...command },
+    "right set",
+    group,
+    [...(where === undefined ? [] : [where]), ...list].join(", "),
+  );
   return changed;
 }
 
@@ -49,14 +71,29 @@ export function setRight({ group, ticks, printer, printerGroup, ...command }: Co
 export function setRules(command: Command<"set-rules">, view: View, stamp: Stamp): RuleBook | Refusal {
   const before = view.get(keys.rules);
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "rule", name: "" });
-  if (command.rules.length > mostRules) return refuse("bad-input", { field: "rules", detail: "too-many", n: mostRules });
+  if (command.rules.length > mostRules)
+    return refuse("bad-input", { field: "rules", detail: "too-many", n: mostRules });
   const version = nextVersion(before);
-  const book: RuleBook = { ...before, rules: command.rules, zone: command.zone, version, at: stamp.at, by: command.by.name };
+  const book: RuleBook = {
+    ...before,
+    rules: command.rules,
+    zone: command.zone,
+    version,
+    at: stamp.at,
+    by: command.by.name,
+  };
   if (before) view.put(keys.formerRules(version - 1), before);
-  if (view.get(keys.formerRules(version - versionsKept))) view.delete(keys.formerRules(version - versionsKept));
+  if (view.get(keys.formerRules(version - versionsKept)))
+    view.delete(keys.formerRules(version - versionsKept));
   view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
   view.put(keys.rules, book);
-  audit(view, command, "rules changed", `version ${version}`, `${command.rules.filter(({ off }) => !off).length} on`);
+  audit(
+    view,
+    command,
+    "rules changed",
+    `version ${version}`,
+    `${command.rules.filter(({ off }) => !off).length} on`,
+  );
   return book;
 }
 
@@ -72,11 +109,17 @@ export function refusesPrint(view: Pick<View, "get" | "at">, check: PrintCheck):
   const { ruled, printer } = check;
   const name = printer.title ?? printer.name;
   const { refused, redirected } = ruled;
-  if (refused) return refuse("rule-refuses", refused.message === undefined ? undefined : { message: refused.message });
-  if (redirected !== undefined) return refuse("rule-redirects", { name: view.get(keys.printer(redirected))?.title ?? redirected });
+  if (refused)
+    return refuse("rule-refuses", refused.message === undefined ? undefined : { message: refused.message });
+  if (redirected !== undefined)
+    return refuse("rule-redirects", { name: view.get(keys.printer(redirected))?.title ?? redirected });
   if (ruled.ticket.confidential && !printer.cleared) return refuse("printer-not-cleared", { name });
   const { open } = printer;
-  if (open && open.hours.length > 0 && !open.hours.some((hours) => isWithin(hours, localTime(view.at, open.zone))))
+  if (
+    open &&
+    open.hours.length > 0 &&
+    !open.hours.some((hours) => isWithin(hours, localTime(view.at, open.zone)))
+  )
     return refuse("printer-closed", { name, opens: open.hours.map(({ from }) => from).toSorted()[0] ?? "" });
   return refusesRight(view, check);
 }
@@ -84,10 +127,12 @@ export function refusesPrint(view: Pick<View, "get" | "at">, check: PrintCheck):
 function refusesRight(view: Pick<View, "get">, { user, printer, quote }: PrintCheck): Refusal | undefined {
   const rights = view.get(keys.rights);
   if (!rights) return undefined;
-  const needed: readonly PrinterFunction[] = quote.impressionsColor > 0 ? ["print", "print-color"] : ["print"];
+  const needed: readonly PrinterFunction[] =
+    quote.impressionsColor > 0 ? ["print", "print-color"] : ["print"];
   for (const wanted of needed) {
     const { allowed, group = "" } = judgeRight(rights, user?.groups ?? [], wanted, printer);
-    if (!allowed) return refuse("right-missing", { function: wanted, name: printer.title ?? printer.name, group });
+    if (!allowed)
+      return refuse("right-missing", { function: wanted, name: printer.title ?? printer.name, group });
   }
   return undefined;
 }
@@ -98,7 +143,8 @@ export function ruledQuote({ applied, asks, suggested, activity }: RuleOutcome):
     action.do === "black" || action.do === "two-sided" || action.do === "confidential" ? [action.do] : [],
   );
   return {
-    ...{ rules: applied.map(({ id }) => id), becomes },
+    rules: applied.map(({ id }) => id),
+    becomes,
     ...(asks ? { asks: asks.message ?? "" } : {}),
     ...defined({ suggested, activity }),
   };
@@ -114,11 +160,19 @@ interface RuleParts {
 }
 
 /** Runs the print rules on a job at a printer, by the local time of their zone. */
-export function applyRules(view: Pick<View, "get" | "at">, { job, facts, user, printer, ticket, at }: RuleParts): RuleOutcome {
+export function applyRules(
+  view: Pick<View, "get" | "at">,
+  { job, facts, user, printer, ticket, at }: RuleParts,
+): RuleOutcome {
   const book = view.get(keys.rules);
   if (!book || book.rules.length === 0) return { ticket, applied: [] };
   const ruled: RuledJob = {
-    ...{ title: job.title, queue: job.queue, printer: printer.name, groups: user?.groups ?? [], facts, ticket },
+    title: job.title,
+    queue: job.queue,
+    printer: printer.name,
+    groups: user?.groups ?? [],
+    facts,
+    ticket,
     ...(user ? { login: user.login } : {}),
     ...defined({ department: user?.department }),
     ...(job.document ? { format: job.document.format } : {}),

@@ -12,11 +12,14 @@ export function setScanning(command: Command<"set-scanning">, view: View): Scann
   const before = view.get(keys.scanning);
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const { scanning } = command;
-  if (scanning.scanners.length > mostScanners) return refuse("bad-input", { field: "scanners", detail: "too-many", n: mostScanners });
-  if (scanning.folder && !folderPath.test(scanning.folder.path)) return refuse("bad-input", { field: "path", detail: "share" });
+  if (scanning.scanners.length > mostScanners)
+    return refuse("bad-input", { field: "scanners", detail: "too-many", n: mostScanners });
+  if (scanning.folder && !folderPath.test(scanning.folder.path))
+    return refuse("bad-input", { field: "path", detail: "share" });
   for (const { name, terminal } of scanning.scanners) {
     if (!isName(name)) return refuse("bad-input", { field: "scanner", detail: "name" });
-    if (terminal !== undefined && !view.get(keys.terminal(terminal))) return refuse("no-such-thing", { kind: "terminal", name: terminal });
+    if (terminal !== undefined && !view.get(keys.terminal(terminal)))
+      return refuse("no-such-thing", { kind: "terminal", name: terminal });
   }
   const after: Scanning = { ...before, ...scanning, version: nextVersion(before) };
   view.put(keys.scanning, after);

@@ -39,11 +39,20 @@ import { taxCharge } from "./vat.ts";
 export const settlingOf = (reservation: ReservationId): CommandId => `settle.${reservation}` as CommandId;
 
 /** Judges the evidence of a release and books the result. Only its settler may ask, and only once. */
-export function settleReservation(command: Command<"settle">, view: View, stamp: Stamp): SettlementAnswer | Refusal {
+export function settleReservation(
+  command: Command<"settle">,
+  view: View,
+  stamp: Stamp,
+): SettlementAnswer | Refusal {
   const reservation = view.get(keys.reservation(command.reservation));
   if (!reservation) return refuse("job-not-found");
-  if (view.get(keys.resolve(reservation.id)) !== undefined || !isItsBusiness(reservation, stamp)) return refuse("job-not-possible");
-  const settlement = settlementOf(reservation, command.evidence, countingOf(view.get(keys.printer(reservation.printer))));
+  if (view.get(keys.resolve(reservation.id)) !== undefined || !isItsBusiness(reservation, stamp))
+    return refuse("job-not-possible");
+  const settlement = settlementOf(
+    reservation,
+    command.evidence,
+    countingOf(view.get(keys.printer(reservation.printer))),
+  );
   return bookSettlement(command, view, { reservation, settlement });
 }
 
@@ -51,7 +60,8 @@ export function settleReservation(command: Command<"settle">, view: View, stamp:
  * Only its settler knows what came out. And what is held in an allowance is told by that box's journal alone: another would count it twice.
  */
 const isItsBusiness = ({ holds, quotas = [], settler }: Reservation, { journal, box }: Stamp): boolean =>
-  settler === box && (journal !== undefined || [...holds, ...quotas].every(({ allowance }) => allowance === undefined));
+  settler === box &&
+  (journal !== undefined || [...holds, ...quotas].every(({ allowance }) => allowance === undefined));
 
 interface EndedReservation {
   readonly reservation: Reservation;
@@ -75,7 +85,11 @@ function freePaperOf(
 ): Pick<JobRow, "blankBacks" | "uncounted" | "lockedPrint" | "coverSheetAt"> {
   if (levelOf(view.get(keys.meta)) < freePaperFrom) return {};
   const { facts, ticket, settler } = reservation;
-  const backs = hasBlankBacks(facts, ticket) ? "drawn" : settlement.sheets === settlement.impressions ? "lone" : undefined;
+  const backs = hasBlankBacks(facts, ticket)
+    ? "drawn"
+    : settlement.sheets === settlement.impressions
+      ? "lone"
+      : undefined;
   return {
     ...(backs && sidesOf(facts, ticket) !== "one-sided" ? { blankBacks: backs } : {}),
     ...(facts.original?.uncounted ? { uncounted: true } : {}),
@@ -85,7 +99,11 @@ function freePaperOf(
 }
 
 /** Charges a settlement, counts it in quotas and deletes the reservation. The job ends, or is held again if nothing came out. */
-export function bookSettlement(command: Command, view: View, { reservation, settlement }: EndedReservation): SettlementAnswer {
+export function bookSettlement(
+  command: Command,
+  view: View,
+  { reservation, settlement }: EndedReservation,
+): SettlementAnswer {
   const { evidence, impressions, impressionsColor, sheets, verified, none, stopped, review } = settlement;
   const job = jobOf(view, reservation);
   const order = job?.order === undefined ? undefined : view.get(keys.order(job.order));
@@ -93,7 +111,8 @@ export function bookSettlement(command: Command, view: View, { reservation, sett
   const { charged, counted } = order
     ? chargeOrder(view, order, { reservation, settlement })
     : chargeRelease(command, view, { reservation, settlement }, attribution);
-  if (settlement.overrun !== undefined) recordOverrun(view, reservation, job?.sender.user, settlement.overrun);
+  if (settlement.overrun !== undefined)
+    recordOverrun(view, reservation, job?.sender.user, settlement.overrun);
   const held = reservation.holds.reduce((sum, { amount }) => sum + amount, 0);
   const refunded = money(Math.max(0, held - charged));
   view.delete(keys.reservation(reservation.id));
@@ -145,14 +164,24 @@ interface ChargeResult {
 }
 
 /** Charges the quote of an order that came out whole. Of another, the operator who prints the rest says when it is done. */
-function chargeOrder(view: View, order: PrintRoomOrder, { reservation, settlement }: EndedReservation): ChargeResult {
-  if (order.state !== "accepted" || settlement.impressions < reservation.quote.impressions) return { charged: zero };
+function chargeOrder(
+  view: View,
+  order: PrintRoomOrder,
+  { reservation, settlement }: EndedReservation,
+): ChargeResult {
+  if (order.state !== "accepted" || settlement.impressions < reservation.quote.impressions)
+    return { charged: zero };
   const release = { id: reservation.id, vat: reservation.profile.vat ?? 0 };
   return captureOrder(view, order, { by: reservation.by, reservation: release, printed: settlement });
 }
 
 /** A print that outlived its job at a cut-off box leaves no row of a job: its charge says what the quotas counted. */
-function chargeRelease(command: Command, view: View, ended: EndedReservation, attribution: Attribution | undefined): ChargeResult {
+function chargeRelease(
+  command: Command,
+  view: View,
+  ended: EndedReservation,
+  attribution: Attribution | undefined,
+): ChargeResult {
   const counted = countInQuotas(view, ended);
   const facts = jobOf(view, ended.reservation) ? {} : { standalone: true as const, ...defined({ counted }) };
   return { charged: captureHolds(command, view, ended, { attribution, facts }), counted };
@@ -170,7 +199,13 @@ function captureHolds(
   command: Command,
   view: View,
   { reservation, settlement }: EndedReservation,
-  { attribution, facts }: { readonly attribution: Attribution | undefined; readonly facts: Pick<MoneyRow, "standalone" | "counted"> },
+  {
+    attribution,
+    facts,
+  }: {
+    readonly attribution: Attribution | undefined;
+    readonly facts: Pick<MoneyRow, "standalone" | "counted">;
+  },
 ): Money {
   let charged = zero;
   for (const hold of reservation.holds) {
@@ -218,11 +253,13 @@ function countInQuotas(view: View, { reservation, settlement }: EndedReservation
   const { attribution, quotas: holds = [], settler } = reservation;
   const quotas = attribution?.quotas ?? quotasOfAccounts(view, holds, reservation.at);
   const total = money(Math.min(reservation.quote.total, priceOf(settlement)));
-  const counted = quotas.length > 0 && !settlement.none ? { use: quotaUseOf({ ...settlement, total }), quotas } : undefined;
+  const counted =
+    quotas.length > 0 && !settlement.none ? { use: quotaUseOf({ ...settlement, total }), quotas } : undefined;
   if (counted) recordUse(view, counted);
   for (const hold of holds) {
     const used = settlement.used?.find(({ account }) => account === hold.account)?.amount ?? zero;
-    if (hold.allowance !== undefined) use(view, { box: settler, account: hold.account, epoch: hold.allowance, amount: used, as: "spent" });
+    if (hold.allowance !== undefined)
+      use(view, { box: settler, account: hold.account, epoch: hold.allowance, amount: used, as: "spent" });
     liftQuotaHold(view, hold, used);
   }
   return counted;
@@ -244,31 +281,53 @@ function lift(view: View, hold: Hold, { settler }: Reservation, amount: Money): 
   }
   const account = view.get(keys.account(hold.account));
   assert(account, `account ${hold.account} is gone`);
-  if (isSetAside && amount <= hold.amount) return { after: capture(account, hold.amount, amount), posted: amount };
+  if (isSetAside && amount <= hold.amount)
+    return { after: capture(account, hold.amount, amount), posted: amount };
   const freed = isSetAside ? capture(account, hold.amount, zero) : account;
   const owed = isSetAside ? 0 : (hold.owed ?? 0);
-  const posted = money(freed.limited ? Math.max(0, Math.min(amount, left(freed) + (freed.owed ?? 0) + owed)) : amount);
+  const posted = money(
+    freed.limited ? Math.max(0, Math.min(amount, left(freed) + (freed.owed ?? 0) + owed)) : amount,
+  );
   const after = posted === 0 ? freed : post(freed, money(-posted));
   return { after: freed.limited && left(after) < 0 ? owing(after, (after.owed ?? 0) + owed) : after, posted };
 }
 
 /** Once, when credit falls below what counts as low. */
-function tellLow(view: View, user: User, { before, after, of }: { before: Account; after: Account; of: ReservationId }): void {
+function tellLow(
+  view: View,
+  user: User,
+  { before, after, of }: { before: Account; after: Account; of: ReservationId },
+): void {
   const low = view.get(keys.notices)?.lowCredit;
   if (low === undefined || !user.limited || before.balance < low || after.balance >= low) return;
   tell(view, user, "credit-low", { id: `${of} low`, amount: after.balance });
 }
 
 /** The job waits again. While it lives, its resolve keys say that the attempt is over; once it is gone, its absence says so. */
-function holdAgain(view: View, job: Job, { id, by }: Reservation, { how, again }: { how: Resolution; again: boolean }): void {
+function holdAgain(
+  view: View,
+  job: Job,
+  { id, by }: Reservation,
+  { how, again }: { how: Resolution; again: boolean },
+): void {
   view.put(keys.resolve(id), how);
   const { reservation: _done, printer: _at, unsent: _before, ...rest } = job;
   const unsent = again && by.kind === "box" ? { unsent: true as const } : {};
-  view.put(keys.job(job.id), { ...rest, ...unsent, state: "pending-held", reasons: waitingReasons(job), resolved: [...job.resolved, id] });
+  view.put(keys.job(job.id), {
+    ...rest,
+    ...unsent,
+    state: "pending-held",
+    reasons: waitingReasons(job),
+    resolved: [...job.resolved, id],
+  });
 }
 
 /** Undoes a reservation of which nothing was sent. Writes the resolve key even where there is no reservation, so that a late one cannot commit. */
-export function voidReservation(command: Command<"void">, view: View, stamp: Stamp): { done: true } | Refusal {
+export function voidReservation(
+  command: Command<"void">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
   const resolved = view.get(keys.resolve(command.reservation));
   if (resolved === "voided") return { done: true };
   if (resolved === "settled") return refuse("job-not-possible");
@@ -289,7 +348,8 @@ export function voidReservation(command: Command<"void">, view: View, stamp: Sta
 export function giveBack(view: View, reservation: Reservation): void {
   for (const hold of [...reservation.holds, ...(reservation.quotas ?? [])]) {
     const account = view.get(keys.account(hold.account));
-    if (account && hold.allowance === undefined) view.put(keys.account(account.id), capture(account, hold.amount, zero));
+    if (account && hold.allowance === undefined)
+      view.put(keys.account(account.id), capture(account, hold.amount, zero));
   }
   view.delete(keys.reservation(reservation.id));
   const job = jobOf(view, reservation);

@@ -28,7 +28,10 @@ export function setSource(command: Command<"set-source">, view: View): Source | 
   const before = view.get(keys.source(name));
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "source", name });
   const defaults = { order: 0, options: {} };
-  const source = withoutEmpty<Source>({ ...defaults, ...before, ...command.source, version: nextVersion(before) }, ["order"]);
+  const source = withoutEmpty<Source>(
+    { ...defaults, ...before, ...command.source, version: nextVersion(before) },
+    ["order"],
+  );
   view.put(keys.source(name), source);
   audit(view, command, before ? "source changed" : "source added", name);
   return source;
@@ -48,9 +51,17 @@ export function beginRun(command: Command<"begin-run">, view: View, stamp: Stamp
   const { source, run, box, full } = command;
   if (!view.get(keys.source(source))) return refuse("no-such-thing", { kind: "source", name: source });
   const before = view.get(keys.run(source));
-  const isUnderWay = before !== undefined && before.endedAt === undefined && Math.abs(stamp.at - before.startedAt) < silentMs;
+  const isUnderWay =
+    before !== undefined && before.endedAt === undefined && Math.abs(stamp.at - before.startedAt) < silentMs;
   if (isUnderWay || run !== (before?.run ?? 0) + 1) return refuse("run-under-way", { name: source });
-  const { endedAt: _ended, counts: _counts, problem: _problem, detail: _detail, awaits: _awaits, ...lasting } = before ?? {};
+  const {
+    endedAt: _ended,
+    counts: _counts,
+    problem: _problem,
+    detail: _detail,
+    awaits: _awaits,
+    ...lasting
+  } = before ?? {};
   const begun: SourceRun = { ...lasting, source, run, box, full, startedAt: stamp.at };
   view.put(keys.run(source), begun);
   return begun;
@@ -63,23 +74,42 @@ export function endRun(command: Command<"end-run">, view: View, stamp: Stamp): S
   const { counts, problem, detail, awaits, marker = run.marker, confirmed = false } = command;
   const left = confirmed
     ? []
-    : [...(run.left ?? []), { at: stamp.at, people: counts.left }].filter(({ at, people }) => people > 0 && stamp.at - at < leaversMs);
+    : [...(run.left ?? []), { at: stamp.at, people: counts.left }].filter(
+        ({ at, people }) => people > 0 && stamp.at - at < leaversMs,
+      );
   const fullAt = run.full && problem === undefined ? stamp.at : run.fullAt;
-  const ended = withoutEmpty<SourceRun>({ ...run, endedAt: stamp.at, fullAt, counts, problem, detail, awaits, marker, left }, ["full"]);
+  const ended = withoutEmpty<SourceRun>(
+    { ...run, endedAt: stamp.at, fullAt, counts, problem, detail, awaits, marker, left },
+    ["full"],
+  );
   view.put(keys.run(command.source), ended);
   if (counts.added + counts.changed + counts.left > 0)
-    audit(view, command, "people read", command.source, `${counts.added} added, ${counts.changed} changed, ${counts.left} left`);
+    audit(
+      view,
+      command,
+      "people read",
+      command.source,
+      `${counts.added} added, ${counts.changed} changed, ${counts.left} left`,
+    );
   return ended;
 }
 
 /** The run that a command belongs to. One that another box has followed does nothing more. */
-function runOf(view: View, { source, run }: { readonly source: SourceName; readonly run: number }): SourceRun | Refusal {
+function runOf(
+  view: View,
+  { source, run }: { readonly source: SourceName; readonly run: number },
+): SourceRun | Refusal {
   const found = view.get(keys.run(source));
   return found?.run === run && found.endedAt === undefined ? found : refuse("run-over", { name: source });
 }
 
 /** Adds or changes a user as a source has them, with their fields, cards and logins. */
-export function syncPerson(command: Command<"sync-person">, view: View, stamp: Stamp, past: EarlierRows): SyncAnswer | Refusal {
+export function syncPerson(
+  command: Command<"sync-person">,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): SyncAnswer | Refusal {
   const run = runOf(view, command);
   if ("refused" in run) return run;
   const login = loginOf(command.login);
@@ -90,7 +120,9 @@ export function syncPerson(command: Command<"sync-person">, view: View, stamp: S
   const before = known ?? newPerson(view, command, login, past);
   const cards = cardsAfter(view, command, before, stamp);
   const mine: PersonSource = {
-    ...{ name: command.source, id: command.personId, fields: Object.keys(command.fields) },
+    name: command.source,
+    id: command.personId,
+    fields: Object.keys(command.fields),
     // Cards that others have are asked for again by each run, until they are free.
     digest: cards.taken > 0 ? "" : command.digest,
     ...(cards.given.length === 0 ? {} : { cards: cards.given }),
@@ -107,7 +139,10 @@ export function syncPerson(command: Command<"sync-person">, view: View, stamp: S
     },
     alwaysThere,
   );
-  const named = setLogins(view, known, { ...after, ...loginsAfter(view, command, { before, login, isNew: !known }) });
+  const named = setLogins(view, known, {
+    ...after,
+    ...loginsAfter(view, command, { before, login, isNew: !known }),
+  });
   const isSettled = setLimit(view, named) && named.login === login;
   // Looked at again by the next run: the login may be free by then, or a debt be paid.
   const user = isSettled ? named : { ...named, sources: withSource(named, { ...mine, digest: "" }) };
@@ -121,7 +156,9 @@ const returned = ({ closed, leavingSince, returns = 0 }: User): Pick<User, "retu
   closed || leavingSince !== undefined ? { returns: returns + 1 } : {};
 
 const withSource = ({ sources = [] }: User, mine: PersonSource): readonly PersonSource[] =>
-  sources.some(({ name }) => name === mine.name) ? sources.map((each) => (each.name === mine.name ? mine : each)) : [...sources, mine];
+  sources.some(({ name }) => name === mine.name)
+    ? sources.map((each) => (each.name === mine.name ? mine : each))
+    : [...sources, mine];
 
 /** The source has them no more. Those with a role stay until an administrator closes them. */
 export function leaveSource(command: Command<"leave-source">, view: View, stamp: Stamp): User | Refusal {
@@ -129,7 +166,8 @@ export function leaveSource(command: Command<"leave-source">, view: View, stamp:
   if ("refused" in run) return run;
   const before = view.get(keys.user(command.user));
   if (!before || before.closed) return refuse("no-such-thing", { kind: "user", name: command.user });
-  const isElsewhere = before.sources?.some(({ name }) => name !== command.source && view.get(keys.source(name))) ?? false;
+  const isElsewhere =
+    before.sources?.some(({ name }) => name !== command.source && view.get(keys.source(name))) ?? false;
   if (isElsewhere || (before.roles?.length ?? 0) > 0) {
     const sources = before.sources?.filter(({ name }) => name !== command.source);
     const user = withoutEmpty<User>({ ...before, sources }, alwaysThere);
@@ -146,12 +184,17 @@ export function leaveSource(command: Command<"leave-source">, view: View, stamp:
 }
 
 /** The person met before, under the id that the source gives them or, for who was here first, by their login. */
-function knownPerson(view: View, { user: id, adopts }: Command<"sync-person">, login: string): User | undefined {
+function knownPerson(
+  view: View,
+  { user: id, adopts }: Command<"sync-person">,
+  login: string,
+): User | undefined {
   const known = view.get(keys.user(view.get(keys.linked(id)) ?? id));
   if (known || !adopts) return known;
   const holder = view.get(keys.login("local", login));
   const here = holder === undefined ? undefined : view.get(keys.user(holder));
-  if (!here || here.login !== login || here.sources?.some(({ name }) => view.get(keys.source(name)))) return undefined;
+  if (!here || here.login !== login || here.sources?.some(({ name }) => view.get(keys.source(name))))
+    return undefined;
   // A directory takes over no user who has a role.
   if ((here.roles?.length ?? 0) > 0) return undefined;
   view.put(keys.linked(id), here.id);
@@ -159,13 +202,27 @@ function knownPerson(view: View, { user: id, adopts }: Command<"sync-person">, l
 }
 
 /** Opens another account for a user who was removed: rows of the former one would begin again at 1. */
-function newPerson(view: View, { user, returning }: Command<"sync-person">, login: string, past: EarlierRows): User {
+function newPerson(
+  view: View,
+  { user, returning }: Command<"sync-person">,
+  login: string,
+  past: EarlierRows,
+): User {
   const isBack = wasRemoved(view, user, past);
   if (isBack) view.put(keys.linked(user), returning);
   const id = isBack ? returning : user;
   const account = userAccount(id);
   if (!view.get(keys.account(account))) view.put(keys.account(account), openAccount(account, true));
-  return { id, realm: "local", login, name: login, limited: true, release: "default", cards: [], closed: false };
+  return {
+    id,
+    realm: "local",
+    login,
+    name: login,
+    limited: true,
+    release: "default",
+    cards: [],
+    closed: false,
+  };
 }
 
 /** Limits the account as its user is. Answers false where a debt has to be paid first. */
@@ -178,9 +235,15 @@ function setLimit(view: View, { id, limited }: User): boolean {
 }
 
 /** Fields that this source gives, but for those that an earlier one gives already. */
-function givenFields(view: View, { source, fields }: Command<"sync-person">, { sources = [] }: User): SyncedFields {
+function givenFields(
+  view: View,
+  { source, fields }: Command<"sync-person">,
+  { sources = [] }: User,
+): SyncedFields {
   const order = view.get(keys.source(source))?.order ?? 0;
-  const earlier = sources.filter(({ name }) => name !== source && (view.get(keys.source(name))?.order ?? Number.POSITIVE_INFINITY) < order);
+  const earlier = sources.filter(
+    ({ name }) => name !== source && (view.get(keys.source(name))?.order ?? Number.POSITIVE_INFINITY) < order,
+  );
   const taken = new Set(earlier.flatMap((each) => each.fields));
   return Object.fromEntries(Object.entries(fields).filter(([field]) => !taken.has(field)));
 }
@@ -218,7 +281,10 @@ function loginsAfter(
 ): Pick<User, "login" | "logins"> {
   const own = `${login}@${source}`;
   if (!isNew && !before.closed && before.login === login) return withLogins(login, before.logins);
-  const former = before.login === login || before.closed ? (before.logins ?? []) : [...(before.logins ?? []), before.login];
+  const former =
+    before.login === login || before.closed
+      ? (before.logins ?? [])
+      : [...(before.logins ?? []), before.login];
   const logins = former.filter((each) => each !== login && each !== own);
   const holder = view.get(keys.login("local", login));
   const other = holder === undefined || holder === before.id ? undefined : view.get(keys.user(holder));

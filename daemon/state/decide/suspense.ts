@@ -21,7 +21,11 @@ export interface SuspendedAct {
 }
 
 /** Appends a row whose amount goes to the account `suspense`, and raises the alarm. */
-export function suspend(command: Command, view: View, { act, amount, against, row, why }: SuspendedAct): void {
+export function suspend(
+  command: Command,
+  view: View,
+  { act, amount, against, row, why }: SuspendedAct,
+): void {
   const legs = [contraLeg(suspense, money(-amount)), contraLeg(against, amount)];
   view.append(act, { ...row, legs, suspense: why } as NewRow);
   raiseAlarm(command, view, { amount: money(Math.abs(amount)), why, whom: row.login });

@@ -19,7 +19,14 @@ import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import { floatsFrom, levelOf } from "../levels.ts";
 import type { Stamp, View } from "../view.ts";
-import { closePeriods, inDrawerOfBox, settleFormerDrawers, stateOf, type TillAction, writeLine } from "./till-lines.ts";
+import {
+  closePeriods,
+  inDrawerOfBox,
+  settleFormerDrawers,
+  stateOf,
+  type TillAction,
+  writeLine,
+} from "./till-lines.ts";
 import { keyNeeded, openTillOf, tillHere } from "./tills.ts";
 
 export type DrawerCommand = Command<"open-till" | "empty-till" | "close-till" | "report-unclaimed">;
@@ -31,23 +38,29 @@ function refusesAmounts(command: DrawerCommand): Refusal | undefined {
   if (command.name === "open-till") {
     const { float, topped = zero } = command;
     if (!isAmount(float) || !isAmount(topped)) return negative("float");
-    return topped > float ? refuse("bad-input", { field: "topped", detail: "most-money", total: float }) : undefined;
+    return topped > float
+      ? refuse("bad-input", { field: "topped", detail: "most-money", total: float })
+      : undefined;
   }
   if (command.name === "empty-till") {
-    const isPositive = payForms.every((form) => isAmount(command.amounts[form])) && sumOf(command.amounts) > 0;
+    const isPositive =
+      payForms.every((form) => isAmount(command.amounts[form])) && sumOf(command.amounts) > 0;
     return isPositive ? undefined : refuse("bad-input", { field: "amount", detail: "positive" });
   }
   if (command.name === "report-unclaimed") return undefined;
   const { counted, left } = command;
   if (!payForms.every((form) => isAmount(counted[form])) || left < 0) return negative("counted");
-  return left > counted.cash ? refuse("bad-input", { field: "left", detail: "most-money", total: counted.cash }) : undefined;
+  return left > counted.cash
+    ? refuse("bad-input", { field: "left", detail: "most-money", total: counted.cash })
+    : undefined;
 }
 
 /** Opens a till for a cashier, with the float that they counted. */
 export function openTill(command: Command<"open-till">, view: View, stamp: Stamp): TillState | Refusal {
   const { till: name, by, id } = command;
   if (id === undefined) return keyNeeded;
-  if (command.topped !== undefined && levelOf(view.get(keys.meta)) < floatsFrom) return refuse("upgrade-under-way");
+  if (command.topped !== undefined && levelOf(view.get(keys.meta)) < floatsFrom)
+    return refuse("upgrade-under-way");
   const here = refusesAmounts(command) ?? tillHere(view, name, stamp);
   if (isRefusal(here)) return here;
   if (here.state.open) return refuse("till-open", { name, by: here.state.open.by });
@@ -55,19 +68,28 @@ export function openTill(command: Command<"open-till">, view: View, stamp: Stamp
 }
 
 /** Pays money in to the accountant, counts and closes, or lists money without an owner: at a till that is open. */
-export function actAtOpenTill(command: Exclude<DrawerCommand, Command<"open-till">>, view: View, stamp: Stamp): TillState | Refusal {
+export function actAtOpenTill(
+  command: Exclude<DrawerCommand, Command<"open-till">>,
+  view: View,
+  stamp: Stamp,
+): TillState | Refusal {
   const { till: name, by, id } = command;
   if (id === undefined) return keyNeeded;
   const here = openTillOf(view, name, by, stamp);
   if (isRefusal(here)) return here;
   const { held } = here.state;
-  const lacking = command.name === "empty-till" && payForms.find((form) => command.amounts[form] > held[form]);
+  const lacking =
+    command.name === "empty-till" && payForms.find((form) => command.amounts[form] > held[form]);
   if (lacking) return refuse("bad-input", { field: lacking, detail: "most-money", total: held[lacking] });
   return refusesAmounts(command) ?? carryOut(command, view, { id, by, till: here.till }, false);
 }
 
 /** Lists money of an automatic till whose owner is not known. It is counted when the till is emptied. */
-export function reportUnclaimed(command: Command<"report-unclaimed">, view: View, stamp: Stamp): { done: true } | Refusal {
+export function reportUnclaimed(
+  command: Command<"report-unclaimed">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
   const reported = actAtOpenTill(command, view, stamp);
   return isRefusal(reported) ? reported : { done: true };
 }
@@ -79,7 +101,8 @@ export function bookAtTill(command: DrawerCommand, view: View): TillState | { do
   const refused = refusesAmounts(command);
   if (refused) return refused;
   const former = inDrawerOfBox(view, name, (till, isFormer) => {
-    if (command.name !== "open-till") view.put(keys.tillState(name), openedByItself(till, stateOf(view, name), view.at));
+    if (command.name !== "open-till")
+      view.put(keys.tillState(name), openedByItself(till, stateOf(view, name), view.at));
     carryOut(command, view, { id, by, till }, isFormer);
     return isFormer ? till : undefined;
   });
@@ -94,13 +117,19 @@ function carryOut(command: DrawerCommand, view: View, action: TillAction, isForm
   if (command.name === "open-till") writeOpening(command, view, action);
   else if (command.name === "close-till") writeCount(command, view, action);
   else if (command.name === "empty-till") {
-    const { line } = writeLine(view, action, { act: "deposited", forms: added(noAmounts, command.amounts, -1) });
+    const { line } = writeLine(view, action, {
+      act: "deposited",
+      forms: added(noAmounts, command.amounts, -1),
+    });
     view.put(keys.tillState(name), withDeposit(stateOf(view, name), line, command.amounts));
   } else {
     const { unclaimed } = command;
     writeLine(view, action, { act: "unclaimed" }, { unclaimed });
     const state = stateOf(view, name);
-    view.put(keys.tillState(name), { ...state, unclaimed: [...(state.unclaimed ?? []), unclaimed].slice(-mostUnclaimed) });
+    view.put(keys.tillState(name), {
+      ...state,
+      unclaimed: [...(state.unclaimed ?? []), unclaimed].slice(-mostUnclaimed),
+    });
   }
   return stateOf(view, name);
 }
@@ -123,7 +152,8 @@ function writeCount({ counted, left }: Command<"close-till">, view: View, action
   const difference = added(counted, stateOf(view, name).held, -1);
   if (!isNothing(difference)) writeLine(view, action, { act: "difference", forms: difference });
   const deposited = added(counted, { cash: left }, -1);
-  if (!isNothing(deposited)) writeLine(view, action, { act: "deposited", forms: added(noAmounts, deposited, -1) });
+  if (!isNothing(deposited))
+    writeLine(view, action, { act: "deposited", forms: added(noAmounts, deposited, -1) });
   const { open, unclaimed: _settled, ...closed } = stateOf(view, name);
   view.put(keys.tillState(name), closed);
   const session = open && { at: open.at, first: open.first, float: open.float, totals: open.totals };
@@ -131,7 +161,11 @@ function writeCount({ counted, left }: Command<"close-till">, view: View, action
 }
 
 /** Closes the periods that are over, for a till that is not used for days. */
-export function closeTillPeriods(command: Command<"close-till-periods">, view: View, stamp: Stamp): { done: true } | Refusal {
+export function closeTillPeriods(
+  command: Command<"close-till-periods">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
   const here = tillHere(view, command.till, stamp);
   if (isRefusal(here)) return here;
   closePeriods(view, command.by, here.till);

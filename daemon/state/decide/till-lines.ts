@@ -80,7 +80,12 @@ export interface TillAction {
 }
 
 /** Adds a line that moves no user's credit, with its row. */
-export function writeLine(view: View, { id, by, till }: TillAction, movement: TillMovement, details: Partial<TillLine> = {}): TillLine {
+export function writeLine(
+  view: View,
+  { id, by, till }: TillAction,
+  movement: TillMovement,
+  details: Partial<TillLine> = {},
+): TillLine {
   const line = recordAtTill(view, by, till, movement);
   appendLine(view, id, by, { ...line, ...details });
   return line;
@@ -91,7 +96,10 @@ const maxFormerDrawers = 10;
 
 const withDrawer = (state: TillState, drawer: FormerDrawer): TillState => ({
   ...state,
-  former: [drawer, ...(state.former ?? []).filter(({ box }) => box !== drawer.box)].slice(0, maxFormerDrawers),
+  former: [drawer, ...(state.former ?? []).filter(({ box }) => box !== drawer.box)].slice(
+    0,
+    maxFormerDrawers,
+  ),
 });
 
 /** Begins a new series at another box: the box that the till leaves may have given receipts that it has not reported. */
@@ -100,11 +108,18 @@ export function leaveBox(view: View, name: TillName, box: BoxId): void {
   const { held, open } = state;
   const known = state.former?.find((drawer) => drawer.box === box);
   const settled = added(held, known ? added(known.held, known.settled, -1) : {}, -1);
-  view.put(keys.tillState(name), withDrawer(withNextSeries(state), { box, held, settled, ...defined({ open }) }));
+  view.put(
+    keys.tillState(name),
+    withDrawer(withNextSeries(state), { box, held, settled, ...defined({ open }) }),
+  );
 }
 
 /** Runs an act from the journal of `view.box` on that box's drawer, whatever has become of the till. */
-export function inDrawerOfBox<T>(view: View, name: TillName, act: (till: TillPlace, isFormer: boolean) => T): T {
+export function inDrawerOfBox<T>(
+  view: View,
+  name: TillName,
+  act: (till: TillPlace, isFormer: boolean) => T,
+): T {
   const till = view.get(keys.till(name));
   const state = stateOf(view, name);
   const place = till ?? { name, zone: state.removedFrom?.zone ?? "UTC" };
@@ -115,19 +130,31 @@ export function inDrawerOfBox<T>(view: View, name: TillName, act: (till: TillPla
   view.put(keys.tillState(name), { ...present, held, ...defined({ open }) });
   const result = act(place, true);
   const { open: session, ...after } = stateOf(view, name);
-  const restored = { ...after, held: state.held, ...defined({ open: presentSession, unclaimed: joined(state, after) }) };
-  view.put(keys.tillState(name), withDrawer(restored, { ...drawer, held: after.held, ...defined({ open: session }) }));
+  const restored = {
+    ...after,
+    held: state.held,
+    ...defined({ open: presentSession, unclaimed: joined(state, after) }),
+  };
+  view.put(
+    keys.tillState(name),
+    withDrawer(restored, { ...drawer, held: after.held, ...defined({ open: session }) }),
+  );
   return result;
 }
 
 /** A count at a former box settles no coins of the present one. */
-const joined = (before: TillState, after: Pick<TillState, "unclaimed">): TillState["unclaimed"] => after.unclaimed ?? before.unclaimed;
+const joined = (before: TillState, after: Pick<TillState, "unclaimed">): TillState["unclaimed"] =>
+  after.unclaimed ?? before.unclaimed;
 
 /**
  * Accounts for the money that former boxes added to the drawer, or took out. It is in the present drawer; if that was counted in the
  * meantime, the count found it as a difference, which is taken back now.
  */
-export function settleFormerDrawers(view: View, action: TillAction, counted?: FormerDrawer["recounted"]): void {
+export function settleFormerDrawers(
+  view: View,
+  action: TillAction,
+  counted?: FormerDrawer["recounted"],
+): void {
   const key = keys.tillState(action.till.name);
   for (const drawer of stateOf(view, action.till.name).former ?? []) {
     const change = added(drawer.held, drawer.settled, -1);
@@ -136,6 +163,7 @@ export function settleFormerDrawers(view: View, action: TillAction, counted?: Fo
     const settled: FormerDrawer = { ...drawer, settled: drawer.held, ...(recounted ? { recounted } : {}) };
     view.put(key, { ...withDrawer(before, settled), held: added(before.held, change) });
     const found = drawer.recounted === "all" ? change : { ...noAmounts, cash: change.cash };
-    if (drawer.recounted && !isNothing(found)) writeLine(view, action, { act: "difference", forms: added(noAmounts, found, -1) });
+    if (drawer.recounted && !isNothing(found))
+      writeLine(view, action, { act: "difference", forms: added(noAmounts, found, -1) });
   }
 }

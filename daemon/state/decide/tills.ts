@@ -46,10 +46,12 @@ export function setTill(command: Command<"set-till">, view: View): Till | Refusa
   const state = view.get(keys.tillState(name));
   const from = before?.box ?? state?.removedFrom?.box ?? box;
   const isLost = view.get(keys.box(from))?.removed !== undefined;
-  if (before && from !== box && state?.open && !isLost) return refuse("till-open", { name, by: state.open.by });
+  if (before && from !== box && state?.open && !isLost)
+    return refuse("till-open", { name, by: state.open.by });
   if (from !== box) leaveBox(view, name, from);
   const count = view.get(keys.tillCount) ?? 0;
-  if (!before && count >= mostTills) return refuse("bad-input", { field: "tills", detail: "too-many", n: mostTills });
+  if (!before && count >= mostTills)
+    return refuse("bad-input", { field: "tills", detail: "too-many", n: mostTills });
   const till: Till = { ...before, ...command.till, version: nextVersion(before) };
   if (!before) view.put(keys.tillCount, count + 1);
   view.put(keys.till(name), till);
@@ -80,7 +82,8 @@ interface TillHere {
 export function tillHere(view: View, name: TillName, { box }: Stamp): TillHere | Refusal {
   const till = view.get(keys.till(name));
   if (!till) return refuse("no-such-thing", { kind: "till", name });
-  if (till.box !== box) return refuse("till-elsewhere", { name, box: view.get(keys.box(till.box))?.name ?? till.box });
+  if (till.box !== box)
+    return refuse("till-elsewhere", { name, box: view.get(keys.box(till.box))?.name ?? till.box });
   return { till, state: stateOf(view, name) };
 }
 
@@ -144,13 +147,28 @@ export function keepReceipt(
   { row, balance, till: { name, line, receipt = "" }, form, vat, moreVat }: PaidAtTill,
 ): { balance: Money; receipt: string } {
   const state = stateOf(view, name);
-  const kept: TillReceipt = { row, receipt, line, user, amount, form, at: view.at, by: by.name, balance, ...defined({ vat, moreVat }) };
+  const kept: TillReceipt = {
+    row,
+    receipt,
+    line,
+    user,
+    amount,
+    form,
+    at: view.at,
+    by: by.name,
+    balance,
+    ...defined({ vat, moreVat }),
+  };
   view.put(keys.tillState(name), { ...state, recent: [kept, ...state.recent].slice(0, mostRecent) });
   return { balance, receipt };
 }
 
 /** Says whether it is the first one; every other is a duplicate. */
-export function handOutReceipt(command: Command<"hand-out-receipt">, view: View, stamp: Stamp): { first: boolean } | Refusal {
+export function handOutReceipt(
+  command: Command<"hand-out-receipt">,
+  view: View,
+  stamp: Stamp,
+): { first: boolean } | Refusal {
   const here = tillHere(view, command.till, stamp);
   if (isRefusal(here)) return here;
   const found = here.state.recent.find(({ row }) => row === command.payment);
@@ -160,7 +178,10 @@ export function handOutReceipt(command: Command<"hand-out-receipt">, view: View,
 }
 
 const changeReceipt = (view: View, state: TillState, changed: TillReceipt): void =>
-  view.put(keys.tillState(state.till), { ...state, recent: state.recent.map((each) => (each.row === changed.row ? changed : each)) });
+  view.put(keys.tillState(state.till), {
+    ...state,
+    recent: state.recent.map((each) => (each.row === changed.row ? changed : each)),
+  });
 
 export const keyNeeded = refuse("bad-input", { field: "id", detail: "key" });
 
@@ -184,11 +205,16 @@ export function takeBack(
     return refuse("no-such-thing", { kind: "receipt", name: payment });
   const isCounted = paid.till.line < (here.state.open?.first ?? 0);
   if (isCounted && !corrects(view, by)) return refuse("receipt-counted");
-  if (isCounted && reason.trim() === "") return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
+  if (isCounted && reason.trim() === "")
+    return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
   const forms = added(noAmounts, paid.till.forms ?? {}, -1);
   const form = payForms.find((each) => forms[each] !== 0) ?? "cash";
   if (!isInDrawer(here.state, { line: paid.till.line, form, amount: money(amount) }))
-    writeLine(view, { id: `${id}.returned`, by, till: here.till }, { act: "returned", forms: { [form]: amount } });
+    writeLine(
+      view,
+      { id: `${id}.returned`, by, till: here.till },
+      { act: "returned", forms: { [form]: amount } },
+    );
   const till = recordReceipt(view, command, here.till, { act: "taken-back", forms });
   if (isRefusal(till)) return till;
   const back = {
@@ -216,7 +242,11 @@ export function takeBack(
 }
 
 /** Gives credit back in cash. */
-export function payOutCash(command: Command<"pay-out-cash">, view: View, stamp: Stamp): { balance: Money; receipt: string } | Refusal {
+export function payOutCash(
+  command: Command<"pay-out-cash">,
+  view: View,
+  stamp: Stamp,
+): { balance: Money; receipt: string } | Refusal {
   const { till: name, amount, by } = command;
   if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
   const here = openTillOf(view, name, by, stamp);
@@ -224,13 +254,26 @@ export function payOutCash(command: Command<"pay-out-cash">, view: View, stamp: 
   if (!here.till.paysOut && !here.till.automatic) return refuse("till-keeps-cash", { name });
   // Only own money is paid out, not what the place gave.
   const own = ownMoney(view.get(keys.account(userAccount(command.user))) ?? { balance: money(0) });
-  if (amount > own) return refuse("account-limit-reached", { missing: amount - own, spendable: own, account: userAccount(command.user) });
+  if (amount > own)
+    return refuse("account-limit-reached", {
+      missing: amount - own,
+      spendable: own,
+      account: userAccount(command.user),
+    });
   const { cash } = here.state.held;
   if (amount > cash) return refuse("bad-input", { field: "amount", detail: "most-money", total: cash });
-  const till = recordReceipt(view, command, here.till, { act: "paid-out", forms: { cash: money(0 - amount) } });
+  const till = recordReceipt(view, command, here.till, {
+    act: "paid-out",
+    forms: { cash: money(0 - amount) },
+  });
   if (isRefusal(till)) return till;
   const names = { till, ...taxPayOut(view, command.user, amount) };
   const out = { ...command, amount: money(0 - amount) };
-  const moved = moveWithRow(out, view, stamp, { kind: "adjustment", against: tillAccount(name), names, limit: "payable" });
+  const moved = moveWithRow(out, view, stamp, {
+    kind: "adjustment",
+    against: tillAccount(name),
+    names,
+    limit: "payable",
+  });
   return isRefusal(moved) ? moved : keepReceipt(view, out, { ...moved, ...names, form: "cash" });
 }

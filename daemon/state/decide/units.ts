@@ -23,7 +23,10 @@ export function setUnit(command: Command<"set-unit">, view: View): Unit | Refusa
 }
 
 /** Forgets the record of a unit. Users who belong to it are not changed. */
-export function removeUnit({ kind, unit: name, ...command }: Command<"remove-unit">, view: View): { done: true } {
+export function removeUnit(
+  { kind, unit: name, ...command }: Command<"remove-unit">,
+  view: View,
+): { done: true } {
   if (!view.get(keys.unit(kind, name))) return { done: true };
   view.delete(keys.unit(kind, name));
   audit(view, { kind, unit: name, ...command }, `${kind} removed`, name);

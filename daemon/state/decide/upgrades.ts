@@ -18,7 +18,8 @@ export function refusesLevel(view: View, name: string): Refusal | undefined {
 /** Writes a box's record. Every change comes through here: the count of boxes at each level is a field, so a joining box is not missed. */
 export function putBox(view: View, after: BoxRecord): void {
   const before = view.get(keys.box(after.id));
-  const [from, to] = [before && holdsAt(before), holdsAt(after)];
+  const from = before && holdsAt(before);
+  const to = holdsAt(after);
   if (from !== to) {
     const counted = new Map(Object.entries(view.get(keys.levels) ?? {}));
     if (from !== undefined) counted.set(`${from}`, (counted.get(`${from}`) ?? 0) - 1);

@@ -61,9 +61,30 @@ export function recordRestore(command: Command<"record-restore">, view: View): {
 
 /** Adds a user by hand or from a list, with their profile. */
 export function addUser(command: Command<"add-user">, view: View): User | Refusal {
-  const { limited, department, groups, email, comment, homeFolder, activities, asksActivity, site, kind, endsAt } = command;
-  const later = withoutEmpty<Partial<User>>({ comment, homeFolder, activities, asksActivity, site, kind, endsAt });
-  if (Object.keys(later).length > 0 && levelOf(view.get(keys.meta)) < profiledFrom) return refuse("upgrade-under-way");
+  const {
+    limited,
+    department,
+    groups,
+    email,
+    comment,
+    homeFolder,
+    activities,
+    asksActivity,
+    site,
+    kind,
+    endsAt,
+  } = command;
+  const later = withoutEmpty<Partial<User>>({
+    comment,
+    homeFolder,
+    activities,
+    asksActivity,
+    site,
+    kind,
+    endsAt,
+  });
+  if (Object.keys(later).length > 0 && levelOf(view.get(keys.meta)) < profiledFrom)
+    return refuse("upgrade-under-way");
   const more = {
     ...defined({ department, groups }),
     ...(email ? { email, enteredEmail: email } : {}),
@@ -74,10 +95,15 @@ export function addUser(command: Command<"add-user">, view: View): User | Refusa
   return user;
 }
 
-function newUser(command: Command<"add-user" | "claim-box">, view: View, more: Pick<User, "limited"> & Partial<User>): User | Refusal {
+function newUser(
+  command: Command<"add-user" | "claim-box">,
+  view: View,
+  more: Pick<User, "limited"> & Partial<User>,
+): User | Refusal {
   const login = loginOf(command.login);
   if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
-  if (command.displayName.length > longestName) return refuse("bad-input", { field: "name", detail: "too-long", n: longestName });
+  if (command.displayName.length > longestName)
+    return refuse("bad-input", { field: "name", detail: "too-long", n: longestName });
   if (view.get(keys.login("local", login))) return refuse("already-exists", { kind: "user", name: login });
   const user: User = {
     id: command.user,
@@ -120,20 +146,28 @@ export function changeUser(command: Command<"change-user">, view: View, stamp: S
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "user", name: before.login });
   const refused = refusesChange(view, before, command.change);
   if (refused) return refused;
-  const changed = withoutEmpty<User>({ ...before, ...command.change, version: nextVersion(before) }, alwaysThere);
+  const changed = withoutEmpty<User>(
+    { ...before, ...command.change, version: nextVersion(before) },
+    alwaysThere,
+  );
   const user = setLogins(view, before, withoutEmptyScope(changed));
   const inDebt = limitCredit(view, before, user);
   if (inDebt) return inDebt;
   view.put(keys.user(user.id), user);
   // The machine's owner has said who runs the box: from now on no code opens it.
-  if (command.change.roles?.includes("administrator") && !view.get(keys.claim)) view.put(keys.claim, { user: user.id, at: stamp.at });
+  if (command.change.roles?.includes("administrator") && !view.get(keys.claim))
+    view.put(keys.claim, { user: user.id, at: stamp.at });
   const fields = Object.keys(command.change).filter((field) => field !== "enteredEmail");
   audit(view, command, "user changed", user.login, fields.join(", "));
   return user;
 }
 
 /** Follows a change of who is limited, and how far below 0. Refuses while more than that is owed. */
-function limitCredit(view: View, before: User, { id, limited, overdraft = money(0) }: User): Refusal | undefined {
+function limitCredit(
+  view: View,
+  before: User,
+  { id, limited, overdraft = money(0) }: User,
+): Refusal | undefined {
   if (limited === before.limited && overdraft === (before.overdraft ?? 0)) return undefined;
   const account = view.get(keys.account(userAccount(id)));
   if (!account) return undefined;
@@ -150,8 +184,13 @@ function withoutEmptyScope({ scope, ...user }: User): User {
   return Object.keys(units).length === 0 ? user : { ...user, scope: units };
 }
 
-function refusesChange(view: View, before: User, change: Command<"change-user">["change"]): Refusal | undefined {
-  if ((change.overdraft ?? 0) < 0) return refuse("bad-input", { field: "overdraft", detail: "too-small", n: 0 });
+function refusesChange(
+  view: View,
+  before: User,
+  change: Command<"change-user">["change"],
+): Refusal | undefined {
+  if ((change.overdraft ?? 0) < 0)
+    return refuse("bad-input", { field: "overdraft", detail: "too-small", n: 0 });
   if (laterFields.some((field) => change[field] !== undefined) && levelOf(view.get(keys.meta)) < profiledFrom)
     return refuse("upgrade-under-way");
   for (const { name, fields } of before.sources ?? []) {
@@ -162,7 +201,8 @@ function refusesChange(view: View, before: User, change: Command<"change-user">[
     const login = loginOf(typed);
     if (!isLogin(login)) return refuse("bad-input", { field: "logins", detail: "login" });
     const holder = view.get(keys.login("local", login));
-    if (holder !== undefined && holder !== before.id) return refuse("already-exists", { kind: "user", name: login });
+    if (holder !== undefined && holder !== before.id)
+      return refuse("already-exists", { kind: "user", name: login });
   }
   const isMore = (change.logins?.length ?? 0) > mostLogins;
   return isMore ? refuse("bad-input", { field: "logins", detail: "too-many", n: mostLogins }) : undefined;
@@ -171,13 +211,17 @@ function refusesChange(view: View, before: User, change: Command<"change-user">[
 /** A form sends all of its fields, also those that it shows locked. */
 const isEqual = (before: object, change: object, field: string): boolean => {
   const [old, wanted] = [before, change].map((record) => (record as Record<string, unknown>)[field]);
-  return JSON.stringify(old ?? "") === JSON.stringify(wanted) || (old === undefined && Array.isArray(wanted) && wanted.length === 0);
+  return (
+    JSON.stringify(old ?? "") === JSON.stringify(wanted) ||
+    (old === undefined && Array.isArray(wanted) && wanted.length === 0)
+  );
 };
 
 /** Lets each login of a user lead to them, and no former one that is not theirs any more. */
 export function setLogins(view: View, before: User | undefined, after: User): User {
   if (after.closed) return after;
-  const isFree = (login: string): boolean => [undefined, after.id].includes(view.get(keys.login("local", login)));
+  const isFree = (login: string): boolean =>
+    [undefined, after.id].includes(view.get(keys.login("local", login)));
   const logins = after.logins?.map(loginOf).filter((login) => login !== after.login && isFree(login));
   const wanted = [after.login, ...(logins ?? [])];
   const former = before === undefined || before.closed ? [] : [before.login, ...(before.logins ?? [])];
@@ -225,7 +269,10 @@ function forgetNamesake(view: View, { id, login }: User): void {
     view.delete(keys.namesakes(shared));
     const alone = others[0] === undefined ? undefined : view.get(keys.user(others[0]));
     if (!alone || alone.closed || alone.login === shared) return;
-    view.put(keys.user(alone.id), setLogins(view, alone, { ...alone, logins: [...(alone.logins ?? []), shared] }));
+    view.put(
+      keys.user(alone.id),
+      setLogins(view, alone, { ...alone, logins: [...(alone.logins ?? []), shared] }),
+    );
     return;
   }
 }
@@ -245,7 +292,14 @@ export function forgiveTries(command: Command<"forgive-tries">, view: View): { d
 }
 
 /** One line of the log for what an operator did. The identity is the command's own, or the subject's revision counts the acts. */
-export function audit(view: View, command: Command, act: string, subject: string, detail?: string, reason?: string): void {
+export function audit(
+  view: View,
+  command: Command,
+  act: string,
+  subject: string,
+  detail?: string,
+  reason?: string,
+): void {
   const serial = (view.get(keys.auditCount) ?? 0) + 1;
   view.put(keys.auditCount, serial);
   view.append(`audit.${serial}`, {

@@ -13,7 +13,8 @@ export function setVat(command: Command<"set-vat">, view: View): VatRule | Refus
   const before = view.get(keys.vat);
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const changed: VatRule = { ...before, ...command.vat, version: nextVersion(before) };
-  const rule = levelOf(view.get(keys.meta)) >= taxedCreditFrom ? withEarlierRule(changed, before, view.today) : changed;
+  const rule =
+    levelOf(view.get(keys.meta)) >= taxedCreditFrom ? withEarlierRule(changed, before, view.today) : changed;
   view.put(keys.vat, rule);
   audit(view, command, vatRuleSet, rule.due, `${rule.permille / 10} %`);
   return rule;

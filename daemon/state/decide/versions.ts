@@ -5,7 +5,8 @@ interface VersionedRecord {
   readonly version?: number;
 }
 
-const versionOf = (record: VersionedRecord | undefined): number => (record === undefined ? 0 : (record.version ?? 1));
+const versionOf = (record: VersionedRecord | undefined): number =>
+  record === undefined ? 0 : (record.version ?? 1);
 
 /** Version that a record has after this change. */
 export const nextVersion = (before: VersionedRecord | undefined): number => versionOf(before) + 1;

@@ -18,12 +18,23 @@ export function beginVisit(command: Command<"begin-visit">, view: View, { at }: 
   const visits = view.get(keys.visitCount) ?? 0;
   if (visits >= mostVisits) return refuse("visits-full");
   if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
-  if (view.get(keys.user(id)) || view.get(keys.login("local", login))) return refuse("already-exists", { kind: "user", name: login });
+  if (view.get(keys.user(id)) || view.get(keys.login("local", login)))
+    return refuse("already-exists", { kind: "user", name: login });
   const least = visitDigits(visits + 1);
   if (view.get(keys.code(index)) || digits < least) return refuse("code-refused", { digits: least });
   const user: User = {
-    ...{ id, realm: "local", login, name, language, limited: true, release: "manual", cards: [], closed: false },
-    ...{ code: index, visit: session.hash, endsAt: at + visitMs },
+    id,
+    realm: "local",
+    login,
+    name,
+    language,
+    limited: true,
+    release: "manual",
+    cards: [],
+    closed: false,
+    code: index,
+    visit: session.hash,
+    endsAt: at + visitMs,
     ...defined({ groups: group === undefined ? undefined : [group] }),
   };
   view.put(keys.user(id), user);

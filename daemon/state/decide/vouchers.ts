@@ -13,14 +13,21 @@ import { audit } from "./users.ts";
 import { taxPayment, taxPayOut } from "./vat.ts";
 
 /** Adds to a batch, which begins with its first cards. The same cards again are the same. */
-export function addVouchers(command: Command<"add-vouchers">, view: View, stamp: Stamp): VoucherBatch | Refusal {
+export function addVouchers(
+  command: Command<"add-vouchers">,
+  view: View,
+  stamp: Stamp,
+): VoucherBatch | Refusal {
   const { batch, cards, by } = command;
   const before = view.get(keys.voucherBatch(batch.id));
-  if (cards.length > mostAddedAtOnce) return refuse("bad-input", { field: "vouchers", detail: "too-many", n: mostAddedAtOnce });
+  if (cards.length > mostAddedAtOnce)
+    return refuse("bad-input", { field: "vouchers", detail: "too-many", n: mostAddedAtOnce });
   const fresh = cards.filter(({ index }) => view.get(keys.voucher(index)) === undefined);
   const count = (before?.count ?? 0) + fresh.length;
-  if (count > mostInBatch) return refuse("bad-input", { field: "vouchers", detail: "too-many", n: mostInBatch });
-  if (cards.some(({ amount }) => amount <= 0)) return refuse("bad-input", { field: "amount", detail: "positive" });
+  if (count > mostInBatch)
+    return refuse("bad-input", { field: "vouchers", detail: "too-many", n: mostInBatch });
+  if (cards.some(({ amount }) => amount <= 0))
+    return refuse("bad-input", { field: "amount", detail: "positive" });
   const hasOwnEnds = cards.some(({ endsAt }) => endsAt !== undefined);
   if (hasOwnEnds && levelOf(view.get(keys.meta)) < voucherEndsFrom) return refuse("upgrade-under-way");
   for (const { index, ...card } of fresh) view.put(keys.voucher(index), { batch: batch.id, ...card });
@@ -42,7 +49,11 @@ export function endVouchers(command: Command<"end-vouchers">, view: View): Vouch
 }
 
 /** Credits a voucher to a user, once. Refuses one that is unknown, used, or of a batch that has ended. */
-export function redeemVoucher(command: Command<"redeem-voucher">, view: View, stamp: Stamp): { balance: Money; amount: Money } | Refusal {
+export function redeemVoucher(
+  command: Command<"redeem-voucher">,
+  view: View,
+  stamp: Stamp,
+): { balance: Money; amount: Money } | Refusal {
   const voucher = view.get(keys.voucher(command.voucher));
   const batch = voucher && view.get(keys.voucherBatch(voucher.batch));
   if (!batch) return refuse("voucher-unknown");
@@ -51,24 +62,44 @@ export function redeemVoucher(command: Command<"redeem-voucher">, view: View, st
   if (batch.ended || (endsAt !== undefined && stamp.at >= endsAt)) return refuse("voucher-over");
   const { amount } = voucher;
   const names = { voucher: batch.id, ...taxPayment(view, command.user, amount) };
-  const moved = move({ ...command, amount, reason: batch.title }, view, stamp, { kind: "top-up", against: vouchers, names, most: "any" });
+  const moved = move({ ...command, amount, reason: batch.title }, view, stamp, {
+    kind: "top-up",
+    against: vouchers,
+    names,
+    most: "any",
+  });
   if (isRefusal(moved)) return moved;
   view.put(keys.voucher(command.voucher), { ...voucher, usedAt: stamp.at });
   return { ...moved, amount };
 }
 
 /** Turns the own money that a visitor may still spend into a new voucher. */
-export function giveVoucher(command: Command<"give-voucher">, view: View, stamp: Stamp): { amount: Money } | Refusal {
+export function giveVoucher(
+  command: Command<"give-voucher">,
+  view: View,
+  stamp: Stamp,
+): { amount: Money } | Refusal {
   const { user: id, batch, voucher, by } = command;
-  const account = view.get(keys.user(id))?.visit === undefined ? undefined : view.get(keys.account(userAccount(id)));
+  const account =
+    view.get(keys.user(id))?.visit === undefined ? undefined : view.get(keys.account(userAccount(id)));
   if (!account) return refuse("account-authorization-failed");
   const amount = freeOwnBalance(account);
   if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
   if (view.get(keys.voucher(voucher)) !== undefined) return refuse("command-conflict");
-  const before = view.get(keys.voucherBatch(batch.id)) ?? { ...batch, count: 0, imported: true as const, madeAt: stamp.at, by: by.name };
+  const before = view.get(keys.voucherBatch(batch.id)) ?? {
+    ...batch,
+    count: 0,
+    imported: true as const,
+    madeAt: stamp.at,
+    by: by.name,
+  };
   const paid = money(-amount);
   const names = { voucher: batch.id, ...taxPayOut(view, id, amount) };
-  const moved = move({ ...command, amount: paid, reason: before.title }, view, stamp, { kind: "adjustment", against: vouchers, names });
+  const moved = move({ ...command, amount: paid, reason: before.title }, view, stamp, {
+    kind: "adjustment",
+    against: vouchers,
+    names,
+  });
   if (isRefusal(moved)) return moved;
   view.put(keys.voucher(voucher), { batch: batch.id, amount });
   view.put(keys.voucherBatch(batch.id), { ...before, count: before.count + 1 });

@@ -8,7 +8,8 @@ import type { Stamp, View } from "../view.ts";
 import { audit } from "./users.ts";
 
 const all = (view: View): Readonly<Record<string, Webhook>> => view.get(keys.webhooks) ?? {};
-const own = (view: View, id: string): Webhook | undefined => (Object.hasOwn(all(view), id) ? all(view)[id] : undefined);
+const own = (view: View, id: string): Webhook | undefined =>
+  Object.hasOwn(all(view), id) ? all(view)[id] : undefined;
 
 /** Adds or changes a webhook. A changed one keeps its place in the ledger, and forgets its last failure. */
 export function setWebhook(command: Command<"set-webhook">, view: View, { at }: Stamp): Webhook | Refusal {
@@ -34,7 +35,11 @@ export function removeWebhook(command: Command<"remove-webhook">, view: View): {
 }
 
 /** Claims a webhook for a box, and records its deliveries. `mine` is false while another box delivers. */
-export function reportWebhook(command: Command<"report-webhook">, view: View, { at }: Stamp): { mine: boolean } {
+export function reportWebhook(
+  command: Command<"report-webhook">,
+  view: View,
+  { at }: Stamp,
+): { mine: boolean } {
   const { hook: id, box, upTo, delivered = [], failure } = command;
   const hook = own(view, id);
   if (!hook) return { mine: false };
@@ -47,7 +52,9 @@ export function reportWebhook(command: Command<"report-webhook">, view: View, { 
     upTo: Math.max(hook.upTo, upTo ?? 0),
     sender: { ...sender, box, at },
     ...defined({ failure: isReport ? failure : hook.failure }),
-    ...(delivered.length === 0 ? {} : { last: [...delivered.toReversed(), ...(hook.last ?? [])].slice(0, keptDeliveries) }),
+    ...(delivered.length === 0
+      ? {}
+      : { last: [...delivered.toReversed(), ...(hook.last ?? [])].slice(0, keptDeliveries) }),
   };
   view.put(keys.webhooks, { ...all(view), [id]: now });
   return { mine: true };

@@ -16,13 +16,21 @@ interface RefundedAccount {
 }
 
 /** Takes back a write-off from the own money that a refund or a won dispute added, and answers the account. */
-export function reclaimWriteOff(view: View, user: User, { before, after, causedAt }: RefundedAccount): Account {
+export function reclaimWriteOff(
+  view: View,
+  user: User,
+  { before, after, causedAt }: RefundedAccount,
+): Account {
   const { writtenOff, ...rest } = after;
   if (!writtenOff || causedAt > writtenOff.at) return after;
   const amount = money(Math.min(writtenOff.amount, ownMoney(after) - ownMoney(before)));
   if (amount <= 0) return after;
   const remaining = money(writtenOff.amount - amount);
-  const reclaimed = takeMoney(remaining > 0 ? { ...rest, writtenOff: { ...writtenOff, amount: remaining } } : rest, amount, []);
+  const reclaimed = takeMoney(
+    remaining > 0 ? { ...rest, writtenOff: { ...writtenOff, amount: remaining } } : rest,
+    amount,
+    [],
+  );
   view.put(keys.account(reclaimed.id), reclaimed);
   view.append(`write-off.${reclaimed.id}.${reclaimed.n}`, {
     kind: "adjustment",

@@ -75,7 +75,10 @@ export const accounts = {
 
   "admin.secrets": "Card, code and password",
   "admin.secrets.card": "Card number",
-  "admin.secrets.cards": { one: "{n} card. Its number stays hidden.", other: "{n} cards. Their numbers stay hidden." },
+  "admin.secrets.cards": {
+    one: "{n} card. Its number stays hidden.",
+    other: "{n} cards. Their numbers stay hidden.",
+  },
   "admin.secrets.card.give": "Add",
   "admin.secrets.code": "Code instead of the card",
   "admin.secrets.pin": "PIN asked after the card or code",

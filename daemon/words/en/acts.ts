@@ -22,7 +22,10 @@ export const acts = {
     other: "{n} jobs are released on {printer}, for {amount}.",
   },
   "acts.jobs.assigned": { one: "{n} job is now {login}'s.", other: "{n} jobs are now {login}'s." },
-  "acts.jobs.moved": { one: "{n} job is now in the queue {queue}.", other: "{n} jobs are now in the queue {queue}." },
+  "acts.jobs.moved": {
+    one: "{n} job is now in the queue {queue}.",
+    other: "{n} jobs are now in the queue {queue}.",
+  },
   "acts.undone": "Undone by an administrator",
   "acts.users.close": { one: "Close {n} account", other: "Close {n} accounts" },
   "acts.users.department": { one: "Department of {n} person", other: "Department of {n} people" },
@@ -31,12 +34,24 @@ export const acts = {
   "acts.users.top-up": { one: "Add credit to {n} person", other: "Add credit to {n} people" },
   "acts.users.adjust": { one: "Correct the credit of {n} person", other: "Correct the credit of {n} people" },
   "acts.users.closed": { one: "{n} account is closed.", other: "{n} accounts are closed." },
-  "acts.users.moved": { one: "{n} person is now in {department}.", other: "{n} people are now in {department}." },
-  "acts.users.no-department": { one: "{n} person no longer has a department.", other: "{n} people no longer have a department." },
+  "acts.users.moved": {
+    one: "{n} person is now in {department}.",
+    other: "{n} people are now in {department}.",
+  },
+  "acts.users.no-department": {
+    one: "{n} person no longer has a department.",
+    other: "{n} people no longer have a department.",
+  },
   "acts.users.grouped": { one: "Groups of {n} person: {groups}.", other: "Groups of {n} people: {groups}." },
   "acts.users.department.hint": "Leave empty to remove the department.",
-  "acts.users.limited": { one: "{n} person prints within their credit.", other: "{n} people print within their credit." },
-  "acts.users.unlimited": { one: "{n} person prints without limit.", other: "{n} people print without limit." },
+  "acts.users.limited": {
+    one: "{n} person prints within their credit.",
+    other: "{n} people print within their credit.",
+  },
+  "acts.users.unlimited": {
+    one: "{n} person prints without limit.",
+    other: "{n} people print without limit.",
+  },
   "acts.users.topped-up": { one: "{n} person got {amount}.", other: "{n} people got {amount} each." },
   "acts.users.adjusted": {
     one: "Credit corrected by {amount} for {n} person.",
@@ -44,8 +59,12 @@ export const acts = {
   },
   "acts.users.each": "for each",
   "acts.users.choose": "Choose {name}",
-  "acts.users.typed": { one: "This is final. Type {n} to confirm", other: "This is final. Type {n} to confirm" },
-  "acts.users.close.hint": "Cards, codes and passwords will stop working. Their waiting jobs will be deleted.",
+  "acts.users.typed": {
+    one: "This is final. Type {n} to confirm",
+    other: "This is final. Type {n} to confirm",
+  },
+  "acts.users.close.hint":
+    "Cards, codes and passwords will stop working. Their waiting jobs will be deleted.",
 
   "acts.job.other-user": "Give to another user",
   "acts.job.other-queue": "Move to another queue",

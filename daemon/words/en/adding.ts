@@ -23,7 +23,8 @@ export const adding = {
     "Open Settings › Connected devices › Connection preferences › Printing › Default Print Service.\nOpen the menu ⋮ › Add printer › Add printer by IP address.\nPaste the address.\nWhen you print, choose “{name}”.",
   "adding.chromeos.steps":
     "Open Settings, search for “printers”, and press “Add printer”.\nName it “{name}”, and paste the address and the queue below; the protocol is {scheme}.\nPress Add.",
-  "adding.linux.steps": "Open a terminal.\nPaste the line below, and press Enter.\nWhen you print, choose “quoin”.",
+  "adding.linux.steps":
+    "Open a terminal.\nPaste the line below, and press Enter.\nWhen you print, choose “quoin”.",
   "adding.devices": "Your devices",
   "adding.office": "added by the office",
   "adding.remove": "Remove",
@@ -42,7 +43,8 @@ export const adding = {
   "adding.script.mac": "Or download the script. In a terminal, type “sh”, a space, and drop it there.",
   "adding.script.linux": "Or download the script. In a terminal, type “sh”, a space, and drop it there.",
   "adding.fleet": "Managed computers",
-  "adding.fleet.what": "Files for your management tool. They hold the printer, and the box's certificate if needed.",
+  "adding.fleet.what":
+    "Files for your management tool. They hold the printer, and the box's certificate if needed.",
   "adding.fleet.apple": "macOS, iPhone, iPad: configuration profile",
   "adding.fleet.chromeos": "ChromeOS: policies as JSON",
   "adding.fleet.windows": "Windows 11: computer startup script for group policy",

@@ -111,7 +111,8 @@ export const admin = {
   "admin.queue.least.named": "User name from the computer, not verified.",
   "admin.queue.least.bound": "A computer or address that belongs to one person.",
   "admin.queue.least.proven": "A password or key.",
-  "admin.queue.direct.named": "Prints right away only from devices people have added. Otherwise they need their card.",
+  "admin.queue.direct.named":
+    "Prints right away only from devices people have added. Otherwise they need their card.",
   "admin.queue.uri": "Printing address",
   "admin.queue.default": "by default",
   "admin.queue.default.make": "The default queue",
@@ -274,9 +275,15 @@ export const admin = {
   "admin.box.verified": "Last checked on {at}",
   "admin.box.unverified": "Not checked since the box started",
   "admin.box.rows": "Movements",
-  "admin.box.rows.of": { one: "{n} movement, {behind} still to write", other: "{n} movements, {behind} still to write" },
+  "admin.box.rows.of": {
+    one: "{n} movement, {behind} still to write",
+    other: "{n} movements, {behind} still to write",
+  },
   "admin.box.documents": "Documents kept",
-  "admin.box.spool": { one: "{n} document, {size}; {free} free", other: "{n} documents, {size}; {free} free" },
+  "admin.box.spool": {
+    one: "{n} document, {size}; {free} free",
+    other: "{n} documents, {size}; {free} free",
+  },
   "admin.box.memory": "Memory in use",
   "admin.box.http": "Address of the pages",
   "admin.box.ipp": "Printing address",

@@ -1,7 +1,8 @@
 // Texts of the box for its administrators: its console, doctor, the home page.
 
 export const box = {
-  "door.not-authenticated": "This needs the box's token as a bearer token. It is in its data, under secrets/api-token.",
+  "door.not-authenticated":
+    "This needs the box's token as a bearer token. It is in its data, under secrets/api-token.",
   "door.not-authorized": "Run this command on the box, as the box's user.",
   "door.not-allowed": "Only an administrator can do this.",
   "door.not-a-person": "Sign in first, or use the screen next to a printer.",
@@ -27,19 +28,23 @@ export const box = {
   "doctor.printer-without-queue.remedy": "Add it to a queue: quoin queue add main --pull hall,{name}",
   "doctor.printer-silent": "No answer at {uri}. The printer is saved: check that it is on.",
   "doctor.printer-unreachable": "{name} doesn't answer.",
-  "doctor.printer-unreachable.remedy": "Check that it is on. If {uri} has changed: quoin printer add {name} --uri ipp://…",
+  "doctor.printer-unreachable.remedy":
+    "Check that it is on. If {uri} has changed: quoin printer add {name} --uri ipp://…",
   "doctor.printer-certificate": "The certificate of {name} has changed. Its jobs are waiting.",
-  "doctor.printer-certificate.remedy": "Printer replaced or reset? Accept it: quoin printer add {name} --uri {uri}",
+  "doctor.printer-certificate.remedy":
+    "Printer replaced or reset? Accept it: quoin printer add {name} --uri {uri}",
   "doctor.printer-stopped": "{name} has stopped: {reasons}.",
   "doctor.printer-stopped.remedy": "Check the printer.",
   "doctor.printer-never-asked": "{name} has never answered.",
   "doctor.printer-never-asked.remedy": "Turn it on, then: quoin printer add {name} --uri {uri}",
   "doctor.printer-copies-unproven": "{name} may have printed one copy where several were charged.",
-  "doctor.printer-copies-unproven.remedy": "The box now makes its copies. To check the printer: quoin printer calibrate {name}",
+  "doctor.printer-copies-unproven.remedy":
+    "The box now makes its copies. To check the printer: quoin printer calibrate {name}",
   "doctor.printer-uncalibrated": "{name} isn't calibrated.",
   "doctor.printer-uncalibrated.remedy": "Put paper in, then: quoin printer calibrate {name}",
   "doctor.printer-snmp": "{name} doesn't report all its details: {reason}.",
-  "doctor.printer-snmp.remedy": "Check its SNMP settings, then: quoin printer add {name} --uri {uri} --snmp-user quoin",
+  "doctor.printer-snmp.remedy":
+    "Check its SNMP settings, then: quoin printer add {name} --uri {uri} --snmp-user quoin",
   "doctor.codes-short": {
     one: "Code too short for {logins}: with {users} people it needs {digits} digits.",
     other: "{n} codes are too short ({logins}): with {users} people they need {digits} digits.",
@@ -52,14 +57,18 @@ export const box = {
   "doctor.device-ambiguous": "Several plugged-in devices match {name}: {problem}.",
   "doctor.device-ambiguous.remedy": "Give its port or serialNumber in the settings, then restart the box.",
   "doctor.device-not-allowed": "The box isn't allowed to use {name} at {problem}.",
-  "doctor.device-not-allowed.remedy": "Add the box's user to the group shown by ls -l {problem}, then restart.",
+  "doctor.device-not-allowed.remedy":
+    "Add the box's user to the group shown by ls -l {problem}, then restart.",
   "doctor.device-library": "The device {name} doesn't work: {problem} isn't installed.",
   "doctor.device-library.remedy": "Run npm install in Quoin's folder, then restart the box.",
   "doctor.device-package": "The device {name} doesn't work: {problem} couldn't be loaded.",
   "doctor.device-package.remedy": "apt install {package}, then restart the box.",
   "doctor.device-absent": "The device {name} isn't plugged in.",
   "doctor.device-absent.remedy": "Plug it in, or remove it from the settings.",
-  "doctor.reviews": { one: "{n} job to check from the last seven days.", other: "{n} jobs to check from the last seven days." },
+  "doctor.reviews": {
+    one: "{n} job to check from the last seven days.",
+    other: "{n} jobs to check from the last seven days.",
+  },
   "doctor.reviews.remedy": "quoin job list --review",
   "doctor.unexplained": {
     one: "{n} page printed without Quoin in seven days ({names}): at least {amount}.",
@@ -67,28 +76,38 @@ export const box = {
   },
   "doctor.unexplained.remedy": "The page of {name} in the console shows which access to close.",
   "doctor.store-quarantined": "Damaged data was set aside in {file}.",
-  "doctor.store-quarantined.remedy": "Restore the last backup (quoin restore my.backup), then delete that file.",
+  "doctor.store-quarantined.remedy":
+    "Restore the last backup (quoin restore my.backup), then delete that file.",
   "doctor.box-copy": "{name} has stopped printing: its data is an old copy.",
-  "doctor.box-copy.remedy": "Stop any other box that uses this data. Then resume printing in the console of {name}, under Boxes.",
+  "doctor.box-copy.remedy":
+    "Stop any other box that uses this data. Then resume printing in the console of {name}, under Boxes.",
   "doctor.box-damaged": "{name} has stopped printing: its offline log is damaged.",
   "doctor.box-damaged.remedy": "Resume printing in the console of {name}, under Boxes.",
   "doctor.keys-damaged": "Cards, codes and passwords don't work: a key file is damaged ({files}).",
-  "doctor.keys-damaged.remedy": "Put the file back from a copy, or restore the last backup: quoin restore my.backup",
+  "doctor.keys-damaged.remedy":
+    "Put the file back from a copy, or restore the last backup: quoin restore my.backup",
   "doctor.documents-unreadable": {
     one: "A waiting document can't be read and won't print.",
     other: "{n} waiting documents can't be read and won't print.",
   },
-  "doctor.documents-unreadable.remedy": "Ask their owners to send them again. If secrets/box.key is damaged, put it back from a copy.",
+  "doctor.documents-unreadable.remedy":
+    "Ask their owners to send them again. If secrets/box.key is damaged, put it back from a copy.",
   "doctor.spool-full": "Space for documents: {percent}% used.",
   "doctor.spool-full.remedy": "Print or delete waiting jobs: quoin job list --held",
   "doctor.store-large": "The ledger's storage on {name} is {percent}% full.",
-  "doctor.store-large.remedy": "It normally stays small. Check that all main boxes are running: quoin cluster status",
+  "doctor.store-large.remedy":
+    "It normally stays small. Check that all main boxes are running: quoin cluster status",
   "doctor.store-full": "The ledger's storage on {name} is {percent}% full. At 100% nobody can print or pay.",
   "doctor.store-full.remedy": "Start every main box, and look for “store” in the log: quoin cluster status",
-  "doctor.state-contradicts": { one: "The box's data has an error: {breach}.", other: "The box's data has {n} errors, such as: {breach}." },
-  "doctor.state-contradicts.remedy": "Copy the data folder, then restore the last backup: quoin restore my.backup",
+  "doctor.state-contradicts": {
+    one: "The box's data has an error: {breach}.",
+    other: "The box's data has {n} errors, such as: {breach}.",
+  },
+  "doctor.state-contradicts.remedy":
+    "Copy the data folder, then restore the last backup: quoin restore my.backup",
   "doctor.books-unsound": "Error in the ledger. {sentence}",
-  "doctor.books-unsound.remedy": "Copy the data folder, then restore the last backup: quoin restore my.backup",
+  "doctor.books-unsound.remedy":
+    "Copy the data folder, then restore the last backup: quoin restore my.backup",
   "doctor.books-stopped": "The ledger can't be saved: {problem}. {rows} entries are waiting.",
   "doctor.books-stopped.remedy": "Check that the disk is neither full nor failing.",
   "doctor.books-behind": "{rows} entries are not in the ledger yet.",
@@ -150,5 +169,8 @@ export const box = {
   "home.state.ready": "ready",
   "home.state.starting": "starting",
 
-  "ledger.right": { one: "Ledger in order: {n} entry checked.", other: "Ledger in order: {n} entries checked." },
+  "ledger.right": {
+    one: "Ledger in order: {n} entry checked.",
+    other: "Ledger in order: {n} entries checked.",
+  },
 } as const;

@@ -123,7 +123,10 @@ export const boxes = {
   "boxes.demote.done": "{name} is restarting and is no longer a main box.",
   "boxes.demote.waits": "This box is restarting. This page will reload.",
   "boxes.then": { one: "There will be {n} main box", other: "There will be {n} main boxes" },
-  "boxes.then.fail": { one: "{then}, of which {n} can fail.", other: "{then}, of which {n} can fail at the same time." },
+  "boxes.then.fail": {
+    one: "{then}, of which {n} can fail.",
+    other: "{then}, of which {n} can fail at the same time.",
+  },
   "boxes.then.none": "{then}. None of them can fail.",
 
   "boxes.leave": "Leave the cluster",
@@ -138,7 +141,8 @@ export const boxes = {
   "boxes.remove.of": "Remove {name} for good",
   "boxes.remove.what": "{name} loses access to the cluster. This can't be undone.",
   "boxes.remove.what.jobs": "Documents kept there are lost.",
-  "boxes.remove.what.money": "Its prints that were not synced will have to be checked. Set aside there: {amount}.",
+  "boxes.remove.what.money":
+    "Its prints that were not synced will have to be checked. Set aside there: {amount}.",
   "boxes.remove.needs": "A box that is stolen, broken or gone.",
   "boxes.remove.takes": "A minute at most.",
   "boxes.remove.reason": "Reason",
@@ -182,6 +186,9 @@ export const boxes = {
   "boxes.forget": "Empty this box",
   "boxes.forget.of": "Empty {name}",
   "boxes.forget.what": "Its waiting documents and its copy of the ledger are deleted.",
-  "boxes.forget.what.unsynced": { one: "{n} entry isn't synced and will be lost.", other: "{n} entries aren't synced and will be lost." },
+  "boxes.forget.what.unsynced": {
+    one: "{n} entry isn't synced and will be lost.",
+    other: "{n} entries aren't synced and will be lost.",
+  },
   "boxes.forget.needs": "This box was removed, or its cluster is gone for good.",
 } as const;

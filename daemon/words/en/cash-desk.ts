@@ -79,7 +79,10 @@ export const cashDesk = {
   "voucher.add": "Make vouchers",
   "voucher.none": "No vouchers yet",
   "voucher.none.hint": "Make some, print the sheets and cut them.",
-  "voucher.made": { one: "{n} voucher made. Print it now or later.", other: "{n} vouchers made. Print them now or later." },
+  "voucher.made": {
+    one: "{n} voucher made. Print it now or later.",
+    other: "{n} vouchers made. Print them now or later.",
+  },
   "voucher.sheets": "Sheets (PDF)",
   "voucher.purpose": "Purpose",
   "voucher.purpose.hint": "It is printed on the cards.",
@@ -120,7 +123,10 @@ export const cashDesk = {
   "mistakes.line-missing": "A line of the till {till} is missing",
   "mistakes.closing-wrong": "A closing of the till {till} has wrong sums",
   "admin.fix.mistakes": "See the entries",
-  "doctor.books-vat": { one: "{n} entry has wrong VAT: {amount} to add.", other: "{n} entries have wrong VAT: {amount} to add." },
+  "doctor.books-vat": {
+    one: "{n} entry has wrong VAT: {amount} to add.",
+    other: "{n} entries have wrong VAT: {amount} to add.",
+  },
   "doctor.books-vat.remedy": "Look at them, then add the correcting entries: quoin ledger correct",
   "doctor.archive-receipts": "The archive does not verify. Receipts doubled or after a gap: {receipts}.",
   "doctor.archive-receipts.remedy": "Look at them, then add the correcting entries: quoin ledger correct",

@@ -39,7 +39,8 @@ export const certificate = {
   "acme.failed.unreachable": "The ACME server doesn't answer ({detail}). Check its address and the network.",
   "acme.failed.untrusted": "The ACME server's certificate is unknown ({detail}). Add its authority.",
   "acme.failed.not-acme": "This isn't the address of an ACME server ({detail}).",
-  "acme.failed.account": "The ACME server refused the account ({detail}). Check the keys: some work only once.",
+  "acme.failed.account":
+    "The ACME server refused the account ({detail}). Check the keys: some work only once.",
   "acme.failed.order": "The ACME server refused these names ({detail}).",
   "acme.failed.proof": "The ACME server couldn't reach this box ({detail}). Open port 80.",
   "acme.failed.certificate": "The certificate from the ACME server can't be used ({detail}).",
@@ -53,7 +54,8 @@ export const certificate = {
   "doctor.certificate-names": "The certificate doesn't cover {names}. Browsers show a warning.",
   "doctor.certificate-names.remedy": "Get one for all names, under System › Certificate and names.",
   "doctor.certificate-open": "Part of the certificate of {name} is missing: the one of “{issuer}”.",
-  "doctor.certificate-open.remedy": "Add it with its chain, intermediate or bundle file. Not needed if your devices know “{issuer}”.",
+  "doctor.certificate-open.remedy":
+    "Add it with its chain, intermediate or bundle file. Not needed if your devices know “{issuer}”.",
   "doctor.certificate-lost": "Your certificate can't be read. The box's own is used instead.",
   "doctor.certificate-lost.remedy": "Add it again under System › Certificate and names.",
 
@@ -107,14 +109,16 @@ export const certificate = {
   "admin.certificate.own.back.acme": "The ordered certificate and its account will be deleted.",
   "admin.certificate.own.back.sure": "Delete and go back",
   "admin.certificate.keep": "Keep it",
-  "admin.certificate.bring.what": "Choose all the files you received: certificate, chain and key (PEM or PFX).",
+  "admin.certificate.bring.what":
+    "Choose all the files you received: certificate, chain and key (PEM or PFX).",
   "admin.certificate.bring.files": "Files",
   "admin.certificate.bring.choose": "Choose files",
   "admin.certificate.bring.large": "These files are too large for a certificate.",
   "admin.certificate.bring.passphrase": "Passphrase of the key (optional)",
   "admin.certificate.bring.act": "Check and use it",
   "admin.certificate.bring.done": "This certificate is now in use.",
-  "admin.certificate.order.what": "The box orders and renews its certificate. The server must be able to reach its port 80.",
+  "admin.certificate.order.what":
+    "The box orders and renews its certificate. The server must be able to reach its port 80.",
   "admin.certificate.order.directory": "Directory address",
   "admin.certificate.order.email": "E-mail for the server's operator",
   "admin.certificate.order.names": "Names, separated by commas",

@@ -27,7 +27,8 @@ export const cli = {
   "cli.no-box.certificate":
     "The certificate of {where} isn't known here. If Certificate and names in the console shows the same fingerprint, add --fingerprint {print}",
   "cli.no-box.gone": "The box at {where} stopped answering.",
-  "cli.no-box.meanwhile": "The box at {where} stopped answering. The job may have printed: check with quoin job list.",
+  "cli.no-box.meanwhile":
+    "The box at {where} stopped answering. The job may have printed: check with quoin job list.",
   "cli.no-box.stranger": "What answers at {where} isn't a box.",
   "cli.not-running.start": "To start one: quoin run --data {data}",
 
@@ -75,7 +76,8 @@ export const cli = {
   "cli.option.held": "Only waiting jobs",
   "cli.option.unclaimed": "Only jobs without an owner",
   "cli.option.ended": "Finished jobs, newest first",
-  "cli.option.release": "When the card is shown: manual lists, automatic prints everything, default follows the queue",
+  "cli.option.release":
+    "When the card is shown: manual lists, automatic prints everything, default follows the queue",
   "cli.option.hide-titles": "Show only the first letter of titles at the printer",
   "cli.option.more-time": "Give more time at the printer's screen",
   "cli.option.review": "Jobs to check, newest first",
@@ -186,7 +188,10 @@ export const cli = {
   "cli.price-set.vat": "VAT included: {percent}%.",
   "cli.terminal-added": "Terminal {name} added.",
   "cli.job-released": "Job sent to {printer}; {reserved} reserved.",
-  "cli.job-printed": { one: "{n} page printed, {charged} charged.", other: "{n} pages printed, {charged} charged." },
+  "cli.job-printed": {
+    one: "{n} page printed, {charged} charged.",
+    other: "{n} pages printed, {charged} charged.",
+  },
   "cli.job-held-again": "Nothing printed or charged. The job is waiting again.",
   "cli.job-still-printing": "Still printing. To follow it: quoin job show {number}",
   "cli.job-deleted": "The job is deleted.",
@@ -209,13 +214,19 @@ export const cli = {
   "cli.option.authority": "Fingerprint of the authority that signed the backup",
   "cli.restored": "{file} is restored to {data}. Start the box.",
   "cli.restored.lost": "Backup of {at}, last entry of {last}. Enter again what came after.",
-  "cli.restored.kept": { one: "One later entry is kept: {command}", other: "{n} later entries are kept: {command}" },
+  "cli.restored.kept": {
+    one: "One later entry is kept: {command}",
+    other: "{n} later entries are kept: {command}",
+  },
   "cli.restored.awaited":
     "The other boxes ({names}) have to join the cluster again: quoin cluster token. Remove those that are gone: quoin cluster remove.",
   "cli.row-job": { one: "{n} page, {charged}", other: "{n} pages, {charged}" },
   "cli.and-more": { one: "and {n} more", other: "and {n} more" },
   "cli.doctor-well": "Everything works.",
-  "cli.doctor-advice": { one: "Everything works, with {n} suggestion.", other: "Everything works, with {n} suggestions." },
+  "cli.doctor-advice": {
+    one: "Everything works, with {n} suggestion.",
+    other: "Everything works, with {n} suggestions.",
+  },
   "cli.doctor-needs": { one: "{n} problem to fix.", other: "{n} problems to fix." },
   "cli.doctor-devices": "Devices: {devices}.",
   "cli.doctor-drivers": "Available drivers: {drivers}.",

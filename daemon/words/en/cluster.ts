@@ -14,9 +14,11 @@ export const cluster = {
     other: "Everything works here. {n} boxes don't answer: {names}.",
   },
   "cluster.now.linked.many": "Everything works. {n} boxes are connected, and {mayFail} main boxes can fail.",
-  "cluster.now.cut-off": "This box has been cut off since {since}. People can print what was sent here and add credit.",
+  "cluster.now.cut-off":
+    "This box has been cut off since {since}. People can print what was sent here and add credit.",
   "cluster.paid-in-alone": "This box is cut off. The credit can be spent here right away.",
-  "cluster.now.removed": "This box was removed from the cluster. To use it again, open {name} under Boxes and empty it.",
+  "cluster.now.removed":
+    "This box was removed from the cluster. To use it again, open {name} under Boxes and empty it.",
   "cluster.now.waiting": "Connected again. Syncing: {undrained} entries to go.",
   "cluster.upgrade.waits": {
     one: "Update in progress: {names} doesn't have it yet.",
@@ -61,10 +63,16 @@ export const cluster = {
   "cli.cluster.joined": "This box is in the cluster.",
   "cli.cluster.left": "This box has left the cluster and starts as new.",
   "cli.cluster.left.next": "To add it again, run quoin cluster token on a main box.",
-  "cli.cluster.leave.untold": { one: "{n} entry is not synced and would be lost.", other: "{n} entries are not synced and would be lost." },
+  "cli.cluster.leave.untold": {
+    one: "{n} entry is not synced and would be lost.",
+    other: "{n} entries are not synced and would be lost.",
+  },
   "cli.cluster.recover.what": "This box continues as the only main box.",
   "cli.cluster.recover.lost": "Documents kept on the others, and their latest entries, are lost.",
-  "cli.cluster.recover.others": { one: "{names} is no longer a main box.", other: "{names} are no longer main boxes." },
+  "cli.cluster.recover.others": {
+    one: "{names} is no longer a main box.",
+    other: "{names} are no longer main boxes.",
+  },
   "cli.cluster.recover.needs": "Only if the others will never come back. Otherwise start one of them again.",
   "cli.cluster.recovered": "This box goes on alone.",
   "cli.cluster.recovered.next":

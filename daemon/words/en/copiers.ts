@@ -8,10 +8,14 @@ export const copiers = {
   "refused.copier-elsewhere.named": "The box {box} counts “{name}”. Open that box's console.",
   "refused.copier-silent": "The copier doesn't answer. Check its address, and that SNMP is on.",
   "refused.copier-silent.named": "“{name}” doesn't answer. Check its address, and that SNMP is on.",
-  "refused.copier-codes-lower": "Some counters went down. Nothing was charged. Use a newer file, or say they were reset.",
-  "refused.copier-codes-other": "Some counters are far too high. Nothing was charged. Check which copier saved this file.",
-  "refused.copier-codes-unknown": "No code in this file belongs to a user. Load the list into the copier first.",
-  "refused.copier-codes-unknown.named": "No code in this file belongs to a user: {codes}. Load the list into the copier first.",
+  "refused.copier-codes-lower":
+    "Some counters went down. Nothing was charged. Use a newer file, or say they were reset.",
+  "refused.copier-codes-other":
+    "Some counters are far too high. Nothing was charged. Check which copier saved this file.",
+  "refused.copier-codes-unknown":
+    "No code in this file belongs to a user. Load the list into the copier first.",
+  "refused.copier-codes-unknown.named":
+    "No code in this file belongs to a user: {codes}. Load the list into the copier first.",
   "refused.copier-counter-unknown": "No counter for this is known on this copier.",
   "refused.copier-profile-unknown": "That profile doesn't exist.",
   "refused.copier-profile-unknown.named": "That profile doesn't exist. Choose from: {profiles}.",
@@ -66,7 +70,10 @@ export const copiers = {
   "copier.trial.now.color": "Make one colour copy on A4 now…",
   "copier.trial.now.scan": "Scan one page now, and send it…",
   "copier.trial.now.a3": "Make one black copy on A3 now…",
-  "copier.trial.right.counted": { one: "{n} copy made, {n} counted.", other: "{n} copies made, {n} counted." },
+  "copier.trial.right.counted": {
+    one: "{n} copy made, {n} counted.",
+    other: "{n} copies made, {n} counted.",
+  },
   "copier.trial.right.color": "Colour is counted as colour.",
   "copier.trial.right.scan": "Scans are counted as scans.",
   "copier.trial.right.a3": "A3 is counted as A3.",

@@ -27,13 +27,17 @@ export const debts = {
   "debts.written-off.done": "{amount} written off.",
   "debts.head": "owed",
   "debts.owed": "Owed: {amount}. The next payment covers this first.",
-  "doctor.debts": { one: "{n} guest or former user owes {amount}.", other: "{n} guests or former users owe {amount}." },
+  "doctor.debts": {
+    one: "{n} guest or former user owes {amount}.",
+    other: "{n} guests or former users owe {amount}.",
+  },
   "doctor.debts.remedy": "Record the payments under Debts, or write them off.",
   "entry.written-off": "Debt written off: {reason}",
   "entry.write-off-undone": "Write-off canceled",
   "refused.credit-left.debt": "{name} still owes {debt}. Record the payment or write it off first.",
   "refused.credit-left.lent": "{lent} of this credit is set aside at a box that cannot be reached.",
   "refused.credit-left.payment": "{name} has an open online payment of {total}. Wait for its result first.",
-  "refused.credit-left.reserved": "{reserved} is reserved for a print or an order. Finish or cancel it first.",
+  "refused.credit-left.reserved":
+    "{reserved} is reserved for a print or an order. Finish or cancel it first.",
   "report.account.write-offs": "debts written off",
 } as const;

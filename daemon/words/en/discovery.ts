@@ -7,7 +7,10 @@ export const discovery = {
   "discovery.looking": "Looking for printers…",
   "discovery.none": "No printer found.",
   "discovery.none.hint": "Check that it is on, or type its address.",
-  "discovery.new": { one: "A printer is plugged into this box: {names}.", other: "{n} printers are plugged into this box: {names}." },
+  "discovery.new": {
+    one: "A printer is plugged into this box: {names}.",
+    other: "{n} printers are plugged into this box: {names}.",
+  },
   "discovery.search": "Find printers",
   "discovery.added": "Already added: {name}",
   "discovery.address": "Name or address of the printer",

@@ -8,7 +8,8 @@ export const documents = {
   "refused.document-for-mail": "This is an email. Open it in your mail app and print it from there.",
   "refused.document-for-program": "This file has to be printed from its own program.",
   "refused.document-format-not-supported": "This printer can't read this kind of document. Send it as a PDF.",
-  "refused.document-format-not-supported.other": "This printer can't read this kind of document. {other} can print it.",
+  "refused.document-format-not-supported.other":
+    "This printer can't read this kind of document. {other} can print it.",
   "refused.document-locked": "This protected document can't be opened here. Save it as a PDF and send that.",
   "refused.document-password-error": "This document has a password. Type it on your page or at the printer.",
   "refused.document-too-large": "This document is too large. Send it in several parts.",

@@ -12,8 +12,10 @@ export const drivers = {
   "screen.leaves-out.driver-tray": "{printer} will not use the tray chosen in the driver.",
   "screen.leaves-out.driver-paper-type": "{printer} will not use the paper type chosen in the driver.",
   "screen.leaves-out.driver-output-bin": "{printer} will not use the output bin chosen in the driver.",
-  "screen.leaves-out.driver-finishing": "{printer} will print it without the driver's staples, holes or folds.",
-  "screen.leaves-out.driver-locked-print": "{printer} will print it at once, without asking for the driver's PIN.",
+  "screen.leaves-out.driver-finishing":
+    "{printer} will print it without the driver's staples, holes or folds.",
+  "screen.leaves-out.driver-locked-print":
+    "{printer} will print it at once, without asking for the driver's PIN.",
   "screen.leaves-out.driver-storing": "{printer} will not store it for reprints.",
   "pad.leaves-out.driver-user-code": "no user code",
   "pad.leaves-out.driver-tray": "usual tray",
@@ -24,13 +26,16 @@ export const drivers = {
   "pad.leaves-out.driver-storing": "is not stored",
   "refused.document-unchangeable":
     "This document prints only as it was sent, at the printer it was made for. Send it again with other settings.",
-  "refused.locked-print-lost": "This locked print would come out without its PIN. Release it yourself when you are at the printer.",
+  "refused.locked-print-lost":
+    "This locked print would come out without its PIN. Release it yourself when you are at the printer.",
   "reason.quoin-more-than-reserved": "it printed more pages than the document was counted at",
   "detail.raw-or-driver": "a queue is raw or tied to a driver, not both",
   "detail.not-in-queue": "{name} is not a printer of this queue",
-  "doctor.overrun": "{printer} counted {counted} pages for a file of {login} that had {reserved}. Their files are converted now.",
+  "doctor.overrun":
+    "{printer} counted {counted} pages for a file of {login} that had {reserved}. Their files are converted now.",
   "doctor.overrun.remedy": "If the printer counted wrongly: quoin queue forgive {job}",
-  "doctor.overrun-unowned": "{printer} counted {counted} pages for a file that had {reserved}. Its sender is not known.",
+  "doctor.overrun-unowned":
+    "{printer} counted {counted} pages for a file that had {reserved}. Its sender is not known.",
   "doctor.overrun-unowned.remedy": "Check who prints to its queue, then: quoin queue forgive {job}",
   "admin.fix.overrun": "See the queues",
   "admin.overruns": "More pages than counted",
@@ -38,13 +43,16 @@ export const drivers = {
   "admin.overruns.hint": "Once cleared, this person's files go to the printer unconverted again.",
   "admin.queue.files": "Files that drivers write",
   "admin.queue.files.converted": "Convert them",
-  "admin.queue.files.converted.hint": "The printer gets exactly the pages that were counted. A driver's user code and tray are lost.",
+  "admin.queue.files.converted.hint":
+    "The printer gets exactly the pages that were counted. A driver's user code and tray are lost.",
   "admin.queue.files.driver": "Pass on those of one driver",
-  "admin.queue.files.driver.hint": "Its printers get the original, with user code, tray, staples and locked print.",
+  "admin.queue.files.driver.hint":
+    "Its printers get the original, with user code, tray, staples and locked print.",
   "admin.queue.files.driver.risk":
     "A crafted file can show the box one page and print 500. It can change the printer's settings. The box stops it only where the printer reports its pages.",
   "admin.queue.files.raw": "Change no byte",
-  "admin.queue.files.raw.hint": "For label printers and tills. What the box can't count is recorded as one page.",
+  "admin.queue.files.raw.hint":
+    "For label printers and tills. What the box can't count is recorded as one page.",
   "admin.queue.files.raw.risk": "People can send the printer anything here, and pay for one page.",
   "admin.queue.driver.name": "Driver",
   "admin.queue.driver.language": "Its language",

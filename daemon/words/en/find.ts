@@ -16,12 +16,14 @@ export const find = {
   "admin.find.top-up.what": "credit for somebody; a reason may follow",
   "admin.find.top-up.to": "Add {amount} to {name}",
   "admin.find.top-up.reason": "Credit added at the console",
-  "admin.find.top-up.sure": "Add {amount} to {name} ({login}). Credit: {before} before, {after} after. Reason: {reason}.",
+  "admin.find.top-up.sure":
+    "Add {amount} to {name} ({login}). Credit: {before} before, {after} after. Reason: {reason}.",
   "admin.find.release": "release",
   "admin.find.release.example": "release 1042",
   "admin.find.release.what": "a waiting job; a printer may follow",
   "admin.find.release.on": "Release job {number} on {printer} for {price}",
-  "admin.find.release.sure": "Job {number} of {login}, “{title}”, prints at {printer} ({state}). {login} pays {price}.",
+  "admin.find.release.sure":
+    "Job {number} of {login}, “{title}”, prints at {printer} ({state}). {login} pays {price}.",
   "admin.find.delete": "delete",
   "admin.find.delete.example": "delete 1042 sent twice",
   "admin.find.delete.what": "a waiting job",

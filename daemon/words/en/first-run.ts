@@ -37,7 +37,10 @@ export const firstRun = {
   "first-run.calibration.paper": "Add paper: fifteen sheets at most.",
   "first-run.calibration.later": "Optional. You can do this later under Printers.",
   "first-run.calibration.print": "Print the test pages",
-  "first-run.calibration.running": { one: "{n} second. Three minutes at most.", other: "{n} seconds. Three minutes at most." },
+  "first-run.calibration.running": {
+    one: "{n} second. Three minutes at most.",
+    other: "{n} seconds. Three minutes at most.",
+  },
   "first-run.calibration.done": "{printer} is calibrated.",
   "first-run.calibration.nothing": "{printer} has no page counter: people pay for the pages they sent.",
 

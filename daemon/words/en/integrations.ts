@@ -10,7 +10,8 @@ export const integrations = {
   "detail.credit-end": "give the last day of the credit",
   "detail.choice": "choose one of the values",
   "detail.repeated": "each name only once",
-  "refused.approval-needed": "Another administrator must approve this first. They find it under System › Approvals.",
+  "refused.approval-needed":
+    "Another administrator must approve this first. They find it under System › Approvals.",
   "refused.approval-own": "Another administrator must approve this.",
   "refused.job-field-needed": "A required field is empty. Fill it in on your page.",
   "refused.job-field-needed.named": "Fill in “{name}” first.",

@@ -83,7 +83,8 @@ export const kiosk = {
   "kiosk.lost": "Reconnecting",
   "kiosk.lost.hint": "Connection lost. Printing continues.",
   "kiosk.unbound": "This screen isn't linked to a printer",
-  "kiosk.unbound.hint": "In the console, open this printer's terminal, then “Link a screen”. Open the address it shows here.",
+  "kiosk.unbound.hint":
+    "In the console, open this printer's terminal, then “Link a screen”. Open the address it shows here.",
 
   "kiosk.help.code": "Code to scan: {address}",
   "kiosk.help.close": "Close",

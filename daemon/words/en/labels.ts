@@ -68,7 +68,8 @@ export const labels = {
   "job.deleted": "deleted",
   "job.away": "last seen {at}",
   "job.away.never": "on a box that is away",
-  "job.away.why": "This document is on the box {box}, which doesn't answer. Try again later, or print it there.",
+  "job.away.why":
+    "This document is on the box {box}, which doesn't answer. Try again later, or print it there.",
   "job.later.day-time": "prints by day, from 6 to 18",
   "job.later.evening": "prints in the evening, from 18",
   "job.later.night": "prints at night, from 22",
@@ -147,9 +148,11 @@ export const labels = {
   "review.no-count": "The printer didn't count the pages. The announced price was charged.",
   "review.more-than-sent": "The printer counted too many pages. The announced price was charged.",
   "review.fewer-than-sent": "Pages are missing. Only the pages that came out were charged.",
-  "review.stopped-without-count": "The printer stopped without counting. Nothing was charged. An administrator will check.",
+  "review.stopped-without-count":
+    "The printer stopped without counting. Nothing was charged. An administrator will check.",
   "review.printer-lost": "The printer no longer answers. Nothing was charged. An administrator will check.",
-  "review.never-confirmed": "The printer didn't confirm the end. Only the pages it counted were charged. An administrator will check.",
+  "review.never-confirmed":
+    "The printer didn't confirm the end. Only the pages it counted were charged. An administrator will check.",
   "review.may-come-out": "The rest may still print, free. To prevent that, turn the printer off and on.",
 
   "ticket.finishing": "Staple and holes",

@@ -27,7 +27,8 @@ export const limits = {
   "cli.option.printer-groups": 'Groups that it is in, like "Copiers, First floor"; empty: none',
   "cli.option.when": "Conditions, like pages>50 group=students",
   "cli.option.job-activity": "What it is for, like P-12",
-  "cli.option.then": "black, two-sided, confidential, refuse, ask=…, suggest=hall, redirect=hall, activity=P-12, price=50% or mail=…",
+  "cli.option.then":
+    "black, two-sided, confidential, refuse, ask=…, suggest=hall, redirect=hall, activity=P-12, price=50% or mail=…",
   "cli.usage.who": "“{text}” isn't like user:amelie or department:Physics",
   "cli.usage.count": "“{text}” isn't a number of pages",
   "cli.usage.when": "“{text}” isn't a condition like pages>50 or group=students",
@@ -193,7 +194,10 @@ export const limits = {
   "printer.accounting.payers": "Use each person's copier code",
   "printer.accounting.payers.hint": "Test pages and cover sheets keep the printer's code",
   "rule.try": "Try on the last 30 days",
-  "rule.tried": { one: "{n} of {all} prints would have changed.", other: "{n} of {all} prints would have changed." },
+  "rule.tried": {
+    one: "{n} of {all} prints would have changed.",
+    other: "{n} of {all} prints would have changed.",
+  },
   "printer.tab.general": "General",
   "printer.tab.cost": "Cost",
   "printer.tab.compatibility": "Compatibility",

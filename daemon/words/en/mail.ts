@@ -2,8 +2,10 @@
 
 export const mail = {
   "mail.register.subject": "Your printing account",
-  "mail.register.text": "Your code is {code}. Type it on the page where you asked for the account {login}.\n\nNot you? Ignore this mail.",
-  "mail.register.known": "You already have a printing account. Your login is {login}.\n\nForgot your password? Ask at the front desk.",
+  "mail.register.text":
+    "Your code is {code}. Type it on the page where you asked for the account {login}.\n\nNot you? Ignore this mail.",
+  "mail.register.known":
+    "You already have a printing account. Your login is {login}.\n\nForgot your password? Ask at the front desk.",
   "mail.trial.subject": "Test mail from Quoin",
   "mail.trial.text": "Mail works.",
 
@@ -22,7 +24,10 @@ export const mail = {
   "refused.registration-domain": "This mail address isn't accepted.",
   "refused.registration-domain.named": "Use an address ending in {domains}.",
   "refused.registration-over": "This code is too old. Ask for a new one.",
-  "doctor.mail-failed": { one: "{n} mail could not be delivered.", other: "{n} mails could not be delivered." },
+  "doctor.mail-failed": {
+    one: "{n} mail could not be delivered.",
+    other: "{n} mails could not be delivered.",
+  },
   "doctor.mail-failed.remedy": "Check the mail settings, then try again.",
   "doctor.mail-server": "The mail server {server} isn't working. Another one sends the mail.",
   "doctor.mail-server.remedy": "Check the mail settings, and send a test mail.",
@@ -59,7 +64,10 @@ export const mail = {
   "portal.notice.mail.to": "Mails go to {email}.",
 
   "mail.print.subject": "Your documents",
-  "mail.print.ready": { one: "“{title}”: {n} page, {price} at {printer}.", other: "“{title}”: {n} pages, {price} at {printer}." },
+  "mail.print.ready": {
+    one: "“{title}”: {n} page, {price} at {printer}.",
+    other: "“{title}”: {n} pages, {price} at {printer}.",
+  },
   "mail.print.refused": "“{title}” was not taken. {sentence}",
   "mail.print.taken": "“{title}” is on your page.",
   "mail.print.printed": "“{title}” is being printed.",

@@ -1,6 +1,9 @@
 // Messages of the box to a user, in the portal and at a terminal.
 export const messages = {
-  "message.printed": { one: "“{title}” was printed: {n} page, {amount}.", other: "“{title}” was printed: {n} pages, {amount}." },
+  "message.printed": {
+    one: "“{title}” was printed: {n} page, {amount}.",
+    other: "“{title}” was printed: {n} pages, {amount}.",
+  },
   "message.printed-at": {
     one: "“{title}” was printed at {printer}: {n} page, {amount}.",
     other: "“{title}” was printed at {printer}: {n} pages, {amount}.",
@@ -22,7 +25,8 @@ export const messages = {
   "message.deleted": "“{title}” was deleted by the front desk: {reason}.",
   "message.credit-low": "You have {amount} left. Add credit before you print again.",
   "message.refused": "“{title}” can't be printed. {sentence}",
-  "message.lacks-credit": "Not enough credit for “{title}”: you need {missing} more. Add credit, then print it.",
+  "message.lacks-credit":
+    "Not enough credit for “{title}”: you need {missing} more. Add credit, then print it.",
   "message.credited": "“{title}” is ready. Print it here or at the printer.",
   "message.named-only": "“{title}” is ready. Confirm it here or at the printer.",
   "message.offer": "Print “{title}” at {printer} and save {saved}?",

@@ -40,7 +40,8 @@ export const network = {
   "network.test.proxy-refuses": "{proxy} isn't a proxy (status {status}).",
   "network.test.proxy-silent": "The proxy {proxy} doesn't answer.",
   "network.test.syslog-taken": "{server} accepted a test line.",
-  "network.test.syslog-sent": "A test line was sent to {server}. Check that it arrived: UDP gives no receipt.",
+  "network.test.syslog-sent":
+    "A test line was sent to {server}. Check that it arrived: UDP gives no receipt.",
   "network.test.syslog-silent": "The syslog server {server} doesn't answer.",
   "network.test.name-of-box": "{name} leads to your boxes: {address}.",
   "network.test.name-elsewhere": "{name} leads to {address}, which is not one of your boxes.",
@@ -85,7 +86,8 @@ export const network = {
   "network.moved.title": "Open the box at its new address",
   "network.moved": "Open {address} within 90 seconds. Otherwise the old address comes back.",
   "network.moved.automatic": "Open {address} within 5 minutes. Otherwise the old address comes back.",
-  "network.moved.elsewhere": "Link not working? Find the address on the box's screen, then open this page there.",
+  "network.moved.elsewhere":
+    "Link not working? Find the address on the box's screen, then open this page there.",
   "network.unconfirmed": "The new address isn't confirmed yet",
   "network.keep": "Keep this address",
   "network.moved.link": "Open {address}",

@@ -3,14 +3,16 @@ export const nightlyBackup = {
   "backup.nightly": "Every night",
   "backup.nightly.at": "Time",
   "backup.nightly.folder": "Folder for the backups",
-  "backup.nightly.folder.hint": "A disk on this machine, such as /mnt/nas, or a file server: //server/share/backups",
+  "backup.nightly.folder.hint":
+    "A disk on this machine, such as /mnt/nas, or a file server: //server/share/backups",
   "backup.nightly.user": "Account at the file server",
   "backup.nightly.password": "Password of that account",
   "backup.nightly.kept": "Leave empty to keep it.",
   "backup.nightly.passphrase": "Passphrase of the nightly backups",
   "backup.nightly.passphrase.hint": "At least 12 characters. Leave empty to let the box choose a key.",
   "backup.nightly.keep": "Backups to keep",
-  "backup.nightly.apart": "Keep the passphrase on paper, away from the box and its backups. No backup opens without it.",
+  "backup.nightly.apart":
+    "Keep the passphrase on paper, away from the box and its backups. No backup opens without it.",
   "backup.nightly.set": "Back up every night",
   "backup.nightly.save": "Save",
   "backup.nightly.run": "Back up now",
@@ -19,10 +21,15 @@ export const nightlyBackup = {
   "backup.nightly.key.why": "It opens your backups, and won't be shown again.",
   "backup.nightly.running": "Backing up. People can keep printing.",
   "backup.nightly.last": "Last backup: {at}",
-  "backup.nightly.last.file": { one: "{name}, {size}. {n} backup in {folder}.", other: "{name}, {size}. {n} backups in {folder}." },
+  "backup.nightly.last.file": {
+    one: "{name}, {size}. {n} backup in {folder}.",
+    other: "{name}, {size}. {n} backups in {folder}.",
+  },
   "backup.nightly.none": "No backup yet.",
-  "backup.nightly.same-disk": "This folder is on the box's own disk. If that disk fails, the backups are lost too.",
-  "backup.nightly.paused": "Nightly backups are paused, because this box was restored. Check the folder, then save.",
+  "backup.nightly.same-disk":
+    "This folder is on the box's own disk. If that disk fails, the backups are lost too.",
+  "backup.nightly.paused":
+    "Nightly backups are paused, because this box was restored. Check the folder, then save.",
 
   "refused.backup-not-made": "The backup failed. Try again later.",
   "refused.backup-not-made.detail": "No backup: {detail}.",

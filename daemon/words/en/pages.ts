@@ -6,7 +6,8 @@ export const pages = {
   "page.lost": "The box does not answer",
   "page.lost.hint": "It may be restarting. Retrying…",
   "page.reconnecting": "Connection lost. Retrying…",
-  "page.cut-off": "Cut off from the other boxes since {since}. You can print what was sent here and add credit.",
+  "page.cut-off":
+    "Cut off from the other boxes since {since}. You can print what was sent here and add credit.",
   "page.bug": "Something went wrong on this page. Reload it. If it happens again, tell the front desk.",
   "page.again": "Try now",
   "help.open": "Help",
@@ -69,7 +70,10 @@ export const pages = {
   "portal.two-sided": "both sides",
   "portal.two-sided-short": "both sides, turned",
   "portal.where": "Where to print",
-  "portal.print": { one: "Print {n} page at {printer} · {price}", other: "Print {n} pages at {printer} · {price}" },
+  "portal.print": {
+    one: "Print {n} page at {printer} · {price}",
+    other: "Print {n} pages at {printer} · {price}",
+  },
   "portal.printer": "Printer",
   "portal.printer.choose": "Choose a printer",
   "portal.printer.not-there": "{printer} can't print this document.",

@@ -15,12 +15,18 @@ export const portal = {
   "portal.use.sheets": { one: "{n} sheet", other: "{n} sheets" },
   "portal.use.charged": "{amount} charged",
   "portal.paper.trees": "{sheets}, or {trees} of a tree",
-  "portal.paper.spared": { one: "{n} sheet saved by printing on both sides", other: "{n} sheets saved by printing on both sides" },
+  "portal.paper.spared": {
+    one: "{n} sheet saved by printing on both sides",
+    other: "{n} sheets saved by printing on both sides",
+  },
   "portal.paper.source": "One tree makes {n} sheets (source: {source}).",
 
   "portal.line": "{pages} {size} at {price}: {amount}",
   "portal.line.other-size": "of another size",
-  "portal.line.paper": { one: "{n} sheet of paper at {price}: {amount}", other: "{n} sheets of paper at {price}: {amount}" },
+  "portal.line.paper": {
+    one: "{n} sheet of paper at {price}: {amount}",
+    other: "{n} sheets of paper at {price}: {amount}",
+  },
   "portal.line.finished": {
     one: "{n} copy stapled or punched at {price}: {amount}",
     other: "{n} copies stapled or punched at {price}: {amount}",
@@ -78,7 +84,10 @@ export const portal = {
   },
   "portal.together.ruled": { one: "{n} document: {effect}", other: "Each of {n} documents: {effect}" },
   "portal.together.refused": "“{title}”: {why}",
-  "portal.together.not-there": { one: "{n} document can't be printed there.", other: "{n} documents can't be printed there." },
+  "portal.together.not-there": {
+    one: "{n} document can't be printed there.",
+    other: "{n} documents can't be printed there.",
+  },
 
   "portal.send.next": "Next: {name}",
   "portal.send.cancel": "Stop",

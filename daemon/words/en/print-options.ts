@@ -127,8 +127,14 @@ export const printOptions = {
   "kiosk.choices.more": "More ({page}/{pages})",
   "kiosk.choices.set": { one: "{n} option", other: "{n} options" },
   "kiosk.choices.done": "Done",
-  "portal.line.paper-type": { one: "{paper}, {n} sheet at {price}: {amount}", other: "{paper}, {n} sheets at {price}: {amount}" },
-  "portal.line.finish": { one: "{finish}, {n} copy at {price}: {amount}", other: "{finish}, {n} copies at {price}: {amount}" },
+  "portal.line.paper-type": {
+    one: "{paper}, {n} sheet at {price}: {amount}",
+    other: "{paper}, {n} sheets at {price}: {amount}",
+  },
+  "portal.line.finish": {
+    one: "{finish}, {n} copy at {price}: {amount}",
+    other: "{finish}, {n} copies at {price}: {amount}",
+  },
   "field.options": "options",
   "field.paperType": "paper type",
   "detail.finishes-conflict": "choose one finish of each kind",

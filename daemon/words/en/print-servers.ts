@@ -7,9 +7,11 @@ export const printServers = {
   "cli.help.print-server.driverless": "Print through the box without a driver: exact pages, and colour",
   "cli.help.print-server.undo": "Give its queues their printers back",
   "cli.option.print-server.all": "All queues",
-  "cli.option.print-server.mode": "What the box does: record (tracked), charge and print (direct), or hold (pull)",
+  "cli.option.print-server.mode":
+    "What the box does: record (tracked), charge and print (direct), or hold (pull)",
   "cli.option.print-server.trust": "People sign in to the computers that print here: trust their user names",
-  "cli.option.print-server.driverless": "Replace drivers that the box can't read, where the printer takes a common language",
+  "cli.option.print-server.driverless":
+    "Replace drivers that the box can't read, where the printer takes a common language",
   "cli.option.print-server.prefix": "Before the names at the box, such as lycee-",
   "cli.option.print-server.now": "Don't wait for jobs that are printing: they start over",
   "cli.option.print-server.cups": "Directory of the server's settings",
@@ -27,13 +29,15 @@ export const printServers = {
   "print-server.ready.estimated": "Can print through the box; its driver's pages are estimated",
   "print-server.redirected": "Prints through the box",
   "print-server.driverless": "Prints through the box without a driver",
-  "print-server.driverless.not": "Unchanged: redirect it first, with --driverless, and check that the box answers",
+  "print-server.driverless.not":
+    "Unchanged: redirect it first, with --driverless, and check that the box answers",
   "print-server.redirected.estimated":
     "Prints through the box; its driver's pages suit this model only, and count as unverified. For exact pages: quoin print-server driverless {name}",
   "print-server.redirect.done": "{n} of {all} queues print through the box.",
   "print-server.undo.done": "{n} of {all} queues have their printers back.",
   "print-server.returned": "Prints as before",
-  "print-server.returned.waiting": "Prints as before. The box keeps its queue: documents wait there, or it is off. Run this again later",
+  "print-server.returned.waiting":
+    "Prints as before. The box keeps its queue: documents wait there, or it is off. Run this again later",
   "print-server.why.cable": "Unchanged: the printer is plugged into this server",
   "print-server.why.password": "Unchanged: the printer asks for a password",
   "print-server.why.device": "Unchanged: only this server can reach the printer",
@@ -58,9 +62,11 @@ export const printServers = {
   "print-server.class": "class of {members}",
   "print-server.ready.pool": "Can become a pool at the box",
   "print-server.pooled": "Prints through the box, as a pool",
-  "print-server.pooled.driver": "Prints through the box, as a pool, with the driver and the defaults of {member}",
+  "print-server.pooled.driver":
+    "Prints through the box, as a pool, with the driver and the defaults of {member}",
   "print-server.why.member": "Unchanged: one of its queues can't print through the box",
-  "print-server.why.drivers": "Unchanged: its queues have drivers or codes that can't stand in for each other",
+  "print-server.why.drivers":
+    "Unchanged: its queues have drivers or codes that can't stand in for each other",
 
   "admin.page.print-servers": "Print servers",
   "print-servers.hint": "Have the queues of a server you already use print through the box.",
@@ -76,8 +82,10 @@ export const printServers = {
   "print-servers.windows.hint": "Run this on the server, then bring the file here.",
   "print-servers.windows.go": { one: "Set up {n} queue", other: "Set up {n} queues" },
   "print-servers.windows.done": "The queues are ready.",
-  "print-servers.windows.run": "Run the first script on the server as administrator. The second takes it back.",
-  "print-servers.windows.sender": "What each port tells of the sender. Not tried with a real Windows server yet.",
+  "print-servers.windows.run":
+    "Run the first script on the server as administrator. The second takes it back.",
+  "print-servers.windows.sender":
+    "What each port tells of the sender. Not tried with a real Windows server yet.",
   "print-servers.windows.sender.lpr": "LPR, which the script sets up: a user name, without proof.",
   "print-servers.windows.sender.ipp": "IPP: a user name, perhaps that of the server's own account.",
   "print-servers.windows.sender.raw": "Raw (port 9100): no name, so no one can be charged.",
@@ -94,7 +102,8 @@ export const printServers = {
   "print-servers.script.count.hint":
     "These scripts send the counts automatically. Each begins with how to run it. They need an API key with the scope “{scope}”.",
   "print-servers.counted": "Printers that stay as they are",
-  "print-servers.counted.hint": "Their pages are counted from the print log (event 307 saved as XML, or page_log). Nobody is charged.",
+  "print-servers.counted.hint":
+    "Their pages are counted from the print log (event 307 saved as XML, or page_log). Nobody is charged.",
   "print-servers.counted.drop": "Or drop it here: XML or page_log.",
   "print-servers.counted.none": "No print found in this log.",
   "print-servers.counted.done": "New documents: {n} of {found}. Pages counted: {pages}.",
@@ -106,7 +115,10 @@ export const printServers = {
     one: "{n} document has no pages in the log: it failed, or its queue counts none.",
     other: "{n} documents have no pages in the log: they failed, or their queue counts none.",
   },
-  "print-log.skipped.too-old": { one: "{n} document is over 400 days old.", other: "{n} documents are over 400 days old." },
+  "print-log.skipped.too-old": {
+    one: "{n} document is over 400 days old.",
+    other: "{n} documents are over 400 days old.",
+  },
   "print-log.skipped.in-the-future": {
     one: "{n} document is dated in the future. Check the computer's clock.",
     other: "{n} documents are dated in the future. Check the computer's clock.",
@@ -115,7 +127,10 @@ export const printServers = {
     one: "{n} document went to one of the box's queues, which counts it.",
     other: "{n} documents went to the box's queues, which count them.",
   },
-  "print-log.skipped.other-event": { one: "{n} event is not a print (307).", other: "{n} events are not prints (307)." },
+  "print-log.skipped.other-event": {
+    one: "{n} event is not a print (307).",
+    other: "{n} events are not prints (307).",
+  },
   "print-log.skipped": "Left out",
   "windows-server.why.cable": "Only counted: plugged into the server",
   "windows-server.why.file": "Not a printer",

@@ -30,7 +30,8 @@ export const privacy = {
   "privacy.save": "Save",
   "privacy.saved": "Saved. Older data is deleted within 6 hours.",
   "privacy.clear": "{n} older ledger lines",
-  "privacy.clear.hint": "Lines up to {day} were written by an earlier version. Names in them can't be deleted yet.",
+  "privacy.clear.hint":
+    "Lines up to {day} were written by an earlier version. Names in them can't be deleted yet.",
   "privacy.clear.way": "To make this possible, make a backup and restore it on this box.",
 
   "privacy.person": "Personal data",
@@ -46,7 +47,10 @@ export const privacy = {
 
   "portal.data": "My data",
   "portal.data.hint": "Everything kept about you, in one file.",
-  "portal.data.titles": { one: "Document titles are deleted after {n} day.", other: "Document titles are deleted after {n} days." },
+  "portal.data.titles": {
+    one: "Document titles are deleted after {n} day.",
+    other: "Document titles are deleted after {n} days.",
+  },
   "portal.data.get": "Download my data",
 
   "privacy.file": "Personal data of {name}",

@@ -3,21 +3,24 @@
 export const problems = {
   "refused.account-authorization-failed": "You don't have permission to do this. Ask your administrator.",
   "refused.account-closed": "This account is closed. Ask at the front desk.",
-  "refused.account-closed.balance": "This account is closed. Only its balance of {balance} can still be settled.",
+  "refused.account-closed.balance":
+    "This account is closed. Only its balance of {balance} can still be settled.",
   "refused.account-info-needed": "This job has no owner. An administrator can assign it.",
   "refused.account-limit-reached": "Not enough credit. Add credit or print fewer pages.",
   "refused.account-limit-reached.missing": "Not enough credit. You need {missing} more.",
   "refused.account-limit-reached.here":
     "This box is cut off from the others: you can spend {here} here. Add credit here, or print elsewhere.",
   "refused.account-limit-reached.spendable": "Only {spendable} can be taken out: {missing} is missing.",
-  "refused.account-limit-reached.lent": "{lent} is set aside at a box that cannot be reached. Only {spendable} is available for now.",
+  "refused.account-limit-reached.lent":
+    "{lent} is set aside at a box that cannot be reached. Only {spendable} is available for now.",
   "refused.credit-left": "Pay back the remaining credit first.",
   "refused.credit-left.balance": "Pay back the remaining {balance} first.",
   "refused.field-synced": "A directory gives this field. Change it there.",
   "refused.field-synced.named": "“{name}” gives this field. Change it there.",
   "refused.quota-reached": "The quota is used up for now.",
   "refused.quota-reached.manager-pages": "“{name}” has {pages} pages left. Ask {manager}.",
-  "refused.quota-reached.manager-color": "“{name}” has {color} colour pages left. Print in black, or ask {manager}.",
+  "refused.quota-reached.manager-color":
+    "“{name}” has {color} colour pages left. Print in black, or ask {manager}.",
   "refused.quota-reached.manager-money": "“{name}” has {left} left. Ask {manager}.",
   "refused.quota-reached.unit-pages": "“{name}” has {pages} pages left. Print fewer pages.",
   "refused.quota-reached.unit-color": "“{name}” has {color} colour pages left. Print in black instead.",
@@ -55,21 +58,26 @@ export const problems = {
   "refused.already-claimed": "This box already has an administrator. Sign in.",
   "refused.setup-code-wrong": "That isn't the right code. It is on the box's label or screen.",
   "refused.box-cut-off": "This box is cut off from the others. Try again later, or at another box.",
-  "refused.box-quarantined": "This box has an old copy of its data. Print elsewhere and tell the administrator.",
+  "refused.box-quarantined":
+    "This box has an old copy of its data. Print elsewhere and tell the administrator.",
   "refused.box-expected": "This box was online in the last 30 days. Update it, or remove it.",
-  "refused.box-expected.named": "{name} was online in the last 30 days. Update it, wait until {day}, or remove it.",
+  "refused.box-expected.named":
+    "{name} was online in the last 30 days. Update it, wait until {day}, or remove it.",
   "refused.box-outdated": "This box is out of date. Update it, then try again.",
   "refused.upgrade-under-way": "An update is in progress. Try again once every box has it.",
   "refused.box-removed": "This box was removed from the cluster. Print elsewhere and tell the administrator.",
   "refused.box-needed": "The other boxes need this one. Add another main box first.",
   "refused.box-needed.named": "The other boxes need {name}. Add another main box first.",
   "refused.box-not-awaited": "This token is from another cluster. Make one on a box of the right cluster.",
-  "refused.box-not-new": "This box already has accounts or jobs. Use a new box, or start a cluster from this one.",
+  "refused.box-not-new":
+    "This box already has accounts or jobs. Use a new box, or start a cluster from this one.",
   "refused.box-observes": "Do this on a main box.",
   "refused.box-silent": "This box doesn't answer. Check its power and network.",
   "refused.box-silent.named": "{name} doesn't answer. Check its power and network.",
-  "refused.box-takes-no-more": "This box has reached its limit for payments today. Use a main box, or try again tomorrow.",
-  "refused.box-takes-no-more.left": "This box can take {left} more today, out of {most}. For more, use a main box.",
+  "refused.box-takes-no-more":
+    "This box has reached its limit for payments today. Use a main box, or try again tomorrow.",
+  "refused.box-takes-no-more.left":
+    "This box can take {left} more today, out of {most}. For more, use a main box.",
   "refused.browser-needed": "Sign in to this box in a browser, or use a main box (quoin cluster status).",
   "refused.jobs-wait-here": "Jobs are waiting on this box. Print or delete them first.",
   "refused.jobs-wait-here.counted": {
@@ -80,26 +88,32 @@ export const problems = {
   "refused.cloud-address": "This cloud's address can't be used. Tell your administrator.",
   "refused.cloud-file-missing": "This file is no longer in the cloud.",
   "refused.cloud-folder-too-large": "This folder has too many files. Move yours to a smaller one.",
-  "refused.cloud-folder-too-large.counted": "This folder has more than {n} files. Move yours to a smaller one.",
-  "refused.cloud-not-told": "Removed here, but the cloud doesn't answer. End “Quoin” in its security settings, too.",
+  "refused.cloud-folder-too-large.counted":
+    "This folder has more than {n} files. Move yours to a smaller one.",
+  "refused.cloud-not-told":
+    "Removed here, but the cloud doesn't answer. End “Quoin” in its security settings, too.",
   "refused.cloud-silent": "The cloud doesn't answer. Try again later.",
   "refused.cluster-already": "This box is already in a cluster. Let it leave first.",
   "refused.cluster-answers": "The main boxes are answering. This box doesn't need to continue alone.",
   "refused.cluster-none": "This box isn't in a cluster.",
   "refused.cluster-silent": "No box of that cluster answers. Check the network.",
-  "refused.etcd-missing": "A main box needs etcd. Run npm run etcd beside Quoin, or name a program with QUOIN_ETCD.",
+  "refused.etcd-missing":
+    "A main box needs etcd. Run npm run etcd beside Quoin, or name a program with QUOIN_ETCD.",
   "refused.join-token-unreadable": "This token is incomplete. Copy the whole line again.",
   "refused.card-awaited": "Card read. Confirm it on your page.",
   "refused.card-taken": "This card already belongs to someone. Ask an administrator to free it.",
   "refused.changed-meanwhile": "Somebody else just changed this. Check it, then save again.",
-  "refused.changed-meanwhile.named": "Somebody else just changed the {kind} “{name}”. Check it, then save again.",
+  "refused.changed-meanwhile.named":
+    "Somebody else just changed the {kind} “{name}”. Check it, then save again.",
   "refused.code-refused": "This code can't be used. Choose a longer one.",
   "refused.code-refused.digits": "This code can't be used. Choose one with at least {digits} digits.",
   "refused.command-conflict": "This request was already used for something else. Make a new one.",
   "refused.join-token-expired": "This token has expired. Make a new one and use it within 15 minutes.",
   "refused.join-token-unknown": "This token is unknown or already used. Make a new one.",
-  "refused.journal-forked": "This box's disk is old, or was copied. An administrator has to decide what happens next.",
-  "refused.job-not-here": "This document is on another box, which doesn't answer. Try again later, or print it there.",
+  "refused.journal-forked":
+    "This box's disk is old, or was copied. An administrator has to decide what happens next.",
+  "refused.job-not-here":
+    "This document is on another box, which doesn't answer. Try again later, or print it there.",
   "refused.job-password-wait": "This document has a PIN. Type it on your page or at the printer.",
   "refused.job-password-wait.operator":
     "Job {number} has a PIN, which only its owner can type. PIN forgotten? Delete it and have it sent again.",
@@ -107,9 +121,11 @@ export const problems = {
   "refused.job-not-possible.printing": "{printing} is printing this document. Stop it first.",
   "refused.job-not-printing": "This document isn't being printed.",
   "refused.job-prints-elsewhere": "The box printing this document doesn't answer. Stop it at the printer.",
-  "refused.job-prints-elsewhere.named": "{printer} is printing this document, but the box {box} doesn't answer. Stop it at the printer.",
+  "refused.job-prints-elsewhere.named":
+    "{printer} is printing this document, but the box {box} doesn't answer. Stop it at the printer.",
   "refused.job-not-possible.nothing": "Release {reservation} printed and charged nothing. Make a new one.",
-  "refused.job-not-possible.shared": "Several jobs have number {number}. Use the ID of the right one instead.",
+  "refused.job-not-possible.shared":
+    "Several jobs have number {number}. Use the ID of the right one instead.",
   "refused.job-not-possible.uncharged": "Job {uncharged} was not charged: there is nothing to refund.",
   "refused.job-not-found": "This job is no longer waiting: it was printed or deleted.",
   "refused.locked": "Too many wrong tries. Try again in a quarter of an hour.",
@@ -122,12 +138,14 @@ export const problems = {
   "refused.password-wrong": "This password doesn't open the document. Check the capitals.",
   "refused.pin-wrong": "That isn't this document's PIN. Type the one chosen when it was sent.",
   "refused.price-changed": "The price has changed. Nothing was charged. Check the new price.",
-  "refused.price-changed.effect": "The print rules have changed. {effect} It costs {total}. Check it and print again.",
+  "refused.price-changed.effect":
+    "The print rules have changed. {effect} It costs {total}. Check it and print again.",
   "refused.price-changed.total": "The price is now {total}. Nothing was charged.",
   "refused.printer-busy": "The printer is busy. Try again in a moment.",
   "refused.printer-not-calibrated": "Calibration failed. Check the printer, then try again.",
   "refused.printer-not-calibrated.reason": "Calibrating {name} failed: {reason}.",
-  "refused.printer-not-compatible": "This printer can't print this document. Choose another one, or other options.",
+  "refused.printer-not-compatible":
+    "This printer can't print this document. Choose another one, or other options.",
   "refused.printer-not-compatible.other": "This printer can't print this document. {other} can print it.",
   "refused.queue-closed": "This queue is closed. Send the document to another queue, or later.",
   "refused.queue-closed.named": "The queue {name} is closed. Send the document to another queue, or later.",
@@ -135,18 +153,22 @@ export const problems = {
   "refused.queue-paused.named": "The queue {name} is paused. Try again later.",
   "refused.pool-stopped": "No printer is ready for it. The document waits.",
   "refused.pool-stopped.named": "No printer of {name} is ready for it. The document waits.",
-  "refused.copier-code-missing": "This printer needs a copier code, and you have none yet. Ask an administrator.",
-  "refused.copier-code-missing.named": "{name} needs a copier code, and you have none yet. Ask an administrator.",
+  "refused.copier-code-missing":
+    "This printer needs a copier code, and you have none yet. Ask an administrator.",
+  "refused.copier-code-missing.named":
+    "{name} needs a copier code, and you have none yet. Ask an administrator.",
   "refused.printer-unreachable": "The printer doesn't answer. Check that it is on, or choose another one.",
   "refused.settings-changed": "Somebody just changed these settings. Check them, then save again.",
   "refused.settings-changed.setting": "Somebody just changed “{setting}”. Check it, then save again.",
   "refused.settings-changed.by": "{by} just changed “{setting}”. Check it, then save again.",
   "refused.sign-in-failed": "Wrong login or password.",
   "refused.spool-full": "There is no room for more documents. Send yours again later.",
-  "refused.spool-quota-reached": "You have too many documents waiting. Print or delete some, then send this one again.",
+  "refused.spool-quota-reached":
+    "You have too many documents waiting. Print or delete some, then send this one again.",
   "refused.test-page-not-printed": "The test page didn't print. Check the printer.",
   "refused.test-page-not-printed.reason": "The test page didn't print at {name}: {reason}.",
-  "refused.too-many-addresses": "You have too many printing addresses. Remove one for a device you no longer use.",
+  "refused.too-many-addresses":
+    "You have too many printing addresses. Remove one for a device you no longer use.",
   "refused.shuts-you-out": "You would lose your own access. Ask another administrator to do this.",
   "refused.still-in-use": "This can't be removed: it is still in use.",
   "refused.still-in-use.named": "The {kind} “{name}” can't be removed: it is still in use.",
@@ -192,9 +214,11 @@ export const problems = {
   "detail.no-path": "nothing may follow the name and the port",
   "detail.queue": "the name of the queue is missing, as in lpd://192.168.1.20/print",
   "detail.usb": "the printer on a cable is missing, as in usb:/dev/usb/lp0",
-  "detail.accounting-code": "up to 8 digits for Ricoh, Kyocera and Sharp; for others, up to 32 letters or digits",
+  "detail.accounting-code":
+    "up to 8 digits for Ricoh, Kyocera and Sharp; for others, up to 32 letters or digits",
   "detail.code-needs-ipp": "other makes get their code by IPP only",
-  "detail.needs-driver": "it needs its maker's driver. Add it to CUPS, then give its address: ipp://localhost/printers/name",
+  "detail.needs-driver":
+    "it needs its maker's driver. Add it to CUPS, then give its address: ipp://localhost/printers/name",
   "detail.query": "nothing may follow a ?",
   "detail.password": "it can't contain a password",
   "detail.network-address": "this is neither a machine's name nor its address",
@@ -209,10 +233,13 @@ export const problems = {
   "detail.backup-newer": "a newer version of Quoin made it. Install that version first",
   "detail.backup-cut": "it is incomplete. Copy it again, or choose an older backup",
   "detail.backup-damaged": "it is damaged. Copy it again, or choose an older backup",
-  "detail.backup-sealed": "it is encrypted. Give its passphrase, or put its key beside it, under its original name",
+  "detail.backup-sealed":
+    "it is encrypted. Give its passphrase, or put its key beside it, under its original name",
   "detail.backup-passphrase": "wrong passphrase or key. Capitals and spaces count",
-  "detail.backup-foreign": "it is from another box. If you know which, give the fingerprint you wrote down: --authority",
-  "detail.backup-unclaimed": "it has no administrator: nobody could sign in. Choose a later backup, or restore it by command",
+  "detail.backup-foreign":
+    "it is from another box. If you know which, give the fingerprint you wrote down: --authority",
+  "detail.backup-unclaimed":
+    "it has no administrator: nobody could sign in. Choose a later backup, or restore it by command",
   "detail.backup-empty": "it is empty",
   "detail.backup-too-large": "it is larger than 4 GB. Restore it by command, on the box",
   "detail.backup-no-room": "the disk needs three times its size. Free some room, then send it again",
@@ -263,7 +290,8 @@ export const problems = {
   "fault.not-running": "No box is running on this data. Start it with “quoin run”, then try again.",
   "fault.overloaded": "The box is overloaded. Try again in a moment.",
   "fault.printer-failed": "The printer failed. You only pay for the pages you got.",
-  "fault.store-ambiguous": "The answer is taking a while. Nothing will be charged twice. Check again in a moment.",
+  "fault.store-ambiguous":
+    "The answer is taking a while. Nothing will be charged twice. Check again in a moment.",
   "fault.store-unavailable": "The accounts can't be reached. Nothing was charged. Try again in a moment.",
   "fault.timeout": "No answer in time. Nothing will be charged twice. Check again in a moment.",
 } as const;

@@ -23,7 +23,8 @@ export const readers = {
   "reader.learnt.several": "Several forms fit. The first is the simplest.",
   "reader.silent": "No card was read. Hold it to the reader twice.",
   "reader.once": "The card was read once. Hold it to the reader twice.",
-  "reader.differs": "The reader gave two different numbers. Try another card: phones and some cards change theirs.",
+  "reader.differs":
+    "The reader gave two different numbers. Try another card: phones and some cards change theirs.",
   "reader.no-form": "No usual form fits. Check that the card belongs to someone here, or type its number.",
 
   "admin.reader.profile": "Reader profile",
@@ -71,13 +72,17 @@ export const readers = {
   "admin.terminal.device.dropped.random-number": "Last phone or card with a random number: {at}",
   "admin.terminal.device.dropped.no-number": "Last card without a serial number: {at}",
   "doctor.device-pcscd-stopped": "The reader {name} needs the service pcscd, which isn't running.",
-  "doctor.device-pcscd-stopped.remedy": "apt install pcscd libccid, then systemctl enable --now pcscd.socket.",
+  "doctor.device-pcscd-stopped.remedy":
+    "apt install pcscd libccid, then systemctl enable --now pcscd.socket.",
   "doctor.device-pcscd-refuses": "The service pcscd denies the box access to {name}.",
-  "doctor.device-pcscd-refuses.remedy": "Allow the box's user in polkit. See the manual, Readers and keypads.",
+  "doctor.device-pcscd-refuses.remedy":
+    "Allow the box's user in polkit. See the manual, Readers and keypads.",
   "doctor.device-reader-seized": "The kernel module {problem} has taken the reader {name}.",
-  "doctor.device-reader-seized.remedy": "Run modprobe -r {problem} and blacklist it, then plug the reader in again.",
+  "doctor.device-reader-seized.remedy":
+    "Run modprobe -r {problem} and blacklist it, then plug the reader in again.",
   "doctor.device-reader-unserved": "The reader {name} is plugged in, but pcscd doesn't list it.",
-  "doctor.device-reader-unserved.remedy": "Plug it in again. Otherwise install libccid or its maker's driver.",
+  "doctor.device-reader-unserved.remedy":
+    "Plug it in again. Otherwise install libccid or its maker's driver.",
   "doctor.device-reader-busy": "Another program is using the reader {name}.",
   "doctor.device-reader-busy.remedy": "Stop that program.",
   "doctor.device-reader-contacts-only": "The reader {name} can't read contactless cards.",
@@ -85,7 +90,8 @@ export const readers = {
   "doctor.device-reader-silent": "The reader {name} isn't responding ({problem}).",
   "doctor.device-reader-silent.remedy": "Unplug it, then plug it in again.",
   "doctor.device-reader-mode": "The reader {name} isn't responding in the Simple Protocol.",
-  "doctor.device-reader-mode.remedy": "Check its cable and speed. Set its firmware to text mode without checksum.",
+  "doctor.device-reader-mode.remedy":
+    "Check its cable and speed. Set its firmware to text mode without checksum.",
   "doctor.device-reader-no-cards": "The reader {name} has no card type enabled.",
   "doctor.device-reader-no-cards.remedy": "Enable your card type with its maker's tool.",
 } as const;

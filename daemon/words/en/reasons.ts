@@ -26,7 +26,8 @@ export const reasons = {
   "reason.printer-busy": "too many jobs are waiting",
   "reason.printer-elsewhere": "it is connected to another box",
   "reason.printer-forbidden": "this isn't a printer's address",
-  "reason.printer-needs-driver": "it needs its maker's driver: add it to CUPS, then here with its CUPS address",
+  "reason.printer-needs-driver":
+    "it needs its maker's driver: add it to CUPS, then here with its CUPS address",
   "reason.snmp-locked": "SNMP needs a user and password, or another community",
   "reason.snmp-user": "unknown SNMP user",
   "reason.snmp-password": "SNMP password refused, or another authentication method",

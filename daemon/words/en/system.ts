@@ -56,6 +56,8 @@ export const system = {
   "setting.why.currency": "The currency stays {currency}: there have been payments.",
   "doctor.settings-wait": "Restart the box to apply the settings.",
   "doctor.settings-wait.remedy": "In the console, under System.",
-  "doctor.settings-undone": "The box couldn't start with the latest settings. The previous ones are used. {problem}",
-  "doctor.settings-undone.remedy": "Correct them in the console. A copy is in settings.refused.yaml, with the data.",
+  "doctor.settings-undone":
+    "The box couldn't start with the latest settings. The previous ones are used. {problem}",
+  "doctor.settings-undone.remedy":
+    "Correct them in the console. A copy is in settings.refused.yaml, with the data.",
 } as const;

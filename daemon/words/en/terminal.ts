@@ -17,7 +17,10 @@ export const terminal = {
   "screen.list": { one: "{n} document to print", other: "{n} documents to print" },
   "screen.unchosen": "Which one? Press its number, or 0 for all.",
   "screen.list.page": "page {page} of {pages}",
-  "screen.list.unlisted": { one: "{n} older document is not shown.", other: "{n} older documents are not shown." },
+  "screen.list.unlisted": {
+    one: "{n} older document is not shown.",
+    other: "{n} older documents are not shown.",
+  },
   "screen.chosen": { one: "{n} chosen · {total}", other: "{n} chosen · {total}" },
   "screen.pages": { one: "{n} page", other: "{n} pages" },
   "screen.copies-times": "× {n}",
@@ -61,7 +64,8 @@ export const terminal = {
   "screen.copies": "How many copies of “{title}”? {digits}",
   "screen.pages.from": "From which page of “{title}”? {digits}",
   "screen.pages.to": "From page {from} to which page? {digits}",
-  "screen.secret.document": "“{title}” has a password. Type it here. If it has letters, use the screen or your page.",
+  "screen.secret.document":
+    "“{title}” has a password. Type it here. If it has letters, use the screen or your page.",
   "screen.secret.pin": "“{title}” was sent with a PIN. Type it here.",
   "screen.secret.busy": "Opening “{title}”…",
   "screen.deleting": { one: "Delete this document?", other: "Delete these {n} documents?" },
@@ -70,13 +74,16 @@ export const terminal = {
   "screen.releasing.sending": "Sending to the printer…",
   "screen.releasing.waiting": "The printer is busy. You're next.",
   "screen.releasing.ahead": { one: "{n} document before yours.", other: "{n} documents before yours." },
-  "screen.releasing.standstill": "The printer has stopped: {reasons}. It will finish the previous document first.",
+  "screen.releasing.standstill":
+    "The printer has stopped: {reasons}. It will finish the previous document first.",
   "screen.releasing.pages": "Pages printed: {out} of {n}.",
   "screen.releasing.stopping": "Stopping the printer. You only pay for the pages you got.",
   "screen.stopped": "The printer has stopped: {reasons}.",
   "screen.stopped.unsaid": "unknown reason",
-  "screen.stopped.hint": "Printing continues as soon as the printer is ready. If you leave, you only pay for the pages you got.",
-  "screen.stopped.keeps": "Printing continues as soon as the printer is ready. If you stop it, the rest may print later, free.",
+  "screen.stopped.hint":
+    "Printing continues as soon as the printer is ready. If you leave, you only pay for the pages you got.",
+  "screen.stopped.keeps":
+    "Printing continues as soon as the printer is ready. If you stop it, the rest may print later, free.",
   "screen.rules-changed": "The rules have changed for “{title}”. It costs {total} at {printer}.",
   "screen.price-changed": "“{title}” now costs {total} at {printer} instead of {before}.",
   "screen.result.printed": { one: "{n} page printed · {charged}", other: "{n} pages printed · {charged}" },

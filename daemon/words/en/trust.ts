@@ -6,7 +6,8 @@ export const trust = {
   "trust.vouched": "Your browser already trusts {box}.",
   "trust.no-tls": "The pages of {box} are not encrypted. Tell its administrator.",
   "trust.first": "1. Compare",
-  "trust.compare": "Ask the front desk for the fingerprint. If it differs from this one, don't install anything:",
+  "trust.compare":
+    "Ask the front desk for the fingerprint. If it differs from this one, don't install anything:",
   "trust.second": "2. Download and install",
   "trust.third": "3. Open the box again",
   "trust.open": "Open {page}",

@@ -15,16 +15,19 @@ export const about: Translation<typeof english> = {
   "backup.lacks.documents": "Les documents en attente",
   "backup.lacks.file": "Un fichier de réglages à part : copiez-le aussi",
   "backup.keep": "Gardez-la en lieu sûr",
-  "backup.keep.why": "Elle contient les clés du boîtier. Rangez le fichier et sa phrase secrète à deux endroits.",
+  "backup.keep.why":
+    "Elle contient les clés du boîtier. Rangez le fichier et sa phrase secrète à deux endroits.",
   "backup.passphrase": "Phrase secrète de cette sauvegarde",
   "backup.passphrase.hint": "12 caractères au moins. Notez-la : le fichier ne s'ouvre pas sans elle.",
   "backup.make": "Télécharger une sauvegarde",
   "backup.making": "Sauvegarde en cours. On peut continuer d'imprimer.",
   "backup.made": "Sauvegarde terminée : {file}, {size}.",
   "backup.restore": "Restaurer",
-  "backup.restore.what": "Les données actuelles sont remplacées par celles de la sauvegarde. Une copie est gardée.",
+  "backup.restore.what":
+    "Les données actuelles sont remplacées par celles de la sauvegarde. Une copie est gardée.",
   "backup.restore.stop": "Arrêtez le boîtier.",
-  "backup.restore.run": "Dans le dossier de Quoin, lancez la commande ci-dessous, avec le nom de votre fichier.",
+  "backup.restore.run":
+    "Dans le dossier de Quoin, lancez la commande ci-dessous, avec le nom de votre fichier.",
   "backup.restore.command": "Commande",
   "backup.restore.start": "Redémarrez le boîtier, puis connectez-vous avec votre mot de passe d'alors.",
 

@@ -77,7 +77,10 @@ export const accounts: Translation<typeof source> = {
 
   "admin.secrets": "Carte, code et mot de passe",
   "admin.secrets.card": "Numéro de carte",
-  "admin.secrets.cards": { one: "{n} carte. Son numéro reste masqué.", other: "{n} cartes. Leurs numéros restent masqués." },
+  "admin.secrets.cards": {
+    one: "{n} carte. Son numéro reste masqué.",
+    other: "{n} cartes. Leurs numéros restent masqués.",
+  },
   "admin.secrets.card.give": "Ajouter",
   "admin.secrets.code": "Code à la place de la carte",
   "admin.secrets.pin": "PIN demandé après la carte ou le code",

@@ -7,11 +7,20 @@ export const acts: Translation<typeof source> = {
   "acts.and-more": { one: "et {n} autre", other: "et {n} autres" },
   "acts.failed": { one: "Échec pour {n} : {list}", other: "Échec pour {n} : {list}" },
   "acts.jobs.release": { one: "Libérer {n} impression", other: "Libérer {n} impressions" },
-  "acts.jobs.assign": { one: "Donner {n} impression à quelqu'un d'autre", other: "Donner {n} impressions à quelqu'un d'autre" },
-  "acts.jobs.move": { one: "Déplacer {n} impression vers une autre file", other: "Déplacer {n} impressions vers une autre file" },
+  "acts.jobs.assign": {
+    one: "Donner {n} impression à quelqu'un d'autre",
+    other: "Donner {n} impressions à quelqu'un d'autre",
+  },
+  "acts.jobs.move": {
+    one: "Déplacer {n} impression vers une autre file",
+    other: "Déplacer {n} impressions vers une autre file",
+  },
   "acts.jobs.release.act": { one: "Libérer sur {printer}", other: "Libérer les {n} sur {printer}" },
   "acts.jobs.release.hint": "Chacun paie le prix de cette imprimante.",
-  "acts.jobs.kept": { one: "{n} impression est de nouveau en attente.", other: "{n} impressions sont de nouveau en attente." },
+  "acts.jobs.kept": {
+    one: "{n} impression est de nouveau en attente.",
+    other: "{n} impressions sont de nouveau en attente.",
+  },
   "acts.job.delete": "Supprimer {title}",
   "acts.jobs.delete.reason": "Motif",
   "acts.jobs.delete.hint": "Le propriétaire le lira.",
@@ -24,7 +33,10 @@ export const acts: Translation<typeof source> = {
     one: "{n} impression est libérée sur {printer}, pour {amount}.",
     other: "{n} impressions sont libérées sur {printer}, pour {amount}.",
   },
-  "acts.jobs.assigned": { one: "{n} impression est maintenant à {login}.", other: "{n} impressions sont maintenant à {login}." },
+  "acts.jobs.assigned": {
+    one: "{n} impression est maintenant à {login}.",
+    other: "{n} impressions sont maintenant à {login}.",
+  },
   "acts.jobs.moved": {
     one: "{n} impression est maintenant dans la file {queue}.",
     other: "{n} impressions sont maintenant dans la file {queue}.",
@@ -34,27 +46,52 @@ export const acts: Translation<typeof source> = {
   "acts.users.department": { one: "Département de {n} personne", other: "Département de {n} personnes" },
   "acts.users.groups": { one: "Groupes de {n} personne", other: "Groupes de {n} personnes" },
   "acts.users.limit": { one: "Limite de {n} personne", other: "Limite de {n} personnes" },
-  "acts.users.top-up": { one: "Ajouter du crédit à {n} personne", other: "Ajouter du crédit à {n} personnes" },
-  "acts.users.adjust": { one: "Corriger le crédit de {n} personne", other: "Corriger le crédit de {n} personnes" },
+  "acts.users.top-up": {
+    one: "Ajouter du crédit à {n} personne",
+    other: "Ajouter du crédit à {n} personnes",
+  },
+  "acts.users.adjust": {
+    one: "Corriger le crédit de {n} personne",
+    other: "Corriger le crédit de {n} personnes",
+  },
   "acts.users.closed": { one: "{n} compte est fermé.", other: "{n} comptes sont fermés." },
-  "acts.users.moved": { one: "{n} personne est maintenant en {department}.", other: "{n} personnes sont maintenant en {department}." },
-  "acts.users.no-department": { one: "{n} personne n'a plus de département.", other: "{n} personnes n'ont plus de département." },
-  "acts.users.grouped": { one: "Groupes de {n} personne : {groups}.", other: "Groupes de {n} personnes : {groups}." },
+  "acts.users.moved": {
+    one: "{n} personne est maintenant en {department}.",
+    other: "{n} personnes sont maintenant en {department}.",
+  },
+  "acts.users.no-department": {
+    one: "{n} personne n'a plus de département.",
+    other: "{n} personnes n'ont plus de département.",
+  },
+  "acts.users.grouped": {
+    one: "Groupes de {n} personne : {groups}.",
+    other: "Groupes de {n} personnes : {groups}.",
+  },
   "acts.users.department.hint": "Laissez vide pour retirer le département.",
   "acts.users.limited": {
     one: "{n} personne imprime dans la limite de son crédit.",
     other: "{n} personnes impriment dans la limite de leur crédit.",
   },
-  "acts.users.unlimited": { one: "{n} personne imprime sans limite.", other: "{n} personnes impriment sans limite." },
-  "acts.users.topped-up": { one: "{n} personne a reçu {amount}.", other: "{n} personnes ont reçu {amount} chacune." },
+  "acts.users.unlimited": {
+    one: "{n} personne imprime sans limite.",
+    other: "{n} personnes impriment sans limite.",
+  },
+  "acts.users.topped-up": {
+    one: "{n} personne a reçu {amount}.",
+    other: "{n} personnes ont reçu {amount} chacune.",
+  },
   "acts.users.adjusted": {
     one: "Crédit corrigé de {amount} pour {n} personne.",
     other: "Crédit corrigé de {amount} pour chacune des {n} personnes.",
   },
   "acts.users.each": "pour chacun",
   "acts.users.choose": "Choisir {name}",
-  "acts.users.typed": { one: "C'est définitif. Tapez {n} pour confirmer", other: "C'est définitif. Tapez {n} pour confirmer" },
-  "acts.users.close.hint": "Cartes, codes et mots de passe ne marcheront plus. Leurs impressions en attente seront supprimées.",
+  "acts.users.typed": {
+    one: "C'est définitif. Tapez {n} pour confirmer",
+    other: "C'est définitif. Tapez {n} pour confirmer",
+  },
+  "acts.users.close.hint":
+    "Cartes, codes et mots de passe ne marcheront plus. Leurs impressions en attente seront supprimées.",
 
   "acts.job.other-user": "Donner à un autre utilisateur",
   "acts.job.other-queue": "Déplacer vers une autre file",

@@ -25,7 +25,8 @@ export const adding: Translation<typeof source> = {
     "Ouvrez Paramètres › Appareils connectés › Préférences de connexion › Impression › Service d'impression par défaut.\nOuvrez le menu ⋮ › Ajouter une imprimante › Ajouter une imprimante par adresse IP.\nCollez l'adresse.\nAu moment d'imprimer, choisissez « {name} ».",
   "adding.chromeos.steps":
     "Ouvrez Paramètres, cherchez « imprimantes », puis touchez « Ajouter une imprimante ».\nNommez-la « {name} », et collez l'adresse et la file ci-dessous ; le protocole est {scheme}.\nAppuyez sur Ajouter.",
-  "adding.linux.steps": "Ouvrez un terminal.\nCollez la ligne ci-dessous, puis Entrée.\nAu moment d'imprimer, choisissez « quoin ».",
+  "adding.linux.steps":
+    "Ouvrez un terminal.\nCollez la ligne ci-dessous, puis Entrée.\nAu moment d'imprimer, choisissez « quoin ».",
   "adding.devices": "Vos appareils",
   "adding.office": "ajoutée par l'administration",
   "adding.remove": "Retirer",
@@ -39,10 +40,13 @@ export const adding: Translation<typeof source> = {
   "adding.shared.what": "Les documents attendent la carte de la personne dont la session est ouverte.",
   "adding.script": "Télécharger le script",
   "adding.script.added": "« {name} » est ajoutée. Choisissez-la au moment d'imprimer.",
-  "adding.script.missing": "Ce système ne permet pas l'ajout par script. Ajoutez-la à la main avec son adresse.",
+  "adding.script.missing":
+    "Ce système ne permet pas l'ajout par script. Ajoutez-la à la main avec son adresse.",
   "adding.script.windows": "Ou téléchargez le script : clic droit, puis « Exécuter avec PowerShell ».",
-  "adding.script.mac": "Ou téléchargez le script. Dans un terminal, tapez « sh », une espace, puis déposez-le.",
-  "adding.script.linux": "Ou téléchargez le script. Dans un terminal, tapez « sh », une espace, puis déposez-le.",
+  "adding.script.mac":
+    "Ou téléchargez le script. Dans un terminal, tapez « sh », une espace, puis déposez-le.",
+  "adding.script.linux":
+    "Ou téléchargez le script. Dans un terminal, tapez « sh », une espace, puis déposez-le.",
   "adding.fleet": "Un parc géré",
   "adding.fleet.what": "Des fichiers pour votre outil de gestion, avec le certificat du boîtier si besoin.",
   "adding.fleet.apple": "macOS, iPhone, iPad : profil de configuration",

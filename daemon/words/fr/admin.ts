@@ -84,13 +84,15 @@ export const admin: Translation<typeof source> = {
   "admin.printer.can": "Imprime",
   "admin.printer.asked": "Dernière réponse",
   "admin.printer.never-asked": "jamais",
-  "admin.printer.lost": "L'imprimante ne répond pas. Vérifiez qu'elle est allumée, ou choisissez sa nouvelle adresse dans cette liste.",
+  "admin.printer.lost":
+    "L'imprimante ne répond pas. Vérifiez qu'elle est allumée, ou choisissez sa nouvelle adresse dans cette liste.",
   "admin.printer.removed": "{name} est retirée.",
 
   "admin.queues.hint": "On imprime sur une file, pas directement sur une imprimante.",
   "admin.queues.add": "Ajouter une file",
   "admin.queues.zone": "Autres réseaux",
-  "admin.queues.zone.hint": "Pour trouver les files depuis d'autres réseaux, ajoutez ces lignes à votre serveur DNS.",
+  "admin.queues.zone.hint":
+    "Pour trouver les files depuis d'autres réseaux, ajoutez ces lignes à votre serveur DNS.",
   "admin.queues.zone.lines": "Lignes pour le fichier de zone",
   "admin.queues.zone.domain": "Domaine où cherchent les appareils",
   "admin.queues.zone.domain.hint": "Le domaine de recherche de ces réseaux, comme ecole.example.",
@@ -113,7 +115,8 @@ export const admin: Translation<typeof source> = {
   "admin.queue.least.named": "Nom donné par l'ordinateur, non vérifié.",
   "admin.queue.least.bound": "Ordinateur ou adresse d'une seule personne.",
   "admin.queue.least.proven": "Mot de passe ou clé.",
-  "admin.queue.direct.named": "Impression immédiate seulement depuis un appareil ajouté par la personne. Sinon, la carte est demandée.",
+  "admin.queue.direct.named":
+    "Impression immédiate seulement depuis un appareil ajouté par la personne. Sinon, la carte est demandée.",
   "admin.queue.uri": "Adresse d'impression",
   "admin.queue.default": "par défaut",
   "admin.queue.default.make": "La file par défaut",
@@ -276,9 +279,15 @@ export const admin: Translation<typeof source> = {
   "admin.box.verified": "Vérifiés le {at}",
   "admin.box.unverified": "Pas encore vérifiés depuis le démarrage",
   "admin.box.rows": "Mouvements",
-  "admin.box.rows.of": { one: "{n} mouvement, {behind} à enregistrer", other: "{n} mouvements, {behind} à enregistrer" },
+  "admin.box.rows.of": {
+    one: "{n} mouvement, {behind} à enregistrer",
+    other: "{n} mouvements, {behind} à enregistrer",
+  },
   "admin.box.documents": "Documents gardés",
-  "admin.box.spool": { one: "{n} document, {size} ; {free} libres", other: "{n} documents, {size} ; {free} libres" },
+  "admin.box.spool": {
+    one: "{n} document, {size} ; {free} libres",
+    other: "{n} documents, {size} ; {free} libres",
+  },
   "admin.box.memory": "Mémoire utilisée",
   "admin.box.http": "Adresse des pages",
   "admin.box.ipp": "Adresse d'impression",

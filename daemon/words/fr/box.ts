@@ -3,7 +3,8 @@ import type { box as source } from "../en/box.ts";
 import type { Translation } from "../shape.ts";
 
 export const box: Translation<typeof source> = {
-  "door.not-authenticated": "Il faut le jeton du boîtier, en « Bearer ». Il est dans secrets/api-token, avec ses données.",
+  "door.not-authenticated":
+    "Il faut le jeton du boîtier, en « Bearer ». Il est dans secrets/api-token, avec ses données.",
   "door.not-authorized": "Lancez cette commande sur le boîtier, avec son utilisateur.",
   "door.not-allowed": "Seul un administrateur peut le faire.",
   "door.not-a-person": "Connectez-vous d'abord, ou utilisez l'écran d'une imprimante.",
@@ -27,22 +28,27 @@ export const box: Translation<typeof source> = {
   "doctor.queue-without-printer.remedy": "quoin queue add {name} --pull hall",
   "doctor.printer-without-queue": "{name} n'est dans aucune file.",
   "doctor.printer-without-queue.remedy": "Ajoutez-la à une file : quoin queue add main --pull hall,{name}",
-  "doctor.printer-silent": "Pas de réponse à {uri}. L'imprimante est enregistrée : vérifiez qu'elle est allumée.",
+  "doctor.printer-silent":
+    "Pas de réponse à {uri}. L'imprimante est enregistrée : vérifiez qu'elle est allumée.",
   "doctor.printer-unreachable": "{name} ne répond pas.",
-  "doctor.printer-unreachable.remedy": "Vérifiez qu'elle est allumée. Nouvelle adresse ({uri}) : quoin printer add {name} --uri ipp://…",
+  "doctor.printer-unreachable.remedy":
+    "Vérifiez qu'elle est allumée. Nouvelle adresse ({uri}) : quoin printer add {name} --uri ipp://…",
   "doctor.printer-certificate": "Le certificat de {name} a changé. Ses impressions attendent.",
-  "doctor.printer-certificate.remedy": "Imprimante remplacée ou réinitialisée ? Acceptez-la : quoin printer add {name} --uri {uri}",
+  "doctor.printer-certificate.remedy":
+    "Imprimante remplacée ou réinitialisée ? Acceptez-la : quoin printer add {name} --uri {uri}",
   "doctor.printer-stopped": "{name} est arrêtée : {reasons}.",
   "doctor.printer-stopped.remedy": "Allez voir l'imprimante.",
   "doctor.printer-never-asked": "{name} n'a jamais répondu.",
   "doctor.printer-never-asked.remedy": "Allumez-la, puis : quoin printer add {name} --uri {uri}",
-  "doctor.printer-copies-unproven": "{name} a peut-être imprimé un seul exemplaire quand plusieurs étaient débités.",
+  "doctor.printer-copies-unproven":
+    "{name} a peut-être imprimé un seul exemplaire quand plusieurs étaient débités.",
   "doctor.printer-copies-unproven.remedy":
     "Le boîtier produit désormais ses exemplaires. Pour la vérifier : quoin printer calibrate {name}",
   "doctor.printer-uncalibrated": "{name} n'est pas étalonnée.",
   "doctor.printer-uncalibrated.remedy": "Mettez du papier, puis : quoin printer calibrate {name}",
   "doctor.printer-snmp": "{name} ne donne pas tous ses détails : {reason}.",
-  "doctor.printer-snmp.remedy": "Vérifiez ses réglages SNMP, puis : quoin printer add {name} --uri {uri} --snmp-user quoin",
+  "doctor.printer-snmp.remedy":
+    "Vérifiez ses réglages SNMP, puis : quoin printer add {name} --uri {uri} --snmp-user quoin",
   "doctor.codes-short": {
     one: "Code trop court pour {logins} : avec {users} personnes, il faut {digits} chiffres.",
     other: "{n} codes trop courts ({logins}) : avec {users} personnes, il faut {digits} chiffres.",
@@ -53,16 +59,21 @@ export const box: Translation<typeof source> = {
   "doctor.device-profile": "L'appareil {name} n'a pas de profil lecteur {problem}.",
   "doctor.device-profile.remedy": "Apprenez-le de nouveau à la page Terminaux, ou choisissez-en un autre.",
   "doctor.device-ambiguous": "Plusieurs appareils branchés correspondent à {name} : {problem}.",
-  "doctor.device-ambiguous.remedy": "Indiquez son port ou son serialNumber dans les réglages, puis redémarrez le boîtier.",
+  "doctor.device-ambiguous.remedy":
+    "Indiquez son port ou son serialNumber dans les réglages, puis redémarrez le boîtier.",
   "doctor.device-not-allowed": "Le boîtier n'a pas le droit d'utiliser {name}, à {problem}.",
-  "doctor.device-not-allowed.remedy": "Ajoutez l'utilisateur du boîtier au groupe affiché par ls -l {problem}, puis redémarrez.",
+  "doctor.device-not-allowed.remedy":
+    "Ajoutez l'utilisateur du boîtier au groupe affiché par ls -l {problem}, puis redémarrez.",
   "doctor.device-library": "L'appareil {name} ne marche pas : {problem} n'est pas installé.",
   "doctor.device-library.remedy": "Lancez npm install dans le dossier de Quoin, puis redémarrez le boîtier.",
   "doctor.device-package": "L'appareil {name} ne marche pas : {problem} n'a pas pu être chargé.",
   "doctor.device-package.remedy": "apt install {package}, puis redémarrez le boîtier.",
   "doctor.device-absent": "L'appareil {name} n'est pas branché.",
   "doctor.device-absent.remedy": "Branchez-le, ou retirez-le des réglages.",
-  "doctor.reviews": { one: "{n} impression à vérifier depuis sept jours.", other: "{n} impressions à vérifier depuis sept jours." },
+  "doctor.reviews": {
+    one: "{n} impression à vérifier depuis sept jours.",
+    other: "{n} impressions à vérifier depuis sept jours.",
+  },
   "doctor.reviews.remedy": "quoin job list --review",
   "doctor.unexplained": {
     one: "{n} page imprimée sans Quoin en sept jours ({names}) : au moins {amount}.",
@@ -70,14 +81,16 @@ export const box: Translation<typeof source> = {
   },
   "doctor.unexplained.remedy": "La fiche de {name}, dans la console, indique quels accès fermer.",
   "doctor.store-quarantined": "Des données abîmées ont été mises de côté dans {file}.",
-  "doctor.store-quarantined.remedy": "Restaurez la dernière sauvegarde (quoin restore my.backup), puis supprimez ce fichier.",
+  "doctor.store-quarantined.remedy":
+    "Restaurez la dernière sauvegarde (quoin restore my.backup), puis supprimez ce fichier.",
   "doctor.box-copy": "{name} n'imprime plus : ses données sont une ancienne copie.",
   "doctor.box-copy.remedy":
     "Arrêtez tout autre boîtier qui utilise ces données. Puis remettez {name} en service dans sa console, page Boîtiers.",
   "doctor.box-damaged": "{name} n'imprime plus : son journal hors connexion est abîmé.",
   "doctor.box-damaged.remedy": "Remettez {name} en service dans sa console, page Boîtiers.",
   "doctor.keys-damaged": "Cartes, codes et mots de passe ne marchent plus : fichier de clés abîmé ({files}).",
-  "doctor.keys-damaged.remedy": "Remettez ce fichier depuis une copie, ou restaurez la dernière sauvegarde : quoin restore my.backup",
+  "doctor.keys-damaged.remedy":
+    "Remettez ce fichier depuis une copie, ou restaurez la dernière sauvegarde : quoin restore my.backup",
   "doctor.documents-unreadable": {
     one: "Un document en attente est illisible et ne s'imprimera pas.",
     other: "{n} documents en attente sont illisibles et ne s'imprimeront pas.",
@@ -89,16 +102,21 @@ export const box: Translation<typeof source> = {
   "doctor.store-large": "Sur {name}, l'espace réservé au livre est plein à {percent} %.",
   "doctor.store-large.remedy":
     "Il reste normalement presque vide. Vérifiez que tous les boîtiers principaux fonctionnent : quoin cluster status",
-  "doctor.store-full": "Sur {name}, l'espace réservé au livre est plein à {percent} %. À 100 %, plus personne ne peut imprimer ni payer.",
-  "doctor.store-full.remedy": "Démarrez tous les boîtiers principaux et cherchez « store » dans le journal : quoin cluster status",
+  "doctor.store-full":
+    "Sur {name}, l'espace réservé au livre est plein à {percent} %. À 100 %, plus personne ne peut imprimer ni payer.",
+  "doctor.store-full.remedy":
+    "Démarrez tous les boîtiers principaux et cherchez « store » dans le journal : quoin cluster status",
   "doctor.state-contradicts": {
     one: "Les données du boîtier contiennent une erreur : {breach}.",
     other: "Les données du boîtier contiennent {n} erreurs, dont : {breach}.",
   },
-  "doctor.state-contradicts.remedy": "Copiez le dossier de données, puis restaurez la dernière sauvegarde : quoin restore my.backup",
+  "doctor.state-contradicts.remedy":
+    "Copiez le dossier de données, puis restaurez la dernière sauvegarde : quoin restore my.backup",
   "doctor.books-unsound": "Erreur dans les comptes. {sentence}",
-  "doctor.books-unsound.remedy": "Copiez le dossier de données, puis restaurez la dernière sauvegarde : quoin restore my.backup",
-  "doctor.books-stopped": "Les comptes ne peuvent pas être enregistrés : {problem}. {rows} mouvements attendent.",
+  "doctor.books-unsound.remedy":
+    "Copiez le dossier de données, puis restaurez la dernière sauvegarde : quoin restore my.backup",
+  "doctor.books-stopped":
+    "Les comptes ne peuvent pas être enregistrés : {problem}. {rows} mouvements attendent.",
   "doctor.books-stopped.remedy": "Vérifiez que le disque n'est ni plein ni en panne.",
   "doctor.books-behind": "{rows} mouvements ne sont pas encore dans les comptes.",
   "doctor.books-behind.remedy": "Vérifiez le disque et le journal.",
@@ -122,7 +140,8 @@ export const box: Translation<typeof source> = {
   "doctor.data-open": "D'autres utilisateurs de cette machine peuvent lire {file}.",
   "doctor.data-open.remedy": "chmod go= {file}",
   "doctor.data-readonly": "Impossible d'écrire dans {data}.",
-  "doctor.data-readonly.remedy": "Donnez ce dossier à l'utilisateur du boîtier (chown), ou montez-le en écriture.",
+  "doctor.data-readonly.remedy":
+    "Donnez ce dossier à l'utilisateur du boîtier (chown), ou montez-le en écriture.",
   "doctor.disk-low": "Il reste {free} Mo sur le disque de {data}.",
   "doctor.disk-low.remedy": "Libérez de la place : sous {least} Mo, les documents sont refusés.",
   "doctor.node-old": "Quoin demande Node {needed}, et non {version}.",
@@ -159,5 +178,8 @@ export const box: Translation<typeof source> = {
   "home.state.ready": "prêt",
   "home.state.starting": "démarre",
 
-  "ledger.right": { one: "Comptes en ordre : {n} mouvement vérifié.", other: "Comptes en ordre : {n} mouvements vérifiés." },
+  "ledger.right": {
+    one: "Comptes en ordre : {n} mouvement vérifié.",
+    other: "Comptes en ordre : {n} mouvements vérifiés.",
+  },
 };

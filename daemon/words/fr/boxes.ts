@@ -41,11 +41,15 @@ export const boxes: Translation<typeof source> = {
   "boxes.none.hint": "Les boîtiers s'afficheront dans un instant.",
   "boxes.count": { one: "{n} boîtier", other: "{n} boîtiers" },
   "boxes.count.main": { one: "{n} boîtier principal", other: "{n} boîtiers principaux" },
-  "boxes.may-fail": { one: "{n} boîtier principal peut tomber en panne", other: "{n} boîtiers principaux peuvent tomber en panne" },
+  "boxes.may-fail": {
+    one: "{n} boîtier principal peut tomber en panne",
+    other: "{n} boîtiers principaux peuvent tomber en panne",
+  },
   "boxes.may-fail.none": "aucun boîtier principal ne peut tomber en panne",
 
   "boxes.alone": "Ce boîtier travaille seul",
-  "boxes.alone.why": "Plusieurs boîtiers partagent comptes et impressions. À trois, l'un d'eux peut tomber en panne.",
+  "boxes.alone.why":
+    "Plusieurs boîtiers partagent comptes et impressions. À trois, l'un d'eux peut tomber en panne.",
 
   "boxes.what": "Ce qui va se passer",
   "boxes.needs": "Ce qu'il faut",
@@ -125,7 +129,10 @@ export const boxes: Translation<typeof source> = {
   "boxes.demote.done": "{name} redémarre et n'est plus un boîtier principal.",
   "boxes.demote.waits": "Ce boîtier redémarre. Cette page se rechargera.",
   "boxes.then": { one: "Il y aura {n} boîtier principal", other: "Il y aura {n} boîtiers principaux" },
-  "boxes.then.fail": { one: "{then}, dont {n} pourra tomber en panne.", other: "{then}, dont {n} pourront tomber en panne en même temps." },
+  "boxes.then.fail": {
+    one: "{then}, dont {n} pourra tomber en panne.",
+    other: "{then}, dont {n} pourront tomber en panne en même temps.",
+  },
   "boxes.then.none": "{then}. Aucun ne pourra tomber en panne.",
 
   "boxes.leave": "Quitter l'ensemble",
@@ -140,7 +147,8 @@ export const boxes: Translation<typeof source> = {
   "boxes.remove.of": "Retirer définitivement {name}",
   "boxes.remove.what": "{name} n'a plus accès à l'ensemble. C'est définitif.",
   "boxes.remove.what.jobs": "Les documents gardés là-bas sont perdus.",
-  "boxes.remove.what.money": "Ses impressions non synchronisées seront à vérifier. Réserve locale : {amount}.",
+  "boxes.remove.what.money":
+    "Ses impressions non synchronisées seront à vérifier. Réserve locale : {amount}.",
   "boxes.remove.needs": "Un boîtier volé, en panne ou disparu.",
   "boxes.remove.takes": "Une minute au plus.",
   "boxes.remove.reason": "Motif",
@@ -170,7 +178,8 @@ export const boxes: Translation<typeof source> = {
   "boxes.recover.act": "Continuer sans eux",
   "boxes.recover.of": "Continuer avec {name} seul",
   "boxes.recover.what": "Ce boîtier devient le seul boîtier principal.",
-  "boxes.recover.what.lost": "Les documents gardés sur les autres, et leurs derniers mouvements, sont perdus.",
+  "boxes.recover.what.lost":
+    "Les documents gardés sur les autres, et leurs derniers mouvements, sont perdus.",
   "boxes.recover.needs": "Les autres sont détruits ou volés. S'ils sont seulement éteints, rallumez-les.",
   "boxes.recover.waits": "Le boîtier redémarre comme seul boîtier principal.",
   "boxes.resume": "Ce boîtier n'imprime plus",

@@ -66,7 +66,8 @@ export const cashDesk: Translation<typeof english> = {
   "till.pays-out": "Peut rendre de l'argent",
   "till.pays-out.hint": "Pour les départs. Interdit à une régie de recettes.",
   "till.remove": "Retirer la caisse",
-  "till.closings.hint": "Les jours, mois et années se clôturent tout seuls. Les totaux ne repartent jamais de zéro.",
+  "till.closings.hint":
+    "Les jours, mois et années se clôturent tout seuls. Les totaux ne repartent jamais de zéro.",
   "till.archive": "Archive {year}",
   "till.closings.none": "Aucune clôture",
   "till.closings.none.hint": "Le premier jour est clôturé à minuit, après le premier paiement.",
@@ -104,7 +105,8 @@ export const cashDesk: Translation<typeof english> = {
   "vat.with-print": "À chaque impression",
   "vat.with-print.hint": "Elle figure sur les reçus des impressions.",
   "vat.with-payment": "À chaque paiement",
-  "vat.with-payment.hint": "Elle figure sur les reçus des paiements. L'ancien crédit est taxé à l'impression.",
+  "vat.with-payment.hint":
+    "Elle figure sur les reçus des paiements. L'ancien crédit est taxé à l'impression.",
   "vat.rate": "Taux",
   "detail.no-cards": "aucune ligne n'a un numéro de carte et une valeur",
   "vat.due.print": "La TVA est due à chaque impression.",
@@ -116,8 +118,14 @@ export const cashDesk: Translation<typeof english> = {
   "mistakes.row": "Écriture",
   "mistakes.vat": "TVA à ajouter",
   "mistakes.vat.sum": "La TVA des mois passés change de {amount}. Prévenez votre comptable.",
-  "mistakes.correct": { one: "Ajouter {n} écriture de correction", other: "Ajouter {n} écritures de correction" },
-  "mistakes.corrected": { one: "{n} écriture de correction ajoutée.", other: "{n} écritures de correction ajoutées." },
+  "mistakes.correct": {
+    one: "Ajouter {n} écriture de correction",
+    other: "Ajouter {n} écritures de correction",
+  },
+  "mistakes.corrected": {
+    one: "{n} écriture de correction ajoutée.",
+    other: "{n} écritures de correction ajoutées.",
+  },
   "mistakes.vat-missing": "TVA absente",
   "mistakes.vat-rate": "TVA à un autre taux que le paiement",
   "mistakes.receipt-doubled": "Reçu {receipt} en double",
@@ -131,7 +139,8 @@ export const cashDesk: Translation<typeof english> = {
   },
   "doctor.books-vat.remedy": "Examinez-les, puis ajoutez les écritures de correction : quoin ledger correct",
   "doctor.archive-receipts": "L'archive ne se vérifie pas. Reçus en double ou après un trou : {receipts}.",
-  "doctor.archive-receipts.remedy": "Examinez-les, puis ajoutez les écritures de correction : quoin ledger correct",
+  "doctor.archive-receipts.remedy":
+    "Examinez-les, puis ajoutez les écritures de correction : quoin ledger correct",
   "doctor.archive-lines": "L'archive ne se vérifie pas. Lignes de caisse fausses à l'écriture {rows}.",
   "doctor.archive-lines.remedy": "Gardez une copie du dossier de données et prévenez votre comptable.",
   "doctor.books-in-review": "La TVA et les numéros de reçus sont en cours de contrôle.",
@@ -235,7 +244,8 @@ export const cashDesk: Translation<typeof english> = {
   "refused.till-closed": "Ouvrez d'abord la caisse.",
   "refused.till-closed.named": "Ouvrez d'abord la caisse « {name} ».",
   "refused.till-elsewhere": "Cette caisse est sur un autre boîtier.",
-  "refused.till-elsewhere.named": "La caisse « {name} » est sur le boîtier {box}. Ouvrez la page de ce boîtier.",
+  "refused.till-elsewhere.named":
+    "La caisse « {name} » est sur le boîtier {box}. Ouvrez la page de ce boîtier.",
   "refused.till-keeps-cash": "Cette caisse ne peut pas rendre d'argent.",
   "refused.till-open": "Cette caisse est ouverte.",
   "refused.till-open.named": "La caisse « {name} » est ouverte par {by}, qui doit d'abord la compter.",

@@ -41,18 +41,22 @@ export const certificate: Translation<typeof source> = {
   "acme.failed.unreachable": "Le serveur ACME ne répond pas ({detail}). Vérifiez son adresse et le réseau.",
   "acme.failed.untrusted": "Le certificat du serveur ACME est inconnu ({detail}). Ajoutez son autorité.",
   "acme.failed.not-acme": "Cette adresse n'est pas celle d'un serveur ACME ({detail}).",
-  "acme.failed.account": "Le serveur ACME a refusé le compte ({detail}). Vérifiez les clés, qui ne servent parfois qu'une fois.",
+  "acme.failed.account":
+    "Le serveur ACME a refusé le compte ({detail}). Vérifiez les clés, qui ne servent parfois qu'une fois.",
   "acme.failed.order": "Le serveur ACME a refusé ces noms ({detail}).",
   "acme.failed.proof": "Le serveur ACME n'a pas pu joindre ce boîtier ({detail}). Ouvrez le port 80.",
   "acme.failed.certificate": "Le certificat reçu du serveur ACME est inutilisable ({detail}).",
 
   "doctor.certificate-ends": "Le certificat de {name} expire le {at}.",
-  "doctor.certificate-ends.remedy": "Demandez-en un nouveau, puis ajoutez-le sous Système › Certificat et noms.",
-  "doctor.certificate-ended": "Le certificat de {name} a expiré le {at}. Les navigateurs affichent un avertissement.",
+  "doctor.certificate-ends.remedy":
+    "Demandez-en un nouveau, puis ajoutez-le sous Système › Certificat et noms.",
+  "doctor.certificate-ended":
+    "Le certificat de {name} a expiré le {at}. Les navigateurs affichent un avertissement.",
   "doctor.certificate-ended.remedy": "Ajoutez-en un nouveau sous Système › Certificat et noms.",
   "doctor.certificate-order": "La commande du certificat a échoué. {sentence}",
   "doctor.certificate-order.remedy": "Réessayez sous Système › Certificat et noms.",
-  "doctor.certificate-names": "Le certificat ne couvre pas {names}. Les navigateurs affichent un avertissement.",
+  "doctor.certificate-names":
+    "Le certificat ne couvre pas {names}. Les navigateurs affichent un avertissement.",
   "doctor.certificate-names.remedy": "Prenez-en un pour tous les noms, sous Système › Certificat et noms.",
   "doctor.certificate-open": "Il manque une partie du certificat de {name} : celui de « {issuer} ».",
   "doctor.certificate-open.remedy":
@@ -61,7 +65,8 @@ export const certificate: Translation<typeof source> = {
   "doctor.certificate-lost.remedy": "Ajoutez-le de nouveau sous Système › Certificat et noms.",
 
   "setup.console.local": "Ou, sur le même réseau, {page}",
-  "setup.console.fingerprint": "Le navigateur affichera un avertissement. Empreinte du boîtier : {fingerprint}",
+  "setup.console.fingerprint":
+    "Le navigateur affichera un avertissement. Empreinte du boîtier : {fingerprint}",
 
   "cli.help.certificate": "Certificat du boîtier : noms et date de fin",
   "certificate.source": "Certificat",
@@ -82,7 +87,8 @@ export const certificate: Translation<typeof source> = {
   "admin.certificate.hint": "Adresse du boîtier et connexion sécurisée.",
   "admin.certificate.force": "Utilisé",
   "admin.certificate.own": "Signé par ce boîtier",
-  "admin.certificate.own.told": "Les navigateurs affichent un avertissement tant que le certificat n'est pas installé.",
+  "admin.certificate.own.told":
+    "Les navigateurs affichent un avertissement tant que le certificat n'est pas installé.",
   "admin.certificate.uploaded": "Ajouté par vous",
   "admin.certificate.acme": "Commandé et renouvelé par le boîtier",
   "admin.certificate.end.public": "Accepté par tous les navigateurs.",
@@ -110,14 +116,16 @@ export const certificate: Translation<typeof source> = {
   "admin.certificate.own.back.acme": "Le certificat commandé et son compte seront supprimés.",
   "admin.certificate.own.back.sure": "Supprimer et revenir",
   "admin.certificate.keep": "Garder",
-  "admin.certificate.bring.what": "Choisissez tous les fichiers reçus : certificat, chaîne et clé (PEM ou PFX).",
+  "admin.certificate.bring.what":
+    "Choisissez tous les fichiers reçus : certificat, chaîne et clé (PEM ou PFX).",
   "admin.certificate.bring.files": "Fichiers",
   "admin.certificate.bring.choose": "Choisir des fichiers",
   "admin.certificate.bring.large": "Ces fichiers sont trop gros pour un certificat.",
   "admin.certificate.bring.passphrase": "Phrase secrète de la clé (facultatif)",
   "admin.certificate.bring.act": "Vérifier et utiliser",
   "admin.certificate.bring.done": "Ce certificat est maintenant utilisé.",
-  "admin.certificate.order.what": "Le boîtier commande et renouvelle son certificat. Le serveur doit pouvoir joindre son port 80.",
+  "admin.certificate.order.what":
+    "Le boîtier commande et renouvelle son certificat. Le serveur doit pouvoir joindre son port 80.",
   "admin.certificate.order.directory": "Adresse de l'annuaire",
   "admin.certificate.order.email": "E-mail pour l'exploitant du serveur",
   "admin.certificate.order.names": "Noms, séparés par des virgules",

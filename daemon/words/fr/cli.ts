@@ -29,7 +29,8 @@ export const cli: Translation<typeof source> = {
   "cli.no-box.certificate":
     "Le certificat de {where} est inconnu ici. Si la console montre la même empreinte, sous Certificat et noms, ajoutez --fingerprint {print}",
   "cli.no-box.gone": "Le boîtier à {where} ne répond plus.",
-  "cli.no-box.meanwhile": "Le boîtier à {where} ne répond plus. L'impression est peut-être partie : vérifiez avec quoin job list.",
+  "cli.no-box.meanwhile":
+    "Le boîtier à {where} ne répond plus. L'impression est peut-être partie : vérifiez avec quoin job list.",
   "cli.no-box.stranger": "Ce n'est pas un boîtier qui répond à {where}.",
   "cli.not-running.start": "Pour en démarrer un : quoin run --data {data}",
 
@@ -52,9 +53,11 @@ export const cli: Translation<typeof source> = {
   "cli.option.groups": "Ses groupes, comme « personnel, échecs »",
   "cli.option.key": "Une même clé n'agit qu'une fois : pour les scripts",
   "cli.option.uri": "ipp://…, ipps://…, socket://…, lpd://…, usb:/… ou folder:/…",
-  "cli.option.snmp-user": "Utilisateur SNMP version 3. Ses mots de passe sont demandés. Vide : réglage du boîtier",
+  "cli.option.snmp-user":
+    "Utilisateur SNMP version 3. Ses mots de passe sont demandés. Vide : réglage du boîtier",
   "cli.option.snmp-authentication": "Méthode d'authentification de cet utilisateur",
-  "cli.option.accounting": "Marque d'une imprimante qui exige un code à chaque impression. Le code est demandé",
+  "cli.option.accounting":
+    "Marque d'une imprimante qui exige un code à chaque impression. Le code est demandé",
   "cli.option.price": "Le profil de prix",
   "cli.option.printer": "L'imprimante",
   "cli.option.queue-printers": "L'imprimante ; plusieurs, avec des virgules, font un pool",
@@ -70,14 +73,16 @@ export const cli: Translation<typeof source> = {
   "cli.option.duplex": "Prix d'une page recto verso par rapport au recto, comme 0.9",
   "cli.option.sheet": "Prix d'une feuille de papier, comme 0.005",
   "cli.option.finishing": "Prix d'un exemplaire agrafé ou perforé, comme 0.02",
-  "cli.option.price-groups": "Part payée par chaque groupe, comme « personnel=0.5, visiteur=2 » ; la plus basse compte",
+  "cli.option.price-groups":
+    "Part payée par chaque groupe, comme « personnel=0.5, visiteur=2 » ; la plus basse compte",
   "cli.option.vat": "TVA comprise dans ces prix, en %, comme 20 ; 0 : aucune",
   "cli.option.from": "À partir de ce jour, comme `2027-01-01` ; never annule le changement prévu",
   "cli.option.a5": "Prix d'une page A5 par rapport à l'A4, comme 0.5",
   "cli.option.held": "Seulement les impressions en attente",
   "cli.option.unclaimed": "Seulement les impressions sans propriétaire",
   "cli.option.ended": "Les impressions terminées, les plus récentes d'abord",
-  "cli.option.release": "Avec la carte : manual affiche la liste, automatic imprime tout, default suit la file",
+  "cli.option.release":
+    "Avec la carte : manual affiche la liste, automatic imprime tout, default suit la file",
   "cli.option.hide-titles": "N'afficher que la première lettre des titres à l'imprimante",
   "cli.option.more-time": "Laisser plus de temps à l'écran de l'imprimante",
   "cli.option.review": "Les impressions à vérifier, les plus récentes d'abord",
@@ -188,7 +193,10 @@ export const cli: Translation<typeof source> = {
   "cli.price-set.vat": "TVA comprise : {percent} %.",
   "cli.terminal-added": "Terminal {name} ajouté.",
   "cli.job-released": "Impression envoyée à {printer} ; {reserved} réservés.",
-  "cli.job-printed": { one: "{n} page imprimée, {charged} débités.", other: "{n} pages imprimées, {charged} débités." },
+  "cli.job-printed": {
+    one: "{n} page imprimée, {charged} débités.",
+    other: "{n} pages imprimées, {charged} débités.",
+  },
   "cli.job-held-again": "Rien n'est sorti ni débité. L'impression est de nouveau en attente.",
   "cli.job-still-printing": "Impression en cours. Pour la suivre : quoin job show {number}",
   "cli.job-deleted": "L'impression est supprimée.",
@@ -220,7 +228,10 @@ export const cli: Translation<typeof source> = {
   "cli.row-job": { one: "{n} page, {charged}", other: "{n} pages, {charged}" },
   "cli.and-more": { one: "et {n} autre", other: "et {n} autres" },
   "cli.doctor-well": "Tout fonctionne.",
-  "cli.doctor-advice": { one: "Tout fonctionne, avec {n} conseil.", other: "Tout fonctionne, avec {n} conseils." },
+  "cli.doctor-advice": {
+    one: "Tout fonctionne, avec {n} conseil.",
+    other: "Tout fonctionne, avec {n} conseils.",
+  },
   "cli.doctor-needs": { one: "{n} problème à régler.", other: "{n} problèmes à régler." },
   "cli.doctor-devices": "Appareils : {devices}.",
   "cli.doctor-drivers": "Pilotes disponibles : {drivers}.",

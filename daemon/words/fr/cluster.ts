@@ -15,10 +15,13 @@ export const cluster: Translation<typeof source> = {
     one: "Tout fonctionne ici. {names} ne répond pas.",
     other: "Tout fonctionne ici. {n} boîtiers ne répondent pas : {names}.",
   },
-  "cluster.now.linked.many": "Tout fonctionne. {n} boîtiers sont connectés, dont {mayFail} principaux peuvent tomber en panne.",
-  "cluster.now.cut-off": "Ce boîtier est isolé depuis {since}. On peut imprimer ce qui a été envoyé ici et ajouter du crédit.",
+  "cluster.now.linked.many":
+    "Tout fonctionne. {n} boîtiers sont connectés, dont {mayFail} principaux peuvent tomber en panne.",
+  "cluster.now.cut-off":
+    "Ce boîtier est isolé depuis {since}. On peut imprimer ce qui a été envoyé ici et ajouter du crédit.",
   "cluster.paid-in-alone": "Ce boîtier est isolé. Ce crédit peut être dépensé ici dès maintenant.",
-  "cluster.now.removed": "Ce boîtier a été retiré de l'ensemble. Pour le réutiliser, ouvrez {name} dans Boîtiers et videz-le.",
+  "cluster.now.removed":
+    "Ce boîtier a été retiré de l'ensemble. Pour le réutiliser, ouvrez {name} dans Boîtiers et videz-le.",
   "cluster.now.waiting": "Connexion rétablie. Synchronisation : {undrained} mouvements restants.",
   "cluster.upgrade.waits": {
     one: "Mise à jour en cours : {names} ne l'a pas encore.",
@@ -31,7 +34,8 @@ export const cluster: Translation<typeof source> = {
   "cluster.box.late": "Son horloge retarde de {by}. Réglez-la sous Système, Réseau et heure.",
   "cluster.box.behind": "Fonctionne, avec {behind} modifications de retard.",
   "cluster.box.undrained": "Fonctionne, {undrained} mouvements à synchroniser.",
-  "cluster.box.silent": "Ne répond plus depuis {since}. On peut y imprimer dans la limite de la réserve locale.",
+  "cluster.box.silent":
+    "Ne répond plus depuis {since}. On peut y imprimer dans la limite de la réserve locale.",
   "cluster.box.replaced": "{name} le remplace.",
   "cluster.box.silent.never": "Pas de nouvelles depuis le démarrage.",
   "cluster.box.awaited": "Absent depuis la restauration. Ajoutez-le avec un jeton, ou retirez-le.",
@@ -68,8 +72,12 @@ export const cluster: Translation<typeof source> = {
     other: "{n} mouvements ne sont pas synchronisés et seraient perdus.",
   },
   "cli.cluster.recover.what": "Ce boîtier continue comme seul boîtier principal.",
-  "cli.cluster.recover.lost": "Les documents gardés sur les autres, et leurs derniers mouvements, sont perdus.",
-  "cli.cluster.recover.others": { one: "{names} n'est plus un boîtier principal.", other: "{names} ne sont plus des boîtiers principaux." },
+  "cli.cluster.recover.lost":
+    "Les documents gardés sur les autres, et leurs derniers mouvements, sont perdus.",
+  "cli.cluster.recover.others": {
+    one: "{names} n'est plus un boîtier principal.",
+    other: "{names} ne sont plus des boîtiers principaux.",
+  },
   "cli.cluster.recover.needs": "Seulement si les autres ne reviendront jamais. Sinon, redémarrez-en un.",
   "cli.cluster.recovered": "Ce boîtier continue seul.",
   "cli.cluster.recovered.next":

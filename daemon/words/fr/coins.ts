@@ -30,29 +30,38 @@ export const coins: Translation<typeof english> = {
   "coins.elsewhere": "Comptez-le depuis la page du boîtier {box}.",
   "coins.unclaimed": { one: "{n} pièce sans propriétaire", other: "{n} pièces sans propriétaire" },
   "coins.unclaimed.some": "Coupure de courant, fente ouverte : une pièce manque peut-être",
-  "coins.unclaimed.cashless": "Paiement par carte ou vente interrompu : comparez avec le relevé de l'appareil",
+  "coins.unclaimed.cashless":
+    "Paiement par carte ou vente interrompu : comparez avec le relevé de l'appareil",
   "doctor.coins-unclaimed": "{name} : de l'argent sans propriétaire.",
   "doctor.coins-unclaimed.remedy": "Voyez la page Caisse. Il y figure jusqu'au comptage de l'appareil.",
   "doctor.device-cctalk-silent": "{name} : aucune réponse à l'adresse ccTalk {problem}.",
-  "doctor.device-cctalk-silent.remedy": "Vérifiez l'alimentation, l'adresse et le PIN. Désactivez le chiffrement du lecteur de billets.",
+  "doctor.device-cctalk-silent.remedy":
+    "Vérifiez l'alimentation, l'adresse et le PIN. Désactivez le chiffrement du lecteur de billets.",
   "doctor.device-cctalk-busy": "{name} : l'appareil à l'adresse {problem} reste occupé.",
   "doctor.device-cctalk-busy.remedy": "Éteignez-le, puis rallumez-le.",
   "doctor.device-cctalk-locked": "{name} : l'appareil à l'adresse {problem} est verrouillé par un PIN.",
   "doctor.device-cctalk-locked.remedy": "Saisissez son PIN dans le réglage devices.cctalkPin.",
-  "doctor.device-cctalk-refuses": "{name} : l'appareil à l'adresse {problem} refuse une commande indispensable.",
+  "doctor.device-cctalk-refuses":
+    "{name} : l'appareil à l'adresse {problem} refuse une commande indispensable.",
   "doctor.device-cctalk-refuses.remedy": "Vérifiez que cette adresse est celle du bon type d'appareil.",
-  "doctor.device-cctalk-no-values": "{name} : la valeur des pièces ou des billets à l'adresse {problem} est inconnue.",
+  "doctor.device-cctalk-no-values":
+    "{name} : la valeur des pièces ou des billets à l'adresse {problem} est inconnue.",
   "doctor.device-cctalk-no-values.remedy": "Indiquez-les par position dans l'option coins ou notes.",
   "doctor.device-cctalk-foreign": "{name} : l'appareil à l'adresse {problem} est réglé sur une autre devise.",
   "doctor.device-cctalk-foreign.remedy": "Faites-le reprogrammer, ou corrigez l'option country.",
-  "doctor.device-cctalk-value-conflict": "{name} : une valeur des options diffère de celle programmée à l'adresse {problem}.",
+  "doctor.device-cctalk-value-conflict":
+    "{name} : une valeur des options diffère de celle programmée à l'adresse {problem}.",
   "doctor.device-cctalk-value-conflict.remedy": "Corrigez l'option coins, notes ou coin.",
   "doctor.device-cctalk-self-check": "{name} : l'autotest a échoué à l'adresse {problem}.",
-  "doctor.device-cctalk-self-check.remedy": "Cherchez une pièce ou un billet coincé. La notice du fabricant explique le code.",
-  "doctor.device-cctalk-stacker": "{name} : la caisse à billets (adresse {problem}) est pleine, bloquée ou absente.",
+  "doctor.device-cctalk-self-check.remedy":
+    "Cherchez une pièce ou un billet coincé. La notice du fabricant explique le code.",
+  "doctor.device-cctalk-stacker":
+    "{name} : la caisse à billets (adresse {problem}) est pleine, bloquée ou absente.",
   "doctor.device-cctalk-stacker.remedy": "Videz-la, puis remettez-la en place.",
-  "doctor.device-hopper-encrypted": "{name} : le rendeur {problem} est chiffré, ce que Quoin ne prend pas en charge.",
-  "doctor.device-hopper-encrypted.remedy": "Désactivez son chiffrement, ou prenez la version non chiffrée de ce modèle.",
+  "doctor.device-hopper-encrypted":
+    "{name} : le rendeur {problem} est chiffré, ce que Quoin ne prend pas en charge.",
+  "doctor.device-hopper-encrypted.remedy":
+    "Désactivez son chiffrement, ou prenez la version non chiffrée de ce modèle.",
   "doctor.device-hopper-refuses": "{name} : le rendeur {problem} refuse de rendre la monnaie.",
   "doctor.device-hopper-refuses.remedy": "Vérifiez son PIN et l'option key, puis éteignez-le et rallumez-le.",
   "doctor.device-hopper-no-value": "{name} : la valeur des pièces du rendeur {problem} est inconnue.",
@@ -66,17 +75,22 @@ export const coins: Translation<typeof english> = {
   "doctor.device-hopper-low": "{name} : le rendeur {problem} est presque vide.",
   "doctor.device-hopper-low.remedy": "Remplissez-le de pièces.",
   "doctor.device-mdb-silent": "{name} : aucune réponse de l'adaptateur MDB.",
-  "doctor.device-mdb-silent.remedy": "Vérifiez que le port est celui d'un adaptateur Qibixx, puis rebranchez-le.",
+  "doctor.device-mdb-silent.remedy":
+    "Vérifiez que le port est celui d'un adaptateur Qibixx, puis rebranchez-le.",
   "doctor.device-mdb-error": "{name} : erreur de l'adaptateur MDB ({problem}).",
   "doctor.device-mdb-error.remedy": "Si elle persiste, éteignez puis rallumez l'adaptateur et son appareil.",
   "doctor.device-mdb-no-reader": "{name} : aucun lecteur de cartes en service sur l'adaptateur MDB.",
-  "doctor.device-mdb-no-reader.remedy": "Vérifiez l'alimentation du lecteur et son câble MDB. Son démarrage peut prendre une minute.",
-  "doctor.device-mdb-currency": "{name} : le lecteur de cartes est réglé sur une autre devise (code MDB {problem}).",
+  "doctor.device-mdb-no-reader.remedy":
+    "Vérifiez l'alimentation du lecteur et son câble MDB. Son démarrage peut prendre une minute.",
+  "doctor.device-mdb-currency":
+    "{name} : le lecteur de cartes est réglé sur une autre devise (code MDB {problem}).",
   "doctor.device-mdb-currency.remedy": "Demandez à son fournisseur de changer la devise.",
   "doctor.device-mdb-no-machine": "{name} : aucun distributeur n'est relié à l'adaptateur MDB.",
   "doctor.device-mdb-no-machine.remedy": "Vérifiez l'alimentation du distributeur et le câble MDB.",
-  "doctor.device-mdb-machine-disabled": "{name} : le distributeur refuse les paiements par carte pour l'instant.",
-  "doctor.device-mdb-machine-disabled.remedy": "Vérifiez qu'il est rempli, fermé et réglé pour accepter un lecteur de cartes.",
+  "doctor.device-mdb-machine-disabled":
+    "{name} : le distributeur refuse les paiements par carte pour l'instant.",
+  "doctor.device-mdb-machine-disabled.remedy":
+    "Vérifiez qu'il est rempli, fermé et réglé pour accepter un lecteur de cartes.",
   "admin.fix.coins": "Voir les monnayeurs",
   "admin.plugged-in.cash": "Un monnayeur est branché : {name}.",
   "admin.plugged-in.seems.cash": "On dirait un monnayeur : {name}.",

@@ -12,9 +12,12 @@ export const copiers: Translation<typeof source> = {
   "refused.copier-silent.named": "« {name} » ne répond pas. Vérifiez son adresse et que SNMP est activé.",
   "refused.copier-codes-lower":
     "Des compteurs ont reculé. Rien n'a été débité. Prenez un fichier plus récent, ou indiquez leur remise à zéro.",
-  "refused.copier-codes-other": "Des compteurs sont bien trop hauts. Rien n'a été débité. Vérifiez de quel copieur vient ce fichier.",
-  "refused.copier-codes-unknown": "Aucun code de ce fichier n'est celui d'un utilisateur. Chargez d'abord la liste dans le copieur.",
-  "refused.copier-codes-unknown.named": "Aucun code de ce fichier n'est connu : {codes}. Chargez d'abord la liste dans le copieur.",
+  "refused.copier-codes-other":
+    "Des compteurs sont bien trop hauts. Rien n'a été débité. Vérifiez de quel copieur vient ce fichier.",
+  "refused.copier-codes-unknown":
+    "Aucun code de ce fichier n'est celui d'un utilisateur. Chargez d'abord la liste dans le copieur.",
+  "refused.copier-codes-unknown.named":
+    "Aucun code de ce fichier n'est connu : {codes}. Chargez d'abord la liste dans le copieur.",
   "refused.copier-counter-unknown": "Aucun compteur n'est connu pour cela sur ce copieur.",
   "refused.copier-profile-unknown": "Ce profil n'existe pas.",
   "refused.copier-profile-unknown.named": "Ce profil n'existe pas. Au choix : {profiles}.",
@@ -72,7 +75,10 @@ export const copiers: Translation<typeof source> = {
   "copier.trial.now.color": "Faites maintenant une copie couleur en A4…",
   "copier.trial.now.scan": "Numérisez maintenant une page, et envoyez-la…",
   "copier.trial.now.a3": "Faites maintenant une copie noire en A3…",
-  "copier.trial.right.counted": { one: "{n} copie faite, {n} comptée.", other: "{n} copies faites, {n} comptées." },
+  "copier.trial.right.counted": {
+    one: "{n} copie faite, {n} comptée.",
+    other: "{n} copies faites, {n} comptées.",
+  },
   "copier.trial.right.color": "La couleur est bien comptée.",
   "copier.trial.right.scan": "Les numérisations sont bien comptées.",
   "copier.trial.right.a3": "Le A3 est bien compté.",
@@ -84,9 +90,11 @@ export const copiers: Translation<typeof source> = {
 
   "review.copied-by-nobody": "Personne n'était connecté au copieur. Personne n'a été débité.",
   "review.copied-by-two": "Deux personnes ont pu faire ces pages. Personne n'a été débité.",
-  "review.copied-beyond-credit": "Le crédit s'est terminé pendant les copies. Les pages en plus n'ont pas été débitées.",
+  "review.copied-beyond-credit":
+    "Le crédit s'est terminé pendant les copies. Les pages en plus n'ont pas été débitées.",
   "review.copied-unchecked": "Le comptage de ce copieur n'était pas fiable. Personne n'a été débité.",
-  "review.copied-without-right": "Cette personne n'a pas droit à cette fonction. Le copieur n'a pas pu la refuser.",
+  "review.copied-without-right":
+    "Cette personne n'a pas droit à cette fonction. Le copieur n'a pas pu la refuser.",
 
   "doctor.copier-alarm": "Les compteurs de {name} ont reculé ou sauté.",
   "doctor.copier-alarm.remedy": "Ses copies ne sont plus débitées. Ouvrez-le sur la page Copieurs.",
@@ -121,7 +129,8 @@ export const copiers: Translation<typeof source> = {
   "admin.copier.propose": "Reconnaître",
   "admin.copier.silent": "Pas de réponse",
   "admin.copier.alarm": "Compteurs à vérifier",
-  "admin.copier.alarm.codes": "Le dernier fichier a été refusé. Lisez-en un plus récent, ou indiquez une remise à zéro.",
+  "admin.copier.alarm.codes":
+    "Le dernier fichier a été refusé. Lisez-en un plus récent, ou indiquez une remise à zéro.",
   "admin.copier.uncharged": "Les copies ne sont débitées qu'après un essai réussi.",
   "admin.copier.alarm.backwards": "Un compteur a reculé. Vérifiez le copieur, puis refaites trois copies.",
   "admin.copier.alarm.other": "Les compteurs ont changé. Vérifiez le profil, puis refaites trois copies.",

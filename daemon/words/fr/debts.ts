@@ -36,9 +36,11 @@ export const debts: Translation<typeof english> = {
   "doctor.debts.remedy": "Sous Impayés, notez les règlements ou passez-les en perte.",
   "entry.written-off": "Dette passée en perte : {reason}",
   "entry.write-off-undone": "Passage en perte annulé",
-  "refused.credit-left.debt": "{name} doit encore {debt}. Notez d'abord le règlement, ou passez la somme en perte.",
+  "refused.credit-left.debt":
+    "{name} doit encore {debt}. Notez d'abord le règlement, ou passez la somme en perte.",
   "refused.credit-left.lent": "Un boîtier injoignable garde {lent} de ce crédit en réserve.",
   "refused.credit-left.payment": "{name} a un paiement en ligne de {total} en cours. Attendez son résultat.",
-  "refused.credit-left.reserved": "Une impression ou une commande réserve {reserved}. Terminez-la ou annulez-la d'abord.",
+  "refused.credit-left.reserved":
+    "Une impression ou une commande réserve {reserved}. Terminez-la ou annulez-la d'abord.",
   "report.account.write-offs": "dettes passées en perte",
 };

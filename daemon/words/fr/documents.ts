@@ -9,10 +9,14 @@ export const documents: Translation<typeof source> = {
   "refused.document-for-browser": "C'est une page web. Ouvrez-la dans votre navigateur, puis imprimez-la.",
   "refused.document-for-mail": "C'est un e-mail. Ouvrez-le dans votre messagerie, puis imprimez-le.",
   "refused.document-for-program": "Ce fichier s'imprime depuis son logiciel. Ouvrez-le, puis imprimez-le.",
-  "refused.document-format-not-supported": "Cette imprimante ne lit pas ce type de document. Envoyez-le en PDF.",
-  "refused.document-format-not-supported.other": "Cette imprimante ne lit pas ce type de document. {other} peut l'imprimer.",
-  "refused.document-locked": "Ce document protégé ne s'ouvre pas ici. Enregistrez-le en PDF, puis renvoyez-le.",
-  "refused.document-password-error": "Ce document a un mot de passe. Tapez-le sur votre page ou à l'imprimante.",
+  "refused.document-format-not-supported":
+    "Cette imprimante ne lit pas ce type de document. Envoyez-le en PDF.",
+  "refused.document-format-not-supported.other":
+    "Cette imprimante ne lit pas ce type de document. {other} peut l'imprimer.",
+  "refused.document-locked":
+    "Ce document protégé ne s'ouvre pas ici. Enregistrez-le en PDF, puis renvoyez-le.",
+  "refused.document-password-error":
+    "Ce document a un mot de passe. Tapez-le sur votre page ou à l'imprimante.",
   "refused.document-too-large": "Ce document est trop gros. Envoyez-le en plusieurs parties.",
   "refused.document-unreadable": "Ce document est illisible. Envoyez-le en PDF.",
 };

@@ -39,7 +39,10 @@ export const firstRun: Translation<typeof english> = {
   "first-run.calibration.paper": "Mettez du papier : quinze feuilles au plus.",
   "first-run.calibration.later": "Facultatif. À faire plus tard sous Imprimantes.",
   "first-run.calibration.print": "Imprimer les pages d'essai",
-  "first-run.calibration.running": { one: "{n} seconde. Trois minutes au plus.", other: "{n} secondes. Trois minutes au plus." },
+  "first-run.calibration.running": {
+    one: "{n} seconde. Trois minutes au plus.",
+    other: "{n} secondes. Trois minutes au plus.",
+  },
   "first-run.calibration.done": "{printer} est étalonnée.",
   "first-run.calibration.nothing": "{printer} n'a pas de compteur : on paie les pages envoyées.",
 

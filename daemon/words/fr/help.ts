@@ -19,7 +19,8 @@ export const help: Translation<typeof source> = {
   "help.part.users": "Pour tous ceux qui impriment",
   "help.part.users.hint": "Imprimer, retirer, payer, et que faire quand une imprimante s'arrête.",
   "help.part.administrators": "Pour les administrateurs",
-  "help.part.administrators.hint": "Préparer imprimantes, prix et comptes ; suivre les impressions et l'argent.",
+  "help.part.administrators.hint":
+    "Préparer imprimantes, prix et comptes ; suivre les impressions et l'argent.",
   "help.part.technicians": "Pour les techniciens",
   "help.part.technicians.hint": "Installer un boîtier, brancher les lecteurs, dépanner.",
   "help.part.reference": "Les mots",

@@ -64,15 +64,22 @@ export const imports: Translation<typeof english> = {
   "import.price.vat": "TVA en %",
   "import.price.no-name": "Pas de nom.",
   "import.price.no-price": "« {what} » n'est pas un montant clair. Écrivez-le ainsi : 0,05.",
-  "import.price.a3-differs": "« {what} » : l'A3 n'a pas le même rapport en couleur et en noir. Saisissez ce tarif à la main.",
+  "import.price.a3-differs":
+    "« {what} » : l'A3 n'a pas le même rapport en couleur et en noir. Saisissez ce tarif à la main.",
   "import.price.twice": "Ce nom est déjà à la ligne {what}.",
   "cli.help.price.import": "Importer des prix d'un tableur, un tarif par ligne",
   "import.accounts": "Importer des comptes partagés",
   "import.accounts.hint": "Les soldes deviennent des budgets, et leurs utilisateurs des membres.",
   "import.accounts.go": { one: "Importer {n} compte", other: "Importer {n} comptes" },
   "import.accounts.nothing": "Tout est à jour dans cette liste.",
-  "import.accounts.done": { one: "{added} ajoutés, {n} personne rattachée.", other: "{added} ajoutés, {n} personnes rattachées." },
-  "import.accounts.undone": { one: "Import annulé. {n} reste : déjà utilisé.", other: "Import annulé. {n} restent : déjà utilisés." },
+  "import.accounts.done": {
+    one: "{added} ajoutés, {n} personne rattachée.",
+    other: "{added} ajoutés, {n} personnes rattachées.",
+  },
+  "import.accounts.undone": {
+    one: "Import annulé. {n} reste : déjà utilisé.",
+    other: "Import annulé. {n} restent : déjà utilisés.",
+  },
   "import.accounts.added": { one: "{n} compte à ajouter", other: "{n} comptes à ajouter" },
   "import.accounts.changed": { one: "{n} nouveau budget", other: "{n} nouveaux budgets" },
   "import.accounts.members": { one: "{n} personne rattachée", other: "{n} personnes rattachées" },
@@ -98,7 +105,8 @@ export const imports: Translation<typeof english> = {
   "import.account.too-many": "Déjà dans 50 activités : {what}.",
   "import.account.kept-budget": "« {what} » garde le budget qu'il a ici.",
   "import.account.not-now": "{what} reste inchangé : ce champ vient d'un annuaire, ou vient d'être modifié.",
-  "cli.option.accounts": "Comptes partagés, comme ceux de PaperCut : chacun devient une activité ou un département",
+  "cli.option.accounts":
+    "Comptes partagés, comme ceux de PaperCut : chacun devient une activité ou un département",
   "import.added": { one: "{n} personne à ajouter", other: "{n} personnes à ajouter" },
   "import.changed": { one: "{n} personne à modifier", other: "{n} personnes à modifier" },
   "import.unchanged": { one: "{n} déjà à jour", other: "{n} déjà à jour" },
@@ -114,8 +122,10 @@ export const imports: Translation<typeof english> = {
   "import.past": "Derniers imports",
   "import.past.counts": "{added} ajoutées, {changed} modifiées",
   "import.past.partial": "interrompu",
-  "import.why.extra-cells": "Cette ligne a plus de cellules que d'en-têtes (« {what} »). Mettez les montants à virgule entre guillemets.",
-  "import.why.unclear-column": "La colonne « {what} » n'est pas comprise. Dites ce qu'elle contient, ou ignorez-la.",
+  "import.why.extra-cells":
+    "Cette ligne a plus de cellules que d'en-têtes (« {what} »). Mettez les montants à virgule entre guillemets.",
+  "import.why.unclear-column":
+    "La colonne « {what} » n'est pas comprise. Dites ce qu'elle contient, ou ignorez-la.",
   "import.why.two-values": "Deux colonnes se contredisent ({what}). Ignorez l'une des deux.",
   "import.why.total": "Cette ligne est un total.",
   "import.why.bad-answer": "« {what} » n'est ni oui ni non.",
@@ -131,7 +141,8 @@ export const imports: Translation<typeof english> = {
   "import.voucher.bad-code": "« {what} » n'est pas un numéro de carte de 12 à 64 caractères.",
   "import.voucher.no-value": "Pas de valeur.",
   "import.voucher.bad-day": "« {what} » n'est pas une date. Écrivez par exemple 31/08/2027.",
-  "import.voucher.either-day": "« {what} » peut désigner deux jours. Dites si le jour ou le mois vient en premier.",
+  "import.voucher.either-day":
+    "« {what} » peut désigner deux jours. Dites si le jour ou le mois vient en premier.",
   "import.voucher.ended": "Cette carte a expiré le {what}.",
   "import.voucher.spent": "Cette carte est déjà utilisée ou annulée.",
   "import.voucher.known": "Cette carte est déjà ici.",
@@ -146,7 +157,8 @@ export const imports: Translation<typeof english> = {
   "import.why.bad-login": "« {what} » ne peut pas être un identifiant.",
   "import.why.twice": "Cet identifiant est déjà à la ligne {what}.",
   "import.why.bad-email": "« {what} » n'est pas une adresse e-mail.",
-  "import.why.spoilt-card": "Excel a raccourci ce numéro de carte ({what}). Mettez la colonne au format Texte.",
+  "import.why.spoilt-card":
+    "Excel a raccourci ce numéro de carte ({what}). Mettez la colonne au format Texte.",
   "import.why.bad-card": "« {what} » n'est pas un numéro de carte.",
   "import.why.card-twice": "Cette carte est déjà à la ligne {what}.",
   "import.why.card-taken": "La carte {what} est à quelqu'un d'autre.",
@@ -154,7 +166,8 @@ export const imports: Translation<typeof english> = {
   "import.why.too-long": "Trop long : « {what} ».",
   "import.why.not-now": "{what} vient d'être modifié par quelqu'un d'autre.",
   "detail.list-empty": "la liste est vide",
-  "detail.list-old-excel": "c'est un ancien fichier Excel, ou protégé. Enregistrez-le en XLSX sans mot de passe",
+  "detail.list-old-excel":
+    "c'est un ancien fichier Excel, ou protégé. Enregistrez-le en XLSX sans mot de passe",
   "detail.list-damaged": "le fichier est endommagé. Enregistrez-le de nouveau en CSV",
   "detail.list-no-list": "ce n'est ni de l'Excel ni du CSV",
   "detail.list-too-large": "la liste est trop longue : 100 000 lignes au plus",

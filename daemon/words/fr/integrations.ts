@@ -13,7 +13,8 @@ export const integrations: Translation<typeof english> = {
   "detail.credit-end": "indiquez le dernier jour du crédit",
   "detail.choice": "choisissez une des valeurs",
   "detail.repeated": "chaque nom une seule fois",
-  "refused.approval-needed": "Un autre administrateur doit d'abord donner son accord, sous Système › Accords.",
+  "refused.approval-needed":
+    "Un autre administrateur doit d'abord donner son accord, sous Système › Accords.",
   "refused.approval-own": "Un autre administrateur doit donner son accord.",
   "refused.job-field-needed": "Un champ obligatoire est vide. Remplissez-le sur votre page.",
   "refused.job-field-needed.named": "Remplissez d'abord « {name} ».",

@@ -85,12 +85,14 @@ export const kiosk: Translation<typeof source> = {
   "kiosk.lost": "Reconnexion",
   "kiosk.lost.hint": "Connexion perdue. L'impression en cours continue.",
   "kiosk.unbound": "Cet écran n'est lié à aucune imprimante",
-  "kiosk.unbound.hint": "Dans la console, ouvrez le terminal de cette imprimante, puis « Lier un écran ». Ouvrez ici l'adresse affichée.",
+  "kiosk.unbound.hint":
+    "Dans la console, ouvrez le terminal de cette imprimante, puis « Lier un écran ». Ouvrez ici l'adresse affichée.",
 
   "kiosk.help.code": "Code à scanner : {address}",
   "kiosk.help.close": "Fermer",
   "kiosk.help.phone": "Tout le manuel sur votre téléphone",
-  "kiosk.help.door.1": "Envoyez d'abord votre document depuis un ordinateur, un téléphone ou votre page Quoin.",
+  "kiosk.help.door.1":
+    "Envoyez d'abord votre document depuis un ordinateur, un téléphone ou votre page Quoin.",
   "kiosk.help.door.2": "Présentez votre carte au lecteur, ou tapez votre code et validez.",
   "kiosk.help.door.3": "Ni carte ni code ? Touchez « Identifiant et mot de passe », ou demandez à l'accueil.",
   "kiosk.help.told.1": "Un message à confirmer revient jusqu'à ce que vous l'ayez lu.",
@@ -104,7 +106,8 @@ export const kiosk: Translation<typeof source> = {
   "kiosk.help.secret.2": "Après cinq erreurs, attendez un quart d'heure.",
   "kiosk.help.printing.1": "Vous pouvez partir, l'impression continue.",
   "kiosk.help.printing.2": "Vous ne payez que les pages sorties.",
-  "kiosk.help.stopped.1": "« Attendre » : ajoutez du papier ou retirez la feuille coincée, et l'impression reprend.",
+  "kiosk.help.stopped.1":
+    "« Attendre » : ajoutez du papier ou retirez la feuille coincée, et l'impression reprend.",
   "kiosk.help.stopped.2": "« Arrêter et être remboursé » : vous ne payez que les pages sorties.",
   "kiosk.help.stopped.3": "Besoin d'aide ? Dites à l'accueil le nom de l'imprimante.",
   "kiosk.help.result.1": "Ce que vous avez payé figure dans votre historique.",

@@ -70,7 +70,8 @@ export const labels: Translation<typeof source> = {
   "job.deleted": "supprimée",
   "job.away": "vu le {at}",
   "job.away.never": "sur un boîtier absent",
-  "job.away.why": "Ce document est sur le boîtier {box}, qui ne répond pas. Réessayez plus tard, ou imprimez-le là-bas.",
+  "job.away.why":
+    "Ce document est sur le boîtier {box}, qui ne répond pas. Réessayez plus tard, ou imprimez-le là-bas.",
   "job.later.day-time": "s'imprime le jour, de 6 h à 18 h",
   "job.later.evening": "s'imprime le soir, dès 18 h",
   "job.later.night": "s'imprime la nuit, dès 22 h",
@@ -88,7 +89,8 @@ export const labels: Translation<typeof source> = {
   "lock.pin.type": "Taper son PIN",
   "lock.open": "Ouvrir",
   "job.twice": "envoyé deux fois",
-  "job.twice.why": "Vous venez d'envoyer le même document. Imprimez celui-ci seulement si vous en voulez deux.",
+  "job.twice.why":
+    "Vous venez d'envoyer le même document. Imprimez celui-ci seulement si vous en voulez deux.",
 
   "mode.direct": "directe",
   "mode.pull": "à carte",
@@ -149,11 +151,13 @@ export const labels: Translation<typeof source> = {
   "review.no-count": "L'imprimante n'a pas compté les pages. Le prix annoncé a été débité.",
   "review.more-than-sent": "L'imprimante a compté trop de pages. Le prix annoncé a été débité.",
   "review.fewer-than-sent": "Il manque des pages. Seules les pages sorties ont été débitées.",
-  "review.stopped-without-count": "L'imprimante s'est arrêtée sans compter. Rien n'a été débité. Un administrateur vérifiera.",
+  "review.stopped-without-count":
+    "L'imprimante s'est arrêtée sans compter. Rien n'a été débité. Un administrateur vérifiera.",
   "review.printer-lost": "L'imprimante ne répond plus. Rien n'a été débité. Un administrateur vérifiera.",
   "review.never-confirmed":
     "L'imprimante n'a pas confirmé la fin. Seules les pages comptées ont été débitées. Un administrateur vérifiera.",
-  "review.may-come-out": "Le reste peut encore sortir, gratuitement. Pour l'éviter, éteignez et rallumez l'imprimante.",
+  "review.may-come-out":
+    "Le reste peut encore sortir, gratuitement. Pour l'éviter, éteignez et rallumez l'imprimante.",
 
   "ticket.finishing": "Agrafe et trous",
   "ticket.finishing.none": "feuilles libres",

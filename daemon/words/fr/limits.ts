@@ -29,7 +29,8 @@ export const limits: Translation<typeof english> = {
   "cli.option.printer-groups": "Ses groupes, comme « Copieurs, Premier étage » ; vide : aucun",
   "cli.option.when": "Conditions, comme pages>50 group=eleves",
   "cli.option.job-activity": "L'activité à imputer, comme P-12",
-  "cli.option.then": "black, two-sided, confidential, refuse, ask=…, suggest=hall, redirect=hall, activity=P-12, price=50% ou mail=…",
+  "cli.option.then":
+    "black, two-sided, confidential, refuse, ask=…, suggest=hall, redirect=hall, activity=P-12, price=50% ou mail=…",
   "cli.usage.who": "« {text} » ne ressemble pas à user:amelie ou department:Physique",
   "cli.usage.count": "« {text} » n'est pas un nombre de pages",
   "cli.usage.when": "« {text} » n'est pas une condition comme pages>50 ou group=eleves",
@@ -195,7 +196,10 @@ export const limits: Translation<typeof english> = {
   "printer.accounting.payers": "Utiliser le code de copieur de chacun",
   "printer.accounting.payers.hint": "Pages de test et de garde gardent le code de l'imprimante",
   "rule.try": "Essayer sur les 30 derniers jours",
-  "rule.tried": { one: "{n} impression sur {all} aurait changé.", other: "{n} impressions sur {all} auraient changé." },
+  "rule.tried": {
+    one: "{n} impression sur {all} aurait changé.",
+    other: "{n} impressions sur {all} auraient changé.",
+  },
   "printer.tab.general": "Général",
   "printer.tab.cost": "Coût",
   "printer.tab.compatibility": "Compatibilité",
@@ -225,5 +229,8 @@ export const limits: Translation<typeof english> = {
   "right.of": "Ce que cette personne peut faire",
   "right.by": "{right} · {group}",
   "cli.help.right.show": "Voir ce qu'une personne peut faire, et pourquoi",
-  "rule.tried.saved": { one: "Économie : {amount} et {n} feuille.", other: "Économie : {amount} et {n} feuilles." },
+  "rule.tried.saved": {
+    one: "Économie : {amount} et {n} feuille.",
+    other: "Économie : {amount} et {n} feuilles.",
+  },
 };

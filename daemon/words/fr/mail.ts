@@ -26,7 +26,10 @@ export const mail: Translation<typeof source> = {
   "refused.registration-domain": "Cette adresse e-mail n'est pas acceptée.",
   "refused.registration-domain.named": "Utilisez une adresse qui finit par {domains}.",
   "refused.registration-over": "Ce code est trop ancien. Demandez-en un nouveau.",
-  "doctor.mail-failed": { one: "{n} e-mail n'a pas pu être remis.", other: "{n} e-mails n'ont pas pu être remis." },
+  "doctor.mail-failed": {
+    one: "{n} e-mail n'a pas pu être remis.",
+    other: "{n} e-mails n'ont pas pu être remis.",
+  },
   "doctor.mail-failed.remedy": "Vérifiez les réglages de messagerie, puis réessayez.",
   "doctor.mail-server": "Le serveur de messagerie {server} est en panne. Un autre envoie les e-mails.",
   "doctor.mail-server.remedy": "Vérifiez les réglages, puis envoyez un e-mail d'essai.",
@@ -37,7 +40,10 @@ export const mail: Translation<typeof source> = {
   "mail.trial.act": "Envoyer un e-mail d'essai",
   "mail.trial.done": "E-mail envoyé à {to}.",
   "mail.server.failing": "En panne",
-  "mail.waiting": { one: "{n} e-mail n'est pas encore remis.", other: "{n} e-mails ne sont pas encore remis." },
+  "mail.waiting": {
+    one: "{n} e-mail n'est pas encore remis.",
+    other: "{n} e-mails ne sont pas encore remis.",
+  },
   "mail.none": "Tous les e-mails sont remis.",
   "mail.retry": "Réessayer maintenant",
 
@@ -63,13 +69,17 @@ export const mail: Translation<typeof source> = {
   "portal.notice.mail.to": "Les e-mails arrivent à {email}.",
 
   "mail.print.subject": "Vos documents",
-  "mail.print.ready": { one: "« {title} » : {n} page, {price} à {printer}.", other: "« {title} » : {n} pages, {price} à {printer}." },
+  "mail.print.ready": {
+    one: "« {title} » : {n} page, {price} à {printer}.",
+    other: "« {title} » : {n} pages, {price} à {printer}.",
+  },
   "mail.print.refused": "« {title} » n'a pas été accepté. {sentence}",
   "mail.print.taken": "« {title} » est sur votre page.",
   "mail.print.printed": "« {title} » s'imprime.",
   "mail.print.nothing": "Joignez à l'e-mail le document à imprimer.",
   "mail.print.too-many": "Un e-mail peut contenir {n} documents. Envoyez les autres dans un deuxième.",
   "mail.print.unknown": "Cette adresse n'est associée à personne ici. Adressez-vous à l'accueil.",
-  "mail.print.confirm": "Confirmez les documents sur votre page : l'expéditeur de cet e-mail n'a pas pu être vérifié.",
+  "mail.print.confirm":
+    "Confirmez les documents sur votre page : l'expéditeur de cet e-mail n'a pas pu être vérifié.",
   "portal.push": "Afficher les messages sur cet appareil",
 };

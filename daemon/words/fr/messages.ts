@@ -3,7 +3,10 @@ import type { messages as source } from "../en/messages.ts";
 import type { Translation } from "../shape.ts";
 
 export const messages: Translation<typeof source> = {
-  "message.printed": { one: "« {title} » est imprimé : {n} page, {amount}.", other: "« {title} » est imprimé : {n} pages, {amount}." },
+  "message.printed": {
+    one: "« {title} » est imprimé : {n} page, {amount}.",
+    other: "« {title} » est imprimé : {n} pages, {amount}.",
+  },
   "message.printed-at": {
     one: "« {title} » est imprimé à {printer} : {n} page, {amount}.",
     other: "« {title} » est imprimé à {printer} : {n} pages, {amount}.",
@@ -25,7 +28,8 @@ export const messages: Translation<typeof source> = {
   "message.deleted": "« {title} » a été supprimé par l'accueil : {reason}.",
   "message.credit-low": "Il vous reste {amount}. Ajoutez du crédit avant la prochaine impression.",
   "message.refused": "« {title} » ne peut pas être imprimé. {sentence}",
-  "message.lacks-credit": "Crédit insuffisant pour « {title} » : il manque {missing}. Ajoutez du crédit, puis imprimez-le.",
+  "message.lacks-credit":
+    "Crédit insuffisant pour « {title} » : il manque {missing}. Ajoutez du crédit, puis imprimez-le.",
   "message.credited": "« {title} » est prêt. Lancez l'impression ici ou à l'imprimante.",
   "message.named-only": "« {title} » est prêt. Confirmez l'impression ici ou à l'imprimante.",
   "message.offer": "Imprimer « {title} » à {printer} et économiser {saved} ?",

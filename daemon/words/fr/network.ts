@@ -7,12 +7,15 @@ export const network: Translation<typeof english> = {
   "refused.network-fixed": "Le réseau se règle dans le système de cette machine.",
   "refused.network-not-pending": "Il n'y a rien à confirmer. Vérifiez l'adresse sur la page Réseau.",
   "refused.time-untrusted": "Vérifiez d'abord l'heure du boîtier.",
-  "refused.time-differs": "Votre appareil et le boîtier ont plus de cinq minutes d'écart. Réglez d'abord l'heure.",
+  "refused.time-differs":
+    "Votre appareil et le boîtier ont plus de cinq minutes d'écart. Réglez d'abord l'heure.",
 
   "doctor.time-unset": "Vérifiez l'heure du boîtier.",
-  "doctor.time-unset.remedy": "Confirmez-la dans la console, ou activez un serveur de temps : timedatectl set-ntp true",
+  "doctor.time-unset.remedy":
+    "Confirmez-la dans la console, ou activez un serveur de temps : timedatectl set-ntp true",
   "doctor.time-stepped": "L'heure du boîtier a changé de plus de cinq minutes. Vérifiez-la.",
-  "doctor.time-stepped.remedy": "Confirmez-la dans la console, ou activez un serveur de temps : timedatectl set-ntp true",
+  "doctor.time-stepped.remedy":
+    "Confirmez-la dans la console, ou activez un serveur de temps : timedatectl set-ntp true",
   "doctor.time-back": "L'heure du boîtier a reculé : sa pile est peut-être vide.",
   "doctor.time-back.remedy": "Réglez-la, puis confirmez-la dans la console.",
 
@@ -38,11 +41,13 @@ export const network: Translation<typeof english> = {
   "network.test.time-refuses": "{server} refuse de répondre à ce boîtier.",
   "network.test.time-unsynchronised": "{server} n'est pas à l'heure lui-même.",
   "network.test.proxy-answers": "Le proxy {proxy} répond.",
-  "network.test.proxy-password": "Le proxy {proxy} demande un mot de passe. Autorisez ce boîtier sans mot de passe.",
+  "network.test.proxy-password":
+    "Le proxy {proxy} demande un mot de passe. Autorisez ce boîtier sans mot de passe.",
   "network.test.proxy-refuses": "{proxy} n'est pas un proxy (statut {status}).",
   "network.test.proxy-silent": "Le proxy {proxy} ne répond pas.",
   "network.test.syslog-taken": "{server} a accepté une ligne d'essai.",
-  "network.test.syslog-sent": "Ligne d'essai envoyée à {server}. Vérifiez son arrivée : UDP ne confirme rien.",
+  "network.test.syslog-sent":
+    "Ligne d'essai envoyée à {server}. Vérifiez son arrivée : UDP ne confirme rien.",
   "network.test.syslog-silent": "Le serveur syslog {server} ne répond pas.",
   "network.test.name-of-box": "{name} mène bien à vos boîtiers : {address}.",
   "network.test.name-elsewhere": "{name} mène à {address}, qui n'est pas un de vos boîtiers.",
@@ -81,13 +86,15 @@ export const network: Translation<typeof english> = {
   "network.details": "Le réseau en détail",
   "network.try.box-name": "Nom de vos boîtiers",
   "network.try.syslog": "Serveur syslog",
-  "network.try.syslog.hint": "udp://hôte:port ou tcp://hôte:port. Pour l'utiliser, saisissez-le dans Réglages.",
+  "network.try.syslog.hint":
+    "udp://hôte:port ou tcp://hôte:port. Pour l'utiliser, saisissez-le dans Réglages.",
   "network.try.time": "Serveur de temps",
   "network.try.name": "Nom à chercher",
   "network.moved.title": "Ouvrez le boîtier à sa nouvelle adresse",
   "network.moved": "Ouvrez {address} dans les 90 secondes. Sinon, l'ancienne adresse revient.",
   "network.moved.automatic": "Ouvrez {address} dans les 5 minutes. Sinon, l'ancienne adresse revient.",
-  "network.moved.elsewhere": "Si le lien échoue, lisez l'adresse sur l'écran du boîtier. Rouvrez-y cette page.",
+  "network.moved.elsewhere":
+    "Si le lien échoue, lisez l'adresse sur l'écran du boîtier. Rouvrez-y cette page.",
   "network.unconfirmed": "La nouvelle adresse reste à confirmer",
   "network.keep": "Garder cette adresse",
   "network.moved.link": "Ouvrir {address}",

@@ -6,14 +6,16 @@ export const nightlyBackup: Translation<typeof english> = {
   "backup.nightly": "Chaque nuit",
   "backup.nightly.at": "Heure",
   "backup.nightly.folder": "Dossier des sauvegardes",
-  "backup.nightly.folder.hint": "Un disque de cette machine, comme /mnt/nas, ou un serveur de fichiers : //serveur/partage/sauvegardes",
+  "backup.nightly.folder.hint":
+    "Un disque de cette machine, comme /mnt/nas, ou un serveur de fichiers : //serveur/partage/sauvegardes",
   "backup.nightly.user": "Compte sur le serveur de fichiers",
   "backup.nightly.password": "Mot de passe de ce compte",
   "backup.nightly.kept": "Laissez vide pour ne rien changer.",
   "backup.nightly.passphrase": "Phrase secrète des sauvegardes de nuit",
   "backup.nightly.passphrase.hint": "12 caractères au moins. Laissez vide : le boîtier choisit une clé.",
   "backup.nightly.keep": "Nombre à garder",
-  "backup.nightly.apart": "Notez la phrase secrète sur papier, loin du boîtier et des sauvegardes. Rien ne s'ouvre sans elle.",
+  "backup.nightly.apart":
+    "Notez la phrase secrète sur papier, loin du boîtier et des sauvegardes. Rien ne s'ouvre sans elle.",
   "backup.nightly.set": "Sauvegarder chaque nuit",
   "backup.nightly.save": "Enregistrer",
   "backup.nightly.run": "Sauvegarder maintenant",
@@ -27,8 +29,10 @@ export const nightlyBackup: Translation<typeof english> = {
     other: "{name}, {size}. {n} sauvegardes dans {folder}.",
   },
   "backup.nightly.none": "Aucune sauvegarde pour l'instant.",
-  "backup.nightly.same-disk": "Ce dossier est sur le disque du boîtier. Si ce disque tombe en panne, les sauvegardes sont perdues aussi.",
-  "backup.nightly.paused": "Sauvegardes de nuit en pause : ce boîtier a été restauré. Vérifiez le dossier, puis enregistrez.",
+  "backup.nightly.same-disk":
+    "Ce dossier est sur le disque du boîtier. Si ce disque tombe en panne, les sauvegardes sont perdues aussi.",
+  "backup.nightly.paused":
+    "Sauvegardes de nuit en pause : ce boîtier a été restauré. Vérifiez le dossier, puis enregistrez.",
 
   "refused.backup-not-made": "La sauvegarde a échoué. Réessayez plus tard.",
   "refused.backup-not-made.detail": "Pas de sauvegarde : {detail}.",
@@ -64,7 +68,8 @@ export const nightlyBackup: Translation<typeof english> = {
   "doctor.backup-failed": "La sauvegarde de nuit a échoué : {problem}.",
   "doctor.backup-failed.remedy": "{remedy}",
   "doctor.backup-overdue": "Aucune sauvegarde de nuit depuis le {at}.",
-  "doctor.backup-overdue.remedy": "Laissez le boîtier allumé la nuit, ou sauvegardez maintenant : quoin nightly-backup run",
+  "doctor.backup-overdue.remedy":
+    "Laissez le boîtier allumé la nuit, ou sauvegardez maintenant : quoin nightly-backup run",
   "doctor.backup-paused": "Sauvegardes de nuit en pause : ce boîtier a été restauré.",
   "doctor.backup-paused.remedy": "Vérifiez leur dossier, puis enregistrez-le : quoin nightly-backup set",
 

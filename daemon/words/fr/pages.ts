@@ -8,7 +8,8 @@ export const pages: Translation<typeof source> = {
   "page.lost": "Le boîtier ne répond pas",
   "page.lost.hint": "Il redémarre peut-être. Nouvel essai…",
   "page.reconnecting": "Connexion perdue. Nouvel essai…",
-  "page.cut-off": "Boîtier isolé des autres depuis le {since}. Vous pouvez imprimer ce qui a été envoyé ici et ajouter du crédit.",
+  "page.cut-off":
+    "Boîtier isolé des autres depuis le {since}. Vous pouvez imprimer ce qui a été envoyé ici et ajouter du crédit.",
   "page.bug": "Cette page a rencontré un problème. Rechargez-la. Si cela recommence, prévenez l'accueil.",
   "page.again": "Réessayer",
   "help.open": "Aide",
@@ -71,7 +72,10 @@ export const pages: Translation<typeof source> = {
   "portal.two-sided": "recto verso",
   "portal.two-sided-short": "recto verso, tête-bêche",
   "portal.where": "Imprimer où",
-  "portal.print": { one: "Imprimer {n} page à {printer} · {price}", other: "Imprimer {n} pages à {printer} · {price}" },
+  "portal.print": {
+    one: "Imprimer {n} page à {printer} · {price}",
+    other: "Imprimer {n} pages à {printer} · {price}",
+  },
   "portal.printer": "Imprimante",
   "portal.printer.choose": "Choisir une imprimante",
   "portal.printer.not-there": "{printer} ne peut pas imprimer ce document.",

@@ -10,7 +10,8 @@ export const payments: Translation<typeof source> = {
   "thing.refund-request": "demande de remboursement",
 
   "refused.payment-least": "Ce montant est trop faible pour payer en ligne. Passez à l'accueil.",
-  "refused.payment-least.total": "On peut payer en ligne à partir de {total}. Pour moins, passez à l'accueil.",
+  "refused.payment-least.total":
+    "On peut payer en ligne à partir de {total}. Pour moins, passez à l'accueil.",
   "refused.payment-off": "Le paiement en ligne n'est pas ouvert. Ajoutez du crédit à l'accueil.",
   "refused.payment-refused": "Le service de paiement a refusé. Prévenez votre administrateur.",
   "refused.payment-refused.named": "{name} a refusé. Prévenez votre administrateur.",
@@ -35,7 +36,10 @@ export const payments: Translation<typeof source> = {
     one: "{n} page remboursée pour « {title} » : {reason}",
     other: "{n} pages remboursées pour « {title} » : {reason}",
   },
-  "pay.refund.given-pages": { one: "{n} page remboursée : {reason}", other: "{n} pages remboursées : {reason}" },
+  "pay.refund.given-pages": {
+    one: "{n} page remboursée : {reason}",
+    other: "{n} pages remboursées : {reason}",
+  },
   "refunds.given-pages": { one: "{n} page remboursée", other: "{n} pages remboursées" },
   "message.refund-refused": "« {title} » n'est pas remboursé : {reason}",
 
@@ -65,7 +69,10 @@ export const payments: Translation<typeof source> = {
   "pay.refund.pages": "Pages à rembourser",
   "pay.refund.why": "Que s'est-il passé ?",
   "pay.refund.send": "Envoyer",
-  "pay.refund.asked": { one: "Remboursement demandé pour {n} page.", other: "Remboursement demandé pour {n} pages." },
+  "pay.refund.asked": {
+    one: "Remboursement demandé pour {n} page.",
+    other: "Remboursement demandé pour {n} pages.",
+  },
   "pay.refund.given": "{amount} remboursés : {reason}",
   "pay.refund.refused": "Pas de remboursement : {reason}",
 
@@ -120,7 +127,8 @@ export const payments: Translation<typeof source> = {
   "payments.finding.unreadable": "Notification illisible",
   "payments.finding.unreadable.hint": "Consultez les paiements de ce jour chez votre prestataire.",
   "payments.finding.unverified": "Signature impossible à vérifier",
-  "payments.finding.unverified.hint": "Le contrat a changé entre-temps. Vérifiez chez le prestataire avant de créditer.",
+  "payments.finding.unverified.hint":
+    "Le contrat a changé entre-temps. Vérifiez chez le prestataire avant de créditer.",
   "payments.finding.detail": "Détail",
   "payments.finding.contract": "Contrat",
   "payments.settle.how": "Que faire",
@@ -131,20 +139,28 @@ export const payments: Translation<typeof source> = {
   "payments.settle.dismissed": "Marqué comme traité.",
   "money.reinstated": "paiement en ligne rétabli",
   "admin.fix.payments": "Vérifier les paiements",
-  "doctor.payments-unbooked": { one: "{n} paiement en ligne est à vérifier.", other: "{n} paiements en ligne sont à vérifier." },
-  "doctor.payments-unbooked.remedy": "Ouvrez Paiements en ligne. Créditez chacun, ou marquez-le comme traité.",
+  "doctor.payments-unbooked": {
+    one: "{n} paiement en ligne est à vérifier.",
+    other: "{n} paiements en ligne sont à vérifier.",
+  },
+  "doctor.payments-unbooked.remedy":
+    "Ouvrez Paiements en ligne. Créditez chacun, ou marquez-le comme traité.",
   "doctor.payments-waiting": {
     one: "{n} notification de paiement est en attente.",
     other: "{n} notifications de paiement sont en attente.",
   },
   "doctor.payments-waiting.remedy": "Vérifiez la liaison de ce boîtier avec les autres et le prestataire.",
   "doctor.payments-inbox-full": "Ce boîtier refuse les notifications de paiement : trop sont en attente.",
-  "doctor.payments-inbox-full.remedy": "Rétablissez sa liaison avec les autres. Comparez ensuite avec le relevé du prestataire.",
+  "doctor.payments-inbox-full.remedy":
+    "Rétablissez sa liaison avec les autres. Comparez ensuite avec le relevé du prestataire.",
   "payments.statement": "Comparer à un relevé",
   "payments.statement.hint": "Exportez les paiements chez votre prestataire, puis choisissez le fichier.",
   "payments.statement.file": "Relevé",
   "payments.statement.choose": "CSV ou Excel",
-  "payments.statement.same": { one: "{n} paiement comparé : tout est juste.", other: "{n} paiements comparés : tout est juste." },
+  "payments.statement.same": {
+    one: "{n} paiement comparé : tout est juste.",
+    other: "{n} paiements comparés : tout est juste.",
+  },
   "payments.statement.total": "Total de ces paiements, remboursements déduits : {total}.",
   "payments.statement.cents": "Les montants ont été lus en centimes.",
   "payments.statement.others": {
@@ -185,22 +201,26 @@ export const payments: Translation<typeof source> = {
   "contracts.trial.page-ended": "La page a été refermée.",
   "contracts.trial.disputes-readable": "La clé peut lire les litiges.",
   "contracts.trial.endpoint-listed": "Le webhook est déclaré avec tous les événements nécessaires.",
-  "contracts.trial.page-misread": "La nouvelle page a été mal relue ({detail}). Vérifiez l'adresse du prestataire.",
+  "contracts.trial.page-misread":
+    "La nouvelle page a été mal relue ({detail}). Vérifiez l'adresse du prestataire.",
   "contracts.trial.page-not-ended": "La page de test n'a pas pu être fermée. Elle expirera seule.",
   "contracts.trial.disputes-unreadable": "Impossible de lire les litiges. Donnez ce droit à la clé.",
   "contracts.trial.endpoint-missing": "Aucun webhook actif n'a cette adresse. Ajoutez-la : {detail}",
   "contracts.trial.events-missing": "Ajoutez ces événements au webhook : {detail}",
-  "contracts.trial.page-untried": "L'ouverture d'une page de paiement. Mettez à jour tous les boîtiers, puis recommencez.",
+  "contracts.trial.page-untried":
+    "L'ouverture d'une page de paiement. Mettez à jour tous les boîtiers, puis recommencez.",
   "contracts.trial.page-left-open": "La fin d'une page. Ce prestataire laisse expirer la page de test.",
   "contracts.trial.payment": "Qu'un vrai paiement soit accepté et crédité. Payez vous-même un petit montant.",
   "contracts.trial.test-mode": "Les paiements en production. Ce contrat n'est pas en service.",
   "contracts.trial.notifications": "L'arrivée des notifications à {detail}",
   "contracts.trial.signature": "Que le secret de signature des notifications soit le bon.",
-  "contracts.trial.no-address": "L'arrivée des notifications. Sans adresse publique, le boîtier interroge le prestataire.",
+  "contracts.trial.no-address":
+    "L'arrivée des notifications. Sans adresse publique, le boîtier interroge le prestataire.",
   "contracts.trial.secret-missing": "Le webhook. Sans secret de signature, les notifications sont refusées.",
   "contracts.trial.endpoint-unreadable": "Que le webhook envoie ces événements : {detail}",
   "contracts.trial.chargebacks-unseen": "La détection des impayés. Saisissez-les à la main.",
-  "contracts.trial.reversals-unseen": "Les remboursements et impayés : ce prestataire ne les signale pas. Saisissez-les à la main.",
+  "contracts.trial.reversals-unseen":
+    "Les remboursements et impayés : ce prestataire ne les signale pas. Saisissez-les à la main.",
   "contracts.trial.result.failed": "À corriger",
   "contracts.trial.result.proven": "Vérifié",
   "contracts.trial.result.unproven": "Non vérifié",
@@ -227,7 +247,10 @@ export const payments: Translation<typeof source> = {
   "payouts.none.hint": "Les personnes parties avec du crédit apparaîtront ici.",
   "payouts.reference": "Référence du paiement",
   "payouts.act": "Noter {amount} comme remboursés",
-  "payouts.done": { one: "{n} personne remboursée : {amount}.", other: "{n} personnes remboursées : {amount}." },
+  "payouts.done": {
+    one: "{n} personne remboursée : {amount}.",
+    other: "{n} personnes remboursées : {amount}.",
+  },
   "payouts.failed": "{name} : {sentence}",
   "transfers.open": "Chacun peut donner du crédit à d'autres",
 

@@ -28,7 +28,8 @@ export const places: Translation<typeof source> = {
 
   "detail.network": "une adresse comme 10.2.0.12, ou un réseau comme 10.2.0.0/16",
   "cli.option.title": "Le nom que les gens lisent, comme « Hall, rez-de-chaussée »",
-  "cli.option.trust": "Ordinateurs de confiance : adresses et réseaux, comme 10.2.0.0/16,10.3.0.5. Vide : aucun",
+  "cli.option.trust":
+    "Ordinateurs de confiance : adresses et réseaux, comme 10.2.0.0/16,10.3.0.5. Vide : aucun",
   "cli.head.title": "nom affiché",
   "cli.head.trusted": "de confiance",
 };

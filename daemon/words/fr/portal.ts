@@ -18,12 +18,18 @@ export const portal: Translation<typeof source> = {
   "portal.use.sheets": { one: "{n} feuille", other: "{n} feuilles" },
   "portal.use.charged": "{amount} débités",
   "portal.paper.trees": "{sheets}, soit {trees} arbre",
-  "portal.paper.spared": { one: "{n} feuille économisée grâce au recto verso", other: "{n} feuilles économisées grâce au recto verso" },
+  "portal.paper.spared": {
+    one: "{n} feuille économisée grâce au recto verso",
+    other: "{n} feuilles économisées grâce au recto verso",
+  },
   "portal.paper.source": "Un arbre donne {n} feuilles (source : {source}).",
 
   "portal.line": "{pages} {size} à {price} : {amount}",
   "portal.line.other-size": "d'un autre format",
-  "portal.line.paper": { one: "{n} feuille de papier à {price} : {amount}", other: "{n} feuilles de papier à {price} : {amount}" },
+  "portal.line.paper": {
+    one: "{n} feuille de papier à {price} : {amount}",
+    other: "{n} feuilles de papier à {price} : {amount}",
+  },
   "portal.line.finished": {
     one: "{n} exemplaire agrafé ou perforé à {price} : {amount}",
     other: "{n} exemplaires agrafés ou perforés à {price} : {amount}",
@@ -126,13 +132,17 @@ export const portal: Translation<typeof source> = {
   "portal.card.reader": "Lecteur",
   "portal.card.show": "Lire ma carte",
   "portal.card.waiting": "Présentez votre carte au lecteur « {terminal} » dans les 90 secondes.",
-  "portal.card.read": "Une carte se terminant par {ends} vient d'être lue sur « {terminal} ». C'est la vôtre ?",
+  "portal.card.read":
+    "Une carte se terminant par {ends} vient d'être lue sur « {terminal} ». C'est la vôtre ?",
   "portal.card.mine": "Oui, c'est la mienne",
   "portal.card.not-mine": "Non",
   "portal.card.stop": "Annuler",
 
   "portal.messages": "Messages",
-  "portal.messages.more": { one: "Afficher {n} message précédent", other: "Afficher {n} messages précédents" },
+  "portal.messages.more": {
+    one: "Afficher {n} message précédent",
+    other: "Afficher {n} messages précédents",
+  },
   "portal.notices": "Notifications",
   "portal.notices.hint": "Un message à confirmer reste affiché jusqu'à ce que vous l'ayez lu.",
   "portal.notice.printed": "Document imprimé",

@@ -114,7 +114,8 @@ export const printOptions: Translation<typeof source> = {
   "lacks.output-bin": "le bac de sortie choisi",
   "lacks.multiple-document-handling": "les copies non assemblées",
   "refused.printer-not-compatible.option": "Cette imprimante ne propose pas {option}. Modifiez cette option.",
-  "refused.printer-not-compatible.option-other": "Cette imprimante ne propose pas {option}. {other} peut l'imprimer.",
+  "refused.printer-not-compatible.option-other":
+    "Cette imprimante ne propose pas {option}. {other} peut l'imprimer.",
   "screen.leaves-out.orientation": "{printer} ignorera l'orientation choisie.",
   "screen.leaves-out.scaling": "{printer} ignorera la mise à l'échelle choisie.",
   "screen.leaves-out.collation": "{printer} n'assemble pas : il faudra trier les copies.",
@@ -129,8 +130,14 @@ export const printOptions: Translation<typeof source> = {
   "kiosk.choices.more": "Suite ({page}/{pages})",
   "kiosk.choices.set": { one: "{n} option", other: "{n} options" },
   "kiosk.choices.done": "Terminé",
-  "portal.line.paper-type": { one: "{paper}, {n} feuille à {price} : {amount}", other: "{paper}, {n} feuilles à {price} : {amount}" },
-  "portal.line.finish": { one: "{finish}, {n} exemplaire à {price} : {amount}", other: "{finish}, {n} exemplaires à {price} : {amount}" },
+  "portal.line.paper-type": {
+    one: "{paper}, {n} feuille à {price} : {amount}",
+    other: "{paper}, {n} feuilles à {price} : {amount}",
+  },
+  "portal.line.finish": {
+    one: "{finish}, {n} exemplaire à {price} : {amount}",
+    other: "{finish}, {n} exemplaires à {price} : {amount}",
+  },
   "field.options": "options",
   "field.paperType": "type de papier",
   "detail.finishes-conflict": "choisissez une seule finition de chaque sorte",
@@ -145,7 +152,8 @@ export const printOptions: Translation<typeof source> = {
   "admin.price.paper-types.add": "Ajouter un type de papier",
   "admin.printer.options": "Bacs, papiers et finitions",
   "admin.printer.loaded": "Papier chargé",
-  "cli.option.queue-defaults": "Options par défaut, comme « color=monochrome, sides=two-sided-long-edge, tray=tray-2 » ; vide : aucune",
+  "cli.option.queue-defaults":
+    "Options par défaut, comme « color=monochrome, sides=two-sided-long-edge, tray=tray-2 » ; vide : aucune",
   "cli.option.finishes": "Prix par exemplaire selon la finition, comme « staple=0.02, fold=0.01 »",
   "cli.option.paper-types": "Suppléments par feuille selon le papier, comme « cardstock=0.10 »",
   "cli.price-set.finishes": "Par exemplaire, selon la finition : {prices}.",

@@ -9,14 +9,18 @@ export const printServers: Translation<typeof english> = {
   "cli.help.print-server.driverless": "Imprimer par le boîtier sans pilote : pages exactes, et couleur",
   "cli.help.print-server.undo": "Rendre leurs imprimantes à ses files",
   "cli.option.print-server.all": "Toutes les files",
-  "cli.option.print-server.mode": "Ce que fait le boîtier : noter (tracked), débiter et imprimer (direct) ou retenir (pull)",
-  "cli.option.print-server.trust": "Les gens ouvrent une session sur les ordinateurs qui impriment ici : croire leur nom",
-  "cli.option.print-server.driverless": "Remplacer les pilotes illisibles pour le boîtier, si l'imprimante accepte un langage courant",
+  "cli.option.print-server.mode":
+    "Ce que fait le boîtier : noter (tracked), débiter et imprimer (direct) ou retenir (pull)",
+  "cli.option.print-server.trust":
+    "Les gens ouvrent une session sur les ordinateurs qui impriment ici : croire leur nom",
+  "cli.option.print-server.driverless":
+    "Remplacer les pilotes illisibles pour le boîtier, si l'imprimante accepte un langage courant",
   "cli.option.print-server.prefix": "Avant les noms sur le boîtier, par exemple lycee-",
   "cli.option.print-server.now": "Ne pas attendre les impressions en cours : elles recommencent",
   "cli.option.print-server.cups": "Le dossier des réglages du serveur",
   "cli.option.print-server.socket": "Le socket du serveur",
-  "cli.usage.print-server.root": "Lancez cette commande en root sur le serveur d'impression : {file} est illisible",
+  "cli.usage.print-server.root":
+    "Lancez cette commande en root sur le serveur d'impression : {file} est illisible",
   "cli.usage.print-server.names": "Nommez des files, ou ajoutez --all",
   "cli.usage.print-server.unknown": "Ce serveur n'a pas de file {names}",
   "cli.usage.print-server.silent": "CUPS ne répond pas à {socket} : {why}",
@@ -29,7 +33,8 @@ export const printServers: Translation<typeof english> = {
   "print-server.ready.estimated": "Peut passer par le boîtier ; pages de son pilote estimées",
   "print-server.redirected": "Passe par le boîtier",
   "print-server.driverless": "Passe par le boîtier sans pilote",
-  "print-server.driverless.not": "Inchangée : redirigez-la d'abord, avec --driverless, et vérifiez que le boîtier répond",
+  "print-server.driverless.not":
+    "Inchangée : redirigez-la d'abord, avec --driverless, et vérifiez que le boîtier répond",
   "print-server.redirected.estimated":
     "Passe par le boîtier ; pages de son pilote réservées à ce modèle, et non vérifiées. Pour des pages exactes : quoin print-server driverless {name}",
   "print-server.redirect.done": "{n} files sur {all} passent par le boîtier.",
@@ -43,13 +48,15 @@ export const printServers: Translation<typeof english> = {
   "print-server.why.announced": "Inchangée : donnez-lui une adresse au lieu d'un nom (dnssd)",
   "print-server.why.driver":
     "Inchangée : seul ce modèle lit les pages de son pilote. Sans le pilote : quoin print-server redirect {name} --driverless",
-  "print-server.why.language": "Inchangée : l'imprimante est éteinte, ou n'annonce aucun langage connu du boîtier",
+  "print-server.why.language":
+    "Inchangée : l'imprimante est éteinte, ou n'annonce aucun langage connu du boîtier",
   "print-server.why.counted": "Comptée seulement, sans vérification : elle imprime sans le boîtier",
   "print-server.why.half-way": "Interrompue pendant le changement de pilote. Lancez undo, puis redirect",
   "print-server.count":
     "Les files inchangées peuvent être comptées, sans vérification ni débit. Prenez le script pour Linux dans la console, sous Files, Serveurs d'impression. Puis lancez :",
   "print-server.why.name-taken": "Inchangée : le boîtier a une autre file de ce nom. Ajoutez --prefix",
-  "print-server.why.busy": "Inchangée : elle imprime. Réessayez, ou ajoutez --now pour recommencer cette impression",
+  "print-server.why.busy":
+    "Inchangée : elle imprime. Réessayez, ou ajoutez --now pour recommencer cette impression",
   "print-server.why.unsaved": "Inchangée : CUPS l'enregistre encore. Réessayez dans 30 secondes",
   "print-server.why.box-unreachable": "Inchangée : ce serveur ne peut pas imprimer vers le boîtier",
   "print-server.why.lost": "Inchangée : le boîtier n'a plus cette file. Lancez undo, puis redirect",
@@ -61,9 +68,11 @@ export const printServers: Translation<typeof english> = {
   "print-server.class": "classe de {members}",
   "print-server.ready.pool": "Peut devenir un pool d'imprimantes du boîtier",
   "print-server.pooled": "Passe par le boîtier, en pool d'imprimantes",
-  "print-server.pooled.driver": "Passe par le boîtier, en pool d'imprimantes, avec le pilote et les réglages de {member}",
+  "print-server.pooled.driver":
+    "Passe par le boîtier, en pool d'imprimantes, avec le pilote et les réglages de {member}",
   "print-server.why.member": "Inchangée : une de ses files ne peut pas passer par le boîtier",
-  "print-server.why.drivers": "Inchangée : les pilotes ou les codes de ses files ne sont pas interchangeables",
+  "print-server.why.drivers":
+    "Inchangée : les pilotes ou les codes de ses files ne sont pas interchangeables",
 
   "admin.page.print-servers": "Serveurs d'impression",
   "print-servers.hint": "Faites passer par le boîtier les files d'un serveur déjà en place.",
@@ -79,8 +88,10 @@ export const printServers: Translation<typeof english> = {
   "print-servers.windows.hint": "Lancez ceci sur le serveur, puis apportez le fichier ici.",
   "print-servers.windows.go": { one: "Préparer {n} file", other: "Préparer {n} files" },
   "print-servers.windows.done": "Les files sont prêtes.",
-  "print-servers.windows.run": "Lancez le premier script sur le serveur, en administrateur. Le second annule.",
-  "print-servers.windows.sender": "Ce que chaque port indique de l'expéditeur. Pas encore essayé avec un vrai serveur Windows.",
+  "print-servers.windows.run":
+    "Lancez le premier script sur le serveur, en administrateur. Le second annule.",
+  "print-servers.windows.sender":
+    "Ce que chaque port indique de l'expéditeur. Pas encore essayé avec un vrai serveur Windows.",
   "print-servers.windows.sender.lpr": "LPR, que le script met en place : un identifiant, sans preuve.",
   "print-servers.windows.sender.ipp": "IPP : un identifiant, peut-être celui du compte du serveur.",
   "print-servers.windows.sender.raw": "Brut (port 9100) : aucun nom, donc aucun débit.",
@@ -110,7 +121,10 @@ export const printServers: Translation<typeof english> = {
     one: "{n} document sans pages dans le journal : échec, ou file sans comptage.",
     other: "{n} documents sans pages dans le journal : échec, ou file sans comptage.",
   },
-  "print-log.skipped.too-old": { one: "{n} document a plus de 400 jours.", other: "{n} documents ont plus de 400 jours." },
+  "print-log.skipped.too-old": {
+    one: "{n} document a plus de 400 jours.",
+    other: "{n} documents ont plus de 400 jours.",
+  },
   "print-log.skipped.in-the-future": {
     one: "{n} document est daté dans le futur. Vérifiez l'heure de l'ordinateur.",
     other: "{n} documents sont datés dans le futur. Vérifiez l'heure de l'ordinateur.",

@@ -39,7 +39,8 @@ export const printer: Translation<typeof source> = {
   "paper-level.unknown": "niveau inconnu",
   "paper-level.other": "niveau non mesuré",
   "ways-in.head": "Accès sans Quoin",
-  "ways-in.open": "On peut imprimer sans Quoin par {ports}. Fermez cet accès dans les réglages de l'imprimante.",
+  "ways-in.open":
+    "On peut imprimer sans Quoin par {ports}. Fermez cet accès dans les réglages de l'imprimante.",
   "ways-in.port": "le port {port} ({protocol})",
   "mute.head": "Options inconnues",
   "mute.hint": "Indiquez ce que cette imprimante sait faire, puis imprimez une page de test.",

@@ -32,7 +32,8 @@ export const privacy: Translation<typeof english> = {
   "privacy.save": "Enregistrer",
   "privacy.saved": "Enregistré. Les données plus anciennes sont supprimées sous 6 heures.",
   "privacy.clear": "{n} anciennes écritures",
-  "privacy.clear.hint": "Les écritures jusqu'au {day} datent d'une version antérieure. Leurs noms ne peuvent pas encore être supprimés.",
+  "privacy.clear.hint":
+    "Les écritures jusqu'au {day} datent d'une version antérieure. Leurs noms ne peuvent pas encore être supprimés.",
   "privacy.clear.way": "Pour le permettre, faites une sauvegarde et restaurez-la sur ce boîtier.",
 
   "privacy.person": "Données personnelles",
@@ -40,7 +41,8 @@ export const privacy: Translation<typeof english> = {
   "privacy.erase": "Effacer cette personne",
   "privacy.erase.what": "Nom, e-mail, cartes et titres sont supprimés définitivement.",
   "privacy.erase.totals": "Les nombres de pages et les montants restent, sans nom.",
-  "privacy.erase.backups": "Les sauvegardes peuvent encore les contenir jusqu'au {day}. Informez-en la personne.",
+  "privacy.erase.backups":
+    "Les sauvegardes peuvent encore les contenir jusqu'au {day}. Informez-en la personne.",
   "privacy.erase.credit": "Remboursez d'abord les {amount} restants.",
   "privacy.erase.typed": "C'est irréversible. Tapez {login} pour effacer",
   "privacy.erase.act": "Effacer {login}",
@@ -85,7 +87,8 @@ export const privacy: Translation<typeof english> = {
   "cli.help.privacy.show": "Afficher la durée de conservation de chaque type de données",
   "cli.help.privacy.keep": "Fixer le nombre de jours de conservation d'un type de données",
   "cli.help.privacy.export": "Écrire dans un fichier tout ce qui est connu d'une personne",
-  "cli.help.privacy.paper": "Écrire une page à présenter : la déclaration d'accessibilité ou la fiche du registre",
+  "cli.help.privacy.paper":
+    "Écrire une page à présenter : la déclaration d'accessibilité ou la fiche du registre",
   "cli.help.privacy.erase": "Effacer définitivement une personne ; ses totaux restent",
   "cli.option.yes": "Effacer sans demander",
   "cli.usage.erase": "C'est irréversible. Ajoutez --yes pour effacer {login}.",

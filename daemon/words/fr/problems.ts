@@ -6,20 +6,23 @@ export const problems: Translation<typeof source> = {
   "refused.account-authorization-failed": "Vous n'avez pas ce droit. Demandez-le à votre administrateur.",
   "refused.account-closed": "Ce compte est fermé. Adressez-vous à l'accueil.",
   "refused.account-closed.balance": "Ce compte est fermé. On peut seulement solder les {balance} restants.",
-  "refused.account-info-needed": "Cette impression n'a pas de propriétaire. Un administrateur peut l'attribuer.",
+  "refused.account-info-needed":
+    "Cette impression n'a pas de propriétaire. Un administrateur peut l'attribuer.",
   "refused.account-limit-reached": "Crédit insuffisant. Ajoutez du crédit ou imprimez moins de pages.",
   "refused.account-limit-reached.missing": "Crédit insuffisant : il manque {missing}.",
   "refused.account-limit-reached.here":
     "Ce boîtier est isolé des autres : vous pouvez y dépenser {here}. Ajoutez du crédit ici, ou imprimez ailleurs.",
   "refused.account-limit-reached.spendable": "On ne peut retirer que {spendable} : il manque {missing}.",
-  "refused.account-limit-reached.lent": "Un boîtier injoignable a {lent} en réserve. Montant disponible pour le moment : {spendable}.",
+  "refused.account-limit-reached.lent":
+    "Un boîtier injoignable a {lent} en réserve. Montant disponible pour le moment : {spendable}.",
   "refused.credit-left": "Remboursez d'abord le crédit restant.",
   "refused.credit-left.balance": "Remboursez d'abord les {balance} restants.",
   "refused.field-synced": "Ce champ vient d'un annuaire. Modifiez-le là-bas.",
   "refused.field-synced.named": "Ce champ vient de « {name} ». Modifiez-le là-bas.",
   "refused.quota-reached": "Le quota est épuisé pour le moment.",
   "refused.quota-reached.manager-pages": "Il reste {pages} pages à « {name} ». Adressez-vous à {manager}.",
-  "refused.quota-reached.manager-color": "Il reste {color} pages couleur à « {name} ». Imprimez en noir ou adressez-vous à {manager}.",
+  "refused.quota-reached.manager-color":
+    "Il reste {color} pages couleur à « {name} ». Imprimez en noir ou adressez-vous à {manager}.",
   "refused.quota-reached.manager-money": "Il reste {left} à « {name} ». Adressez-vous à {manager}.",
   "refused.quota-reached.unit-pages": "Il reste {pages} pages à « {name} ». Imprimez moins de pages.",
   "refused.quota-reached.unit-color": "Il reste {color} pages couleur à « {name} ». Imprimez en noir.",
@@ -28,8 +31,10 @@ export const problems: Translation<typeof source> = {
   "refused.quota-reached.color": "Il vous reste {color} pages couleur. Imprimez en noir.",
   "refused.quota-reached.money": "Vous pouvez encore imprimer pour {left}. Imprimez moins de pages.",
   "refused.activity-needed": "Choisissez l'activité de ce document.",
-  "refused.pin-needed": "Cette imprimante demande la carte et le PIN. Choisissez d'abord un PIN sur votre page.",
-  "refused.pin-needed.named": "« {name} » demande la carte et le PIN. Choisissez d'abord un PIN sur votre page.",
+  "refused.pin-needed":
+    "Cette imprimante demande la carte et le PIN. Choisissez d'abord un PIN sur votre page.",
+  "refused.pin-needed.named":
+    "« {name} » demande la carte et le PIN. Choisissez d'abord un PIN sur votre page.",
   "refused.printer-not-cleared": "Ce document est confidentiel. Choisissez une autre imprimante.",
   "refused.printer-not-cleared.named": "Ce document est confidentiel : « {name} » ne peut pas l'imprimer.",
   "refused.printer-closed": "Cette imprimante est fermée. Choisissez-en une autre.",
@@ -49,7 +54,8 @@ export const problems: Translation<typeof source> = {
   "refused.backup-under-way": "Une autre sauvegarde est en cours. Réessayez dans un instant.",
   "refused.backup-unusable": "Ce fichier ne peut pas être restauré. Choisissez une autre sauvegarde.",
   "refused.backup-unusable.detail": "Ce fichier ne peut pas être restauré : {detail}.",
-  "refused.refunded-before": "Cette impression a déjà été remboursée. Pour rendre davantage, corrigez le crédit de la personne.",
+  "refused.refunded-before":
+    "Cette impression a déjà été remboursée. Pour rendre davantage, corrigez le crédit de la personne.",
   "refused.restore-under-way": "Une autre restauration est en cours. Réessayez dans un instant.",
   "refused.bad-input": "La saisie n'est pas valide. Vérifiez-la.",
   "refused.bad-input.field": "« {field} » n'est pas valide.",
@@ -57,15 +63,22 @@ export const problems: Translation<typeof source> = {
   "refused.already-claimed": "Ce boîtier a déjà un administrateur. Connectez-vous.",
   "refused.setup-code-wrong": "Ce n'est pas le bon code. Il figure sur l'étiquette ou l'écran du boîtier.",
   "refused.box-cut-off": "Ce boîtier est isolé des autres. Réessayez plus tard, ou sur un autre boîtier.",
-  "refused.box-quarantined": "Ce boîtier a une ancienne copie de ses données. Imprimez ailleurs et prévenez l'administrateur.",
-  "refused.box-expected": "Ce boîtier a donné signe de vie il y a moins de 30 jours. Mettez-le à jour, ou retirez-le.",
-  "refused.box-expected.named": "{name} a donné signe de vie il y a moins de 30 jours. Mettez-le à jour, attendez le {day}, ou retirez-le.",
+  "refused.box-quarantined":
+    "Ce boîtier a une ancienne copie de ses données. Imprimez ailleurs et prévenez l'administrateur.",
+  "refused.box-expected":
+    "Ce boîtier a donné signe de vie il y a moins de 30 jours. Mettez-le à jour, ou retirez-le.",
+  "refused.box-expected.named":
+    "{name} a donné signe de vie il y a moins de 30 jours. Mettez-le à jour, attendez le {day}, ou retirez-le.",
   "refused.box-outdated": "Ce boîtier n'est pas à jour. Mettez-le à jour, puis réessayez.",
   "refused.upgrade-under-way": "Une mise à jour est en cours. Réessayez quand tous les boîtiers l'auront.",
-  "refused.box-removed": "Ce boîtier a été retiré de l'ensemble. Imprimez ailleurs et prévenez l'administrateur.",
-  "refused.box-needed": "Les autres boîtiers ont besoin de celui-ci. Ajoutez d'abord un autre boîtier principal.",
-  "refused.box-needed.named": "Les autres boîtiers ont besoin de {name}. Ajoutez d'abord un autre boîtier principal.",
-  "refused.box-not-awaited": "Ce jeton est celui d'un autre ensemble. Faites-en un sur un boîtier du bon ensemble.",
+  "refused.box-removed":
+    "Ce boîtier a été retiré de l'ensemble. Imprimez ailleurs et prévenez l'administrateur.",
+  "refused.box-needed":
+    "Les autres boîtiers ont besoin de celui-ci. Ajoutez d'abord un autre boîtier principal.",
+  "refused.box-needed.named":
+    "Les autres boîtiers ont besoin de {name}. Ajoutez d'abord un autre boîtier principal.",
+  "refused.box-not-awaited":
+    "Ce jeton est celui d'un autre ensemble. Faites-en un sur un boîtier du bon ensemble.",
   "refused.box-not-new":
     "Ce boîtier a déjà des comptes ou des impressions. Prenez un boîtier neuf, ou commencez un ensemble avec celui-ci.",
   "refused.box-observes": "Cela se fait sur un boîtier principal.",
@@ -75,8 +88,10 @@ export const problems: Translation<typeof source> = {
     "Ce boîtier a atteint son maximum d'encaissements du jour. Utilisez un boîtier principal, ou réessayez demain.",
   "refused.box-takes-no-more.left":
     "Ce boîtier peut encore encaisser {left} aujourd'hui, sur {most}. Au-delà, utilisez un boîtier principal.",
-  "refused.browser-needed": "Connectez-vous à ce boîtier dans un navigateur, ou utilisez un boîtier principal (quoin cluster status).",
-  "refused.jobs-wait-here": "Des impressions attendent sur ce boîtier. Imprimez-les ou supprimez-les d'abord.",
+  "refused.browser-needed":
+    "Connectez-vous à ce boîtier dans un navigateur, ou utilisez un boîtier principal (quoin cluster status).",
+  "refused.jobs-wait-here":
+    "Des impressions attendent sur ce boîtier. Imprimez-les ou supprimez-les d'abord.",
   "refused.jobs-wait-here.counted": {
     one: "{n} impression attend sur ce boîtier. Imprimez-la ou supprimez-la d'abord.",
     other: "{n} impressions attendent sur ce boîtier. Imprimez-les ou supprimez-les d'abord.",
@@ -84,9 +99,12 @@ export const problems: Translation<typeof source> = {
   "refused.cloud-access-ended": "Quoin ne peut plus lire vos fichiers. Reconnectez-vous au cloud.",
   "refused.cloud-address": "L'adresse de ce cloud est inutilisable. Prévenez votre administrateur.",
   "refused.cloud-file-missing": "Ce fichier n'est plus dans le cloud.",
-  "refused.cloud-folder-too-large": "Ce dossier a trop de fichiers. Déplacez le vôtre dans un dossier plus petit.",
-  "refused.cloud-folder-too-large.counted": "Ce dossier a plus de {n} fichiers. Déplacez le vôtre dans un dossier plus petit.",
-  "refused.cloud-not-told": "Retiré ici, mais le cloud ne répond pas. Retirez aussi « Quoin » dans ses paramètres de sécurité.",
+  "refused.cloud-folder-too-large":
+    "Ce dossier a trop de fichiers. Déplacez le vôtre dans un dossier plus petit.",
+  "refused.cloud-folder-too-large.counted":
+    "Ce dossier a plus de {n} fichiers. Déplacez le vôtre dans un dossier plus petit.",
+  "refused.cloud-not-told":
+    "Retiré ici, mais le cloud ne répond pas. Retirez aussi « Quoin » dans ses paramètres de sécurité.",
   "refused.cloud-silent": "Le cloud ne répond pas. Réessayez plus tard.",
   "refused.cluster-already": "Ce boîtier fait déjà partie d'un ensemble. Faites-le d'abord sortir.",
   "refused.cluster-answers": "Les boîtiers principaux répondent. Inutile de continuer sans eux.",
@@ -96,28 +114,38 @@ export const problems: Translation<typeof source> = {
     "Un boîtier principal a besoin d'etcd. Lancez npm run etcd à côté de Quoin, ou indiquez un programme avec QUOIN_ETCD.",
   "refused.join-token-unreadable": "Ce jeton est incomplet. Copiez de nouveau la ligne entière.",
   "refused.card-awaited": "Carte lue. Confirmez-la sur votre page.",
-  "refused.card-taken": "Cette carte appartient déjà à quelqu'un. Demandez à un administrateur de la libérer.",
-  "refused.changed-meanwhile": "Quelqu'un d'autre vient de modifier cette fiche. Vérifiez-la, puis enregistrez de nouveau.",
-  "refused.changed-meanwhile.named": "Quelqu'un d'autre vient de modifier : {kind} « {name} ». Vérifiez, puis enregistrez de nouveau.",
+  "refused.card-taken":
+    "Cette carte appartient déjà à quelqu'un. Demandez à un administrateur de la libérer.",
+  "refused.changed-meanwhile":
+    "Quelqu'un d'autre vient de modifier cette fiche. Vérifiez-la, puis enregistrez de nouveau.",
+  "refused.changed-meanwhile.named":
+    "Quelqu'un d'autre vient de modifier : {kind} « {name} ». Vérifiez, puis enregistrez de nouveau.",
   "refused.code-refused": "Ce code ne peut pas être utilisé. Choisissez-en un plus long.",
-  "refused.code-refused.digits": "Ce code ne peut pas être utilisé. Choisissez-en un d'au moins {digits} chiffres.",
+  "refused.code-refused.digits":
+    "Ce code ne peut pas être utilisé. Choisissez-en un d'au moins {digits} chiffres.",
   "refused.command-conflict": "Cette demande a déjà servi à autre chose. Faites-en une nouvelle.",
   "refused.join-token-expired": "Ce jeton a expiré. Faites-en un nouveau et utilisez-le dans les 15 minutes.",
   "refused.join-token-unknown": "Ce jeton est inconnu ou a déjà servi. Faites-en un nouveau.",
-  "refused.journal-forked": "Le disque de ce boîtier est ancien, ou a été copié. Un administrateur doit décider de la suite.",
-  "refused.job-not-here": "Ce document est sur un autre boîtier, qui ne répond pas. Réessayez plus tard, ou imprimez-le là-bas.",
+  "refused.journal-forked":
+    "Le disque de ce boîtier est ancien, ou a été copié. Un administrateur doit décider de la suite.",
+  "refused.job-not-here":
+    "Ce document est sur un autre boîtier, qui ne répond pas. Réessayez plus tard, ou imprimez-le là-bas.",
   "refused.job-password-wait": "Ce document a un PIN. Tapez-le sur votre page ou à l'imprimante.",
   "refused.job-password-wait.operator":
     "L'impression {number} a un PIN, que seul son propriétaire peut taper. PIN oublié ? Supprimez-la et faites-la renvoyer.",
   "refused.job-not-possible": "Ce n'est plus possible pour cette impression. Actualisez la liste.",
   "refused.job-not-possible.printing": "{printing} imprime ce document. Arrêtez d'abord l'impression.",
   "refused.job-not-printing": "Ce document n'est pas en cours d'impression.",
-  "refused.job-prints-elsewhere": "Le boîtier qui imprime ce document ne répond pas. Arrêtez l'impression sur l'imprimante.",
+  "refused.job-prints-elsewhere":
+    "Le boîtier qui imprime ce document ne répond pas. Arrêtez l'impression sur l'imprimante.",
   "refused.job-prints-elsewhere.named":
     "{printer} imprime ce document, mais le boîtier {box} ne répond pas. Arrêtez l'impression sur l'imprimante.",
-  "refused.job-not-possible.nothing": "La demande {reservation} n'a rien imprimé ni débité. Faites-en une nouvelle.",
-  "refused.job-not-possible.shared": "Plusieurs impressions portent le numéro {number}. Indiquez plutôt l'ID de la bonne.",
-  "refused.job-not-possible.uncharged": "L'impression {uncharged} n'a pas été débitée : il n'y a rien à rembourser.",
+  "refused.job-not-possible.nothing":
+    "La demande {reservation} n'a rien imprimé ni débité. Faites-en une nouvelle.",
+  "refused.job-not-possible.shared":
+    "Plusieurs impressions portent le numéro {number}. Indiquez plutôt l'ID de la bonne.",
+  "refused.job-not-possible.uncharged":
+    "L'impression {uncharged} n'a pas été débitée : il n'y a rien à rembourser.",
   "refused.job-not-found": "Cette impression n'est plus en attente : elle a été imprimée ou supprimée.",
   "refused.locked": "Trop d'erreurs. Réessayez dans un quart d'heure.",
   "refused.locked.until": "Trop d'erreurs. Réessayez à {until}.",
@@ -129,38 +157,53 @@ export const problems: Translation<typeof source> = {
   "refused.password-wrong": "Ce mot de passe n'ouvre pas le document. Vérifiez les majuscules.",
   "refused.pin-wrong": "Ce n'est pas le PIN de ce document. Tapez celui choisi à l'envoi.",
   "refused.price-changed": "Le prix a changé. Rien n'a été débité. Vérifiez le nouveau prix.",
-  "refused.price-changed.effect": "Les règles d'impression ont changé. {effect} Le prix est de {total}. Vérifiez, puis relancez.",
+  "refused.price-changed.effect":
+    "Les règles d'impression ont changé. {effect} Le prix est de {total}. Vérifiez, puis relancez.",
   "refused.price-changed.total": "Le prix est maintenant de {total}. Rien n'a été débité.",
   "refused.printer-busy": "L'imprimante est occupée. Réessayez dans un instant.",
   "refused.printer-not-calibrated": "L'étalonnage a échoué. Vérifiez l'imprimante, puis réessayez.",
   "refused.printer-not-calibrated.reason": "L'étalonnage de {name} a échoué : {reason}.",
-  "refused.printer-not-compatible": "Cette imprimante ne peut pas imprimer ce document. Choisissez-en une autre, ou d'autres options.",
-  "refused.printer-not-compatible.other": "Cette imprimante ne peut pas imprimer ce document. {other} peut l'imprimer.",
+  "refused.printer-not-compatible":
+    "Cette imprimante ne peut pas imprimer ce document. Choisissez-en une autre, ou d'autres options.",
+  "refused.printer-not-compatible.other":
+    "Cette imprimante ne peut pas imprimer ce document. {other} peut l'imprimer.",
   "refused.queue-closed": "Cette file est fermée. Envoyez le document à une autre file, ou plus tard.",
-  "refused.queue-closed.named": "La file {name} est fermée. Envoyez le document à une autre file, ou plus tard.",
+  "refused.queue-closed.named":
+    "La file {name} est fermée. Envoyez le document à une autre file, ou plus tard.",
   "refused.queue-paused": "Cette file est en pause. Réessayez plus tard.",
   "refused.queue-paused.named": "La file {name} est en pause. Réessayez plus tard.",
   "refused.pool-stopped": "Aucune imprimante n'est prête. Le document attend.",
   "refused.pool-stopped.named": "Aucune imprimante de {name} n'est prête. Le document attend.",
-  "refused.copier-code-missing": "Cette imprimante exige un code de copieur, et vous n'en avez pas. Voyez un administrateur.",
-  "refused.copier-code-missing.named": "{name} exige un code de copieur, et vous n'en avez pas. Voyez un administrateur.",
-  "refused.printer-unreachable": "L'imprimante ne répond pas. Vérifiez qu'elle est allumée, ou choisissez-en une autre.",
-  "refused.settings-changed": "Quelqu'un vient de modifier ces réglages. Vérifiez-les, puis enregistrez de nouveau.",
-  "refused.settings-changed.setting": "Quelqu'un vient de modifier « {setting} ». Vérifiez, puis enregistrez de nouveau.",
-  "refused.settings-changed.by": "{by} vient de modifier « {setting} ». Vérifiez, puis enregistrez de nouveau.",
+  "refused.copier-code-missing":
+    "Cette imprimante exige un code de copieur, et vous n'en avez pas. Voyez un administrateur.",
+  "refused.copier-code-missing.named":
+    "{name} exige un code de copieur, et vous n'en avez pas. Voyez un administrateur.",
+  "refused.printer-unreachable":
+    "L'imprimante ne répond pas. Vérifiez qu'elle est allumée, ou choisissez-en une autre.",
+  "refused.settings-changed":
+    "Quelqu'un vient de modifier ces réglages. Vérifiez-les, puis enregistrez de nouveau.",
+  "refused.settings-changed.setting":
+    "Quelqu'un vient de modifier « {setting} ». Vérifiez, puis enregistrez de nouveau.",
+  "refused.settings-changed.by":
+    "{by} vient de modifier « {setting} ». Vérifiez, puis enregistrez de nouveau.",
   "refused.sign-in-failed": "Identifiant ou mot de passe incorrect.",
   "refused.spool-full": "Il n'y a plus de place pour les documents. Renvoyez le vôtre plus tard.",
-  "refused.spool-quota-reached": "Vous avez trop de documents en attente. Imprimez ou supprimez-en, puis renvoyez celui-ci.",
+  "refused.spool-quota-reached":
+    "Vous avez trop de documents en attente. Imprimez ou supprimez-en, puis renvoyez celui-ci.",
   "refused.test-page-not-printed": "La page de test n'est pas sortie. Vérifiez l'imprimante.",
   "refused.test-page-not-printed.reason": "La page de test n'est pas sortie de {name} : {reason}.",
-  "refused.too-many-addresses": "Vous avez trop d'adresses d'impression. Retirez celle d'un appareil que vous n'utilisez plus.",
-  "refused.shuts-you-out": "Vous perdriez votre propre accès. Demandez à un autre administrateur de le faire.",
+  "refused.too-many-addresses":
+    "Vous avez trop d'adresses d'impression. Retirez celle d'un appareil que vous n'utilisez plus.",
+  "refused.shuts-you-out":
+    "Vous perdriez votre propre accès. Demandez à un autre administrateur de le faire.",
   "refused.still-in-use": "Suppression impossible : c'est encore utilisé ailleurs.",
   "refused.still-in-use.named": "Suppression impossible : {kind} « {name} » sert encore ailleurs.",
-  "refused.strength-too-low": "L'expéditeur n'a pas pu être vérifié. Connectez-vous, puis renvoyez le document.",
+  "refused.strength-too-low":
+    "L'expéditeur n'a pas pu être vérifié. Connectez-vous, puis renvoyez le document.",
 
   "detail.login": "lettres, chiffres et . _ + @ - ' &, 64 au plus",
-  "detail.name": "lettres, chiffres, points, tirets ou soulignés, 63 au plus, en commençant par une lettre ou un chiffre",
+  "detail.name":
+    "lettres, chiffres, points, tirets ou soulignés, 63 au plus, en commençant par une lettre ou un chiffre",
   "detail.too-short": { one: "au moins {n} caractère", other: "au moins {n} caractères" },
   "detail.too-long": { one: "{n} caractère au plus", other: "{n} caractères au plus" },
   "detail.too-small": "{n} ou plus",
@@ -194,12 +237,14 @@ export const problems: Translation<typeof source> = {
   "detail.scheme": "elle commence par {known}",
   "detail.host": "il manque le nom ou l'adresse de l'imprimante",
   "detail.no-printer": "aucune imprimante à cette adresse, ou à ce port",
-  "detail.other-port": "le port habituel est 9100. Pour un autre, ajoutez-le d'abord au réglage printers.ports",
+  "detail.other-port":
+    "le port habituel est 9100. Pour un autre, ajoutez-le d'abord au réglage printers.ports",
   "detail.path": "le chemin manque ou ne convient pas",
   "detail.no-path": "rien ne peut suivre le nom et le port",
   "detail.queue": "il manque le nom de la file, comme dans lpd://192.168.1.20/print",
   "detail.usb": "il manque l'imprimante du câble, comme dans usb:/dev/usb/lp0",
-  "detail.accounting-code": "8 chiffres au plus pour Ricoh, Kyocera et Sharp ; sinon 32 lettres ou chiffres au plus",
+  "detail.accounting-code":
+    "8 chiffres au plus pour Ricoh, Kyocera et Sharp ; sinon 32 lettres ou chiffres au plus",
   "detail.code-needs-ipp": "les autres marques ne reçoivent leur code que par IPP",
   "detail.needs-driver":
     "elle a besoin du pilote de son fabricant. Ajoutez-la à CUPS, puis donnez son adresse : ipp://localhost/printers/nom",
@@ -217,14 +262,17 @@ export const problems: Translation<typeof source> = {
   "detail.backup-newer": "il vient d'une version plus récente de Quoin. Installez-la d'abord",
   "detail.backup-cut": "il est incomplet. Copiez-le de nouveau, ou prenez une sauvegarde plus ancienne",
   "detail.backup-damaged": "il est abîmé. Copiez-le de nouveau, ou prenez une sauvegarde plus ancienne",
-  "detail.backup-sealed": "il est chiffré. Donnez sa phrase secrète, ou placez sa clé à côté, sous son nom d'origine",
+  "detail.backup-sealed":
+    "il est chiffré. Donnez sa phrase secrète, ou placez sa clé à côté, sous son nom d'origine",
   "detail.backup-passphrase": "phrase secrète ou clé incorrecte. Majuscules et espaces comptent",
-  "detail.backup-foreign": "il vient d'un autre boîtier. Si vous savez duquel, donnez l'empreinte que vous avez notée : --authority",
+  "detail.backup-foreign":
+    "il vient d'un autre boîtier. Si vous savez duquel, donnez l'empreinte que vous avez notée : --authority",
   "detail.backup-unclaimed":
     "il n'a pas d'administrateur : personne ne pourrait se connecter. Prenez une sauvegarde plus récente, ou restaurez-le en ligne de commande",
   "detail.backup-empty": "il est vide",
   "detail.backup-too-large": "il dépasse 4 Go. Restaurez-le en ligne de commande, sur le boîtier",
-  "detail.backup-no-room": "il faut trois fois sa taille sur le disque. Libérez de la place, puis renvoyez-le",
+  "detail.backup-no-room":
+    "il faut trois fois sa taille sur le disque. Libérez de la place, puis renvoyez-le",
   "detail.backup-gone": "il n'est plus ici. Renvoyez-le",
   "detail.box-name": "tapez {box}",
   "detail.under-way": "une sauvegarde y est déjà en cours",
@@ -261,7 +309,8 @@ export const problems: Translation<typeof source> = {
   "field.uri": "adresse",
   "field.vat": "TVA",
 
-  "fault.bug": "Une erreur s'est produite. Vérifiez le crédit avant de recommencer, et prévenez votre administrateur.",
+  "fault.bug":
+    "Une erreur s'est produite. Vérifiez le crédit avant de recommencer, et prévenez votre administrateur.",
   "fault.config-invalid": "Les réglages contiennent une erreur. Corrigez-la, puis redémarrez le boîtier.",
   "fault.data-damaged": "Des données sont abîmées. Restaurez une sauvegarde ou demandez de l'aide.",
   "fault.data-in-use": "Un autre Quoin utilise déjà ces données. Arrêtez-le, ou indiquez un autre dossier.",

@@ -28,13 +28,15 @@ export const readers: Translation<typeof english> = {
   "reader.once": "La carte n'a été lue qu'une fois. Présentez-la deux fois au lecteur.",
   "reader.differs":
     "Le lecteur a donné deux numéros différents. Essayez une autre carte : les téléphones et certaines cartes changent le leur.",
-  "reader.no-form": "Aucune forme usuelle ne convient. Vérifiez que la carte est à quelqu'un ici, ou tapez son numéro.",
+  "reader.no-form":
+    "Aucune forme usuelle ne convient. Vérifiez que la carte est à quelqu'un ici, ou tapez son numéro.",
 
   "admin.reader.profile": "Profil lecteur",
   "admin.reader.profile.hint": "Comment le lecteur écrit les cartes",
   "admin.reader.profile.none": "Aucun : tel quel",
   "admin.reader.learn": "Apprendre d'une carte",
-  "admin.reader.learn.hint": "Prenez une carte que quelqu'un utilise déjà ici. Présentez-la deux fois au lecteur.",
+  "admin.reader.learn.hint":
+    "Prenez une carte que quelqu'un utilise déjà ici. Présentez-la deux fois au lecteur.",
   "admin.reader.learn.number": "Numéro de la carte",
   "admin.reader.learn.number.hint": "Seulement si personne ici ne l'utilise encore",
   "admin.reader.learn.start": "Lire la carte",
@@ -52,7 +54,8 @@ export const readers: Translation<typeof english> = {
   "cli.display.none": "Aucun terminal. Ajoutez-en un dans la console.",
   "cli.help.reader": "Les profils lecteurs : comment les lecteurs écrivent les cartes",
   "cli.help.reader.list": "Lister les profils",
-  "cli.help.reader.learn": "Apprendre un profil : présenter deux fois une carte connue au lecteur du terminal",
+  "cli.help.reader.learn":
+    "Apprendre un profil : présenter deux fois une carte connue au lecteur du terminal",
   "cli.help.reader.use": "Donner un profil à un appareil d'un terminal",
   "cli.help.reader.connect": "Donner à un terminal un lecteur sur le réseau",
   "cli.help.reader.remove": "Retirer un profil",
@@ -70,18 +73,23 @@ export const readers: Translation<typeof english> = {
   "cli.reader.none-plugged-in": "Aucun appareil libre n'est branché.",
   "cli.reader.not-plugged-in": "Aucun appareil libre ne s'appelle {id}. Voir quoin reader plugged-in.",
   "cli.reader.added": "Le terminal {terminal} utilise maintenant {id}.",
-  "refused.card-random-number": "Ce téléphone ou cette carte change de numéro à chaque passage. Utilisez votre carte habituelle.",
+  "refused.card-random-number":
+    "Ce téléphone ou cette carte change de numéro à chaque passage. Utilisez votre carte habituelle.",
   "refused.card-no-number": "Cette carte n'a pas de numéro lisible. Utilisez votre carte sans contact.",
   "admin.terminal.device.dropped.random-number": "Dernier téléphone ou carte à numéro aléatoire : {at}",
   "admin.terminal.device.dropped.no-number": "Dernière carte sans numéro de série : {at}",
   "doctor.device-pcscd-stopped": "Le lecteur {name} a besoin du service pcscd, qui est arrêté.",
-  "doctor.device-pcscd-stopped.remedy": "apt install pcscd libccid, puis systemctl enable --now pcscd.socket.",
+  "doctor.device-pcscd-stopped.remedy":
+    "apt install pcscd libccid, puis systemctl enable --now pcscd.socket.",
   "doctor.device-pcscd-refuses": "Le service pcscd refuse au boîtier l'accès à {name}.",
-  "doctor.device-pcscd-refuses.remedy": "Autorisez l'utilisateur du boîtier dans polkit. Voir le manuel, Lecteurs et claviers.",
+  "doctor.device-pcscd-refuses.remedy":
+    "Autorisez l'utilisateur du boîtier dans polkit. Voir le manuel, Lecteurs et claviers.",
   "doctor.device-reader-seized": "Le module {problem} du noyau occupe le lecteur {name}.",
-  "doctor.device-reader-seized.remedy": "Lancez modprobe -r {problem}, interdisez ce module, puis rebranchez le lecteur.",
+  "doctor.device-reader-seized.remedy":
+    "Lancez modprobe -r {problem}, interdisez ce module, puis rebranchez le lecteur.",
   "doctor.device-reader-unserved": "Le lecteur {name} est branché, mais pcscd ne le voit pas.",
-  "doctor.device-reader-unserved.remedy": "Rebranchez-le. Sinon, installez libccid ou le pilote du fabricant.",
+  "doctor.device-reader-unserved.remedy":
+    "Rebranchez-le. Sinon, installez libccid ou le pilote du fabricant.",
   "doctor.device-reader-busy": "Un autre programme utilise le lecteur {name}.",
   "doctor.device-reader-busy.remedy": "Arrêtez ce programme.",
   "doctor.device-reader-contacts-only": "Le lecteur {name} ne lit pas les cartes sans contact.",
@@ -89,7 +97,8 @@ export const readers: Translation<typeof english> = {
   "doctor.device-reader-silent": "Le lecteur {name} ne répond pas ({problem}).",
   "doctor.device-reader-silent.remedy": "Débranchez-le, puis rebranchez-le.",
   "doctor.device-reader-mode": "Le lecteur {name} ne répond pas au Simple Protocol.",
-  "doctor.device-reader-mode.remedy": "Vérifiez le câble et la vitesse. Réglez son micrologiciel en mode texte, sans somme de contrôle.",
+  "doctor.device-reader-mode.remedy":
+    "Vérifiez le câble et la vitesse. Réglez son micrologiciel en mode texte, sans somme de contrôle.",
   "doctor.device-reader-no-cards": "Aucun type de carte n'est activé sur le lecteur {name}.",
   "doctor.device-reader-no-cards.remedy": "Activez votre type de carte avec l'outil du fabricant.",
 };

@@ -28,13 +28,16 @@ export const reasons: Translation<typeof source> = {
   "reason.printer-busy": "trop d'impressions en attente",
   "reason.printer-elsewhere": "elle est reliée à un autre boîtier",
   "reason.printer-forbidden": "cette adresse n'est pas celle d'une imprimante",
-  "reason.printer-needs-driver": "il lui faut le pilote de son fabricant : ajoutez-la à CUPS, puis ici avec son adresse CUPS",
+  "reason.printer-needs-driver":
+    "il lui faut le pilote de son fabricant : ajoutez-la à CUPS, puis ici avec son adresse CUPS",
   "reason.snmp-locked": "SNMP demande un utilisateur et un mot de passe, ou une autre communauté",
   "reason.snmp-user": "cet utilisateur SNMP est inconnu",
   "reason.snmp-password": "mot de passe SNMP refusé, ou autre méthode d'authentification",
   "reason.snmp-encryption": "mot de passe de chiffrement SNMP incorrect",
-  "reason.snmp-level": "cet utilisateur SNMP n'a pas ce mot de passe : laissez vide celui de chiffrement, ou les deux",
-  "reason.snmp-access": "cet utilisateur SNMP ne peut rien lire, ou seulement avec un mot de passe de chiffrement",
+  "reason.snmp-level":
+    "cet utilisateur SNMP n'a pas ce mot de passe : laissez vide celui de chiffrement, ou les deux",
+  "reason.snmp-access":
+    "cet utilisateur SNMP ne peut rien lire, ou seulement avec un mot de passe de chiffrement",
   "reason.certificate-changed": "son certificat a changé",
   "reason.calibration-no-pdf": "elle n'accepte pas le PDF, nécessaire aux pages d'essai",
   "reason.calibration-passes-on": "CUPS ne compte pas les pages sorties",

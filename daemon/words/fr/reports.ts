@@ -65,7 +65,10 @@ export const reports: Translation<typeof english> = {
   "report.file.pdf": "PDF",
   "report.print": "Imprimer",
   "thing.report": "rapport par e-mail",
-  "report.mail.more": { one: "{n} autre ligne dans le fichier.", other: "{n} autres lignes dans le fichier." },
+  "report.mail.more": {
+    one: "{n} autre ligne dans le fichier.",
+    other: "{n} autres lignes dans le fichier.",
+  },
   "report.mail.title": "Par e-mail",
   "report.mail.hint": "Envoyé le lendemain de la période.",
   "report.mail.to": "À",

@@ -46,7 +46,10 @@ export const restore: Translation<typeof source> = {
     other: "Les {n} mouvements de ce boîtier. La sauvegarde vient d'un autre.",
   },
   "restore.lost.changes": "Les changements faits depuis. Une carte retirée depuis marchera de nouveau.",
-  "restore.lost.kept": { one: "{n} document en attente est conservé.", other: "{n} documents en attente sont conservés." },
+  "restore.lost.kept": {
+    one: "{n} document en attente est conservé.",
+    other: "{n} documents en attente sont conservés.",
+  },
   "restore.lost.documents": {
     one: "{n} document en attente, à renvoyer par son propriétaire.",
     other: "{n} documents en attente, à renvoyer par leurs propriétaires.",

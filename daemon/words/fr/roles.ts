@@ -37,7 +37,8 @@ export const roles: Translation<typeof source> = {
   "delegation.confidential": "Moi seul peux l'imprimer",
   "cli.help.delegation": "Libération des documents d'autres personnes",
   "cli.help.delegation.add": "Laisser quelqu'un libérer les documents d'une personne jusqu'à un jour",
-  "cli.help.delegation.list": "Qui peut libérer les documents d'une personne, et ceux de qui elle peut libérer",
+  "cli.help.delegation.list":
+    "Qui peut libérer les documents d'une personne, et ceux de qui elle peut libérer",
   "cli.help.delegation.remove": "Y mettre fin maintenant",
   "cli.option.delegation.until": "Dernier jour, par exemple `2027-01-31`",
   "cli.delegation.removed": "{to} ne peut plus libérer les documents de {login}.",

@@ -38,14 +38,16 @@ export const scans: Translation<typeof source> = {
   "scan.to.folder": "Mon dossier",
 
   "scan.problem.folder-away": "Votre dossier est injoignable. Un nouvel essai suivra.",
-  "scan.problem.folder-password": "Le serveur de fichiers refuse la connexion. Prévenez votre administrateur.",
+  "scan.problem.folder-password":
+    "Le serveur de fichiers refuse la connexion. Prévenez votre administrateur.",
   "scan.problem.folder-full": "Il n'y a plus de place dans votre dossier. Un nouvel essai suivra.",
   "scan.problem.folder-missing": "Votre dossier n'existe pas. Prévenez votre administrateur.",
   "scan.problem.folder-denied": "Votre dossier est verrouillé. Prévenez votre administrateur.",
   "scan.problem.folder-login": "Vous n'avez pas de dossier. Téléchargez la numérisation ici.",
   "scan.problem.folder-failed": "Votre dossier a refusé cette numérisation. Un nouvel essai suivra.",
   "scan.problem.folder-off": "Les dossiers ne sont pas réglés. Téléchargez la numérisation ici.",
-  "scan.problem.folder-program": "Les dossiers ne fonctionnent pas sur ce boîtier. Prévenez votre administrateur.",
+  "scan.problem.folder-program":
+    "Les dossiers ne fonctionnent pas sur ce boîtier. Prévenez votre administrateur.",
   "scan.problem.mail-off": "L'e-mail n'est pas réglé. Téléchargez la numérisation ici.",
   "scan.problem.mail-missing": "Votre adresse e-mail manque ou est fausse. Vérifiez-la dans votre compte.",
   "scan.problem.mail-large": "Trop lourde pour un e-mail. Téléchargez la numérisation ici.",

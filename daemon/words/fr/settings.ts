@@ -67,22 +67,45 @@ export const settings: Readonly<Record<keyof typeof source, French>> = {
     what: "Vide : tous.",
     mustBe: "une liste de noms",
   },
-  "registration.group": { label: "Leur groupe", what: "Pour leurs prix. Vide : aucun.", mustBe: "64 caractères au plus" },
+  "registration.group": {
+    label: "Leur groupe",
+    what: "Pour leurs prix. Vide : aucun.",
+    mustBe: "64 caractères au plus",
+  },
   "visits.open": {
     label: "Chacun peut imprimer sans compte",
     what: "On scanne un code, on envoie un document, on paie, on imprime avec six chiffres.",
   },
-  "visits.queue": { label: "File de leurs documents", what: "Vide : la file par défaut.", mustBe: "le nom d'une file" },
-  "visits.group": { label: "Leur groupe", what: "Pour leurs prix. Vide : aucun.", mustBe: "64 caractères au plus" },
+  "visits.queue": {
+    label: "File de leurs documents",
+    what: "Vide : la file par défaut.",
+    mustBe: "le nom d'une file",
+  },
+  "visits.group": {
+    label: "Leur groupe",
+    what: "Pour leurs prix. Vide : aucun.",
+    mustBe: "64 caractères au plus",
+  },
   "mail.server": {
     label: "Serveur de messagerie",
     what: "Vide : le boîtier n'envoie aucun e-mail.",
     mustBe: "le nom ou l'adresse d'un serveur de messagerie",
   },
-  "mail.port": { label: "Port du serveur de messagerie", what: "587 avec STARTTLS, 465 avec TLS, 25 sans chiffrement." },
+  "mail.port": {
+    label: "Port du serveur de messagerie",
+    what: "587 avec STARTTLS, 465 avec TLS, 25 sans chiffrement.",
+  },
   "mail.encryption": { label: "Chiffrement", what: "Sans chiffrement, les codes se lisent en chemin." },
-  "mail.user": { label: "Compte sur ce serveur", what: "Vide : aucun n'est demandé.", mustBe: "254 caractères au plus" },
-  "mail.password": { label: "Mot de passe de ce compte", what: "Celui du compte de messagerie.", mustBe: "254 caractères au plus" },
+  "mail.user": {
+    label: "Compte sur ce serveur",
+    what: "Vide : aucun n'est demandé.",
+    mustBe: "254 caractères au plus",
+  },
+  "mail.password": {
+    label: "Mot de passe de ce compte",
+    what: "Celui du compte de messagerie.",
+    mustBe: "254 caractères au plus",
+  },
   "mail.sender": {
     label: "Adresse d'expéditeur",
     what: "Les réponses arrivent à cette adresse.",
@@ -103,9 +126,19 @@ export const settings: Readonly<Record<keyof typeof source, French>> = {
     what: "Utilisé si les deux autres sont en panne. Vide : aucun.",
     mustBe: "le nom ou l'adresse d'un serveur de messagerie",
   },
-  "mail.second.port": { label: "Port du deuxième serveur", what: "587 avec STARTTLS, 465 avec TLS, 25 sans chiffrement." },
-  "mail.second.encryption": { label: "Chiffrement avec le deuxième serveur", what: "Sans chiffrement, les codes se lisent en chemin." },
-  "mail.second.user": { label: "Compte sur le deuxième serveur", what: "Vide : aucun n'est demandé.", mustBe: "254 caractères au plus" },
+  "mail.second.port": {
+    label: "Port du deuxième serveur",
+    what: "587 avec STARTTLS, 465 avec TLS, 25 sans chiffrement.",
+  },
+  "mail.second.encryption": {
+    label: "Chiffrement avec le deuxième serveur",
+    what: "Sans chiffrement, les codes se lisent en chemin.",
+  },
+  "mail.second.user": {
+    label: "Compte sur le deuxième serveur",
+    what: "Vide : aucun n'est demandé.",
+    mustBe: "254 caractères au plus",
+  },
   "mail.second.password": {
     label: "Mot de passe sur le deuxième serveur",
     what: "Celui du compte de messagerie.",
@@ -116,9 +149,19 @@ export const settings: Readonly<Record<keyof typeof source, French>> = {
     what: "Vide : la même que par le premier.",
     mustBe: "une adresse e-mail",
   },
-  "mail.third.port": { label: "Port du troisième serveur", what: "587 avec STARTTLS, 465 avec TLS, 25 sans chiffrement." },
-  "mail.third.encryption": { label: "Chiffrement avec le troisième serveur", what: "Sans chiffrement, les codes se lisent en chemin." },
-  "mail.third.user": { label: "Compte sur le troisième serveur", what: "Vide : aucun n'est demandé.", mustBe: "254 caractères au plus" },
+  "mail.third.port": {
+    label: "Port du troisième serveur",
+    what: "587 avec STARTTLS, 465 avec TLS, 25 sans chiffrement.",
+  },
+  "mail.third.encryption": {
+    label: "Chiffrement avec le troisième serveur",
+    what: "Sans chiffrement, les codes se lisent en chemin.",
+  },
+  "mail.third.user": {
+    label: "Compte sur le troisième serveur",
+    what: "Vide : aucun n'est demandé.",
+    mustBe: "254 caractères au plus",
+  },
   "mail.third.password": {
     label: "Mot de passe sur le troisième serveur",
     what: "Celui du compte de messagerie.",
@@ -138,24 +181,46 @@ export const settings: Readonly<Record<keyof typeof source, French>> = {
     label: "Les recevoir par SMTP",
     what: "Adresse où le serveur de messagerie remet ces e-mails. Vide : aucune.",
   },
-  "mailToPrint.onlyEncrypted": { label: "Refuser les e-mails non chiffrés", what: "Le chiffrement est toujours proposé." },
+  "mailToPrint.onlyEncrypted": {
+    label: "Refuser les e-mails non chiffrés",
+    what: "Le chiffrement est toujours proposé.",
+  },
   "mailToPrint.server": {
     label: "Ou lire une boîte aux lettres : serveur",
     what: "Serveur IMAP de la boîte où arrivent ces e-mails. Vide : aucun.",
     mustBe: "le nom ou l'adresse d'un serveur de messagerie",
   },
-  "mailToPrint.port": { label: "Port de cette boîte", what: "993 avec TLS, 143 avec STARTTLS ou sans chiffrement." },
-  "mailToPrint.encryption": { label: "Chiffrement de cette boîte", what: "Sans chiffrement, les e-mails peuvent être lus en route." },
+  "mailToPrint.port": {
+    label: "Port de cette boîte",
+    what: "993 avec TLS, 143 avec STARTTLS ou sans chiffrement.",
+  },
+  "mailToPrint.encryption": {
+    label: "Chiffrement de cette boîte",
+    what: "Sans chiffrement, les e-mails peuvent être lus en route.",
+  },
   "mailToPrint.user": {
     label: "Compte de cette boîte",
     what: "L'identifiant chez le serveur de messagerie.",
     mustBe: "254 caractères au plus",
   },
-  "mailToPrint.password": { label: "Mot de passe de cette boîte", what: "Celui de ce compte.", mustBe: "254 caractères au plus" },
-  "scans.ftp": { label: "Recevoir les numérisations par FTP", what: "Adresse où les scanners envoient leurs documents. Vide : aucune." },
-  "scans.ftpDataPort": { label: "Premier port des numérisations", what: "Le premier des 100 ports que les scanners utilisent." },
+  "mailToPrint.password": {
+    label: "Mot de passe de cette boîte",
+    what: "Celui de ce compte.",
+    mustBe: "254 caractères au plus",
+  },
+  "scans.ftp": {
+    label: "Recevoir les numérisations par FTP",
+    what: "Adresse où les scanners envoient leurs documents. Vide : aucune.",
+  },
+  "scans.ftpDataPort": {
+    label: "Premier port des numérisations",
+    what: "Le premier des 100 ports que les scanners utilisent.",
+  },
   "scans.keepDays": { label: "Garder les numérisations", what: "Nombre de jours avant suppression." },
-  "scans.maxBytes": { label: "Numérisations, en tout", what: "Place maximale pour toutes les numérisations de ce boîtier." },
+  "scans.maxBytes": {
+    label: "Numérisations, en tout",
+    what: "Place maximale pour toutes les numérisations de ce boîtier.",
+  },
   "spool.maxDocumentBytes": {
     label: "Plus grand document",
     what: "Taille maximale d'un document décompressé.",
@@ -164,12 +229,18 @@ export const settings: Readonly<Record<keyof typeof source, French>> = {
     label: "Documents en attente d'une personne",
     what: "Place maximale par personne sur ce boîtier.",
   },
-  "spool.maxBytes": { label: "Documents en attente, en tout", what: "Place maximale pour tous les documents de ce boîtier." },
+  "spool.maxBytes": {
+    label: "Documents en attente, en tout",
+    what: "Place maximale pour tous les documents de ce boîtier.",
+  },
   "spool.maxJobsPerPerson": {
     label: "Impressions en attente d'une personne",
     what: "Nombre maximal d'impressions en attente par personne.",
   },
-  "spool.maxJobs": { label: "Impressions en attente, en tout", what: "Nombre maximal d'impressions en attente sur ce boîtier." },
+  "spool.maxJobs": {
+    label: "Impressions en attente, en tout",
+    what: "Nombre maximal d'impressions en attente sur ce boîtier.",
+  },
   "spool.keepFreeBytes": {
     label: "Laissé libre sur le disque",
     what: "Place gardée pour les comptes et le journal.",
@@ -293,7 +364,10 @@ export const settings: Readonly<Record<keyof typeof source, French>> = {
     what: "Nom ou adresse de ce boîtier pour les autres. Vide : sa première adresse.",
     mustBe: "HÔTE ou HÔTE:PORT",
   },
-  "cluster.etcdPeers": { label: "etcd, pour les boîtiers qui décident", what: "Adresse d'etcd pour les autres boîtiers principaux." },
+  "cluster.etcdPeers": {
+    label: "etcd, pour les boîtiers qui décident",
+    what: "Adresse d'etcd pour les autres boîtiers principaux.",
+  },
   "cluster.etcdAddress": {
     label: "Comment ils appellent cet etcd",
     what: "À remplir si etcd a une autre adresse que le boîtier.",
@@ -360,7 +434,10 @@ export const settings: Readonly<Record<keyof typeof source, French>> = {
     what: "Reçoit une copie du journal, non chiffrée. Vide : aucun.",
     mustBe: "udp://HÔTE:PORT ou tcp://HÔTE:PORT",
   },
-  "log.level": { label: "Lignes les moins importantes", what: "Les lignes moins importantes ne sont pas gardées." },
+  "log.level": {
+    label: "Lignes les moins importantes",
+    what: "Les lignes moins importantes ne sont pas gardées.",
+  },
 };
 
 export const sections: Readonly<Record<string, string>> = {

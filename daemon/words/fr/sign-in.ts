@@ -87,7 +87,10 @@ export const signIn: Translation<typeof source> = {
 
   "factor.title": "Connexion en deux étapes",
   "factor.off": "Désactivée. Activez-la pour protéger votre compte.",
-  "factor.on": { one: "Activée. Il reste {n} code de secours.", other: "Activée. Il reste {n} codes de secours." },
+  "factor.on": {
+    one: "Activée. Il reste {n} code de secours.",
+    other: "Activée. Il reste {n} codes de secours.",
+  },
   "factor.begin": "Activer",
   "factor.anew": "Changer de téléphone",
   "factor.scan": "Scannez ce code avec votre application d'authentification.",

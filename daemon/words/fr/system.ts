@@ -19,7 +19,10 @@ export const system: Translation<typeof source> = {
   "settings.default": "Revenir à la valeur par défaut : {value}",
   "settings.undo": "Annuler",
   "settings.drop": "Abandonner",
-  "settings.typed": { one: "{n} réglage n'est pas encore enregistré.", other: "{n} réglages ne sont pas encore enregistrés." },
+  "settings.typed": {
+    one: "{n} réglage n'est pas encore enregistré.",
+    other: "{n} réglages ne sont pas encore enregistrés.",
+  },
   "settings.restart": "Prend effet après un redémarrage",
   "settings.restart.hint": "Cela prend quelques secondes. Cette page se rechargera.",
   "settings.restart.printing": {
@@ -59,6 +62,8 @@ export const system: Translation<typeof source> = {
   "setting.why.currency": "La devise reste {currency} : il y a déjà eu des paiements.",
   "doctor.settings-wait": "Redémarrez le boîtier pour appliquer les réglages.",
   "doctor.settings-wait.remedy": "Dans la console, sous Système.",
-  "doctor.settings-undone": "Les derniers réglages empêchaient le démarrage. Les précédents sont utilisés. {problem}",
-  "doctor.settings-undone.remedy": "Corrigez-les dans la console. Une copie est dans settings.refused.yaml, avec les données.",
+  "doctor.settings-undone":
+    "Les derniers réglages empêchaient le démarrage. Les précédents sont utilisés. {problem}",
+  "doctor.settings-undone.remedy":
+    "Corrigez-les dans la console. Une copie est dans settings.refused.yaml, avec les données.",
 };

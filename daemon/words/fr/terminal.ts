@@ -19,7 +19,10 @@ export const terminal: Translation<typeof source> = {
   "screen.list": { one: "{n} document à imprimer", other: "{n} documents à imprimer" },
   "screen.unchosen": "Lequel ? Tapez son numéro, ou 0 pour tout.",
   "screen.list.page": "page {page} sur {pages}",
-  "screen.list.unlisted": { one: "{n} document plus ancien n'est pas affiché.", other: "{n} documents plus anciens ne sont pas affichés." },
+  "screen.list.unlisted": {
+    one: "{n} document plus ancien n'est pas affiché.",
+    other: "{n} documents plus anciens ne sont pas affichés.",
+  },
   "screen.chosen": { one: "{n} choisi · {total}", other: "{n} choisis · {total}" },
   "screen.pages": { one: "{n} page", other: "{n} pages" },
   "screen.copies-times": "× {n}",
@@ -63,7 +66,8 @@ export const terminal: Translation<typeof source> = {
   "screen.copies": "Combien de copies de « {title} » ? {digits}",
   "screen.pages.from": "À partir de quelle page de « {title} » ? {digits}",
   "screen.pages.to": "De la page {from} à quelle page ? {digits}",
-  "screen.secret.document": "« {title} » a un mot de passe. Tapez-le ici. S'il a des lettres, utilisez l'écran ou votre page.",
+  "screen.secret.document":
+    "« {title} » a un mot de passe. Tapez-le ici. S'il a des lettres, utilisez l'écran ou votre page.",
   "screen.secret.pin": "« {title} » a été envoyé avec un PIN. Tapez-le ici.",
   "screen.secret.busy": "Ouverture de « {title} »…",
   "screen.deleting": { one: "Supprimer ce document ?", other: "Supprimer ces {n} documents ?" },
@@ -72,12 +76,14 @@ export const terminal: Translation<typeof source> = {
   "screen.releasing.sending": "Envoi à l'imprimante…",
   "screen.releasing.waiting": "L'imprimante est occupée. Vous êtes le suivant.",
   "screen.releasing.ahead": { one: "{n} document avant le vôtre.", other: "{n} documents avant le vôtre." },
-  "screen.releasing.standstill": "L'imprimante est arrêtée : {reasons}. Elle finira d'abord le document précédent.",
+  "screen.releasing.standstill":
+    "L'imprimante est arrêtée : {reasons}. Elle finira d'abord le document précédent.",
   "screen.releasing.pages": "Pages sorties : {out} sur {n}.",
   "screen.releasing.stopping": "Arrêt de l'imprimante. Vous ne payez que les pages sorties.",
   "screen.stopped": "L'imprimante s'est arrêtée : {reasons}.",
   "screen.stopped.unsaid": "cause inconnue",
-  "screen.stopped.hint": "L'impression reprendra dès que l'imprimante sera prête. Si vous partez, vous ne payez que les pages sorties.",
+  "screen.stopped.hint":
+    "L'impression reprendra dès que l'imprimante sera prête. Si vous partez, vous ne payez que les pages sorties.",
   "screen.stopped.keeps":
     "L'impression reprendra dès que l'imprimante sera prête. Si vous l'arrêtez, le reste peut sortir plus tard, gratuitement.",
   "screen.rules-changed": "Les règles ont changé pour « {title} ». Il coûte {total} à {printer}.",
@@ -94,7 +100,10 @@ export const terminal: Translation<typeof source> = {
   "screen.result.waits": "rien n'est sorti, toujours dans votre liste",
   "screen.result.kept": "pas imprimé, toujours dans votre liste",
   "screen.result.partly": { one: "{out} / {n} page", other: "{out} / {n} pages" },
-  "screen.result.waiting": { one: "{n} document reste à imprimer.", other: "{n} documents restent à imprimer." },
+  "screen.result.waiting": {
+    one: "{n} document reste à imprimer.",
+    other: "{n} documents restent à imprimer.",
+  },
   "screen.result.sealed": "Présentez de nouveau votre carte pour voir vos documents et votre crédit.",
   "screen.countdown": {
     one: "Déconnexion dans {n} seconde. Appuyez sur une touche pour rester.",
@@ -107,7 +116,10 @@ export const terminal: Translation<typeof source> = {
   "keys.list.more": "1–8 choisir   9 page suivante   0 tout   # imprimer   * quitter",
   "keys.list.chosen": "1–9 choisir   0 tout   # imprimer   * ne rien choisir",
   "keys.list.none": "* quitter",
-  "keys.print": { one: "# imprimer {n} page · {total}   * retour", other: "# imprimer {n} pages · {total}   * retour" },
+  "keys.print": {
+    one: "# imprimer {n} page · {total}   * retour",
+    other: "# imprimer {n} pages · {total}   * retour",
+  },
   "keys.back": "* retour",
   "keys.basket": "4 supprimer",
   "keys.basket.printer": "4 supprimer   5 autre imprimante",

@@ -4,7 +4,8 @@ import type { Translation } from "../shape.ts";
 
 export const trust: Translation<typeof source> = {
   "trust.title": "Faire confiance à ce boîtier",
-  "trust.what": "Votre navigateur ne connaît pas {box}. Installez son certificat une fois : l'avertissement disparaîtra.",
+  "trust.what":
+    "Votre navigateur ne connaît pas {box}. Installez son certificat une fois : l'avertissement disparaîtra.",
   "trust.vouched": "Votre navigateur fait déjà confiance à {box}.",
   "trust.no-tls": "Les pages de {box} ne sont pas chiffrées. Prévenez son administrateur.",
   "trust.first": "1. Comparer",

@@ -21,7 +21,8 @@ export const updates: Translation<typeof english> = {
   "disk.stick": "Chiffré. La clé est sur une clé USB.",
   "disk.disk": "Non protégé : cet ordinateur n'a pas de puce TPM.",
   "disk.recovery": "Clé de secours",
-  "disk.recovery.hint": "Notez-la, elle ne s'affichera plus. Elle ouvre le disque si l'ordinateur tombe en panne.",
+  "disk.recovery.hint":
+    "Notez-la, elle ne s'affichera plus. Elle ouvre le disque si l'ordinateur tombe en panne.",
   "disk.recovery.noted": "Je l'ai notée",
   "doctor.disk-readable": "Si le disque du boîtier est volé, ses données sont lisibles.",
   "doctor.disk-readable.remedy": "Réinstallez le boîtier avec une puce TPM, ou une clé USB pour sa clé.",

@@ -16,17 +16,44 @@ export const beginning: Readonly<Record<DisplayCommands, Uint8Array>> = {
 };
 
 /** Encodes both lines for a display, padded: the former text is overwritten without a flicker. */
-export function written(lines: readonly [string, string], columns: number, commands: DisplayCommands): Uint8Array {
+export function written(
+  lines: readonly [string, string],
+  columns: number,
+  commands: DisplayCommands,
+): Uint8Array {
   return Uint8Array.from(
-    lines.flatMap((text, at) => [...starts[commands](at + 1), ...[...plainLetters(text).slice(0, columns).padEnd(columns)].map(codeOf)]),
+    lines.flatMap((text, at) => [
+      ...starts[commands](at + 1),
+      ...[...plainLetters(text).slice(0, columns).padEnd(columns)].map(codeOf),
+    ]),
   );
 }
 
 const codeOf = (letter: string): number => letter.charCodeAt(0);
 
 const instead: Readonly<Record<string, string>> = {
-  ...{ "€": "E", "£": "L", "•": "*", "·": "-", "–": "-", "—": "-", "’": "'", "‘": "'", "“": '"', "”": '"', "«": '"', "»": '"' },
-  ...{ œ: "oe", Œ: "OE", æ: "ae", Æ: "AE", ß: "ss", ø: "o", Ø: "O", "›": ">", "→": ">", "×": "x" },
+  "€": "E",
+  "£": "L",
+  "•": "*",
+  "·": "-",
+  "–": "-",
+  "—": "-",
+  "’": "'",
+  "‘": "'",
+  "“": '"',
+  "”": '"',
+  "«": '"',
+  "»": '"',
+  œ: "oe",
+  Œ: "OE",
+  æ: "ae",
+  Æ: "AE",
+  ß: "ss",
+  ø: "o",
+  Ø: "O",
+  "›": ">",
+  "→": ">",
+  "×": "x",
 };
 
 /** Reduces a text to ASCII, whose letters are the same everywhere: code pages differ from maker to maker. */

@@ -21,7 +21,8 @@ const digits = ["1", "2", "3", "4", "5", "6", "7", "8", "9", "0"] as const;
 /** Enter has two places, and # on pads like a telephone's; back is whatever such a pad has for it: Backspace, Escape, Delete, * or the dot. */
 const enter: ReadonlySet<number> = new Set([0x28, 0x58]);
 const back: ReadonlySet<number> = new Set([0x29, 0x2a, 0x4c, 0x55, 0x63]);
-const [shiftedHash, shiftedStar] = [0x20, 0x25];
+const shiftedHash = 0x20;
+const shiftedStar = 0x25;
 
 function padKey({ usage, shift }: KeyPress): PadKey | undefined {
   if (enter.has(usage) || (shift && usage === shiftedHash)) return "enter";

@@ -9,7 +9,10 @@ export const simulatedDispenser = defineDriver({
   kind: "dispenser",
   over: "hand",
   fits: [],
-  options: z.strictObject({ price: z.number().min(0).max(1_000).default(0), cards: z.int().min(0).max(1_000).default(20) }),
+  options: z.strictObject({
+    price: z.number().min(0).max(1_000).default(0),
+    cards: z.int().min(0).max(1_000).default(20),
+  }),
   open: async ({ port, options: { price, cards }, report }) => {
     const hand = await port.open({});
     let given = 0;

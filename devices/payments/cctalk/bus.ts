@@ -25,7 +25,8 @@ const maxReadings = 10;
 const replies = { ack: 0, nak: 5, busy: 6 } as const;
 const simplePoll = 254;
 
-export const faultAt = ({ address }: BusAddress, code: PaymentFaultCode): DeviceFault => new DeviceFault(code, String(address));
+export const faultAt = ({ address }: BusAddress, code: PaymentFaultCode): DeviceFault =>
+  new DeviceFault(code, String(address));
 
 /** Sends requests to the devices on one ccTalk line, each after the one before. All methods throw DeviceFault. */
 export class Bus {
@@ -61,7 +62,11 @@ export class Bus {
   }
 
   /** Sends an optional command. Undefined: it is refused, or met with silence by a device that is there, and then not sent again. */
-  async optional(to: BusAddress, header: number, data: readonly number[] = []): Promise<Uint8Array | undefined> {
+  async optional(
+    to: BusAddress,
+    header: number,
+    data: readonly number[] = [],
+  ): Promise<Uint8Array | undefined> {
     const command = `${to.address}.${header}`;
     if (this.#missing.has(command)) return undefined;
     let reply = await this.send(to, header, data, maxTries - 1);
@@ -100,7 +105,8 @@ export class Bus {
     let bytes: number[] = [];
     this.#heard = (more) => {
       bytes.push(...more);
-      if (bytes[0] !== host && request.every((byte, i) => bytes[i] === byte)) bytes = bytes.slice(request.length);
+      if (bytes[0] !== host && request.every((byte, i) => bytes[i] === byte))
+        bytes = bytes.slice(request.length);
       const reply = bytes[0] === host ? decode(Uint8Array.from(bytes), check) : undefined;
       if (reply === undefined) return;
       this.#heard = () => undefined;

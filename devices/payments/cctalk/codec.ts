@@ -28,7 +28,10 @@ export function encode({ to, header, data }: Frame, check: Check, from = host): 
 }
 
 /** Reads the frame at the beginning of `bytes`. undefined: there is more to come. */
-export function decode(bytes: Uint8Array, check: Check): (Frame & { readonly length: number }) | "damaged" | undefined {
+export function decode(
+  bytes: Uint8Array,
+  check: Check,
+): (Frame & { readonly length: number }) | "damaged" | undefined {
   const length = (bytes[1] ?? 0) + around;
   if (bytes.length < around || bytes.length < length) return undefined;
   const frame = bytes.subarray(0, length);
@@ -66,12 +69,18 @@ export interface EventReply {
 /** Reads the answer of a coin acceptor or bill validator about its events. undefined: it is none. */
 export function eventReply(data: Uint8Array): EventReply | undefined {
   if (data.length !== 1 + 2 * remembered) return undefined;
-  const events = Array.from({ length: remembered }, (_, i): MoneyEvent => [data[1 + 2 * i] ?? 0, data[2 + 2 * i] ?? 0]);
+  const events = Array.from(
+    { length: remembered },
+    (_, i): MoneyEvent => [data[1 + 2 * i] ?? 0, data[2 + 2 * i] ?? 0],
+  );
   return { counter: data[0] ?? 0, events };
 }
 
 /** Events after `last`, oldest first. undefined: the device forgot some, or was without power. */
-export function eventsSince(last: number, { counter, events }: EventReply): readonly MoneyEvent[] | undefined {
+export function eventsSince(
+  last: number,
+  { counter, events }: EventReply,
+): readonly MoneyEvent[] | undefined {
   if (counter === last) return [];
   if (counter === 0) return undefined;
   const fresh = (counter - last + 255) % 255;
@@ -79,7 +88,8 @@ export function eventsSince(last: number, { counter, events }: EventReply): read
 }
 
 /** Events in the memory of a device that forgot some, or was without power, oldest first. All are new: a start empties the memory. */
-export const eventsLeft = ({ counter, events }: EventReply): readonly MoneyEvent[] => (counter === 0 ? [] : events.toReversed());
+export const eventsLeft = ({ counter, events }: EventReply): readonly MoneyEvent[] =>
+  counter === 0 ? [] : events.toReversed();
 
 export const textOf = (data: Uint8Array): string => String.fromCharCode(...data);
 
@@ -87,8 +97,11 @@ export const textOf = (data: Uint8Array): string => String.fromCharCode(...data)
  * Reads the name of a coin or note: `EU200A` is 200 cents, `DK2K0A` 2000 øre, `EU0010A` ten times the scaling factor of notes. Undefined: the
  * position is not programmed, or its name has no whole value.
  */
-export function parseMoneyName(data: Uint8Array): { readonly country: string; readonly value: number } | undefined {
-  const [, country, digits, thousands, hundreds] = /^([A-Z]{2})(?:(\d{3,4})|(\d)K(\d))[A-Z0-9]$/.exec(textOf(data)) ?? [];
+export function parseMoneyName(
+  data: Uint8Array,
+): { readonly country: string; readonly value: number } | undefined {
+  const [, country, digits, thousands, hundreds] =
+    /^([A-Z]{2})(?:(\d{3,4})|(\d)K(\d))[A-Z0-9]$/.exec(textOf(data)) ?? [];
   const value = digits === undefined ? Number(thousands) * 1_000 + Number(hundreds) * 100 : Number(digits);
   return country !== undefined && value > 0 ? { country, value } : undefined;
 }

@@ -18,7 +18,11 @@ const cents = z
   .multipleOf(0.01)
   .transform((amount) => Math.round(amount * 100));
 const valuesByPosition = z.array(cents).max(maxPositions).default([]);
-const hopper = z.strictObject({ address, coin: cents.optional(), key: z.enum(["serial", "cipher"]).optional() });
+const hopper = z.strictObject({
+  address,
+  coin: cents.optional(),
+  key: z.enum(["serial", "cipher"]).optional(),
+});
 
 export const cctalkOptions = z.strictObject({
   /** Address of the coin acceptor; 0: there is none. */
@@ -32,7 +36,10 @@ export const cctalkOptions = z.strictObject({
   hoppers: z
     .array(z.preprocess((entry) => (typeof entry === "number" ? { address: entry } : entry), hopper))
     .max(8)
-    .refine((all) => new Set(all.map((each) => each.address)).size === all.length, "each hopper needs an address of its own")
+    .refine(
+      (all) => new Set(all.map((each) => each.address)).size === all.length,
+      "each hopper needs an address of its own",
+    )
     .default([]),
   /** Filled in from the secret setting `devices.cctalkPin`. */
   sitePin: z.string().default(""),
@@ -61,7 +68,9 @@ interface Opening {
 /** Opens the line at 9600 baud, and on it the devices that the options name. */
 export async function openCctalk({ port, options, report, timers }: Opening): Promise<Closable> {
   const { acceptor, validator, validatorCheck, country, sitePin: pin } = options;
-  const line = await port.open({ baudRate: 9600, dataBits: 8, parity: "none", stopBits: 1 }, (bytes) => bus.hear(bytes));
+  const line = await port.open({ baudRate: 9600, dataBits: 8, parity: "none", stopBits: 1 }, (bytes) =>
+    bus.hear(bytes),
+  );
   const bus = new Bus(timers, (bytes) => line.write(bytes));
   let position: CashPosition = report.position() ?? {};
   const shared = {
@@ -78,10 +87,26 @@ export async function openCctalk({ port, options, report, timers }: Opening): Pr
   };
   const intakes: Intake[] = [];
   if (acceptor > 0)
-    intakes.push(new Intake({ ...shared, kind: "coins", at: { address: acceptor, check: "sum" }, configured: options.coins }));
+    intakes.push(
+      new Intake({
+        ...shared,
+        kind: "coins",
+        at: { address: acceptor, check: "sum" },
+        configured: options.coins,
+      }),
+    );
   if (validator > 0)
-    intakes.push(new Intake({ ...shared, kind: "bills", at: { address: validator, check: validatorCheck }, configured: options.notes }));
-  const hoppers = options.hoppers.map(({ address, coin, key }) => new CoinHopper({ bus, timers, country, pin, address, cents: coin, key }));
+    intakes.push(
+      new Intake({
+        ...shared,
+        kind: "bills",
+        at: { address: validator, check: validatorCheck },
+        configured: options.notes,
+      }),
+    );
+  const hoppers = options.hoppers.map(
+    ({ address, coin, key }) => new CoinHopper({ bus, timers, country, pin, address, cents: coin, key }),
+  );
   const loop = new Loop(intakes, hoppers, timers, report);
   try {
     for (const intake of intakes) await intake.begin();
@@ -112,7 +137,12 @@ class Loop implements CashControls {
   #stopped = false;
   #inspectedAt: number;
 
-  constructor(intakes: readonly Intake[], hoppers: readonly CoinHopper[], timers: Timers, report: CashReports) {
+  constructor(
+    intakes: readonly Intake[],
+    hoppers: readonly CoinHopper[],
+    timers: Timers,
+    report: CashReports,
+  ) {
     this.#intakes = intakes;
     this.#hoppers = hoppers;
     this.#timers = timers;

@@ -153,7 +153,11 @@ export class CoinHopper implements Hopper {
   async #waitForStop(): Promise<Uint8Array> {
     const { bus, timers } = this.#parts;
     await this.#unlock();
-    for (const end = timers.monotonic() + maxPayoutMs; timers.monotonic() < end; await sleep(timers, pollMs)) {
+    for (
+      const end = timers.monotonic() + maxPayoutMs;
+      timers.monotonic() < end;
+      await sleep(timers, pollMs)
+    ) {
       const status = await readTwice(this.#at, () => bus.require(this.#at, headers.status));
       if (status[1] === 0) return status;
     }
@@ -199,7 +203,11 @@ export class CoinHopper implements Hopper {
       this.#key = configured;
       return undefined;
     }
-    const keys: readonly HopperKey[] = configured ? [configured] : /NOENCRYPT/.test(product) ? ["cipher", "serial"] : ["serial", "cipher"];
+    const keys: readonly HopperKey[] = configured
+      ? [configured]
+      : /NOENCRYPT/.test(product)
+        ? ["cipher", "serial"]
+        : ["serial", "cipher"];
     const known = this.#pin;
     for (const bytes of [known, ...pinEncodings(pin)])
       for (const key of keys) {
@@ -210,7 +218,8 @@ export class CoinHopper implements Hopper {
       }
     this.#pin = known;
     if (isLocked && product !== "SCH2") return "cctalk-locked";
-    const hasCipher = !/NOENCRYPT|USE_SERNR/.test(product) && (await bus.optional(this.#at, headers.cipherKey)) !== undefined;
+    const hasCipher =
+      !/NOENCRYPT|USE_SERNR/.test(product) && (await bus.optional(this.#at, headers.cipherKey)) !== undefined;
     return hasCipher ? "hopper-encrypted" : "hopper-refuses";
   }
 

@@ -4,7 +4,16 @@ import type { Timers } from "../../contract.ts";
 import { DeviceFault } from "../../faults.ts";
 import { sleep } from "../sleep.ts";
 import { faultAt, readTwice } from "./bus.ts";
-import { type EventReply, eventReply, eventsLeft, eventsSince, type MoneyEvent, numberIn, pinEncodings, textOf } from "./codec.ts";
+import {
+  type EventReply,
+  eventReply,
+  eventsLeft,
+  eventsSince,
+  type MoneyEvent,
+  numberIn,
+  pinEncodings,
+  textOf,
+} from "./codec.ts";
 import { readValues, type ValueSource } from "./values.ts";
 
 const headers = {
@@ -120,7 +129,8 @@ export class Intake {
   async selfCheck(): Promise<void> {
     const { bus, at } = this.#parts;
     const [code = 0] = (await bus.optional(at, headers.selfCheck)) ?? [];
-    this.#selfCheckFault = code === 0 ? undefined : new DeviceFault("cctalk-self-check", `${at.address}, code ${code}`);
+    this.#selfCheckFault =
+      code === 0 ? undefined : new DeviceFault("cctalk-self-check", `${at.address}, code ${code}`);
   }
 
   /** A device with a PIN answers nothing but the simple poll until it has it. */
@@ -146,25 +156,35 @@ export class Intake {
     const { bus, at } = this.#parts;
     // The opening is recorded before a coin can fall in: should the device lose its power while it is open, one may be missing.
     if (open) await this.#recordOpen(true);
-    const mask = open ? this.#values.reduce((bits, cents, index) => (cents > 0 ? bits | (1 << index) : bits), 0) : 0;
+    const mask = open
+      ? this.#values.reduce((bits, cents, index) => (cents > 0 ? bits | (1 << index) : bits), 0)
+      : 0;
     await bus.require(at, headers.setMask, [mask & 0xff, mask >> 8]);
     if (this.#hasMasterInhibit) await bus.require(at, headers.masterInhibit, [Number(open)]);
   }
 
   async #recordOpen(open: boolean): Promise<void> {
-    if ((this.#counter("open") === 1) !== open) await this.#parts.taken({ position: this.#position({ open: Number(open) }), amounts: [] });
+    if ((this.#counter("open") === 1) !== open)
+      await this.#parts.taken({ position: this.#position({ open: Number(open) }), amounts: [] });
   }
 
   async #report(reply: EventReply, events: readonly MoneyEvent[], counted?: CountedCoins): Promise<void> {
     const { bus, at, kind, taken, backAsked } = this.#parts;
-    const amounts = events.filter((event) => isMoney(kind, event)).map(([place]) => this.#values[place - 1] ?? 0);
+    const amounts = events
+      .filter((event) => isMoney(kind, event))
+      .map(([place]) => this.#values[place - 1] ?? 0);
     const known = amounts.filter((cents) => cents > 0);
-    const numbered = amounts.length - known.length + (typeof counted?.unseen === "number" ? counted.unseen : 0);
+    const numbered =
+      amounts.length - known.length + (typeof counted?.unseen === "number" ? counted.unseen : 0);
     const unseen = numbered > 0 ? numbered : counted?.unseen;
     const before = this.#counter("accepted");
     const accepted = counted?.accepted ?? (before === undefined ? undefined : before + amounts.length);
     await taken({
-      position: this.#position({ events: reply.counter, ...(accepted === undefined ? {} : { accepted }), ...(counted && { open: 0 }) }),
+      position: this.#position({
+        events: reply.counter,
+        ...(accepted === undefined ? {} : { accepted }),
+        ...(counted && { open: 0 }),
+      }),
       amounts: known,
       ...(unseen === undefined ? {} : { unseen }),
     });
@@ -174,11 +194,14 @@ export class Intake {
     }
     this.#followStacker(reply);
     const [place, how] = events.at(-1) ?? [0, 0];
-    if (place > 0 && how === 1) await bus.optional(at, headers.routeBill, [this.#open && !counted ? routes.stack : routes.giveBack]);
+    if (place > 0 && how === 1)
+      await bus.optional(at, headers.routeBill, [this.#open && !counted ? routes.stack : routes.giveBack]);
   }
 
   #followStacker({ events }: EventReply): void {
-    const latest = events.find(([place, how]) => place > 0 || stackerFaults.includes(how) || stackerRepairs.includes(how));
+    const latest = events.find(
+      ([place, how]) => place > 0 || stackerFaults.includes(how) || stackerRepairs.includes(how),
+    );
     if (latest) this.#hasStackerFault = latest[0] === 0 && stackerFaults.includes(latest[1]);
   }
 
@@ -193,8 +216,12 @@ export class Intake {
     const all = last === undefined ? [] : eventsSince(last, reply);
     const fresh = all ?? eventsLeft(reply);
     const credits = fresh.filter((event) => isMoney(kind, event)).length;
-    const missing = accepted === undefined || before === undefined || accepted < before ? undefined : accepted - before - credits;
-    const mayHaveForgotten = this.#counter("open") === 1 && (all === undefined || (reply.counter === 0 && !keptMask));
+    const missing =
+      accepted === undefined || before === undefined || accepted < before
+        ? undefined
+        : accepted - before - credits;
+    const mayHaveForgotten =
+      this.#counter("open") === 1 && (all === undefined || (reply.counter === 0 && !keptMask));
     const isUncertain = mayHaveForgotten && (missing === undefined || (await this.#hasVolatileCounter()));
     const unseen = missing !== undefined && missing > 0 ? missing : isUncertain ? "some" : undefined;
     await this.#report(reply, fresh, { accepted, unseen });

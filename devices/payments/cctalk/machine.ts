@@ -119,7 +119,9 @@ class CoinHopper {
   #enabled = false;
 
   constructor(at: number, cents: number, filled: number) {
-    [this.at, this.cents, this.coins] = [at, cents, filled];
+    this.at = at;
+    this.cents = cents;
+    this.coins = filled;
   }
 
   answer(header: number, data: Uint8Array): readonly number[] | undefined {
@@ -166,12 +168,20 @@ export class CashMachine {
       this.#heard = frame === "damaged" ? [] : this.#heard.slice(frame.length);
       if (frame === "damaged" || !device) continue;
       const data = device.answer(frame.header, frame.data, this.#now());
-      out.push(...encode({ to: 1, header: data ? 0 : 5, data: Uint8Array.from(data ?? []) }, device.check, device.at));
+      out.push(
+        ...encode(
+          { to: 1, header: data ? 0 : 5, data: Uint8Array.from(data ?? []) },
+          device.check,
+          device.at,
+        ),
+      );
     }
   }
 
   /** Drops a coin or note in. Answers whether it stays. */
   insert(cents: number): boolean {
-    return cents < 500 ? this.#acceptor.insert(cents, this.#now()) : this.#validator.insert(cents, this.#now());
+    return cents < 500
+      ? this.#acceptor.insert(cents, this.#now())
+      : this.#validator.insert(cents, this.#now());
   }
 }

@@ -32,12 +32,18 @@ export async function readValues(source: ValueSource): Promise<readonly number[]
     return name.value * scale;
   });
   if (values.some((cents) => cents > 0)) return values;
-  const isForeign = names.some((name) => name !== undefined && name.country !== country && name.country !== tokenCountry);
+  const isForeign = names.some(
+    (name) => name !== undefined && name.country !== country && name.country !== tokenCountry,
+  );
   throw faultAt(at, isForeign ? "cctalk-foreign" : "cctalk-no-values");
 }
 
 /** A device with fewer than 16 positions may be silent at the others. */
-async function readNames({ bus, at, kind }: ValueSource): Promise<readonly ReturnType<typeof parseMoneyName>[]> {
+async function readNames({
+  bus,
+  at,
+  kind,
+}: ValueSource): Promise<readonly ReturnType<typeof parseMoneyName>[]> {
   const names: ReturnType<typeof parseMoneyName>[] = [];
   for (let position = 1; position <= maxPositions; position++) {
     const read = () => bus.send(at, kind === "coins" ? headers.coinName : headers.billName, [position]);

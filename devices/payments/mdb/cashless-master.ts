@@ -22,7 +22,8 @@ const maxEndSteps = 4;
 
 const isState = (line: ReaderLine): line is Extract<ReaderLine, { is: ReaderState }> =>
   line.is !== "already-on" && line.is !== "wrong-state" && line.is !== "error";
-const isDown = (state: ReaderLine["is"]): boolean => state === "off" || state === "no-reader" || state === "disabled";
+const isDown = (state: ReaderLine["is"]): boolean =>
+  state === "off" || state === "no-reader" || state === "disabled";
 
 export class CashlessMaster implements CardPayControls {
   readonly #parts: CashlessMasterParts;
@@ -54,7 +55,9 @@ export class CashlessMaster implements CardPayControls {
     const code = this.#currencyCode;
     if (this.#error !== undefined) return new DeviceFault("mdb-error", this.#error);
     if (isDown(this.#state)) return new DeviceFault("mdb-no-reader", this.#state);
-    return code !== undefined && isOtherCurrency(code, this.#parts.currency) ? new DeviceFault("mdb-currency", code) : undefined;
+    return code !== undefined && isOtherCurrency(code, this.#parts.currency)
+      ? new DeviceFault("mdb-currency", code)
+      : undefined;
   }
 
   get openSale(): "requested" | "approved" | undefined {
@@ -69,7 +72,8 @@ export class CashlessMaster implements CardPayControls {
     else await this.#bringUp();
     this.#isSaleKnown = this.openSale !== undefined;
     // Some adapters refuse the status command while they are off.
-    if (!this.#hasStatusCommand) this.#hasStatusCommand = (await this.#parts.adapter.request("D,STATUS", isState)) !== undefined;
+    if (!this.#hasStatusCommand)
+      this.#hasStatusCommand = (await this.#parts.adapter.request("D,STATUS", isState)) !== undefined;
     this.#scheduleCheck();
   }
 
@@ -79,7 +83,8 @@ export class CashlessMaster implements CardPayControls {
       if (this.trouble || this.openSale || signal.aborted) return "declined";
       const resets = this.#resets;
       const wasSent = await this.#requestSale(cents, AbortSignal.any([signal, this.#closing.signal]));
-      this.#isSaleKnown = this.#state === "approved" && this.#approvedCents === cents && !signal.aborted && this.isConnected;
+      this.#isSaleKnown =
+        this.#state === "approved" && this.#approvedCents === cents && !signal.aborted && this.isConnected;
       if (this.#isSaleKnown) return "approved";
       await this.#endSale(false);
       return wasSent && this.#resets !== resets ? "unknown" : "declined";
@@ -134,7 +139,8 @@ export class CashlessMaster implements CardPayControls {
   /** Returns whether the reader got the request. One that begins with the card refuses it until it has one. */
   async #requestSale(cents: number, signal: AbortSignal): Promise<boolean> {
     const { adapter, cardMs } = this.#parts;
-    const send = () => adapter.request(`D,REQ,${written(cents)},1`, ({ is }) => is !== "idle" && is !== "card", readerMs);
+    const send = () =>
+      adapter.request(`D,REQ,${written(cents)},1`, ({ is }) => is !== "idle" && is !== "card", readerMs);
     let reply = await send();
     if (reply?.is === "wrong-state") {
       if (this.#state === "idle") await adapter.next(({ is }) => is !== "idle", cardMs, signal);
@@ -152,7 +158,8 @@ export class CashlessMaster implements CardPayControls {
       await this.#readState();
       const state = this.#state;
       if (state !== "requested" && state !== "approved" && state !== "denied") return;
-      const command = state === "requested" ? "D,REQ,-1" : taken && state === "approved" ? "D,END" : "D,END,-1";
+      const command =
+        state === "requested" ? "D,REQ,-1" : taken && state === "approved" ? "D,END" : "D,END,-1";
       await this.#parts.adapter.request(command, ({ is }) => is !== state, readerMs);
     }
     await this.#readState();
@@ -163,7 +170,8 @@ export class CashlessMaster implements CardPayControls {
   async #readState(): Promise<void> {
     if (!this.#hasStatusCommand) return;
     const { adapter } = this.#parts;
-    const reply = (await adapter.request("D,STATUS", isState)) ?? (await adapter.request("D,STATUS", isState));
+    const reply =
+      (await adapter.request("D,STATUS", isState)) ?? (await adapter.request("D,STATUS", isState));
     if (!reply) throw new DeviceFault("mdb-silent", "D,STATUS");
   }
 

@@ -103,7 +103,8 @@ export class CashlessSlave implements VendingControls {
     this.#request = request;
     this.#book(async () => {
       if (this.#request !== request) return;
-      const isPaid = cents !== undefined && this.#isStarted && (await this.#report.asked(cents, item).catch(() => false));
+      const isPaid =
+        cents !== undefined && this.#isStarted && (await this.#report.asked(cents, item).catch(() => false));
       if (this.#request !== request) {
         // The machine gave up meanwhile: an approval now could pay for its next request.
         if (isPaid) await this.#report.ended("failed");
@@ -135,7 +136,13 @@ export class CashlessSlave implements VendingControls {
 
   /** A session has one credit, so another needs a new session. Nothing is sent amid a sale: `C,STOP` would deny it. */
   #showCredit(): void {
-    if (this.#openBookings > 0 || this.#approvedAt !== undefined || !this.#isStarted || this.#shownCents === this.#wantedCents) return;
+    if (
+      this.#openBookings > 0 ||
+      this.#approvedAt !== undefined ||
+      !this.#isStarted ||
+      this.#shownCents === this.#wantedCents
+    )
+      return;
     if (this.#state !== "enabled" && this.#state !== "session") return;
     const starts = this.#state === "enabled";
     if (starts && this.#wantedCents === 0) return;
@@ -146,7 +153,8 @@ export class CashlessSlave implements VendingControls {
 
   /** An adapter that is on already says so, which also shows that it is alive. */
   async #switchOn(): Promise<MachineLine> {
-    const reply = (await this.#adapter.request("C,1", () => true)) ?? (await this.#adapter.request("C,1", () => true));
+    const reply =
+      (await this.#adapter.request("C,1", () => true)) ?? (await this.#adapter.request("C,1", () => true));
     if (!reply) throw new DeviceFault("mdb-silent", "C,1");
     return reply;
   }
@@ -159,7 +167,8 @@ export class CashlessSlave implements VendingControls {
   }
 
   async #check(): Promise<void> {
-    const isOverdue = this.#approvedAt !== undefined && this.#timers.monotonic() - this.#approvedAt > maxSaleMs;
+    const isOverdue =
+      this.#approvedAt !== undefined && this.#timers.monotonic() - this.#approvedAt > maxSaleMs;
     if (isOverdue) return this.#restart();
     if (this.#approvedAt !== undefined || this.#openBookings > 0) return;
     if (this.#error !== undefined) return this.#restart();

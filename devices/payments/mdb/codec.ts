@@ -9,11 +9,17 @@ export interface LineBuffer {
 export const noLine: LineBuffer = { text: "" };
 
 /** Whole lines in these bytes, after what came before. */
-export function hear({ text }: LineBuffer, bytes: Uint8Array): { readonly line: LineBuffer; readonly lines: readonly string[] } {
+export function hear(
+  { text }: LineBuffer,
+  bytes: Uint8Array,
+): { readonly line: LineBuffer; readonly lines: readonly string[] } {
   const all = text + String.fromCharCode(...bytes);
   const lines = all.split(/[\r\n]+/);
   const rest = lines.pop() ?? "";
-  return { line: { text: rest.length > longest ? "" : rest }, lines: lines.filter((line) => line !== "" && line.length <= longest) };
+  return {
+    line: { text: rest.length > longest ? "" : rest },
+    lines: lines.filter((line) => line !== "" && line.length <= longest),
+  };
 }
 
 /** Reads "1.00", "1.5" or "12", euros with at most two decimals, as cents. undefined: no amount. */
@@ -23,7 +29,8 @@ export function centsIn(text: string | undefined): number | undefined {
 }
 
 /** Writes cents as the adapter wants an amount: 150 is `1.50`. */
-export const written = (cents: number): string => `${Math.floor(cents / 100)}.${String(cents % 100).padStart(2, "0")}`;
+export const written = (cents: number): string =>
+  `${Math.floor(cents / 100)}.${String(cents % 100).padStart(2, "0")}`;
 
 /** Text of an error line of one side, without its quotes: `d,ERR,"-1"` is `-1`. Errors come with a capital letter, too. */
 function errorText(line: string, side: "c" | "d"): string | undefined {
@@ -34,7 +41,15 @@ function errorText(line: string, side: "c" | "d"): string | undefined {
 }
 
 /** "no-reader": the adapter polls and nothing answers; "disabled": a reader answers; "card": it has a card and waits for an amount. */
-export type ReaderState = "off" | "no-reader" | "disabled" | "idle" | "card" | "requested" | "approved" | "denied";
+export type ReaderState =
+  | "off"
+  | "no-reader"
+  | "disabled"
+  | "idle"
+  | "card"
+  | "requested"
+  | "approved"
+  | "denied";
 
 /** Report of the adapter as a machine that drives a card reader. `currency` is in the replies to `D,STATUS`. */
 export type ReaderLine =
@@ -65,17 +80,31 @@ export function readerLine(line: string): ReaderLine | undefined {
   const is = state === "RESULT" ? (result === "-1" ? "denied" : "approved") : readerStates.get(state);
   const cents = is === "approved" && result === "1" ? centsIn(amount) : undefined;
   const currency = setup?.split(",")[1];
-  return is && { is, ...(cents === undefined ? {} : { cents }), ...(currency === undefined ? {} : { currency }) };
+  return (
+    is && { is, ...(cents === undefined ? {} : { cents }), ...(currency === undefined ? {} : { currency }) }
+  );
 }
 
 /** MDB writes a currency as 1 and its number in ISO 4217. Older readers give a telephone code instead, which proves nothing. */
 const currencyCodes = new Map(
-  Object.entries({ EUR: "1978", CHF: "1756", GBP: "1826", USD: "1840", CAD: "1124", MAD: "1504", XOF: "1952", XAF: "1950", XPF: "1953" }),
+  Object.entries({
+    EUR: "1978",
+    CHF: "1756",
+    GBP: "1826",
+    USD: "1840",
+    CAD: "1124",
+    MAD: "1504",
+    XOF: "1952",
+    XAF: "1950",
+    XPF: "1953",
+  }),
 );
 
 export function isOtherCurrency(code: string, currency: string): boolean {
   const own = currencyCodes.get(currency);
-  return own === undefined ? [...currencyCodes.values()].includes(code) : /^1\d{3}$/.test(code) && code !== own;
+  return own === undefined
+    ? [...currencyCodes.values()].includes(code)
+    : /^1\d{3}$/.test(code) && code !== own;
 }
 
 /** "inactive": no machine polls the adapter; "session": the machine shows a credit. */

@@ -30,7 +30,8 @@ export function type(before: TypingState, report: Uint8Array, layout: Layout): T
   for (const press of presses) {
     if (ends.has(press.usage)) {
       if (spoilt || text !== "") texts.push(spoilt ? undefined : text);
-      [text, spoilt] = ["", false];
+      text = "";
+      spoilt = false;
       continue;
     }
     if (locks.has(press.usage)) continue;
@@ -55,12 +56,40 @@ const ends: ReadonlySet<number> = new Set([0x28, 0x58, 0x2b]);
 const locks: ReadonlySet<number> = new Set([0x39, 0x47, 0x53]);
 
 /** Letters from usage 0x04 on. French keyboards exchange a and q, z and w; their m is elsewhere. */
-const letters: Readonly<Record<Layout, string>> = { us: "ABCDEFGHIJKLMNOPQRSTUVWXYZ", fr: "QBCDEFGHIJKL,NOPARSTUVZXYW" };
+const letters: Readonly<Record<Layout, string>> = {
+  us: "ABCDEFGHIJKLMNOPQRSTUVWXYZ",
+  fr: "QBCDEFGHIJKL,NOPARSTUVZXYW",
+};
 /** Digits from usage 0x1e on. French digits are the shifted row. */
 const digits = "1234567890";
 const signs: Readonly<Record<Layout, Readonly<Record<string, string>>>> = {
-  us: { "2c": " ", "2d": "-", s22: "%", s23: "^", "2e": "=", s2e: "+", "33": ";", s33: ":", "37": ".", "38": "/", s38: "?" },
-  fr: { "2c": " ", "23": "-", s34: "%", "2e": "=", s2e: "+", "36": ";", "37": ":", s36: ".", s37: "/", s10: "?", "33": "M", s33: "M" },
+  us: {
+    "2c": " ",
+    "2d": "-",
+    s22: "%",
+    s23: "^",
+    "2e": "=",
+    s2e: "+",
+    "33": ";",
+    s33: ":",
+    "37": ".",
+    "38": "/",
+    s38: "?",
+  },
+  fr: {
+    "2c": " ",
+    "23": "-",
+    s34: "%",
+    "2e": "=",
+    s2e: "+",
+    "36": ";",
+    "37": ":",
+    s36: ".",
+    s37: "/",
+    s10: "?",
+    "33": "M",
+    s33: "M",
+  },
 };
 /** Keys from usage 0x54 on: the number pad, which is the same everywhere. */
 const pad = "/*-+\n1234567890.";

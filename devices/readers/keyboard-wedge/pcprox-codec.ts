@@ -25,7 +25,10 @@ const maxPauseMs = 250;
 export function decodeTimes(times: Uint8Array): PollTimes {
   const holdMs = (times[2] ?? 0) * tickMs;
   const lockOutMs = (times[3] ?? 0) * tickMs;
-  return { pauseMs: Math.max(tickMs, Math.min(maxPauseMs, holdMs / 2)), awayMs: Math.max(0, lockOutMs - holdMs) + 3 * maxPauseMs };
+  return {
+    pauseMs: Math.max(tickMs, Math.min(maxPauseMs, holdMs / 2)),
+    awayMs: Math.max(0, lockOutMs - holdMs) + 3 * maxPauseMs,
+  };
 }
 
 /** The data come least significant byte first, without parity bits. Of a longer card they hold a part only, which other cards may share. */

@@ -2,7 +2,15 @@
 import { pollCards, type ReaderContext } from "../../card-polling.ts";
 import type { Closable, HidDevice, Timers } from "../../contract.ts";
 import { DeviceFault } from "../../faults.ts";
-import { commands, decodeCard, decodeTimes, encodeCommand, isBlank, isSdkMode, reportBytes } from "./pcprox-codec.ts";
+import {
+  commands,
+  decodeCard,
+  decodeTimes,
+  encodeCommand,
+  isBlank,
+  isSdkMode,
+  reportBytes,
+} from "./pcprox-codec.ts";
 
 /** Time that the reader gets between a command and the request for its response. */
 const responseMs = 2;
@@ -32,7 +40,11 @@ const polledPaths = new Set<string>();
  * `unknown`: the reader does not tell its mode, and is taken for one that types. A reader that was polled before cannot be that: it throws
  * DeviceFault reader-silent.
  */
-export async function detectMode(device: HidDevice, timers: Timers, path: string): Promise<"sdk" | "keys" | "unknown"> {
+export async function detectMode(
+  device: HidDevice,
+  timers: Timers,
+  path: string,
+): Promise<"sdk" | "keys" | "unknown"> {
   try {
     const isSdk = await detectSdkMode(device, timers);
     if (isSdk) polledPaths.add(path);
@@ -47,7 +59,11 @@ export async function detectMode(device: HidDevice, timers: Timers, path: string
 const askAgainMs = 10_000;
 
 /** Asks a reader of unknown mode again and again. One that turns out to be in SDK mode is given up, so that it is opened anew and polled. */
-export function watchForSdkMode(keyboard: Closable, device: HidDevice, { report, timers }: Omit<ReaderContext, "rules">): Closable {
+export function watchForSdkMode(
+  keyboard: Closable,
+  device: HidDevice,
+  { report, timers }: Omit<ReaderContext, "rules">,
+): Closable {
   let isClosed = false;
   const ask = async (): Promise<void> => {
     const isSdk = await detectSdkMode(device, timers).catch(() => undefined);
@@ -69,7 +85,9 @@ export async function pollPcProx(device: HidDevice, context: ReaderContext): Pro
   const { timers } = context;
   const look = async () => {
     const data = await request(device, timers, commands.cardData);
-    const card = isBlank(data) ? undefined : decodeCard(data, await request(device, timers, commands.cardBits));
+    const card = isBlank(data)
+      ? undefined
+      : decodeCard(data, await request(device, timers, commands.cardBits));
     return card ? [card] : [];
   };
   return pollCards({ device, look, ...decodeTimes(await request(device, timers, commands.times)) }, context);

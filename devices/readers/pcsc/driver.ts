@@ -9,7 +9,8 @@ import { decodeProximityAtr, decodeUid, getUid } from "./codec.ts";
 
 const acs = 0x072f;
 const hidGlobal = 0x076b;
-const models = (vendorId: number, productIds: readonly number[]) => productIds.map((productId) => ({ vendorId, productId }));
+const models = (vendorId: number, productIds: readonly number[]) =>
+  productIds.map((productId) => ({ vendorId, productId }));
 
 /** ACR39U; Omnikey 1021, 3021, 3121, 3621, 3821 and 6121. */
 const contactsOnly = [
@@ -46,7 +47,9 @@ export const pcsc = defineDriver({
       known = inserted;
       return [...inserted.values()];
     };
-    return closeOnFailure(reader, () => pollCards({ device: reader, look, pauseMs }, { rules, report, timers }));
+    return closeOnFailure(reader, () =>
+      pollCards({ device: reader, look, pauseMs }, { rules, report, timers }),
+    );
   },
 });
 

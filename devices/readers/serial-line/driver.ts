@@ -38,7 +38,8 @@ export const serialLine = defineDriver({
     const take = (text: string | undefined): void => {
       if (link) link.receive(text);
       // The probe was answered too late: the next opening asks again.
-      else if (protocol === "either" && isVersionResponse(text)) report.lost(new DeviceFault("reader-silent", "ELATEC TWN4"));
+      else if (protocol === "either" && isVersionResponse(text))
+        report.lost(new DeviceFault("reader-silent", "ELATEC TWN4"));
       else void report.read(text, rules);
     };
     const opened = await port.open({ baudRate, dataBits, parity, stopBits }, (bytes) => {

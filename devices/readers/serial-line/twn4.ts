@@ -2,7 +2,15 @@
 import { pollCards, type ReaderContext } from "../../card-polling.ts";
 import type { Closable, SerialLine, Timers } from "../../contract.ts";
 import { DeviceFault } from "../../faults.ts";
-import { commands, decodeResponse, decodeSearch, encodeCommand, hasTagTypes, isErrorResponse, isVersionResponse } from "./twn4-codec.ts";
+import {
+  commands,
+  decodeResponse,
+  decodeSearch,
+  encodeCommand,
+  hasTagTypes,
+  isErrorResponse,
+  isVersionResponse,
+} from "./twn4-codec.ts";
 
 const pauseMs = 150;
 /** A search for every kind of card takes the reader some tenths of a second. */

@@ -12,9 +12,16 @@ const program = fileURLToPath(new URL("./pcsc-child.ts", import.meta.url));
 export const callMs = 20_000;
 
 /** Result of a call, or PC/SC's code of an error that concerns one reader or card. */
-export type CallResult<C extends keyof Calls> = { readonly value: ReturnType<Calls[C]> } | { readonly code: number };
+export type CallResult<C extends keyof Calls> =
+  | { readonly value: ReturnType<Calls[C]> }
+  | { readonly code: number };
 
-const serviceLost: readonly number[] = [codes.noService, codes.serviceStopped, codes.communicationError, codes.invalidHandle];
+const serviceLost: readonly number[] = [
+  codes.noService,
+  codes.serviceStopped,
+  codes.communicationError,
+  codes.invalidHandle,
+];
 
 export class LibraryProcess {
   readonly #child: ChildProcess;
@@ -35,7 +42,9 @@ export class LibraryProcess {
     });
     this.#child.on("message", (response: CallResponse) => this.#waiting.shift()?.(response));
     this.#child.on("error", (cause) => this.#end(new DeviceFault("broken", cause.message, { cause })));
-    this.#child.on("exit", (code, signal) => this.#end(new DeviceFault("broken", `libpcsclite: ${signal ?? `exit ${code}`}`)));
+    this.#child.on("exit", (code, signal) =>
+      this.#end(new DeviceFault("broken", `libpcsclite: ${signal ?? `exit ${code}`}`)),
+    );
   }
 
   get hasEnded(): boolean {
@@ -53,9 +62,15 @@ export class LibraryProcess {
     cancel();
     if (response instanceof DeviceFault) throw response;
     if ("missing" in response)
-      throw new DeviceFault("library-missing", response.missing, response.missing === "koffi" ? {} : { debianPackage: "pcscd libccid" });
-    if ("code" in response && serviceLost.includes(response.code)) throw new DeviceFault("pcscd-stopped", this.#socket);
-    if ("code" in response && response.code === codes.securityViolation) throw new DeviceFault("pcscd-refuses", this.#socket);
+      throw new DeviceFault(
+        "library-missing",
+        response.missing,
+        response.missing === "koffi" ? {} : { debianPackage: "pcscd libccid" },
+      );
+    if ("code" in response && serviceLost.includes(response.code))
+      throw new DeviceFault("pcscd-stopped", this.#socket);
+    if ("code" in response && response.code === codes.securityViolation)
+      throw new DeviceFault("pcscd-refuses", this.#socket);
     return response as CallResult<C>;
   }
 

@@ -28,7 +28,14 @@ function bind(koffi: typeof Koffi) {
   const library = koffi.load("libpcsclite.so.1");
   koffi.struct("IoRequest", { protocol: "ulong", length: "ulong" });
   const atr = koffi.array("uint8_t", maxAtrBytes, "Typed");
-  koffi.struct("ReaderState", { slot: "const char *", user: "void *", known: "ulong", state: "ulong", atrLength: "ulong", atr });
+  koffi.struct("ReaderState", {
+    slot: "const char *",
+    user: "void *",
+    known: "ulong",
+    state: "ulong",
+    atrLength: "ulong",
+    atr,
+  });
   const declare = (prototype: string, ...tolerated: readonly number[]) => {
     const call = library.func(`long ${prototype}`);
     return (...args: readonly unknown[]): number => {
@@ -46,7 +53,9 @@ function bind(koffi: typeof Koffi) {
     connect: declare("SCardConnect(long, const char *, ulong, ulong, _Out_ long *, _Out_ ulong *)"),
     disconnect: library.func("long SCardDisconnect(long, ulong)"),
     attribute: declare("SCardGetAttrib(long, ulong, _Out_ uint8_t *, _Inout_ ulong *)"),
-    transmit: declare("SCardTransmit(long, const IoRequest *, const uint8_t *, ulong, void *, _Out_ uint8_t *, _Inout_ ulong *)"),
+    transmit: declare(
+      "SCardTransmit(long, const IoRequest *, const uint8_t *, ulong, void *, _Out_ uint8_t *, _Inout_ ulong *)",
+    ),
   };
 }
 
@@ -101,7 +110,11 @@ export class PcscLibrary implements Calls {
       atr: new Uint8Array(maxAtrBytes),
     }));
     if (this.#api.wait(this.#context(), ms, states, states.length) === codes.timeout) return known;
-    return states.map(({ slot, state, atr, atrLength }) => ({ slot, state, atr: hex(atr.subarray(0, atrLength)) }));
+    return states.map(({ slot, state, atr, atrLength }) => ({
+      slot,
+      state,
+      atr: hex(atr.subarray(0, atrLength)),
+    }));
   }
 
   transmit(slot: string, command: string): string {
@@ -109,7 +122,9 @@ export class PcscLibrary implements Calls {
     return this.#connected(slot, "shared", (card, protocol) => {
       const header = { protocol, length: this.#api.ioRequestBytes };
       return hex(
-        filled(maxResponseBytes, (response, length) => this.#api.transmit(card, header, bytes, bytes.length, null, response, length)),
+        filled(maxResponseBytes, (response, length) =>
+          this.#api.transmit(card, header, bytes, bytes.length, null, response, length),
+        ),
       );
     });
   }
@@ -126,7 +141,14 @@ export class PcscLibrary implements Calls {
   #connected<T>(slot: string, mode: keyof typeof sharing, use: (card: number, protocol: number) => T): T {
     const card: [number] = [0];
     const protocol: [number] = [0];
-    this.#api.connect(this.#context(), slot, sharing[mode], mode === "direct" ? 0 : anyProtocol, card, protocol);
+    this.#api.connect(
+      this.#context(),
+      slot,
+      sharing[mode],
+      mode === "direct" ? 0 : anyProtocol,
+      card,
+      protocol,
+    );
     try {
       return use(card[0], protocol[0]);
     } finally {

@@ -23,7 +23,10 @@ export interface CallRequest {
 }
 
 /** `code` is PC/SC's; `missing` names a library that does not load. */
-export type CallResponse = { readonly value: unknown } | { readonly code: number } | { readonly missing: "koffi" | "libpcsclite" };
+export type CallResponse =
+  | { readonly value: unknown }
+  | { readonly code: number }
+  | { readonly missing: "koffi" | "libpcsclite" };
 
 /** Return codes, from pcsclite.h. */
 export const codes = {

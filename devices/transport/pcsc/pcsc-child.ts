@@ -26,4 +26,7 @@ async function respond({ call, args }: CallRequest): Promise<CallResponse> {
   }
 }
 
-process.on("message", (request: CallRequest) => void respond(request).then((response) => process.send?.(response)));
+process.on(
+  "message",
+  (request: CallRequest) => void respond(request).then((response) => process.send?.(response)),
+);

@@ -87,10 +87,15 @@ class SlotLister {
   async #list(usb: readonly UsbReader[]): Promise<readonly Slot[]> {
     const last = this.#last;
     this.#last = undefined;
-    await access(this.#socket).catch((cause: unknown) => Promise.reject(new DeviceFault("pcscd-stopped", this.#socket, { cause })));
-    const helper = this.#helper?.hasEnded === false ? this.#helper : new LibraryProcess(this.#socket, this.#timers);
+    await access(this.#socket).catch((cause: unknown) =>
+      Promise.reject(new DeviceFault("pcscd-stopped", this.#socket, { cause })),
+    );
+    const helper =
+      this.#helper?.hasEnded === false ? this.#helper : new LibraryProcess(this.#socket, this.#timers);
     this.#helper = helper;
-    const names = await helper.call("list").catch(async (fault: DeviceFault) => Promise.reject(await explained(fault, this.#socket)));
+    const names = await helper
+      .call("list")
+      .catch(async (fault: DeviceFault) => Promise.reject(await explained(fault, this.#socket)));
     if ("code" in names) throw new DeviceFault("broken", `SCardListReaders: 0x${names.code.toString(16)}`);
     const plugged = JSON.stringify([names.value, usb.map(({ bus, address }) => [bus, address])]);
     if (last?.plugged === plugged) {
@@ -135,7 +140,8 @@ function watchSlots(helper: LibraryProcess, { path, name = path, slots }: FoundP
         // libpcsclite takes a connection that a dying pcscd resets for a refusal.
         throw fault.code === "pcscd-refuses" ? new DeviceFault("gone", path) : fault;
       });
-      if ("code" in result || result.value.some(({ state }) => state & flags.unknown)) throw new DeviceFault("gone", path);
+      if ("code" in result || result.value.some(({ state }) => state & flags.unknown))
+        throw new DeviceFault("gone", path);
       states = result.value.map((slot) => ({ ...slot, state: (slot.state & ~flags.changed) >>> 0 }));
       if (states.some(({ state }) => state & flags.unavailable)) throw new DeviceFault("reader-silent", name);
       if (states.some(({ state }) => state & flags.exclusive)) throw new DeviceFault("reader-busy", name);
@@ -145,7 +151,8 @@ function watchSlots(helper: LibraryProcess, { path, name = path, slots }: FoundP
     },
     transmit: async (slot, command) => {
       const result = await helper.call("transmit", slot, command);
-      if ("code" in result && result.code === codes.sharingViolation) throw new DeviceFault("reader-busy", name);
+      if ("code" in result && result.code === codes.sharingViolation)
+        throw new DeviceFault("reader-busy", name);
       return "value" in result ? result.value : undefined;
     },
     close: async () => helper.close(),

@@ -33,13 +33,18 @@ export interface FoundPcscReader extends FoundPort {
 const channelOf = ({ bus, address }: UsbReader): number => (0x20 << 16) | (bus << 8) | address;
 
 /** `serviceFault`: the reason why pcscd could not be asked for slots. */
-export function joinReaders(usb: readonly UsbReader[], slots: readonly Slot[], serviceFault?: DeviceFault): readonly FoundPcscReader[] {
+export function joinReaders(
+  usb: readonly UsbReader[],
+  slots: readonly Slot[],
+  serviceFault?: DeviceFault,
+): readonly FoundPcscReader[] {
   const ownerOf = ({ name, channel }: Slot): UsbReader | undefined => {
     if (channel !== undefined) return usb.find((reader) => channelOf(reader) === channel);
     const [only, second] = usb.filter(({ product }) => product !== "" && name.includes(product));
     return second === undefined ? only : undefined;
   };
-  const namesOf = (owner: UsbReader | undefined): string[] => slots.filter((slot) => ownerOf(slot) === owner).map(({ name }) => name);
+  const namesOf = (owner: UsbReader | undefined): string[] =>
+    slots.filter((slot) => ownerOf(slot) === owner).map(({ name }) => name);
   const others = Map.groupBy(namesOf(undefined), (name) => name.replace(/ [0-9A-F]{2}$/, ""));
   return [
     ...usb.map((reader) => onUsb(reader, namesOf(reader), serviceFault)),
@@ -47,12 +52,17 @@ export function joinReaders(usb: readonly UsbReader[], slots: readonly Slot[], s
   ];
 }
 
-function onUsb(reader: UsbReader, slots: readonly string[], serviceFault: DeviceFault | undefined): FoundPcscReader {
+function onUsb(
+  reader: UsbReader,
+  slots: readonly string[],
+  serviceFault: DeviceFault | undefined,
+): FoundPcscReader {
   const { socket: path, vendorId, productId, serialNumber, maker, product, kernelDriver } = reader;
   const name = `${maker} ${product}`.trim() || path;
   const found = { path, vendorId, productId, name, slots, ...(serialNumber === "" ? {} : { serialNumber }) };
   if (slots.length > 0) return found;
   // A device that a program has opened belongs to usbfs.
-  if (kernelDriver !== "" && kernelDriver !== "usbfs") return { ...found, fault: new DeviceFault("reader-seized", kernelDriver) };
+  if (kernelDriver !== "" && kernelDriver !== "usbfs")
+    return { ...found, fault: new DeviceFault("reader-seized", kernelDriver) };
   return { ...found, fault: serviceFault ?? new DeviceFault("reader-unserved", name) };
 }

@@ -29,13 +29,22 @@ export async function crowded({ boxes }: Site): Promise<Figure[]> {
     const minutes = (systemClock.monotonic() - start) / 60_000;
     const name = `${crowd.boxes} boxes let in from one list of tokens`;
     return [
-      atMost(name, minutes, "min", 10, "at most; join protocol and first reading of simulated boxes, by real ones"),
+      atMost(
+        name,
+        minutes,
+        "min",
+        10,
+        "at most; join protocol and first reading of simulated boxes, by real ones",
+      ),
       ...(await follow(boxes, members)),
     ];
   } finally {
     await Promise.all(members.map(({ peers }) => peers.close()));
     for (const { node } of members)
-      await boxes.at(0).client.call("DELETE /api/v1/cluster/boxes/{box}", { params: { box: node }, query: { reason: "bench" } });
+      await boxes.at(0).client.call("DELETE /api/v1/cluster/boxes/{box}", {
+        params: { box: node },
+        query: { reason: "bench" },
+      });
   }
 }
 
@@ -63,7 +72,9 @@ async function follow(boxes: Boxes, members: readonly Member[]): Promise<Figure[
     for await (const next of feed.changes(head, stop.signal)) {
       if ("beat" in next) continue;
       for (const { key, value } of next.changes) {
-        const at = key.startsWith("/k/row/") ? sent.get(/"reason":"(heard-\d+)"/.exec(value ?? "")?.[1] ?? "") : undefined;
+        const at = key.startsWith("/k/row/")
+          ? sent.get(/"reason":"(heard-\d+)"/.exec(value ?? "")?.[1] ?? "")
+          : undefined;
         if (at !== undefined) lags.push(systemClock.monotonic() - at);
       }
     }
@@ -74,7 +85,11 @@ async function follow(boxes: Boxes, members: readonly Member[]): Promise<Figure[
   for (let n = 0; n < crowd.changes; n++) {
     const reason = `heard-${n}`;
     sent.set(reason, systemClock.monotonic());
-    const paid = { params: { login: department }, once: `top-up-${reason}`, body: { amount: money(100), reason } };
+    const paid = {
+      params: { login: department },
+      once: `top-up-${reason}`,
+      body: { amount: money(100), reason },
+    };
     await boxes.at(0).client.call("POST /api/v1/users/{login}/top-ups", paid);
     most = Math.max(most, (await resident(boxes, followed)).daemon);
     await systemClock.sleep(crowd.everyMs);
@@ -88,7 +103,20 @@ async function follow(boxes: Boxes, members: readonly Member[]): Promise<Figure[
   const p99 = quantile(lags, 0.99) / 1_000;
   const note = `at most; from asking for the change; p50 ${Math.round(median(lags))} ms over ${lags.length}`;
   return [
-    { name: `${name}, behind, p99`, value: Math.round(p99 * 1_000) / 1_000, unit: "s", bound: 2, ratio: p99 / 2, note },
-    atMost(`${name}, resident`, Math.max(0, most - before), "MB", 64, "at most; its most, more than before they came"),
+    {
+      name: `${name}, behind, p99`,
+      value: Math.round(p99 * 1_000) / 1_000,
+      unit: "s",
+      bound: 2,
+      ratio: p99 / 2,
+      note,
+    },
+    atMost(
+      `${name}, resident`,
+      Math.max(0, most - before),
+      "MB",
+      64,
+      "at most; its most, more than before they came",
+    ),
   ];
 }

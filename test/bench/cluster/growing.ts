@@ -13,15 +13,34 @@ export async function growing({ boxes, people: known }: Site): Promise<Figure[]>
   await quiet();
   const observer = await resident(boxes, 2);
   for (const i of [1, 2]) {
-    await boxes.at(0).client.call("POST /api/v1/cluster/boxes/{box}/vote", { params: { box: placed(boxes, i).name } });
-    await boxes.sees(0, ({ boxes: all }) => all.filter(({ role }) => role === "voter").length === i + 1, `${i + 1} boxes vote`);
+    await boxes
+      .at(0)
+      .client.call("POST /api/v1/cluster/boxes/{box}/vote", { params: { box: placed(boxes, i).name } });
+    await boxes.sees(
+      0,
+      ({ boxes: all }) => all.filter(({ role }) => role === "voter").length === i + 1,
+      `${i + 1} boxes vote`,
+    );
   }
   for (const i of boxes.all.keys())
-    await boxes.sees(i, ({ linked, boxes: all }) => linked && all.every(({ state }) => state === "reached"), "all are there");
+    await boxes.sees(
+      i,
+      ({ linked, boxes: all }) => linked && all.every(({ state }) => state === "reached"),
+      "all are there",
+    );
   const note = "at most; from its token until it knows and answers everything";
   const joining = atMost(`a box joins, ${spelled(known)}`, Math.max(...times) / 1_000, "s", 60, note);
   if (known > people.few) return [joining];
-  return [joining, atMost(`idle, resident, observer, ${spelled(known)}`, observer.daemon, "MB", 150, "at most, after a start")];
+  return [
+    joining,
+    atMost(
+      `idle, resident, observer, ${spelled(known)}`,
+      observer.daemon,
+      "MB",
+      150,
+      "at most, after a start",
+    ),
+  ];
 }
 
 async function joins(boxes: Boxes, i: number, known: number): Promise<number> {

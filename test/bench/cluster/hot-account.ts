@@ -23,7 +23,9 @@ const asked = 600;
 const lookEveryMs = 20;
 
 export async function hotAccount({ boxes }: Site): Promise<Figure[]> {
-  const { id: user } = await boxes.at(0).client.call("GET /api/v1/users/{login}", { params: { login: department } });
+  const { id: user } = await boxes
+    .at(0)
+    .client.call("GET /api/v1/users/{login}", { params: { login: department } });
   const { id: executor, i } = await deciding(boxes);
   const member = await joined(await newToken(boxes), "reader");
   const ledger = await ledgerOf(boxes, i);
@@ -39,7 +41,9 @@ export async function hotAccount({ boxes }: Site): Promise<Figure[]> {
       ms.money += await timed(() => people.release(jobs).then(() => copied(member, ledger)));
       const batches = await moneyIn(ledger, from);
       await kept(ledger);
-      ms.straight += await timed(() => commitAll(ledger, batches.map(again)).then(() => copied(member, ledger)));
+      ms.straight += await timed(() =>
+        commitAll(ledger, batches.map(again)).then(() => copied(member, ledger)),
+      );
       await kept(ledger);
       ms.bare += await timed(() => commitAll(bare, batches));
     }
@@ -50,15 +54,26 @@ export async function hotAccount({ boxes }: Site): Promise<Figure[]> {
   }
 }
 
-function figures(transactions: number, ms: { readonly money: number; readonly straight: number; readonly bare: number }): Figure[] {
+function figures(
+  transactions: number,
+  ms: { readonly money: number; readonly straight: number; readonly bare: number },
+): Figure[] {
   const perSecond = (took: number): number => Math.round((transactions * 1_000) / took);
-  const [value, bound] = [perSecond(ms.money), perSecond(ms.straight)];
+  const value = perSecond(ms.money);
+  const bound = perSecond(ms.straight);
   const name = `money on one hot account, three boxes here, ${atOnce} at once`;
   const unit = "transactions/s";
   const note = `the same batches straight to their etcd, copied and kept alike; 0.5 is asked. Etcds that nobody follows: ${perSecond(ms.bare)} /s`;
   return [
     { name, value, unit, bound, ratio: value / bound, note },
-    { name: `${name}, beside what is asked`, value, unit, bound: asked, ratio: value / asked, note: "at least" },
+    {
+      name: `${name}, beside what is asked`,
+      value,
+      unit,
+      bound: asked,
+      ratio: value / asked,
+      note: "at least",
+    },
   ];
 }
 
@@ -77,7 +92,10 @@ async function commitAll(store: StateStore, batches: readonly Batch[]): Promise<
 
 /** Rows of other documents are new to the ledger. */
 const again = ({ writes }: Batch): Batch => ({
-  writes: writes.map(({ key, value }) => ({ key: other(key), value: value === undefined ? undefined : other(value) })),
+  writes: writes.map(({ key, value }) => ({
+    key: other(key),
+    value: value === undefined ? undefined : other(value),
+  })),
 });
 const other = (text: string): string => text.replaceAll("-7000-9000-", "-7000-a000-");
 
@@ -85,7 +103,8 @@ const other = (text: string): string => text.replaceAll("-7000-9000-", "-7000-a0
 async function copied({ peers, voters }: Member, ledger: StateStore): Promise<void> {
   const { revision } = await ledger.status();
   for (const { node } of voters)
-    while ((await (await peers.call(node, "health")).json<Health>()).revision < revision) await systemClock.sleep(lookEveryMs);
+    while ((await (await peers.call(node, "health")).json<Health>()).revision < revision)
+      await systemClock.sleep(lookEveryMs);
 }
 
 /** Every box has it in its books, and nothing waits any more. */
@@ -130,8 +149,19 @@ class Department {
     const evidence: Evidence = { source: "ipp", final: "completed", sent: true, impressions: 1 };
     const by = { kind: "user", name: department } as const;
     await each(jobs, atOnce, async (job) => {
-      const reserved = await this.#propose({ name: "reserve", by, job, printer, settler: this.#member.node as BoxId });
-      await this.#propose({ name: "settle", by: this.#box, reservation: (reserved as ReservationAnswer).id, evidence });
+      const reserved = await this.#propose({
+        name: "reserve",
+        by,
+        job,
+        printer,
+        settler: this.#member.node as BoxId,
+      });
+      await this.#propose({
+        name: "settle",
+        by: this.#box,
+        reservation: (reserved as ReservationAnswer).id,
+        evidence,
+      });
     });
   }
 
@@ -142,7 +172,8 @@ class Department {
   async #propose(command: Command): Promise<Outcome> {
     const reply = await this.#member.peers.call(this.#executor, "propose", { body: { command } });
     const answer = await reply.json<DecidedOutcome<Outcome>>();
-    if (answer.outcome === undefined || isRefusal(answer.outcome)) throw new Error(`${command.name}: ${JSON.stringify(answer)}`);
+    if (answer.outcome === undefined || isRefusal(answer.outcome))
+      throw new Error(`${command.name}: ${JSON.stringify(answer)}`);
     return answer.outcome;
   }
 

@@ -29,10 +29,16 @@ export async function drained({ boxes }: Site): Promise<Figure[]> {
   const start = systemClock.monotonic();
   const undrained = (await own(boxes))?.undrained ?? 0;
   if (undrained < journal) throw new Error(`${undrained} entries wait in the journal, not ${journal}`);
-  await boxes.sees(alone, ({ linked, boxes: all }) => linked && all.find(({ here }) => here)?.undrained === 0, "all is booked");
+  await boxes.sees(
+    alone,
+    ({ linked, boxes: all }) => linked && all.find(({ here }) => here)?.undrained === 0,
+    "all is booked",
+  );
   const seconds = (systemClock.monotonic() - start) / 1_000;
   const name = `${undrained.toLocaleString("en").replace(",", " ")} journal entries of a box that was cut off`;
-  return [atMost(name, seconds, "s", 60, "at most; from the moment the others are back, their election included")];
+  return [
+    atMost(name, seconds, "s", 60, "at most; from the moment the others are back, their election included"),
+  ];
 }
 
 const own = async (boxes: Boxes) => (await boxes.view(alone)).boxes.find(({ here }) => here);

@@ -12,7 +12,9 @@ import { localJobs } from "./sizes.ts";
 
 const megabytes = 10;
 const login = "amelie";
-const [decides, prints, watches] = [0, 1, 2] as const;
+const decides = 0;
+const prints = 1;
+const watches = 2;
 
 export async function localJob(): Promise<Figure[]> {
   const links = proxyLinks();
@@ -21,8 +23,11 @@ export async function localJob(): Promise<Figure[]> {
   await furnish(site);
   const heard = (): number => links.crossed(watches, decides) + links.crossed(watches, prints);
   await print(site, "The first, after which all is warm");
-  const counted = async (act: () => Promise<void>): Promise<{ readonly bytes: number; readonly ms: number }> => {
-    const [bytes, start] = [heard(), systemClock.monotonic()];
+  const counted = async (
+    act: () => Promise<void>,
+  ): Promise<{ readonly bytes: number; readonly ms: number }> => {
+    const bytes = heard();
+    const start = systemClock.monotonic();
     await act();
     return { bytes: heard() - bytes, ms: systemClock.monotonic() - start };
   };
@@ -43,7 +48,13 @@ async function furnish(site: Site): Promise<void> {
   await site.surely(decides, "PUT", "printers/hall", { uri: site.printer.uri });
   await site.surely(decides, "PUT", "queues/school", { mode: "pull", printers: ["hall"], makeDefault: true });
   await site.surely(decides, "POST", "users", { login, name: "Amélie", limited: true });
-  await site.surely(decides, "POST", `users/${login}/top-ups`, { amount: 1_000_000, reason: "cash" }, "cash-for-amelie");
+  await site.surely(
+    decides,
+    "POST",
+    `users/${login}/top-ups`,
+    { amount: 1_000_000, reason: "cash" },
+    "cash-for-amelie",
+  );
 }
 
 interface WaitingJob {
@@ -53,10 +64,15 @@ interface WaitingJob {
 }
 
 async function print(site: Site, title: string): Promise<void> {
-  const objects = flatTree(["0 0 0 rg 100 100 200 200 re f"]).set(9, stream(randomBytes(megabytes * 1_000_000)));
+  const objects = flatTree(["0 0 0 rg 100 100 200 200 re f"]).set(
+    9,
+    stream(randomBytes(megabytes * 1_000_000)),
+  );
   await printJob(site.at(prints).ipp, pdfBytes({ objects }), login, title);
   const found = async (): Promise<WaitingJob | undefined> =>
-    ((await site.surely(prints, "GET", "jobs"))["jobs"] as readonly WaitingJob[]).find((job) => job.title === title);
+    ((await site.surely(prints, "GET", "jobs"))["jobs"] as readonly WaitingJob[]).find(
+      (job) => job.title === title,
+    );
   const job = await until(async () => {
     const waiting = await found();
     return waiting?.price !== undefined && waiting;

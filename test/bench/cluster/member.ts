@@ -27,7 +27,8 @@ export async function newToken(boxes: Boxes): Promise<Token> {
 
 /** Resolves once it was let in and its door is open. */
 export async function joined(token: Token, name: string): Promise<Member> {
-  const [host, port] = [`127.88.${++members >> 8}.${members & 255}`, await freePort()];
+  const host = `127.88.${++members >> 8}.${members & 255}`;
+  const port = await freePort();
   const node = `bench-${name}`;
   const applicant = { node, name, version: "0.1.0", level: ownLevel, addresses: [`${host}:${port}`] };
   const admitted = await join<JoinAnswer>(token, applicant, { clock: systemClock });

@@ -14,7 +14,15 @@ export async function idle({ boxes, people: known }: Site): Promise<Figure[]> {
   for (const i of boxes.all.keys()) await startedAnew(boxes, i);
   const held = await largest(boxes);
   const note = `at most; the largest of ${boxes.all.length}: ${told(held)}; ${told(grown)} before they were started anew`;
-  return [atMost(`idle, resident, daemon and etcd, ${spelled(known)}`, held.daemon + held.etcd, "MB", mostHeld[known] ?? 0, note)];
+  return [
+    atMost(
+      `idle, resident, daemon and etcd, ${spelled(known)}`,
+      held.daemon + held.etcd,
+      "MB",
+      mostHeld[known] ?? 0,
+      note,
+    ),
+  ];
 }
 
 export async function answering({ boxes, people: known }: Site): Promise<Figure[]> {
@@ -48,7 +56,8 @@ async function largest(boxes: Boxes): Promise<ResidentMemory> {
   return all.reduce((most, one) => (one.daemon + one.etcd > most.daemon + most.etcd ? one : most));
 }
 
-const told = ({ daemon, etcd }: ResidentMemory): string => `daemon ${Math.round(daemon)}, etcd ${Math.round(etcd)}`;
+const told = ({ daemon, etcd }: ResidentMemory): string =>
+  `daemon ${Math.round(daemon)}, etcd ${Math.round(etcd)}`;
 
 /** Searches of each kind: the first ones after a start compile what they run. */
 const searches = 15;

@@ -17,7 +17,9 @@ export async function releasedAnywhere(site: Site): Promise<Figure[]> {
   await quiet();
   const ledger = await ledgerOf(boxes, 0);
   const document = testDocument("Bench");
-  const [firstBytes, reserved, raw]: [number[], number[], number[]] = [[], [], []];
+  const firstBytes: number[] = [];
+  const reserved: number[] = [];
+  const raw: number[] = [];
   try {
     const numbers = Array.from({ length: releases * boxes.all.length }, (_, n) => n);
     await each(numbers, 4, (n) => printJob(boxes.at(n % 3).ready.ipp, document, department, titleOf(n)));
@@ -25,7 +27,8 @@ export async function releasedAnywhere(site: Site): Promise<Figure[]> {
     const jobs: JobId[] = [];
     for (const n of numbers) jobs.push((await waiting(boxes, boxFor(n), titleOf(n))) as JobId);
     for (const n of numbers) {
-      const [at, title] = [boxFor(n), titleOf(n)];
+      const at = boxFor(n);
+      const title = titleOf(n);
       const job = jobs[n] as JobId;
       const start = systemClock.monotonic();
       const release = { params: { job }, once: `release-${n}`, body: { printer: "hall" } };
@@ -44,13 +47,27 @@ export async function releasedAnywhere(site: Site): Promise<Figure[]> {
   return figures(firstBytes, reserved, raw);
 }
 
-function figures(firstBytes: readonly number[], reserved: readonly number[], raw: readonly number[]): Figure[] {
+function figures(
+  firstBytes: readonly number[],
+  reserved: readonly number[],
+  raw: readonly number[],
+): Figure[] {
   const round = (ms: number): number => Math.round(ms * 10) / 10;
-  const [p99, ours, bound] = [quantile(firstBytes, 0.99), median(reserved), median(raw)];
-  const [name, unit] = ["release at any of three boxes", "ms"];
+  const p99 = quantile(firstBytes, 0.99);
+  const ours = median(reserved);
+  const bound = median(raw);
+  const name = "release at any of three boxes";
+  const unit = "ms";
   const note = `at most; p50 ${round(median(firstBytes))} ms over ${firstBytes.length}, two of three from another box`;
   return [
-    { name: `${name} → first byte at the printer, p99`, value: round(p99), unit, bound: 100, ratio: p99 / 100, note },
+    {
+      name: `${name} → first byte at the printer, p99`,
+      value: round(p99),
+      unit,
+      bound: 100,
+      ratio: p99 / 100,
+      note,
+    },
     {
       name: `${name}, reserved, p50`,
       value: round(ours),
@@ -67,7 +84,9 @@ const boxFor = (n: number): number => Math.floor(n / 3) % 3;
 const titleOf = (n: number): string => `Released ${n}`;
 
 const held = async (boxes: Boxes, i: number, title: string) =>
-  (await boxes.at(i).client.call("GET /api/v1/jobs", { query: { search: title } })).jobs.find((job) => job.title === title);
+  (await boxes.at(i).client.call("GET /api/v1/jobs", { query: { search: title } })).jobs.find(
+    (job) => job.title === title,
+  );
 
 const waiting = (boxes: Boxes, i: number, title: string) =>
   until("a priced job", async () => {

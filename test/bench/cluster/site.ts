@@ -66,7 +66,11 @@ export const placed = ({ all }: Boxes, i: number): BoxPlan => all[i] as BoxPlan;
 
 /** The box beside which commands are decided now. */
 export async function deciding(boxes: Boxes): Promise<{ readonly id: string; readonly i: number }> {
-  const found = await boxes.sees(0, ({ boxes: all }) => all.some(({ executor }) => executor), "somebody decides");
+  const found = await boxes.sees(
+    0,
+    ({ boxes: all }) => all.some(({ executor }) => executor),
+    "somebody decides",
+  );
   const { id, name } = found.boxes.find(({ executor }) => executor) ?? { id: "", name: "" };
   return { id, i: boxes.all.findIndex((box) => box.name === name) };
 }
@@ -80,7 +84,8 @@ export interface ResidentMemory {
 export async function resident(boxes: Boxes, i: number): Promise<ResidentMemory> {
   const { data, box } = placed(boxes, i);
   const pid = await readFile(join(data, "etcd/etcd.pid"), "utf8").catch(() => undefined);
-  const [daemon, etcd] = [await statusOf(box.pid), pid === undefined ? undefined : await statusOf(Number(pid))];
+  const daemon = await statusOf(box.pid);
+  const etcd = pid === undefined ? undefined : await statusOf(Number(pid));
   const sizeOf = (status = ""): number => (Number(/VmRSS:\s*(\d+) kB/.exec(status)?.[1] ?? 0) * 1024) / 1e6;
   return { daemon: sizeOf(daemon), etcd: sizeOf(etcd) };
 }
@@ -91,7 +96,11 @@ const statusOf = (pid: number): Promise<string> => readFile(`/proc/${pid}/status
 export async function ledgerOf(boxes: Boxes, i: number): Promise<StateStore> {
   const { data, box, config } = placed(boxes, i);
   const { ca, key, certificate } = await readIdentity(data, box.ready.box);
-  const [ca_, key_, certificate_] = [ca, key, certificate].map((text) => Buffer.from(text)) as [Buffer, Buffer, Buffer];
+  const [ca_, key_, certificate_] = [ca, key, certificate].map((text) => Buffer.from(text)) as [
+    Buffer,
+    Buffer,
+    Buffer,
+  ];
   return openEtcdStore({
     address: `127.0.0.1:${/etcdClient: (\d+)/.exec(config)?.[1]}`,
     tls: { ca: ca_, key: key_, certificate: certificate_, serverName: nameOf(box.ready.box) },
@@ -114,14 +123,20 @@ export async function grownTo(boxes: Boxes, i: number, pupils: number): Promise<
   await until(
     async () => {
       const { total } = await boxes.at(i).client.call("GET /api/v1/users", { query: { limit: "1" } });
-      return total >= pupils && (await boxes.at(i).client.call("GET /api/v1/users/{login}", { params: { login } }));
+      return (
+        total >= pupils && (await boxes.at(i).client.call("GET /api/v1/users/{login}", { params: { login } }))
+      );
     },
     `box ${i + 1} knows ${pupils} people`,
   );
 }
 
 /** Each once, so many at a time. */
-export async function each<T>(all: Iterable<T>, atOnce: number, act: (one: T) => Promise<unknown>): Promise<void> {
+export async function each<T>(
+  all: Iterable<T>,
+  atOnce: number,
+  act: (one: T) => Promise<unknown>,
+): Promise<void> {
   const rest = all[Symbol.iterator]();
   const lane = async (): Promise<void> => {
     for (let next = rest.next(); !next.done; next = rest.next()) await act(next.value);

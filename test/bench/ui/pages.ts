@@ -20,7 +20,13 @@ const openings = 5;
 export const openChromium = (): Promise<Browser> =>
   chromium.launch({
     executablePath: toolPath("chromium-headless-shell") ?? "chromium",
-    args: ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking"],
+    args: [
+      "--no-sandbox",
+      "--disable-gpu",
+      "--disable-quic",
+      "--no-first-run",
+      "--disable-background-networking",
+    ],
     headless: true,
   });
 
@@ -52,7 +58,12 @@ const bytesBefore = (paintedAt: number): string => `performance.getEntriesByType
   .filter(({ name, startTime }) => name.endsWith(".js") && startTime < ${paintedAt})
   .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0)`;
 
-export async function faceFigures(browser: Browser, http: string, face: WebApp, cookie?: string): Promise<Figure[]> {
+export async function faceFigures(
+  browser: Browser,
+  http: string,
+  face: WebApp,
+  cookie?: string,
+): Promise<Figure[]> {
   const paints: number[] = [];
   let bytes = 0;
   for (let i = 0; i < openings; i++) {
@@ -62,7 +73,9 @@ export async function faceFigures(browser: Browser, http: string, face: WebApp, 
     await client.send("Emulation.setCPUThrottlingRate", { rate: slowdown });
     await page.goto(face.url);
     await page.locator(face.stands).first().waitFor({ timeout: 60_000 });
-    const paint = await page.waitForFunction("performance.getEntriesByName('first-contentful-paint')[0]?.startTime");
+    const paint = await page.waitForFunction(
+      "performance.getEntriesByName('first-contentful-paint')[0]?.startTime",
+    );
     const paintedAt = Number(await paint.jsonValue());
     paints.push(paintedAt);
     bytes = Number(await page.evaluate(bytesBefore(paintedAt)));
@@ -98,7 +111,10 @@ export const watchInteractions = (page: Page): Promise<unknown> =>
 
 /** Durations of interactions; the browser only counts those below 16 ms. */
 export async function interactionsOf(page: Page): Promise<number[]> {
-  const [slow, all] = (await page.evaluate("[[...interactions.values()], performance.interactionCount]")) as [number[], number];
+  const [slow, all] = (await page.evaluate("[[...interactions.values()], performance.interactionCount]")) as [
+    number[],
+    number,
+  ];
   return [...slow, ...Array<number>(Math.max(0, all - slow.length)).fill(16)];
 }
 

@@ -28,8 +28,20 @@ export async function boxFigures(http: string, cookie: string): Promise<Figure[]
     searches.push(await asked(`search=${encodeURIComponent(text)}`));
   return [
     atMost(`${many} people: first rows, on the box`, await asked(""), "ms", 50, "median, over HTTP"),
-    atMost(`${many} people: a search, on the box`, Math.max(...searches), "ms", 50, `slowest of ${searches.length} searches`),
-    atMost(`${many} people: a sort, on the box`, Math.max(...sorts), "ms", 50, `slowest of ${columns.length} columns, both ways`),
+    atMost(
+      `${many} people: a search, on the box`,
+      Math.max(...searches),
+      "ms",
+      50,
+      `slowest of ${searches.length} searches`,
+    ),
+    atMost(
+      `${many} people: a sort, on the box`,
+      Math.max(...sorts),
+      "ms",
+      50,
+      `slowest of ${columns.length} columns, both ways`,
+    ),
   ];
 }
 
@@ -37,7 +49,12 @@ const neverMs = 15_000;
 const rows = "document.querySelectorAll('main tbody tr')";
 
 /** From the act until what it asks for stands in the table; measured in the page. */
-async function shown(page: Page, act: () => Promise<unknown>, event: string, isThere: string): Promise<number> {
+async function shown(
+  page: Page,
+  act: () => Promise<unknown>,
+  event: string,
+  isThere: string,
+): Promise<number> {
   await page.evaluate(`void (globalThis.shown = new Promise((resolve, reject) => {
     setTimeout(() => reject(new Error("never shown: " + ${JSON.stringify(isThere)} + ${rows}.length)), ${neverMs});
     addEventListener(${JSON.stringify(event)}, () => {
@@ -84,11 +101,36 @@ export async function browserFigures(page: Page, http: string): Promise<Figure[]
     await page.locator("main tbody tr:nth-child(50)").waitFor();
     const head = page.locator("main thead button").nth(2);
     const before = JSON.stringify(await page.locator("main tbody tr").nth(40).textContent());
-    sorts.push(await shown(page, () => head.click(), "click", `() => ${rows}.length >= 50 && ${rows}[40].textContent !== ${before}`));
+    sorts.push(
+      await shown(
+        page,
+        () => head.click(),
+        "click",
+        `() => ${rows}.length >= 50 && ${rows}[40].textContent !== ${before}`,
+      ),
+    );
   }
   return [
-    atMost(`${many} people: first rows, in the browser`, median(first), "ms", 150, "from the click on the menu"),
-    atMost(`${many} people: a search, in the browser`, median(searches), "ms", 150, "from the input to its rows"),
-    atMost(`${many} people: a sort, in the browser`, median(sorts), "ms", 150, "from the click to the rows of the new order"),
+    atMost(
+      `${many} people: first rows, in the browser`,
+      median(first),
+      "ms",
+      150,
+      "from the click on the menu",
+    ),
+    atMost(
+      `${many} people: a search, in the browser`,
+      median(searches),
+      "ms",
+      150,
+      "from the input to its rows",
+    ),
+    atMost(
+      `${many} people: a sort, in the browser`,
+      median(sorts),
+      "ms",
+      150,
+      "from the click to the rows of the new order",
+    ),
   ];
 }

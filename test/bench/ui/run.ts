@@ -39,13 +39,30 @@ try {
 process.exit(0);
 
 async function figuresOf({ ready: { http }, client }: BoxProcess, chromium: Browser): Promise<Figure[]> {
-  await client.call("PUT /api/v1/users/{login}/password", { params: { login: "amelie" }, body: { password } });
-  const { address } = await client.call("POST /api/v1/terminals/{terminal}/screens", { params: { terminal: "hall" } });
+  await client.call("PUT /api/v1/users/{login}/password", {
+    params: { login: "amelie" },
+    body: { password },
+  });
+  const { address } = await client.call("POST /api/v1/terminals/{terminal}/screens", {
+    params: { terminal: "hall" },
+  });
   const boss = await signIn(http, params.login);
   const pupil = await signIn(http, "amelie");
   const portal: WebApp = { name: "portal", url: http, stands: "main h1", kilobytes: 150, paintMs: 1_500 };
-  const kiosk: WebApp = { name: "kiosk", url: address, stands: "main svg[role=img] path", kilobytes: 150, paintMs: 1_200 };
-  const console: WebApp = { name: "console", url: new URL("/admin", http).href, stands: "main h1", kilobytes: 300, paintMs: 2_500 };
+  const kiosk: WebApp = {
+    name: "kiosk",
+    url: address,
+    stands: "main svg[role=img] path",
+    kilobytes: 150,
+    paintMs: 1_200,
+  };
+  const console: WebApp = {
+    name: "console",
+    url: new URL("/admin", http).href,
+    stands: "main h1",
+    kilobytes: 300,
+    paintMs: 2_500,
+  };
   const figures: Figure[] = [];
   say("the list of people");
   figures.push(...(await boxFigures(http, boss)));
@@ -91,7 +108,8 @@ async function typeAndSort(page: Page): Promise<void> {
 
 async function turnPages(page: Page): Promise<void> {
   for (let round = 0; round < 3; round++)
-    for (const at of ["/my/account", "/my/history", "/my/printers", "/"]) await page.locator(`nav a[href="${at}"]`).click();
+    for (const at of ["/my/account", "/my/history", "/my/printers", "/"])
+      await page.locator(`nav a[href="${at}"]`).click();
 }
 
 async function typeCode(page: Page): Promise<void> {

@@ -1,7 +1,13 @@
 // Starts a box with a hundred thousand users, an administrator, a printer and a terminal.
 import { join } from "node:path";
 import { openEmbeddedStore } from "../../../cluster/index.ts";
-import { type BoxProcess, furnish, hallConfig, newDirectory, startBoxProcess } from "../../e2e/box-process.ts";
+import {
+  type BoxProcess,
+  furnish,
+  hallConfig,
+  newDirectory,
+  startBoxProcess,
+} from "../../e2e/box-process.ts";
 import { administrator } from "../../e2e/console.ts";
 import { enrol, mostPupils } from "../pupils.ts";
 

@@ -10,20 +10,30 @@ export interface OpenedStore {
 }
 
 /** Gives a test a fresh, empty store. */
-export type WithStore = (act: (store: StateStore, opened: OpenedStore) => Promise<void>) => () => Promise<void>;
+export type WithStore = (
+  act: (store: StateStore, opened: OpenedStore) => Promise<void>,
+) => () => Promise<void>;
 
 export const put = (key: string, value: string | undefined) => ({ key, value });
 export const at = (key: string, revision: number) => ({ key, revision });
 
 /** Commits that must succeed; answers the revision. */
-export async function write(store: StateStore, ...writes: { key: string; value: string | undefined }[]): Promise<number> {
+export async function write(
+  store: StateStore,
+  ...writes: { key: string; value: string | undefined }[]
+): Promise<number> {
   const answer = await store.commit({ compares: [], writes });
   assert.equal(answer.committed, true);
   return answer.revision;
 }
 
 /** The first `count` revisions a watch answers. */
-export async function watched(store: StateStore, prefix: string, from: number, count: number): Promise<RevisionChanges[]> {
+export async function watched(
+  store: StateStore,
+  prefix: string,
+  from: number,
+  count: number,
+): Promise<RevisionChanges[]> {
   const stop = new AbortController();
   const seen: RevisionChanges[] = [];
   for await (const changes of store.watch(prefix, from, stop.signal)) {

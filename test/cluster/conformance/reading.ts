@@ -6,7 +6,8 @@ import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { keysOf, put, type WithStore, watched, write } from "./engine.ts";
 
 export function ranges(using: WithStore): void {
-  const fill = (store: StateStore) => write(store, ...["b/2", "a", "b/1", "b", "b0", "b/10", "c"].map((key) => put(key, key)));
+  const fill = (store: StateStore) =>
+    write(store, ...["b/2", "a", "b/1", "b", "b0", "b/10", "c"].map((key) => put(key, key)));
 
   test(
     "answers the keys under a prefix in byte order",
@@ -60,7 +61,8 @@ export function ranges(using: WithStore): void {
       const stopped = writing.then(() => true);
       while (!(await Promise.race([stopped, Promise.resolve(false)]))) {
         const { revision, items } = await store.range("");
-        for (const { key, revision: of } of items) assert.ok(of <= revision, `${key} is of ${of} in a range of ${revision}`);
+        for (const { key, revision: of } of items)
+          assert.ok(of <= revision, `${key} is of ${of} in a range of ${revision}`);
         assert.equal(items.find(({ key }) => key === "last")?.revision ?? 0, revision);
         await store.get("last");
         await systemClock.sleep(0);
@@ -140,7 +142,9 @@ export function watching(using: WithStore): void {
     "commits made at once stay separate revisions, none merged, split or missing",
     using(async (store) => {
       const seen = watched(store, "", 1, 200);
-      await Promise.all(Array.from({ length: 200 }, (_, i) => write(store, put(`x${i}`, "1"), put(`y${i}`, "1"))));
+      await Promise.all(
+        Array.from({ length: 200 }, (_, i) => write(store, put(`x${i}`, "1"), put(`y${i}`, "1"))),
+      );
       for (const [i, { revision, changes }] of (await seen).entries()) {
         assert.equal(revision, i + 1);
         assert.equal(changes.length, 2);
@@ -205,7 +209,10 @@ export function compaction(using: WithStore): void {
       assert.equal((await store.status()).compacted, 3);
       assert.equal((await store.get("a"))?.value, "5");
       assert.equal((await store.range("a", { at: 3 })).items[0]?.value, "3");
-      await assert.rejects(store.range("", { at: 2 }), (error: unknown) => error instanceof RevisionCompacted && error.compacted === 3);
+      await assert.rejects(
+        store.range("", { at: 2 }),
+        (error: unknown) => error instanceof RevisionCompacted && error.compacted === 3,
+      );
       assert.equal((await watched(store, "a", 4, 2)).length, 2);
       await assert.rejects(watched(store, "a", 2, 1), RevisionCompacted);
     }),

@@ -66,7 +66,11 @@ export function transactions(using: WithStore): void {
       assert.equal((await cas(2, undefined)).committed, true);
       assert.equal((await cas(2, "4")).committed, false);
       await write(store, put("a", "2"));
-      assert.equal((await cas(2, "5")).committed, false, "the same value at another revision is another state");
+      assert.equal(
+        (await cas(2, "5")).committed,
+        false,
+        "the same value at another revision is another state",
+      );
     }),
   );
 
@@ -91,7 +95,11 @@ export function transactions(using: WithStore): void {
     using(async (store) => {
       await write(store, put("a", "1"));
       await write(store, put("b", "2"));
-      const answer = await store.commit({ compares: [at("a", 0)], writes: [put("a", "x")], otherwise: ["b", "none", "a"] });
+      const answer = await store.commit({
+        compares: [at("a", 0)],
+        writes: [put("a", "x")],
+        otherwise: ["b", "none", "a"],
+      });
       assert.deepEqual(answer, {
         committed: false,
         revision: 2,
@@ -104,7 +112,10 @@ export function transactions(using: WithStore): void {
     "compares alone answer without a new revision",
     using(async (store) => {
       await write(store, put("a", "1"));
-      assert.deepEqual(await store.commit({ compares: [at("a", 1), at("b", 0)], writes: [] }), { committed: true, revision: 1 });
+      assert.deepEqual(await store.commit({ compares: [at("a", 1), at("b", 0)], writes: [] }), {
+        committed: true,
+        revision: 1,
+      });
       assert.equal((await store.commit({ compares: [at("a", 2)], writes: [] })).committed, false);
       assert.equal((await store.status()).revision, 1);
     }),
@@ -120,7 +131,8 @@ export function transactions(using: WithStore): void {
       );
       const winners = claims.flatMap((claim, i) => (claim.committed ? [i] : []));
       assert.equal(winners.length, 1);
-      for (const claim of claims) if (!claim.committed) assert.equal(claim.found[0]?.value, `${winners[0]}`, "losers see the winner");
+      for (const claim of claims)
+        if (!claim.committed) assert.equal(claim.found[0]?.value, `${winners[0]}`, "losers see the winner");
     }),
   );
 
@@ -157,7 +169,9 @@ export function transactions(using: WithStore): void {
           async (key, value) => {
             await write(store, put(key, value));
             assert.equal((await store.get(key))?.value, value);
-            assert.ok((await store.range(key)).items.some((item) => item.key === key && item.value === value));
+            assert.ok(
+              (await store.range(key)).items.some((item) => item.key === key && item.value === value),
+            );
           },
         ),
         { numRuns: 60 },
@@ -197,7 +211,12 @@ export function transactions(using: WithStore): void {
     using(async (store) => {
       const keys = Array.from({ length: storeLimits.operations }, (_, i) => `key${i}`);
       assert.equal(
-        (await store.commit({ compares: keys.map((key) => at(key, 0)), writes: keys.map((key) => put(key, "1")) })).committed,
+        (
+          await store.commit({
+            compares: keys.map((key) => at(key, 0)),
+            writes: keys.map((key) => put(key, "1")),
+          })
+        ).committed,
         true,
       );
       assert.equal((await store.status()).keys, storeLimits.operations);

@@ -38,7 +38,10 @@ export function whole(using: WithStore, histories: number): void {
           const { revision, compacted } = await model.status();
           const from = Math.max(compacted + 1, 1);
           const expected = model.history.filter((changes) => changes.revision >= from);
-          assert.deepEqual(expected.length > 0 ? await watched(now, "", from, expected.length) : [], expected);
+          assert.deepEqual(
+            expected.length > 0 ? await watched(now, "", from, expected.length) : [],
+            expected,
+          );
           stop.abort();
           assert.equal((await now.status()).revision, revision);
         })(),
@@ -58,7 +61,11 @@ type Operation =
       readonly otherwise: string[];
     }
   | { readonly do: "swap"; readonly key: string; readonly value: string | undefined }
-  | { readonly do: "range"; readonly prefix: string; readonly options: { at?: number; limit?: number; after?: string } }
+  | {
+      readonly do: "range";
+      readonly prefix: string;
+      readonly options: { at?: number; limit?: number; after?: string };
+    }
   | { readonly do: "compact"; readonly revision: number }
   | { readonly do: "reopen" };
 
@@ -74,16 +81,23 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
         maxLength: 2,
         selector: (compare) => compare.key,
       }),
-      writes: fc.uniqueArray(fc.record({ key, value: fc.option(fc.string({ maxLength: 20 }), { nil: undefined }) }), {
-        maxLength: 4,
-        selector: (write) => write.key,
-      }),
+      writes: fc.uniqueArray(
+        fc.record({ key, value: fc.option(fc.string({ maxLength: 20 }), { nil: undefined }) }),
+        {
+          maxLength: 4,
+          selector: (write) => write.key,
+        },
+      ),
       otherwise: fc.array(key, { maxLength: 2 }),
     }),
   },
   {
     weight: 5,
-    arbitrary: fc.record({ do: fc.constant("swap" as const), key, value: fc.option(fc.string({ maxLength: 5000 }), { nil: undefined }) }),
+    arbitrary: fc.record({
+      do: fc.constant("swap" as const),
+      key,
+      value: fc.option(fc.string({ maxLength: 5000 }), { nil: undefined }),
+    }),
   },
   {
     weight: 4,
@@ -107,7 +121,10 @@ async function outcome(one: Exclude<Operation, { do: "reopen" }>, store: StateSt
         return await store.commit(one);
       case "swap": {
         const now = await store.get(one.key);
-        return await store.commit({ compares: [at(one.key, now?.revision ?? 0)], writes: [put(one.key, one.value)] });
+        return await store.commit({
+          compares: [at(one.key, now?.revision ?? 0)],
+          writes: [put(one.key, one.value)],
+        });
       }
       case "range":
         return await store.range(one.prefix, one.options);

@@ -20,7 +20,8 @@ const telling = (recorded: unknown[]) =>
     typeof backupsOf
   >[0]["accounting"];
 
-const all = async (read: AsyncIterable<Buffer>): Promise<Buffer> => Buffer.concat(await Readable.from(read).toArray());
+const all = async (read: AsyncIterable<Buffer>): Promise<Buffer> =>
+  Buffer.concat(await Readable.from(read).toArray());
 
 async function place(t: TestContext) {
   const data = await mkdtemp(join(tmpdir(), "quoin-backups-"));
@@ -32,7 +33,12 @@ async function place(t: TestContext) {
     return { bytes: 1, authority: "AB", journals };
   };
   const recorded: unknown[] = [];
-  return { data, made, recorded, backups: backupsOf({ data, backup, accounting: telling(recorded), log: quiet, clock: { now: () => 0 } }) };
+  return {
+    data,
+    made,
+    recorded,
+    backups: backupsOf({ data, backup, accounting: telling(recorded), log: quiet, clock: { now: () => 0 } }),
+  };
 }
 
 test("it is read from a file that has no name any more", async (t) => {
@@ -60,7 +66,9 @@ test("what stands on a disk lets the boxes forget; of what was taken away nobody
   assert.ok(!isRefusal(await backups.takeBackup("passphrase", new AbortController().signal)));
   assert.deepEqual(recorded, []);
   assert.ok(!isRefusal(await backups.backup(join(data, "monday.backup"))));
-  assert.deepEqual(recorded, [{ name: "record-backup", by: { kind: "operator", name: "backup" }, boxes: journals }]);
+  assert.deepEqual(recorded, [
+    { name: "record-backup", by: { kind: "operator", name: "backup" }, boxes: journals },
+  ]);
 });
 
 test("a reader who leaves, before or while it is read, leaves nothing behind", async (t) => {
@@ -83,8 +91,17 @@ test("a reader who leaves, before or while it is read, leaves nothing behind", a
 
 test("a backup that cannot be made says why, and the next one may try", async () => {
   const backup = async () => refuse("bad-input", { field: "file", detail: "not-writable" });
-  const backups = backupsOf({ data: "nowhere", accounting: telling([]), log: quiet, backup, clock: { now: () => 0 } });
+  const backups = backupsOf({
+    data: "nowhere",
+    accounting: telling([]),
+    log: quiet,
+    backup,
+    clock: { now: () => 0 },
+  });
   const { signal } = new AbortController();
   for (const _ of [1, 2])
-    assert.deepEqual(await backups.takeBackup("passphrase", signal), refuse("bad-input", { field: "file", detail: "not-writable" }));
+    assert.deepEqual(
+      await backups.takeBackup("passphrase", signal),
+      refuse("bad-input", { field: "file", detail: "not-writable" }),
+    );
 });

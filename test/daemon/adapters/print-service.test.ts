@@ -88,7 +88,14 @@ test("a job let go and canceled at once does not come back", async () => {
 test("a job canceled while it waits for a busy printer is gone, not held again", async () => {
   const release = Promise.withResolvers<SettlementAnswer>();
   const running = {
-    stop: () => release.resolve({ charged: money(0), refunded: money(0), impressions: 0, verified: true, heldAgain: true }),
+    stop: () =>
+      release.resolve({
+        charged: money(0),
+        refunded: money(0),
+        impressions: 0,
+        verified: true,
+        heldAgain: true,
+      }),
   };
   let prints = true;
   const { accounting, service, job } = stage(() =>
@@ -118,14 +125,34 @@ test("whoever sent a job that is not taken, or not printed at once, is told why;
     [{ refused: "job-not-possible" }, ["account-limit-reached"]],
   ] as const) {
     const { accounting, service, job } = stage(undefined, refusal);
-    await accounting.propose({ name: "set-notices", by, notices: { events: { refused: "info" }, lowCredit: money(0) } });
-    await accounting.propose({ name: "add-user", by, user: ann, login: "ann", displayName: "Ann", limited: true });
-    const queue = { name: "main" as QueueName, mode: "pull", printers: [], leastStrength: "named", tell: "held" } as const;
+    await accounting.propose({
+      name: "set-notices",
+      by,
+      notices: { events: { refused: "info" }, lowCredit: money(0) },
+    });
+    await accounting.propose({
+      name: "add-user",
+      by,
+      user: ann,
+      login: "ann",
+      displayName: "Ann",
+      limited: true,
+    });
+    const queue = {
+      name: "main" as QueueName,
+      mode: "pull",
+      printers: [],
+      leastStrength: "named",
+      tell: "held",
+    } as const;
     const submission = { queue, title: "Essay", ticket: job.ticket, heldByClient: false };
     const sender = { strength: "named", named: "ann", address: "192.0.2.7" } as const;
     await service.submit({ ...submission, sender: { ...sender, user: ann } }, "application/pdf", nothing());
     await service.submit({ ...submission, sender }, "application/pdf", nothing());
-    service.notTaken({ sender: { ...sender, user: ann }, title: "Essay" }, { refused: "account-limit-reached", with: { missing: 1 } });
+    service.notTaken(
+      { sender: { ...sender, user: ann }, title: "Essay" },
+      { refused: "account-limit-reached", with: { missing: 1 } },
+    );
     await turn();
     assert.deepEqual(
       accounting.ask({ name: "messages", user: ann }).map(({ problem, title }) => [problem, title]),
@@ -137,7 +164,8 @@ test("whoever sent a job that is not taken, or not printed at once, is told why;
 async function* nothing(): AsyncGenerator<Uint8Array> {}
 
 test("however many jobs with PINs come at once, their hashes leave room for people who sign in", async () => {
-  let [now, most] = [0, 0];
+  let now = 0;
+  let most = 0;
   const hashSecret = async (text: string): Promise<string> => {
     most = Math.max(most, ++now);
     await turn();
@@ -146,8 +174,25 @@ test("however many jobs with PINs come at once, their hashes leave room for peop
   };
   const { service } = stage(undefined, { refused: "queue-closed" }, hashSecret);
   const sender = { strength: "none", named: "", address: "192.0.2.7" } as const;
-  const queue = { name: "main" as QueueName, mode: "pull", printers: [], leastStrength: "none", tell: "auto" } as const;
-  const submission = { queue, sender, title: "letter", ticket: plainTicket, heldByClient: false, password: "2468" };
-  await Promise.all(Array.from({ length: 10 }, () => service.submit(submission, "application/pdf", (async function* () {})())));
+  const queue = {
+    name: "main" as QueueName,
+    mode: "pull",
+    printers: [],
+    leastStrength: "none",
+    tell: "auto",
+  } as const;
+  const submission = {
+    queue,
+    sender,
+    title: "letter",
+    ticket: plainTicket,
+    heldByClient: false,
+    password: "2468",
+  };
+  await Promise.all(
+    Array.from({ length: 10 }, () =>
+      service.submit(submission, "application/pdf", (async function* () {})()),
+    ),
+  );
   assert.equal(most, 1);
 });

@@ -50,8 +50,18 @@ async function place(t: TestContext, more: Partial<RestoreParts> = {}) {
     data,
     box,
     config: { box: { name: "Corridor" } },
-    accounting: { ask: (() => [held("j-1"), held("j-new"), { id: "j-out", state: "processing", reservation: "r" }]) as never },
-    books: { rows: 6, hashOf: (seq) => (seq === 2 ? "two" : undefined), rowsAfter: (seq) => (seq === 2 ? since : [...since, ...since]) },
+    accounting: {
+      ask: (() => [
+        held("j-1"),
+        held("j-new"),
+        { id: "j-out", state: "processing", reservation: "r" },
+      ]) as never,
+    },
+    books: {
+      rows: 6,
+      hashOf: (seq) => (seq === 2 ? "two" : undefined),
+      rowsAfter: (seq) => (seq === 2 ? since : [...since, ...since]),
+    },
     keeper: { settled: async () => undefined },
     clock: systemClock,
     random: systemRandom,
@@ -94,15 +104,24 @@ test("another box's: all that stands here goes, and so do the documents", async 
 
 test("begun by the name of this box only, once, and what was brought stays until then", async (t) => {
   const { restores, decisions } = await place(t);
-  assert.deepEqual(await restores.begin({ id: "none", name: "corridor", by }), refuse("backup-unusable", { detail: "backup-gone" }));
+  assert.deepEqual(
+    await restores.begin({ id: "none", name: "corridor", by }),
+    refuse("backup-unusable", { detail: "backup-gone" }),
+  );
   const view = await restores.take(bytes());
   assert.ok(!isRefusal(view));
   const wrong = await restores.begin({ id: view.id, name: "corridors", by });
   assert.deepEqual(wrong, refuse("bad-input", { field: "name", detail: "box-name", box: "Corridor" }));
   assert.deepEqual(decisions, []);
   assert.equal(await restores.begin({ id: view.id, name: " CORRIDOR ", by }), undefined);
-  assert.deepEqual(decisions, [{ places: prepared.places, ofAnother: false, asked: { id: view.id, by, madeAt: 5, rowsLost: 3 } }]);
-  assert.deepEqual(await restores.take(bytes()), refuse("restore-under-way"), "nothing takes its place any more");
+  assert.deepEqual(decisions, [
+    { places: prepared.places, ofAnother: false, asked: { id: view.id, by, madeAt: 5, rowsLost: 3 } },
+  ]);
+  assert.deepEqual(
+    await restores.take(bytes()),
+    refuse("restore-under-way"),
+    "nothing takes its place any more",
+  );
   assert.deepEqual(await restores.discard(), refuse("restore-under-way"));
 });
 

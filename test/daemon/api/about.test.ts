@@ -9,7 +9,10 @@ import { ask, served } from "./asking.ts";
 test("it says which Quoin runs, on what, and where its data lies", async () => {
   await using it = await served();
   const { json } = await ask(it.web, "GET", "/api/v1/about");
-  assert.deepEqual([json.name, json.node, json.license, json.data], ["corridor", process.versions.node, own.license, tmpdir()]);
+  assert.deepEqual(
+    [json.name, json.node, json.license, json.data],
+    ["corridor", process.versions.node, own.license, tmpdir()],
+  );
   assert.ok(json.disk.free > 0 && json.disk.free <= json.disk.total);
   assert.match(json.ipp, /^ipp:\/\/127\.0\.0\.1:8631\//);
   assert.equal("memoryBytes" in json, false);
@@ -17,10 +20,15 @@ test("it says which Quoin runs, on what, and where its data lies", async () => {
 
 test("a backup comes as its file, under a passphrase that is not guessed in a day", async () => {
   await using it = await served();
-  const { text, headers } = await ask(it.web, "POST", "/api/v1/backup", { body: { passphrase: "correct horse" } });
+  const { text, headers } = await ask(it.web, "POST", "/api/v1/backup", {
+    body: { passphrase: "correct horse" },
+  });
   assert.equal(text, "sealed under 13 letters");
   assert.equal(headers["cache-control"], "no-store");
-  assert.equal((await ask(it.web, "POST", "/api/v1/backup", { body: { passphrase: "horse" } })).json.code, "bad-input");
+  assert.equal(
+    (await ask(it.web, "POST", "/api/v1/backup", { body: { passphrase: "horse" } })).json.code,
+    "bad-input",
+  );
 });
 
 test("packages are what npm installed for the box and its pages, each once with its licence, and no tool", async () => {

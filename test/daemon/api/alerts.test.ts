@@ -38,9 +38,14 @@ function boxWithPrinter() {
   return { clock, fake, pass, stands };
 }
 
-const rowsOf = ({ world }: FakeBox): AlertRow[] => world.rows.filter((row): row is AlertRow => row.kind === "alert");
+const rowsOf = ({ world }: FakeBox): AlertRow[] =>
+  world.rows.filter((row): row is AlertRow => row.kind === "alert");
 const shown = (rows: readonly AlertRow[]) =>
-  rows.map(({ cause, since, until }) => [cause, (since - start) / minuteMs, ...(until === undefined ? [] : [(until - start) / minuteMs])]);
+  rows.map(({ cause, since, until }) => [
+    cause,
+    (since - start) / minuteMs,
+    ...(until === undefined ? [] : [(until - start) / minuteMs]),
+  ]);
 
 /** Answers of a ledger on disk with the rows that the state left. */
 function ledgerOf(fake: FakeBox): BooksFile {
@@ -69,7 +74,8 @@ test("a jam leaves a row when it begins and one when it is over, however often t
 test("what a cut-off box saw begin and end is in the ledger when it is linked again, with its own times", async () => {
   const { fake, pass, stands } = boxWithPrinter();
   const { propose } = fake.deps.accounting;
-  fake.deps.accounting.propose = () => Promise.reject(new Fault("store-unavailable", "cut off", { retry: "later" }));
+  fake.deps.accounting.propose = () =>
+    Promise.reject(new Fault("store-unavailable", "cut off", { retry: "later" }));
   stands("stopped", "media-empty");
   await pass(10 * minuteMs);
   stands("idle");
@@ -88,8 +94,14 @@ test("a printer that two boxes miss is offline once, until both have it again", 
   const other = "box-2" as BoxId;
   const told = (by: BoxId, id: string, until?: number): void =>
     void fake.world.must({
-      ...{ name: "report-alert", by: byBox, box: by, id: id as CommandId, device: { kind: "printer", name: "hall" } },
-      ...{ cause: "offline", since: clock.now(), ...defined({ until }) },
+      name: "report-alert",
+      by: byBox,
+      box: by,
+      id: id as CommandId,
+      device: { kind: "printer", name: "hall" },
+      cause: "offline",
+      since: clock.now(),
+      ...defined({ until }),
     });
   told(box, "a1");
   told(other, "a2");
@@ -122,7 +134,11 @@ test("the report sums up a period's alerts by printer, and each number is that o
     },
   };
   const ask = async (report: "operations" | "alerts", query: object) => {
-    const call = { params: { report }, query: { from: "2026-03-09", to: "2026-03-09", ...query }, language: "en" };
+    const call = {
+      params: { report },
+      query: { from: "2026-03-09", to: "2026-03-09", ...query },
+      language: "en",
+    };
     const table = await reportHandlers["GET /api/v1/reports/{report}"](deps, call as never);
     assert.ok(!isRefusal(table));
     return table;
@@ -131,15 +147,24 @@ test("the report sums up a period's alerts by printer, and each number is that o
   const printer = rows.find(({ key }) => key === "printer hall");
   const figures = Object.fromEntries(columns.slice(1).map(({ head }, i) => [head, printer?.values[i]]));
   assert.deepEqual(
-    [figures["Paper jams"], figures["Supplies to replace"], figures["Offline"], figures["Hours out of order"], figures["% in order"]],
+    [
+      figures["Paper jams"],
+      figures["Supplies to replace"],
+      figures["Offline"],
+      figures["Hours out of order"],
+      figures["% in order"],
+    ],
     [1, 1, 1, 3, 0.25],
   );
   assert.equal(total.values[0], 1);
   for (const [i, { cause }] of columns.slice(1).entries())
-    if (cause) assert.equal((await ask("alerts", { printer: "hall", cause })).rows.length, printer?.values[i], cause);
+    if (cause)
+      assert.equal((await ask("alerts", { printer: "hall", cause })).rows.length, printer?.values[i], cause);
   // The day after, only what goes on counts, from midnight on.
   clock.advance(20 * hourMs);
-  const next = (await ask("operations", { from: "2026-03-10", to: "2026-03-10" })).rows.find(({ key }) => key === "printer hall");
+  const next = (await ask("operations", { from: "2026-03-10", to: "2026-03-10" })).rows.find(
+    ({ key }) => key === "printer hall",
+  );
   assert.deepEqual([next?.values[0], next?.values[4]], [0, 1]);
   assert.ok((next?.values[5] ?? 0) > 0);
   books.close();
@@ -148,15 +173,37 @@ test("the report sums up a period's alerts by printer, and each number is that o
 test("what a box charged while the others did not hear it stands beside its hours offline", () => {
   const { fake } = boxWithPrinter();
   const device = { kind: "box", name: "box-2" } as const;
-  const alert = { name: "report-alert", by: byBox, box, device, cause: "offline", since: start - 2 * hourMs } as const;
+  const alert = {
+    name: "report-alert",
+    by: byBox,
+    box,
+    device,
+    cause: "offline",
+    since: start - 2 * hourMs,
+  } as const;
   fake.world.must({ ...alert, id: "b1" as CommandId, until: start - hourMs });
   const job = (n: number, at: number, of: string) =>
-    ({ kind: "job", id: `job.${n}/0`, at, box: of, by: byBox, charged: 100 * n, impressions: 1, impressionsColor: 0, sheets: 1 }) as never;
+    ({
+      kind: "job",
+      id: `job.${n}/0`,
+      at,
+      box: of,
+      by: byBox,
+      charged: 100 * n,
+      impressions: 1,
+      impressionsColor: 0,
+      sheets: 1,
+    }) as never;
   const books = ledgerOf(fake);
   const inside = start - 1.5 * hourMs;
-  books.append([job(1, inside, "box-2"), job(2, inside, box), job(4, start, "box-2")], { incarnation: "i", revision: 2 });
+  books.append([job(1, inside, "box-2"), job(2, inside, box), job(4, start, "box-2")], {
+    incarnation: "i",
+    revision: 2,
+  });
   const { devices } = deviceAlerts(books, { from: start - 24 * hourMs, to: start + hourMs }, start);
-  assert.deepEqual(devices, [{ device, counts: { jam: 0, paper: 0, stopped: 0, supply: 0, offline: 1 }, outMs: hourMs, charged: 100 }]);
+  assert.deepEqual(devices, [
+    { device, counts: { jam: 0, paper: 0, stopped: 0, supply: 0, offline: 1 }, outMs: hourMs, charged: 100 },
+  ]);
   books.close();
 });
 

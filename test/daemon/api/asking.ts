@@ -77,7 +77,8 @@ export interface ServedBox extends AsyncDisposable {
 /** Prices, a printer, a queue, a terminal, ann with five euros. */
 export async function furnished(): Promise<ServedBox> {
   const it = await served();
-  const put = (path: string, body: unknown): Promise<ApiAnswer> => ask(it.socket, "PUT", `/api/v1/${path}`, { body });
+  const put = (path: string, body: unknown): Promise<ApiAnswer> =>
+    ask(it.socket, "PUT", `/api/v1/${path}`, { body });
   const post = (path: string, body: unknown, headers: Record<string, string> = {}): Promise<ApiAnswer> =>
     ask(it.socket, "POST", `/api/v1/${path}`, { body, headers });
   for (const heard of [
@@ -86,7 +87,11 @@ export async function furnished(): Promise<ServedBox> {
     await put("queues/main", { mode: "pull", printers: ["hall"], makeDefault: true }),
     await put("terminals/hall", { printers: ["hall"] }),
     await post("users", { login: "Ann", name: "Ann Martin" }),
-    await post("users/ann/top-ups", { amount: 50_000, reason: "cash" }, { "idempotency-key": "first-top-up" }),
+    await post(
+      "users/ann/top-ups",
+      { amount: 50_000, reason: "cash" },
+      { "idempotency-key": "first-top-up" },
+    ),
   ])
     if (heard.status !== 200) throw new Error(heard.text);
   return it;
@@ -95,27 +100,50 @@ export async function furnished(): Promise<ServedBox> {
 const password = "a long enough secret";
 
 /** A browser in which this person has signed in, as its own page would use it. The person is made where there is none. */
-export async function browser({ box, api }: ServedBox, login: string, roles: readonly Role[] = [], scope?: RoleScope): Promise<Endpoint> {
+export async function browser(
+  { box, api }: ServedBox,
+  login: string,
+  roles: readonly Role[] = [],
+  scope?: RoleScope,
+): Promise<Endpoint> {
   const by = { kind: "operator", name: "test" } as const;
   let user = box.deps.accounting.ask({ name: "user-by-login", login });
-  user ??= box.world.must({ name: "add-user", by, user: `u-${login}` as UserId, login, displayName: login, limited: true }) as User;
-  const change = { password: await box.deps.secrets.hashSecret(password), roles, ...(scope ? { scope } : {}) };
+  user ??= box.world.must({
+    name: "add-user",
+    by,
+    user: `u-${login}` as UserId,
+    login,
+    displayName: login,
+    limited: true,
+  }) as User;
+  const change = {
+    password: await box.deps.secrets.hashSecret(password),
+    roles,
+    ...(scope ? { scope } : {}),
+  };
   box.world.must({ name: "change-user", by, user: user.id, change });
-  const heard = await ask({ url: api.addresses.http }, "POST", "/api/v1/session", { body: { login, password } });
+  const heard = await ask({ url: api.addresses.http }, "POST", "/api/v1/session", {
+    body: { login, password },
+  });
   return { url: api.addresses.http, headers: { cookie: cookieOf(heard), "quoin-csrf": heard.json.csrf } };
 }
 
 /** A screen bound to the terminal. */
 export async function screenOf({ api, web }: ServedBox, terminal: string): Promise<Endpoint> {
   const { json } = await ask(web, "POST", `/api/v1/terminals/${terminal}/screens`, { body: {} });
-  const heard = await ask({ url: api.addresses.http }, "POST", "/api/v1/kiosk", { body: { token: json.token } });
+  const heard = await ask({ url: api.addresses.http }, "POST", "/api/v1/kiosk", {
+    body: { token: json.token },
+  });
   return { url: api.addresses.http, headers: { cookie: cookieOf(heard), "quoin-csrf": "kiosk" } };
 }
 
 export const cookieOf = ({ headers }: ApiAnswer): string => String(headers["set-cookie"]).split(";")[0] ?? "";
 
 /** A fake box behind the real API, on a socket and a port of its own. */
-export async function served(prepare: (box: FakeBox) => void = () => undefined, box = fakeBox()): Promise<ServedBox> {
+export async function served(
+  prepare: (box: FakeBox) => void = () => undefined,
+  box = fakeBox(),
+): Promise<ServedBox> {
   const data = await mkdtemp(join(tmpdir(), "quoin-api-"));
   prepare(box);
   const api = await startApi(box.deps, { data, http: { host: "127.0.0.1", port: 0 }, pages: false });

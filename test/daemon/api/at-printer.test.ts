@@ -30,21 +30,46 @@ test("private addresses and the box's own public network are on site; the rest o
     "2001:660:3305:99::1",
   ])
     assert.equal(isOnSite(address, own), true, address);
-  for (const address of ["90.12.33.4", "172.40.0.1", "134.158.0.1", "2a01:cb00::1"]) assert.equal(isOnSite(address, own), false, address);
+  for (const address of ["90.12.33.4", "172.40.0.1", "134.158.0.1", "2a01:cb00::1"])
+    assert.equal(isOnSite(address, own), false, address);
 });
 
 test("from outside the site's network a document is printed with the code on the printer's screen, however the printer was chosen", async () => {
   const { deps, world, hold } = fakeBox();
   const by = { kind: "operator", name: "test" } as const;
-  const [ann, hall] = ["u-ann" as UserId, "hall" as PrinterName];
-  world.must({ name: "set-price", by, profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} } });
+  const ann = "u-ann" as UserId;
+  const hall = "hall" as PrinterName;
+  world.must({
+    name: "set-price",
+    by,
+    profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} },
+  });
   world.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper", title: "Hall, ground floor" });
-  world.must({ name: "set-queue", by, makeDefault: true, queue: { name: "main" as never, mode: "pull", printers: [hall] } });
-  const me = world.must({ name: "add-user", by, user: ann, login: "ann", displayName: "Ann", limited: false });
+  world.must({
+    name: "set-queue",
+    by,
+    makeDefault: true,
+    queue: { name: "main" as never, mode: "pull", printers: [hall] },
+  });
+  const me = world.must({
+    name: "add-user",
+    by,
+    user: ann,
+    login: "ann",
+    displayName: "Ann",
+    limited: false,
+  });
   const release = async (address: string, code?: string): Promise<unknown> => {
     const { id } = hold("letter", ann);
     const body = { printer: hall, shown: 1000, ...defined({ code }) };
-    const call = { me, params: { job: { id } }, body, by: { kind: "user", name: "ann" }, id: `c-${id}`, browser: { address } };
+    const call = {
+      me,
+      params: { job: { id } },
+      body,
+      by: { kind: "user", name: "ann" },
+      id: `c-${id}`,
+      browser: { address },
+    };
     const answer = await myJobHandlers["POST /api/v1/me/jobs/{job}/release"](deps, call as never);
     return isRefusal(answer) ? answer : "printed";
   };
@@ -53,7 +78,10 @@ test("from outside the site's network a document is printed with the code on the
   assert.deepEqual(await release("90.12.33.4", ""), refused, "chosen by a printed code");
   assert.equal(await release("90.12.33.4", presenceCode(deps, hall)), "printed");
   assert.equal(await release("192.168.1.20"), "printed");
-  const config = { ...deps.settings.config, people: { ...deps.settings.config.people, printFromAnywhere: true } };
+  const config = {
+    ...deps.settings.config,
+    people: { ...deps.settings.config.people, printFromAnywhere: true },
+  };
   Object.assign(deps, { settings: { config } });
   assert.equal(await release("90.12.33.4"), "printed");
 });

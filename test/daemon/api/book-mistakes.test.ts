@@ -23,7 +23,14 @@ import { ask, furnished } from "./asking.ts";
 
 const at = Date.UTC(2025, 5, 10);
 const base = { at, by, box: "box-1" };
-const rule = (id: string, subject: string, detail: string) => ({ ...base, id, kind: "audit", act: "VAT rule set", subject, detail });
+const rule = (id: string, subject: string, detail: string) => ({
+  ...base,
+  id,
+  kind: "audit",
+  act: "VAT rule set",
+  subject,
+  detail,
+});
 
 function moved(id: string, euros: number, against: string, more: object): object {
   const amount = euros * 10_000;
@@ -31,14 +38,29 @@ function moved(id: string, euros: number, against: string, more: object): object
     { account: "user.u-old", currency: "money", amount, n: 1, balance: 0 },
     { account: against, currency: "money", amount: -amount },
   ];
-  return { ...base, id, kind: euros > 0 ? "top-up" : "adjustment", user: "u-old", login: "old", legs, ...more };
+  return {
+    ...base,
+    id,
+    kind: euros > 0 ? "top-up" : "adjustment",
+    user: "u-old",
+    login: "old",
+    legs,
+    ...more,
+  };
 }
 
-const onWeb = (payment: string, euros: number): object => moved(`payment.${payment}/0`, euros, "online", { means: "online", payment });
+const onWeb = (payment: string, euros: number): object =>
+  moved(`payment.${payment}/0`, euros, "online", { means: "online", payment });
 const atDesk = (line: number, receipt: string, euros: number, more: object = {}): object =>
   moved(`desk.${line}/0`, euros, "till.desk", {
     kind: "top-up",
-    till: { name: "desk", line, act: euros > 0 ? "paid" : "taken-back", receipt, forms: { cash: euros * 10_000 } },
+    till: {
+      name: "desk",
+      line,
+      act: euros > 0 ? "paid" : "taken-back",
+      receipt,
+      forms: { cash: euros * 10_000 },
+    },
     ...more,
   });
 
@@ -57,16 +79,22 @@ const oldRows = [
   atDesk(4, "desk-5", 11, { vat: vatIn(money(110_000), 100) }),
 ] as Row[];
 
-const write = (world: World, rows: readonly Row[]): void => world.apply(new Map(rows.map((row) => [keys.row(row.id), row])));
+const write = (world: World, rows: readonly Row[]): void =>
+  world.apply(new Map(rows.map((row) => [keys.row(row.id), row])));
 
 test("wrong VAT and receipt numbers are findings until each row has its correcting entry, which it gets once", async () => {
   await using it = await furnished();
   write(it.box.world, oldRows);
   const get = async (path: string) => (await ask(it.socket, "GET", `/api/v1/${path}`)).json;
   const quoin = async (...args: string[]) => (await quoinHere([...args, "--data", it.data])).stdout;
-  assert.match(await quoin("doctor"), /5 entries have wrong VAT: €1\.5455 to add[\s\S]*does not verify.*desk-2, desk-5/);
+  assert.match(
+    await quoin("doctor"),
+    /5 entries have wrong VAT: €1\.5455 to add[\s\S]*does not verify.*desk-2, desk-5/,
+  );
   assert.deepEqual(
-    (await get("ledger/mistakes")).mistakes.map(({ kind, row }: { kind: string; row: string }) => `${row} ${kind}`),
+    (await get("ledger/mistakes")).mistakes.map(
+      ({ kind, row }: { kind: string; row: string }) => `${row} ${kind}`,
+    ),
     [
       "payment.QN1/0 vat-missing",
       "payment.QN2/0 vat-missing",
@@ -79,7 +107,9 @@ test("wrong VAT and receipt numbers are findings until each row has its correcti
   );
   assert.match(await quoin("ledger", "mistakes"), /Receipt desk-2 appears twice +old +desk\.3\/0/);
   assert.match(await quoin("ledger", "correct", "out/0"), /^1 correcting entry added/);
-  const presses = await Promise.all([1, 2].map(() => ask(it.socket, "POST", "/api/v1/ledger/corrections", { body: {} })));
+  const presses = await Promise.all(
+    [1, 2].map(() => ask(it.socket, "POST", "/api/v1/ledger/corrections", { body: {} })),
+  );
   assert.equal(presses[0]?.json.corrected + presses[1]?.json.corrected, 6);
   assert.deepEqual((await get("ledger/vat?year=2025")).months, [
     { month: "2025-06", permille: 100, net: 200_000, amount: 20_000, receipts: 2 },
@@ -99,14 +129,20 @@ function booksWith(t: TestContext, rows: readonly object[]): { books: Books; fol
   return { books, folder };
 }
 
-const reviewOf = (books: Books, pause = async (): Promise<void> => {}): BookReview => new BookReview({ books, rateAt: () => 55, pause });
+const reviewOf = (books: Books, pause = async (): Promise<void> => {}): BookReview =>
+  new BookReview({ books, rateAt: () => 55, pause });
 const hasPython = spawnSync("python3", ["--version"]).status === 0;
 
-test("the archive of a year verifies once an entry of a later year explains its receipts", { skip: !hasPython }, async (t) => {
+test("the archive of a year verifies once an entry of a later year explains its receipts", {
+  skip: !hasPython,
+}, async (t) => {
   const { books, folder } = booksWith(t, oldRows);
   const { deps, world } = fakeBox(new ManualClock());
   const verify = async (): Promise<string> => {
-    const { body } = await archiveOf({ ...deps, books: { ...deps.books, archive: books.archive, archiveRows: books.archiveRows } }, 2025);
+    const { body } = await archiveOf(
+      { ...deps, books: { ...deps.books, archive: books.archive, archiveRows: books.archiveRows } },
+      2025,
+    );
     writeFileSync(join(folder, "archive.tar.gz"), await buffer(body as Readable));
     execFileSync("tar", ["xzmf", "archive.tar.gz"], { cwd: folder });
     const { stdout, stderr } = spawnSync("python3", [join(folder, "verify.py")], { encoding: "utf8" });
@@ -117,7 +153,11 @@ test("the archive of a year verifies once an entry of a later year explains its 
   write(world, oldRows);
   const written = world.rows.length;
   world.now = Date.UTC(2026, 2, 1);
-  world.must({ name: "correct-books", by, corrections: (await review.mistakes()).flatMap((mistake) => correctionFor(mistake) ?? []) });
+  world.must({
+    name: "correct-books",
+    by,
+    corrections: (await review.mistakes()).flatMap((mistake) => correctionFor(mistake) ?? []),
+  });
   books.file.append(world.rows.slice(written), { incarnation: "i", revision: 2 });
   assert.match(
     await verify(),
@@ -128,7 +168,13 @@ test("the archive of a year verifies once an entry of a later year explains its 
 
 test("a rule whose words were deleted has the rate of the next payment at another door, else the one that still holds", async (t) => {
   const taxed = atDesk(1, "desk-1", 6, { vat: vatIn(money(60_000), 200) });
-  const { books } = booksWith(t, [rule("r.1/0", "", ""), onWeb("QN1", 12), taxed, rule("r.2/0", "", ""), onWeb("QN2", 12)]);
+  const { books } = booksWith(t, [
+    rule("r.1/0", "", ""),
+    onWeb("QN1", 12),
+    taxed,
+    rule("r.2/0", "", ""),
+    onWeb("QN2", 12),
+  ]);
   assert.deepEqual(
     (await reviewOf(books).mistakes()).map(({ vat }) => vat?.[0]?.permille),
     [200, 55],
@@ -137,7 +183,14 @@ test("a rule whose words were deleted has the rate of the next payment at anothe
 
 test("a review lets other work run, reads no row twice, and names lines and closings that no entry can correct", async (t) => {
   const closing = { span: "day", receipts: 2, taken: 1, back: 0 };
-  const closed = { ...base, id: "closing/0", kind: "till", login: "", legs: [], till: { name: "desk", line: 4, act: "closing", closing } };
+  const closed = {
+    ...base,
+    id: "closing/0",
+    kind: "till",
+    login: "",
+    legs: [],
+    till: { name: "desk", line: 4, act: "closing", closing },
+  };
   const others = Array.from({ length: 2_500 }, (_, n) => onWeb(`QN${n}`, 1));
   const { books } = booksWith(t, [atDesk(1, "desk-1", 1), ...others, atDesk(3, "desk-2", 1), closed]);
   let pauses = 0;

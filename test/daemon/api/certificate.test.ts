@@ -35,8 +35,14 @@ test("one name for all boxes is answered to, and stands where people are told an
     Object.assign(box.deps.certificates, { knows: (host: string) => covers([name], host), publicName: name });
     box.status = { https: `https://${name}:8443` };
   });
-  assert.equal((await ask(it.web, "GET", "/api/v1/status", { headers: { host: `${name}:8080` } })).status, 200);
-  assert.equal((await ask(it.web, "GET", "/api/v1/status", { headers: { host: `evil.${name}` } })).json.code, "unknown-host");
+  assert.equal(
+    (await ask(it.web, "GET", "/api/v1/status", { headers: { host: `${name}:8080` } })).status,
+    200,
+  );
+  assert.equal(
+    (await ask(it.web, "GET", "/api/v1/status", { headers: { host: `evil.${name}` } })).json.code,
+    "unknown-host",
+  );
   await ask(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall" } });
   await ask(it.socket, "PUT", "/api/v1/terminals/hall", { body: { printers: ["hall"] } });
   const { json } = await ask(it.web, "POST", "/api/v1/terminals/hall/screens", { body: {} });
@@ -45,11 +51,19 @@ test("one name for all boxes is answered to, and stands where people are told an
 
 test("a browser is told to come over TLS only where somebody else vouches for the box, at the usual port, and never over HTTP", async () => {
   const box = fakeBox();
-  Object.assign(box.deps.certificates, { knows: (host: string) => host === name, isVouched: (host: string) => host === name });
+  Object.assign(box.deps.certificates, {
+    knows: (host: string) => host === name,
+    isVouched: (host: string) => host === name,
+  });
   const { key, chain: cert } = await makeAuthority("x", { clock: systemClock, random: systemRandom });
   await using it = await served(() => undefined, box);
   const at = { host: "127.0.0.1", port: 0 };
-  const api = await startApi(box.deps, { data: it.data, http: at, https: { ...at, host: "localhost", tls: { key, cert } }, pages: false });
+  const api = await startApi(box.deps, {
+    data: it.data,
+    http: at,
+    https: { ...at, host: "localhost", tls: { key, cert } },
+    pages: false,
+  });
   try {
     const strict = async (url: string, host: string): Promise<unknown> => {
       const { get } = await import(url.startsWith("https") ? "node:https" : "node:http");
@@ -83,27 +97,47 @@ test("what is to be done about a certificate is found: its end, names it lacks, 
     await using it = await served((box) => Object.assign(box.deps.certificates, { state: () => state(of) }));
     const { json } = await ask(it.web, "GET", "/api/v1/findings", { headers: { "accept-language": "fr" } });
     for (const { sentence, remedy } of json.findings) assert.doesNotMatch(sentence + remedy, /\{/);
-    return json.findings.map(({ code }: { code: string }) => code).filter((code: string) => code.startsWith("certificate"));
+    return json.findings
+      .map(({ code }: { code: string }) => code)
+      .filter((code: string) => code.startsWith("certificate"));
   };
   const ends = (days: number): CertificateFacts => ({ ...facts, until: systemClock.now() + days * day });
   assert.deepEqual(await found({ inForce: ends(20) }), [], "the box's own renews itself");
   assert.deepEqual(await found({ source: "uploaded", inForce: ends(31) }), []);
   assert.deepEqual(await found({ source: "uploaded", inForce: ends(29) }), ["certificate-ends"]);
   assert.deepEqual(await found({ source: "uploaded", inForce: ends(-1) }), ["certificate-ended"]);
-  assert.deepEqual(await found({ source: "acme", inForce: ends(5) }), [], "some last six days, and are ordered in time");
-  assert.deepEqual(await found({ source: "uploaded", inForce: { ...facts, end: "open" }, names: [name, "other.example"] }), [
-    "certificate-open",
-    "certificate-names",
-  ]);
+  assert.deepEqual(
+    await found({ source: "acme", inForce: ends(5) }),
+    [],
+    "some last six days, and are ordered in time",
+  );
+  assert.deepEqual(
+    await found({ source: "uploaded", inForce: { ...facts, end: "open" }, names: [name, "other.example"] }),
+    ["certificate-open", "certificate-names"],
+  );
   assert.deepEqual(await found({ lost: true }), ["certificate-lost"]);
-  const acme = { directory: "https://ca.example/dir", email: "a@b.example", names: [name], root: false, failures: 1 };
-  assert.deepEqual(await found({ acme: { ...acme, problem: { kind: "proof", detail: "refused" } } }), ["certificate-order"]);
+  const acme = {
+    directory: "https://ca.example/dir",
+    email: "a@b.example",
+    names: [name],
+    root: false,
+    failures: 1,
+  };
+  assert.deepEqual(await found({ acme: { ...acme, problem: { kind: "proof", detail: "refused" } } }), [
+    "certificate-order",
+  ]);
 });
 
 test("an order that cannot succeed is refused with the field that is wrong", async () => {
   await using it = await served();
-  const right = { directory: "https://ca.example/dir", email: "print@school.example", names: [name], agreed: true };
-  const put = (body: object) => ask(it.web, "PUT", "/api/v1/certificate/acme", { body: { ...right, ...body } });
+  const right = {
+    directory: "https://ca.example/dir",
+    email: "print@school.example",
+    names: [name],
+    agreed: true,
+  };
+  const put = (body: object) =>
+    ask(it.web, "PUT", "/api/v1/certificate/acme", { body: { ...right, ...body } });
   assert.equal((await put({})).status, 200);
   for (const [body, field] of [
     [{ directory: "http://ca.example" }, "acme-directory"],
@@ -123,5 +157,8 @@ test("an order that cannot succeed is refused with the field that is wrong", asy
   }
   const big = await ask(it.web, "PUT", "/api/v1/certificate", { body: { files: ["A".repeat(70_000)] } });
   assert.equal(big.status, 413);
-  assert.equal((await ask(it.web, "PUT", "/api/v1/certificate", { body: { files: ["not base64"] } })).status, 400);
+  assert.equal(
+    (await ask(it.web, "PUT", "/api/v1/certificate", { body: { files: ["not base64"] } })).status,
+    400,
+  );
 });

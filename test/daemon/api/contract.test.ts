@@ -7,9 +7,13 @@ import type { JobId, ReservationId, UserId } from "../../../daemon/domain/ids.ts
 import { Fault } from "../../../daemon/runtime/faults.ts";
 import { ask, furnished, type ApiAnswer, type ServedBox, served } from "./asking.ts";
 
-const put = (it: ServedBox, path: string, body: unknown): Promise<ApiAnswer> => ask(it.socket, "PUT", `/api/v1/${path}`, { body });
+const put = (it: ServedBox, path: string, body: unknown): Promise<ApiAnswer> =>
+  ask(it.socket, "PUT", `/api/v1/${path}`, { body });
 const post = (it: ServedBox, path: string, body: unknown, key?: string): Promise<ApiAnswer> =>
-  ask(it.socket, "POST", `/api/v1/${path}`, { body, headers: key === undefined ? {} : { "idempotency-key": key } });
+  ask(it.socket, "POST", `/api/v1/${path}`, {
+    body,
+    headers: key === undefined ? {} : { "idempotency-key": key },
+  });
 const get = (it: ServedBox, path: string, headers: Record<string, string> = {}): Promise<ApiAnswer> =>
   ask(it.socket, "GET", `/api/v1/${path}`, { headers });
 
@@ -24,8 +28,16 @@ test("a name that could stand in no key, address or file is refused at the door"
 
 test("no network of trusted computers holds everybody's, in whichever way IPv4 is written", () => {
   const { body } = contract["PUT /api/v1/queues/{queue}"];
-  const takes = (network: string): boolean => body.safeParse({ mode: "pull", printers: ["hall"], trustedComputers: [network] }).success;
-  const fitting = ["10.0.0.0/8", "192.0.2.7", "2001:db8::/32", "2001:db8::7", "::ffff:10.0.0.0/104", "::ffff:a00:7"];
+  const takes = (network: string): boolean =>
+    body.safeParse({ mode: "pull", printers: ["hall"], trustedComputers: [network] }).success;
+  const fitting = [
+    "10.0.0.0/8",
+    "192.0.2.7",
+    "2001:db8::/32",
+    "2001:db8::7",
+    "::ffff:10.0.0.0/104",
+    "::ffff:a00:7",
+  ];
   const wide = [
     "0.0.0.0/0",
     "10.0.0.0/7",
@@ -44,7 +56,10 @@ test("a token that names several boxes, and a path, may be longer than what peop
   const long = "x".repeat(2_000);
   assert.equal(contract["POST /api/v1/cluster/membership"].body.safeParse({ token: long }).success, true);
   assert.equal(contract["POST /api/v1/backups"].body.safeParse({ file: long }).success, true);
-  assert.equal(contract["POST /api/v1/cluster/membership"].body.safeParse({ token: long.repeat(3) }).success, false);
+  assert.equal(
+    contract["POST /api/v1/cluster/membership"].body.safeParse({ token: long.repeat(3) }).success,
+    false,
+  );
 });
 
 test("the parameters of every path are those of its schema, and every act that moves money needs a key", () => {
@@ -55,8 +70,28 @@ test("the parameters of every path are those of its schema, and every act that m
   const once = Object.entries<Route>(contract)
     .filter(([, route]) => route.once)
     .map(([name]) => name.split("/").at(-1));
-  const atTheDesk = ["count", "deposits", "opening", "payments", "payouts", "voucher", "vouchers", "vouchers"];
-  const others = ["acts", "acts", "adjustments", "grants", "pay-outs", "release", "release", "settlements", "top-ups", "transfers"];
+  const atTheDesk = [
+    "count",
+    "deposits",
+    "opening",
+    "payments",
+    "payouts",
+    "voucher",
+    "vouchers",
+    "vouchers",
+  ];
+  const others = [
+    "acts",
+    "acts",
+    "adjustments",
+    "grants",
+    "pay-outs",
+    "release",
+    "release",
+    "settlements",
+    "top-ups",
+    "transfers",
+  ];
   assert.deepEqual(once.sort(), [...atTheDesk, ...others].sort());
 });
 
@@ -67,7 +102,10 @@ test("the same key is the same top-up, however often; another body under it is r
   assert.deepEqual([first.json, again.json], [{ balance: 60_000 }, { balance: 60_000 }]);
   const other = await post(it, "users/ann/top-ups", { amount: 99_000, reason: "cash" }, "key-0001");
   assert.deepEqual([other.status, other.json.code], [422, "command-conflict"]);
-  assert.equal((await post(it, "users/ann/top-ups", { amount: 10_000, reason: "cash" }, "key-0002")).json.balance, 70_000);
+  assert.equal(
+    (await post(it, "users/ann/top-ups", { amount: 10_000, reason: "cash" }, "key-0002")).json.balance,
+    70_000,
+  );
   assert.equal((await get(it, "users/ann")).json.balance, 70_000);
   assert.equal(it.box.world.rows.filter((row) => row.kind === "top-up").length, 3);
 });
@@ -78,7 +116,10 @@ test("a top-up whose answer was lost is found again under its key", async () => 
   const lost = await post(it, "users/ann/top-ups", { amount: 10_000, reason: "cash" }, "key-lost");
   assert.deepEqual([lost.status, lost.json.code, lost.json.retry], [503, "store-ambiguous", "now"]);
   assert.match(lost.json.detail, /charged twice/);
-  assert.deepEqual((await post(it, "users/ann/top-ups", { amount: 10_000, reason: "cash" }, "key-lost")).json, { balance: 60_000 });
+  assert.deepEqual(
+    (await post(it, "users/ann/top-ups", { amount: 10_000, reason: "cash" }, "key-lost")).json,
+    { balance: 60_000 },
+  );
 });
 
 test("money never moves without a key, nor with a bad one", async () => {
@@ -130,16 +171,24 @@ test("no answer ever holds a hash, an index or a secret", async () => {
   await put(it, "users/ann/code", { code: "123456" });
   await put(it, "users/ann/password", { password: "correct horse" });
   const heard = await get(it, "users/ann");
-  assert.deepEqual([heard.json.cards, heard.json.code, heard.json.pin, heard.json.password], [1, true, true, true]);
-  for (const secret of ["0412345678", "4711", "123456", "correct horse", "hashed:", "1."]) assert.ok(!heard.text.includes(secret), secret);
-  for (const row of it.box.world.rows) assert.doesNotMatch(JSON.stringify(row), /0412345678|4711|123456|correct horse/);
+  assert.deepEqual(
+    [heard.json.cards, heard.json.code, heard.json.pin, heard.json.password],
+    [1, true, true, true],
+  );
+  for (const secret of ["0412345678", "4711", "123456", "correct horse", "hashed:", "1."])
+    assert.ok(!heard.text.includes(secret), secret);
+  for (const row of it.box.world.rows)
+    assert.doesNotMatch(JSON.stringify(row), /0412345678|4711|123456|correct horse/);
 });
 
 test("refusals come in the reader's language, with the code programs read", async () => {
   await using it = await furnished();
   const french = await get(it, "users/bob", { "accept-language": "fr-FR,fr;q=0.9,en;q=0.5" });
   const english = await get(it, "users/bob", { "accept-language": "en" });
-  assert.deepEqual([french.status, french.json.code, french.json.type], [404, "no-such-thing", "urn:quoin:refusal:no-such-thing"]);
+  assert.deepEqual(
+    [french.status, french.json.code, french.json.type],
+    [404, "no-such-thing", "urn:quoin:refusal:no-such-thing"],
+  );
   assert.match(french.json.detail, /utilisateur/);
   assert.match(english.json.detail, /There is no user “bob”/);
   assert.deepEqual(french.json.with, { kind: "user", name: "bob" });
@@ -149,7 +198,10 @@ test("a fault is told as one, a bug keeps its inside to the log", async () => {
   await using it = await furnished();
   it.box.failNext = new Fault("store-unavailable", "the disk /dev/sda is gone", { retry: "later" });
   const fault = await post(it, "users", { login: "bob" });
-  assert.deepEqual([fault.status, fault.json.kind, fault.json.code, fault.json.retry], [503, "fault", "store-unavailable", "later"]);
+  assert.deepEqual(
+    [fault.status, fault.json.kind, fault.json.code, fault.json.retry],
+    [503, "fault", "store-unavailable", "later"],
+  );
   assert.ok(!fault.text.includes("/dev/sda"));
   it.box.failNext = new TypeError("secret inside") as unknown as Fault;
   const bug = await post(it, "users", { login: "bob" });
@@ -164,16 +216,32 @@ test("a job is released once under its key, and known by number and by id until 
   assert.deepEqual((await get(it, `jobs/${job.number}`)).json.price, 1000);
   assert.equal((await get(it, `jobs/${job.id}`)).json.login, "ann");
   it.box.printsAtOnce = false;
-  const [one, two] = await Promise.all([1, 2].map(() => post(it, `jobs/${job.id}/release`, { printer: "hall", shown: 1000 }, "release-1")));
+  const [one, two] = await Promise.all(
+    [1, 2].map(() => post(it, `jobs/${job.id}/release`, { printer: "hall", shown: 1000 }, "release-1")),
+  );
   assert.deepEqual(one?.json, two?.json);
   assert.equal(one?.json.reserved, 1000);
-  assert.equal((await post(it, `jobs/${job.id}/release`, { printer: "hall" }, "release-1")).json.code, "command-conflict");
-  assert.equal((await post(it, `jobs/${job.id}/release`, { printer: "hall" }, "release-2")).status, 409, "another key is another release");
+  assert.equal(
+    (await post(it, `jobs/${job.id}/release`, { printer: "hall" }, "release-1")).json.code,
+    "command-conflict",
+  );
+  assert.equal(
+    (await post(it, `jobs/${job.id}/release`, { printer: "hall" }, "release-2")).status,
+    409,
+    "another key is another release",
+  );
   assert.equal((await get(it, "users/ann")).json.reserved, 1000);
   assert.equal((await get(it, `jobs/${job.id}`)).json.state, "processing");
-  it.box.conditions.set("hall", { name: "hall", state: "stopped", reasons: ["media-jam-error", "printer-stopped"] });
+  it.box.conditions.set("hall", {
+    name: "hall",
+    state: "stopped",
+    reasons: ["media-jam-error", "printer-stopped"],
+  });
   const [stopped] = (await get(it, "jobs")).json.jobs;
-  assert.deepEqual([stopped.state, stopped.sentence], ["processing-stopped", "The printer has stopped: the paper is jammed."]);
+  assert.deepEqual(
+    [stopped.state, stopped.sentence],
+    ["processing-stopped", "The printer has stopped: the paper is jammed."],
+  );
   const reservation = one?.json.reservation;
   await it.box.deps.accounting.propose({
     name: "settle",
@@ -230,7 +298,12 @@ test("closing a person takes every job along, however many; one that prints is w
   await using it = await furnished();
   const ann = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" });
   const jobs = Array.from({ length: 300 }, () => it.box.hold("Thesis", ann?.id));
-  const release = { name: "reserve", by: { kind: "operator", name: "test" }, printer: "hall", settler: jobs[0]?.spoolBox } as never;
+  const release = {
+    name: "reserve",
+    by: { kind: "operator", name: "test" },
+    printer: "hall",
+    settler: jobs[0]?.spoolBox,
+  } as never;
   const reserved = (await it.box.deps.accounting.propose({
     ...(release as object),
     job: jobs[0]?.id,
@@ -250,6 +323,9 @@ test("closing a person takes every job along, however many; one that prints is w
   it.box.proposals = [];
   assert.equal((await ask(it.socket, "DELETE", "/api/v1/users/ann")).status, 200);
   const closing = it.box.proposals.find((one) => one.name === "close-user");
-  assert.ok(closing?.name === "close-user" && closing.jobs.length <= 20, "one transaction takes 512 operations");
+  assert.ok(
+    closing?.name === "close-user" && closing.jobs.length <= 20,
+    "one transaction takes 512 operations",
+  );
   assert.equal([...it.box.deps.accounting.ask({ name: "jobs", user: ann?.id as UserId })].length, 0);
 });

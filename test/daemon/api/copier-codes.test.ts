@@ -13,7 +13,11 @@ const path = "/api/v1/copiers/library/codes";
 
 /** A Ricoh that is the printer in the hall, with Ann's code loaded into it. */
 async function ricoh(t: TestContext) {
-  const place = await servedCopier(t, { interface: "codes", profile: "ricoh", printer: "hall" as PrinterName });
+  const place = await servedCopier(t, {
+    interface: "codes",
+    profile: "ricoh",
+    printer: "hall" as PrinterName,
+  });
   const list = async (): Promise<string> => (await ask(place.it.web, "GET", path)).text;
   const code = /^(\d{8}),Ann Martin/m.exec(await list())?.[1] ?? assert.fail("Ann is on no list");
   const upload = (copies: number, query = "") =>
@@ -47,16 +51,26 @@ test("a file in which nothing is understood is refused and changes nothing; A3 i
   const { it, list, booked, call } = await ricoh(t);
   const code = /^\d{8}/m.exec(await list())?.[0];
   const send = (...lines: readonly string[]) =>
-    ask(it.web, "POST", path, { raw: lines.join("\r\n"), headers: { "content-type": "application/octet-stream" } });
+    ask(it.web, "POST", path, {
+      raw: lines.join("\r\n"),
+      headers: { "content-type": "application/octet-stream" },
+    });
   const view = async () => (await call("GET", "copiers")).json.copiers[0];
-  const heads = "User,Black & WhiteTotal(Copier/Document Server),Black & White(Large size)(Copier/Document Server),Agrafes";
+  const heads =
+    "User,Black & WhiteTotal(Copier/Document Server),Black & White(Large size)(Copier/Document Server),Agrafes";
   for (const lines of [["User,Kopien", `${code},4`], [heads], [heads, `[${code}],many,0,0`]])
     assert.equal((await send(...lines)).status, 400);
   assert.match((await send(heads, "[77],4,0,0")).text, /No code in this file belongs to a user: 77/);
   assert.equal((await view()).control, "none");
 
   const { json } = await send(heads, `[${code}],5,2,-`, "[77],?,0,0");
-  assert.deepEqual(json, { people: 1, pages: 5, unknown: [], unreadColumns: ["Agrafes"], unreadCodes: ["77"] });
+  assert.deepEqual(json, {
+    people: 1,
+    pages: 5,
+    unknown: [],
+    unreadColumns: ["Agrafes"],
+    unreadCodes: ["77"],
+  });
   assert.deepEqual(await booked(1), [["copy", 5, "ann", 3 * 500 + 2 * 1_000, undefined]]);
   const { counters } = await view();
   assert.deepEqual([counters.sizes, counters.color, counters.scans], ["programs", "unknown", "unknown"]);
@@ -85,12 +99,29 @@ test("a box that takes a copier over charges none of the pages that the box befo
   await upload(30);
   await booked(1);
   const annex = "0199a0c0-0000-7000-8000-000000000002" as BoxId;
-  world.apply(new Map([[keys.box(annex), { ...(world.get(keys.box(it.box.deps.box)) as object), id: annex, name: "annex" }]]));
-  const moved = await quoinHere(["copier", "set", "library", "--counted-by", "annex", "--data", it.data, "--json"]);
+  world.apply(
+    new Map([
+      [keys.box(annex), { ...(world.get(keys.box(it.box.deps.box)) as object), id: annex, name: "annex" }],
+    ]),
+  );
+  const moved = await quoinHere([
+    "copier",
+    "set",
+    "library",
+    "--counted-by",
+    "annex",
+    "--data",
+    it.data,
+    "--json",
+  ]);
   assert.equal(moved.json.box, annex, moved.stdout);
   assert.match((await upload(40)).text, /The box annex counts/);
   const copier = { name: "library" as never, box: it.box.deps.box };
-  await it.box.deps.accounting.propose({ name: "set-copier", by: { kind: "operator", name: "test" }, copier });
+  await it.box.deps.accounting.propose({
+    name: "set-copier",
+    by: { kind: "operator", name: "test" },
+    copier,
+  });
   await passUntil("its start", () => record() !== undefined);
   await list();
   assert.deepEqual([(await upload(50)).json.pages, (await upload(52)).json.pages], [0, 2]);
@@ -99,7 +130,10 @@ test("a box that takes a copier over charges none of the pages that the box befo
 test("users whose codes would be the same get different ones, and keep them", async () => {
   const { accounting } = fakeBox().deps;
   // Everybody's first code is the same.
-  const parts = { accounting, secrets: { mac: (text: string) => text.replace(/^copier code u\d+$/, "copier code") } };
+  const parts = {
+    accounting,
+    secrets: { mac: (text: string) => text.replace(/^copier code u\d+$/, "copier code") },
+  };
   const users = Array.from({ length: 120 }, (_, i) => `u${i}` as UserId);
   const by = { kind: "operator", name: "test" } as const;
   await giveCopierCodes(parts, users.slice(60), by);
@@ -115,7 +149,8 @@ test("a user's page shows what each copier asks for: Canon's id and PIN, or the 
   const own = await browser(it, "ann");
   const shown = async () => (await ask(own, "GET", "/api/v1/me/copier-code")).json;
   assert.deepEqual(await shown(), {}, "on no list yet");
-  const [, id, pin] = /^(\d{7}),(\d{7})\r$/m.exec((await ask(it.web, "GET", path)).text) ?? assert.fail("no line");
+  const [, id, pin] =
+    /^(\d{7}),(\d{7})\r$/m.exec((await ask(it.web, "GET", path)).text) ?? assert.fail("no line");
   assert.deepEqual(await shown(), { department: { id, pin } });
   await call("PUT", "copiers/library", { profile: "ricoh" });
   assert.deepEqual(await shown(), { code: /^\d{8}/m.exec((await ask(it.web, "GET", path)).text)?.[0] });

@@ -15,9 +15,14 @@ interface Damage {
 async function found({ status = {}, own, others = [] }: Damage, language = "en"): Promise<readonly string[]> {
   await using it = await served((box) => {
     box.status = status;
-    Object.assign(box.deps, { cutOff: { ...box.deps.cutOff, halt: () => own }, cluster: { ...box.deps.cluster, halted: () => others } });
+    Object.assign(box.deps, {
+      cutOff: { ...box.deps.cutOff, halt: () => own },
+      cluster: { ...box.deps.cluster, halted: () => others },
+    });
   });
-  const { json } = await ask(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": language } });
+  const { json } = await ask(it.socket, "GET", "/api/v1/findings", {
+    headers: { "accept-language": language },
+  });
   const damage = (json.findings as FindingView[]).filter(({ code }) => /damaged|unreadable|^box-/.test(code));
   for (const { level } of damage) assert.equal(level, "needs");
   return damage.map(({ sentence, remedy }) => `${sentence} ${remedy}`);
@@ -27,8 +32,14 @@ test("a whole box has none of them", async () => assert.deepEqual(await found({}
 
 test("a damaged key is named, with the way to get it back", async () => {
   const status = { damagedKeys: ["secrets/pepper.key"] };
-  assert.match((await found({ status })).join(), /^Cards, .* don't work: .*\(secrets\/pepper\.key\)\. Put the file back/);
-  assert.match((await found({ status }, "fr")).join(), /fichier de clés abîmé \(secrets\/pepper\.key\)\. Remettez/);
+  assert.match(
+    (await found({ status })).join(),
+    /^Cards, .* don't work: .*\(secrets\/pepper\.key\)\. Put the file back/,
+  );
+  assert.match(
+    (await found({ status }, "fr")).join(),
+    /fichier de clés abîmé \(secrets\/pepper\.key\)\. Remettez/,
+  );
 });
 
 test("documents that cannot be decrypted are counted", async () => {
@@ -41,5 +52,8 @@ test("a box with an older copy is found there and at the others", async () => {
     /has stopped printing: its data is an old copy\. .* resume printing in the console of /,
   );
   const others = [{ name: "attic", halt: "damaged" }] as const;
-  assert.match((await found({ others })).join(), /^attic has stopped printing: its offline log .* Resume printing in the console of attic/);
+  assert.match(
+    (await found({ others })).join(),
+    /^attic has stopped printing: its offline log .* Resume printing in the console of attic/,
+  );
 });

@@ -25,7 +25,8 @@ async function addDebtor(it: ServedBox, login: string, profile: object = {}): Pr
 
 test("a debt shows beside a grant, stops an erasure, and is listed once its owner has left, until it is paid and written off", async () => {
   await using it = await served();
-  const quoin = async (...words: string[]): Promise<string> => (await quoinHere([...words, "--data", it.data])).stdout;
+  const quoin = async (...words: string[]): Promise<string> =>
+    (await quoinHere([...words, "--data", it.data])).stdout;
   await addDebtor(it, "zoe");
   const me = (await ask(await browser(it, "zoe"), "GET", "/api/v1/me")).json;
   assert.deepEqual([me.balance, me.own, me.debt], [0, 0, 20_000]);
@@ -37,9 +38,15 @@ test("a debt shows beside a grant, stops an erasure, and is listed once its owne
   assert.match(await quoin("user", "remove", "zoe"), /€2\.00 is still owed/);
   assert.match(await quoin("debt", "list"), /zoe .*Left .*€2\.00[\s\S]*1 person owes €2\.00/);
   const { findings } = (await ask(it.socket, "GET", "/api/v1/findings", { headers: english })).json;
-  assert.equal(findings.find(({ code }: { code: string }) => code === "debts")?.sentence, "1 guest or former user owes €2.00.");
+  assert.equal(
+    findings.find(({ code }: { code: string }) => code === "debts")?.sentence,
+    "1 guest or former user owes €2.00.",
+  );
   assert.match(await quoin("debt", "paid", "zoe", "--amount", "2.50", "--reason", "SEPA 7"), /zoe: .*€2\.00/);
-  assert.match(await quoin("debt", "paid", "zoe", "--amount", "0.50", "--reason", "SEPA 7"), /€0\.50 recorded as paid/);
+  assert.match(
+    await quoin("debt", "paid", "zoe", "--amount", "0.50", "--reason", "SEPA 7"),
+    /€0\.50 recorded as paid/,
+  );
   assert.match(await quoin("debt", "write-off", "zoe", "--reason", "moved away"), /€1\.50 written off/);
   assert.match(await quoin("ledger", "statement", "zoe"), /Debt written off: moved away/);
   assert.deepEqual((await ask(it.socket, "GET", "/api/v1/debts")).json, { people: [], count: 0, total: 0 });
@@ -64,8 +71,22 @@ test("an open payment stops an erasure before the account is closed; free credit
   const contract = "cards" as ContractName;
   const id = "QN1" as PaymentId;
   const at = it.box.deps.clock.now();
-  world.must({ name: "set-payment-contract", by, contract: { name: contract, provider: "stripe", mode: "live" } });
-  const payment = { id, user, contract, amount: money(50_000), mode: "live", state: "pending", box: world.from, at, until: at } as const;
+  world.must({
+    name: "set-payment-contract",
+    by,
+    contract: { name: contract, provider: "stripe", mode: "live" },
+  });
+  const payment = {
+    id,
+    user,
+    contract,
+    amount: money(50_000),
+    mode: "live",
+    state: "pending",
+    box: world.from,
+    at,
+    until: at,
+  } as const;
   world.must({ name: "begin-payment", by, payment });
   const refused = await ask(it.socket, "DELETE", "/api/v1/users/zoe/data", { headers: english });
   assert.match(refused.text, /Zoé has an open online payment of €5\.00/);

@@ -9,7 +9,10 @@ const wrong: readonly (readonly [string, Omit<DeviceCondition, "name" | "kind">]
   ["device-absent", { state: "absent", fault: "gone", problem: "/dev/ttyUSB0" }],
   ["device-ambiguous", { state: "failed", fault: "ambiguous", problem: "/dev/hidraw0, /dev/hidraw1" }],
   ["device-not-allowed", { state: "failed", fault: "not-allowed", problem: "/dev/hidraw0" }],
-  ["device-package", { state: "failed", fault: "library-missing", problem: "udevadm", debianPackage: "udev" }],
+  [
+    "device-package",
+    { state: "failed", fault: "library-missing", problem: "udevadm", debianPackage: "udev" },
+  ],
   ["device-library", { state: "failed", fault: "library-missing", problem: "node-hid" }],
   ["device-failed", { state: "failed", fault: "broken", problem: "Inappropriate ioctl for device" }],
   ...paymentFaultCodes.map((fault) => [`device-${fault}`, { state: "failed", fault, problem: "3" }] as const),
@@ -25,7 +28,9 @@ test("each fault of a device has its sentence and its remedy, every hole filled"
     };
   });
   for (const language of ["fr", "en"]) {
-    const { json } = await ask(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": language } });
+    const { json } = await ask(it.socket, "GET", "/api/v1/findings", {
+      headers: { "accept-language": language },
+    });
     const told = json.findings.filter(({ code }: { code: string }) => code.startsWith("device-"));
     assert.deepEqual(
       told.map(({ code, subject }: { code: string; subject: string }) => [code, subject]),

@@ -429,10 +429,21 @@ const matrix: Record<string, string> = {
 
 test("every route answers exactly those the matrix names", async () => {
   await using it = await furnished();
-  const trust = ["trust/quoin.pem", "trust/quoin.crt", "trust/quoin.mobileconfig", ".well-known/acme-challenge/{token}"];
+  const trust = [
+    "trust/quoin.pem",
+    "trust/quoin.crt",
+    "trust/quoin.mobileconfig",
+    ".well-known/acme-challenge/{token}",
+  ];
   const profile = "add/{queue}/{token}/quoin.mobileconfig";
-  const pages = ["", "healthz", "readyz", "metrics", "api/openapi.json", ...trust, profile].map((path) => `GET /${path}`);
-  assert.deepEqual([...Object.keys(contract), ...pages].sort(), Object.keys(matrix).sort(), "the matrix lists every route and no other");
+  const pages = ["", "healthz", "readyz", "metrics", "api/openapi.json", ...trust, profile].map(
+    (path) => `GET /${path}`,
+  );
+  assert.deepEqual(
+    [...Object.keys(contract), ...pages].sort(),
+    Object.keys(matrix).sort(),
+    "the matrix lists every route and no other",
+  );
   const doors: Record<string, () => Promise<Endpoint>> = {
     a: async () => ({ url: it.api.addresses.http }),
     p: () => browser(it, "amelie"),
@@ -493,7 +504,9 @@ test("pages of other sites and names of other networks are turned away before an
 
 test("a body beyond the limit, or no JSON at all, is refused in a problem document", async () => {
   await using it = await served();
-  const big = await ask(it.web, "POST", "/api/v1/users", { body: { login: "ann", name: "x".repeat(70_000) } });
+  const big = await ask(it.web, "POST", "/api/v1/users", {
+    body: { login: "ann", name: "x".repeat(70_000) },
+  });
   assert.equal(big.status, 413);
   const nonsense = await ask(it.web, "POST", "/api/v1/users", { raw: "{login" });
   assert.equal(nonsense.status, 400);
@@ -508,7 +521,10 @@ test("a body beyond the limit, or no JSON at all, is refused in a problem docume
 
 test("a client that never ends its head is let go, others are served meanwhile", async () => {
   await using it = await served();
-  const slow = request(new URL(it.api.addresses.http), { method: "POST", headers: { "content-length": "10" } });
+  const slow = request(new URL(it.api.addresses.http), {
+    method: "POST",
+    headers: { "content-length": "10" },
+  });
   slow.on("error", () => undefined);
   slow.flushHeaders();
   assert.equal((await ask(it.web, "GET", "/api/v1/status")).status, 200);

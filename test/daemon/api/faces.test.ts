@@ -9,8 +9,12 @@ test("the first page says what runs and the next three commands, in the reader's
   await using it = await served((box) => {
     box.status = { name: '<b>"corridor"</b>' };
   });
-  const french = await ask({ url: it.api.addresses.http }, "GET", "/", { headers: { "accept-language": "fr" } });
-  const english = await ask({ url: it.api.addresses.http }, "GET", "/", { headers: { "accept-language": "en" } });
+  const french = await ask({ url: it.api.addresses.http }, "GET", "/", {
+    headers: { "accept-language": "fr" },
+  });
+  const english = await ask({ url: it.api.addresses.http }, "GET", "/", {
+    headers: { "accept-language": "en" },
+  });
   assert.match(french.text, /<html lang="fr">/);
   assert.match(english.text, /What runs here/);
   assert.equal(english.text.match(/<li>/g)?.length, 3);
@@ -23,11 +27,14 @@ test("the first page says what runs and the next three commands, in the reader's
 
 test("the next commands follow what is there", async () => {
   await using it = await served();
-  const put = (path: string, body: unknown): Promise<unknown> => ask(it.socket, "PUT", `/api/v1/${path}`, { body });
+  const put = (path: string, body: unknown): Promise<unknown> =>
+    ask(it.socket, "PUT", `/api/v1/${path}`, { body });
   const commands = async (): Promise<string[]> =>
-    [...(await ask(it.socket, "GET", "/", { headers: { "accept-language": "en" } })).text.matchAll(/<code>npx quoin ([^<]*)<\/code>/g)].map(
-      (match) => match[1] ?? "",
-    );
+    [
+      ...(await ask(it.socket, "GET", "/", { headers: { "accept-language": "en" } })).text.matchAll(
+        /<code>npx quoin ([^<]*)<\/code>/g,
+      ),
+    ].map((match) => match[1] ?? "");
   assert.deepEqual(
     (await commands()).map((command) => command.split(" ")[0]),
     ["price", "printer", "queue"],
@@ -61,36 +68,63 @@ test("gauges are real numbers in the text format, and names cannot break out of 
   assert.match(text, /^quoin_jobs_held 1$/m);
   assert.match(text, new RegExp(`^quoin_store_revision ${it.box.world.revision}$`, "m"));
   assert.match(text, /^quoin_printer_state\{printer="ha\\"ll\\\\\\n",state="stopped"\} 1$/m);
-  for (const line of text.trimEnd().split("\n")) assert.match(line, /^(# (HELP|TYPE) \w+ .+|\w+(\{[^\n]*\})? -?\d+(\.\d+)?)$/);
+  for (const line of text.trimEnd().split("\n"))
+    assert.match(line, /^(# (HELP|TYPE) \w+ .+|\w+(\{[^\n]*\})? -?\d+(\.\d+)?)$/);
 });
 
 test("findings name what needs hands, and end when it is put right", async () => {
   await using it = await served((box) => {
     box.status = {
       sandbox: "limits",
-      devices: [{ name: "reader", kind: "reader", state: "failed", problem: "no udev", debianPackage: "libudev1" }],
+      devices: [
+        { name: "reader", kind: "reader", state: "failed", problem: "no udev", debianPackage: "libudev1" },
+      ],
     };
   });
   const codes = async (): Promise<string[]> =>
-    (await ask(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": "en" } })).json.findings.map(
-      (one: { code: string }) => one.code,
-    );
-  assert.deepEqual(await codes(), ["no-price", "no-printer", "no-queue", "device-package", "sandbox-limits", "no-tls"]);
-  const put = (path: string, body: unknown) => ask(it.socket, "PUT", `/api/v1/${path}`, { body, headers: { "accept-language": "en" } });
+    (
+      await ask(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": "en" } })
+    ).json.findings.map((one: { code: string }) => one.code);
+  assert.deepEqual(await codes(), [
+    "no-price",
+    "no-printer",
+    "no-queue",
+    "device-package",
+    "sandbox-limits",
+    "no-tls",
+  ]);
+  const put = (path: string, body: unknown) =>
+    ask(it.socket, "PUT", `/api/v1/${path}`, { body, headers: { "accept-language": "en" } });
   await put("prices/cheap", { mono: 1, color: 2 });
   await put("printers/hall", { uri: "ipp://192.0.2.1/ipp/print" });
   const silent = (await put("printers/attic", { uri: "ipp://silent/ipp/print", price: "cheap" })).json;
-  assert.match(silent.sentence, /^No answer at ipp:\/\/silent\/ipp\/print\. .*check that it is on/, "no command: a page says it, too");
+  assert.match(
+    silent.sentence,
+    /^No answer at ipp:\/\/silent\/ipp\/print\. .*check that it is on/,
+    "no command: a page says it, too",
+  );
   await put("queues/main", { mode: "pull", printers: ["hall"] });
   it.box.conditions.set("hall", { name: "hall", state: "stopped", reasons: ["media-jam"] });
   it.box.status = { ipps: "ipps://127.0.0.1/ipp/print", https: "https://127.0.0.1:8443", devices: [] };
-  const { findings } = (await ask(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": "en" } })).json;
+  const { findings } = (
+    await ask(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": "en" } })
+  ).json;
   assert.deepEqual(
     findings.map((one: { code: string; subject?: string }) => `${one.code} ${one.subject ?? ""}`.trim()),
-    ["price-missing hall", "printer-never-asked attic", "printer-stopped hall", "printer-uncalibrated hall", "printer-without-queue attic"],
+    [
+      "price-missing hall",
+      "printer-never-asked attic",
+      "printer-stopped hall",
+      "printer-uncalibrated hall",
+      "printer-without-queue attic",
+    ],
   );
   const evidence = { perCopy: true, countsBlankBacks: false, calibratedAt: 1 };
-  const report = { name: "report-printer", by: { kind: "box", name: "test" }, printer: "hall" as never } as const;
+  const report = {
+    name: "report-printer",
+    by: { kind: "box", name: "test" },
+    printer: "hall" as never,
+  } as const;
   it.box.world.must({ ...report, evidence });
   assert.ok((await codes()).includes("printer-copies-unproven"));
   it.box.world.must({ ...report, evidence: { ...evidence, copiesProven: true } });
@@ -98,23 +132,35 @@ test("findings name what needs hands, and end when it is put right", async () =>
   it.box.conditions.set("hall", { name: "hall", state: "unreachable", reasons: ["certificate-changed"] });
   assert.ok((await codes()).includes("printer-certificate"));
   assert.ok(!(await codes()).includes("printer-unreachable"));
-  for (const one of findings) assert.doesNotMatch(`${one.sentence} ${one.remedy}`, /\{\w+\}/, "every hole is filled");
+  for (const one of findings)
+    assert.doesNotMatch(`${one.sentence} ${one.remedy}`, /\{\w+\}/, "every hole is filled");
 });
 
 test("codes that have become too short are told in both languages, with whose they are and how long a new one is", async () => {
   await using it = await served();
   const add = (login: string) => ask(it.socket, "POST", "/api/v1/users", { body: { login } });
   await add("ann");
-  const short = await ask(it.socket, "PUT", "/api/v1/users/ann/code", { body: { code: "4829" }, headers: { "accept-language": "en" } });
+  const short = await ask(it.socket, "PUT", "/api/v1/users/ann/code", {
+    body: { code: "4829" },
+    headers: { "accept-language": "en" },
+  });
   assert.deepEqual([short.status, short.json.code], [409, "code-refused"]);
   assert.match(short.json.detail, /at least 5 digits/);
-  assert.equal((await ask(it.socket, "PUT", "/api/v1/users/ann/code", { body: { code: "48291" } })).status, 200);
+  assert.equal(
+    (await ask(it.socket, "PUT", "/api/v1/users/ann/code", { body: { code: "48291" } })).status,
+    200,
+  );
   for (let n = 1; n <= 10; n++) await add(`user${n}`);
   for (const [language, words] of [
-    ["en", /Code too short for ann: with 11 people it needs 6 digits\..*at least 7 digits: quoin code set ann …/],
+    [
+      "en",
+      /Code too short for ann: with 11 people it needs 6 digits\..*at least 7 digits: quoin code set ann …/,
+    ],
     ["fr", /trop court pour ann : avec 11 personnes, il faut 6 chiffres\..*au moins 7 chiffres/],
   ] as const) {
-    const { json } = await ask(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": language } });
+    const { json } = await ask(it.socket, "GET", "/api/v1/findings", {
+      headers: { "accept-language": language },
+    });
     const found = json.findings.find(({ code }: { code: string }) => code === "codes-short");
     assert.match(`${found.sentence} ${found.remedy}`.replaceAll("\u00a0", " "), words);
   }
@@ -124,7 +170,9 @@ test("books that stop, fall behind or do not verify, and a state that contradict
   await using it = await served();
   const store = { engine: "embedded", revision: 1, keys: 1, bytes: 1, breaches: [] as string[] };
   const told = async (language: string): Promise<string[]> => {
-    const { json } = await ask(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": language } });
+    const { json } = await ask(it.socket, "GET", "/api/v1/findings", {
+      headers: { "accept-language": language },
+    });
     const found = json.findings.filter(({ code }: { code: string }) => /^(books|state)-/.test(code));
     for (const { sentence, remedy } of found) assert.doesNotMatch(`${sentence} ${remedy}`, /\{\w+\}/);
     return found.map(({ code, sentence }: { code: string; sentence: string }) => `${code}: ${sentence}`);
@@ -136,7 +184,12 @@ test("books that stop, fall behind or do not verify, and a state that contradict
   assert.match((await ask(it.web, "GET", "/metrics")).text, /^quoin_books_sound 1$/m);
   it.box.status = {
     store: { ...store, breaches: ["account a says 1", "account b says 2"] },
-    books: { rows: 9, behind: 3, problem: "there is no room for the books", verified: { at: 1, ok: false, sentence: "Row 4 is missing." } },
+    books: {
+      rows: 9,
+      behind: 3,
+      problem: "there is no room for the books",
+      verified: { at: 1, ok: false, sentence: "Row 4 is missing." },
+    },
   };
   assert.deepEqual(await told("en"), [
     "state-contradicts: The box's data has 2 errors, such as: account a says 1.",
@@ -154,9 +207,12 @@ test("a terminal followed live shows each change at once, and a follower who lea
   await ask(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall" } });
   await ask(it.socket, "PUT", "/api/v1/terminals/door", { body: { printers: ["hall"] } });
   const live = request({ ...it.socket, path: "/api/v1/terminals/door/live" });
-  const response = await new Promise<import("node:http").IncomingMessage>((resolve) => live.on("response", resolve).end());
+  const response = await new Promise<import("node:http").IncomingMessage>((resolve) =>
+    live.on("response", resolve).end(),
+  );
   const lines = createInterface({ input: response })[Symbol.asyncIterator]();
-  const next = async (): Promise<{ state: string; lines: string[] }> => JSON.parse((await lines.next()).value as string);
+  const next = async (): Promise<{ state: string; lines: string[] }> =>
+    JSON.parse((await lines.next()).value as string);
   assert.equal((await next()).state, "idle");
   await ask(it.socket, "POST", "/api/v1/terminals/door/card", { body: { number: "0412345678" } });
   assert.equal((await next()).state, "jobs");

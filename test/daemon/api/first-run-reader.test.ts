@@ -15,7 +15,13 @@ test("a reader that a driver knows gets a terminal beside the first printer; som
   const printer = deps.accounting.ask({ name: "printers" })[0]?.name;
   const use = () => ask(it.socket, "POST", "/api/v1/first-run/terminal", { body: { printer } });
   assert.deepEqual((await use()).json, { restarts: false });
-  plugged.push({ driver: "keyboard-wedge", kind: "reader", vendorId: "09d8", productId: "0410", known: true });
+  plugged.push({
+    driver: "keyboard-wedge",
+    kind: "reader",
+    vendorId: "09d8",
+    productId: "0410",
+    known: true,
+  });
   assert.deepEqual((await use()).json, { terminal: printer, restarts: false });
   const device = { driver: "keyboard-wedge", vendorId: "09d8", productId: "0410" };
   assert.deepEqual(given, [[{ name: printer, printers: [printer], devices: [device] }]]);

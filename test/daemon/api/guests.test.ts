@@ -13,13 +13,21 @@ test("a guest signs in with the code on the slip until the end, then is closed w
   const clock = new ManualClock(Date.now());
   await using it = await served(undefined, fakeBox(clock));
   const endsAt = clock.now() + hour;
-  const made = await ask(it.socket, "POST", "/api/v1/guests", { body: { name: "<script>alert(1)</script>", endsAt, credit: 20_000 } });
+  const made = await ask(it.socket, "POST", "/api/v1/guests", {
+    body: { name: "<script>alert(1)</script>", endsAt, credit: 20_000 },
+  });
   assert.equal(made.status, 200, made.text);
   const { user, code } = made.json;
   assert.match(user.login, /^guest-\d{5}$/);
   assert.match(code, /^\d{8}$/);
-  assert.deepEqual([user.name, user.guest, user.balance, user.endsAt], ["<script>alert(1)</script>", true, 20_000, endsAt]);
-  const enter = () => ask({ url: it.api.addresses.http }, "POST", "/api/v1/session", { body: { login: user.login, password: code } });
+  assert.deepEqual(
+    [user.name, user.guest, user.balance, user.endsAt],
+    ["<script>alert(1)</script>", true, 20_000, endsAt],
+  );
+  const enter = () =>
+    ask({ url: it.api.addresses.http }, "POST", "/api/v1/session", {
+      body: { login: user.login, password: code },
+    });
   const session = await enter();
   assert.equal(session.status, 200, session.text);
   const cookie = String(session.headers["set-cookie"]).split(";")[0] ?? "";
@@ -37,7 +45,10 @@ test("a guest signs in with the code on the slip until the end, then is closed w
   const left = (await ask(it.socket, "GET", "/api/v1/users?closed=true")).json.users;
   assert.deepEqual([left.length, left[0].login, left[0].balance], [1, user.login, 20_000]);
   assert.equal((await ask(it.socket, "GET", "/api/v1/jobs?held=true")).json.total, 0);
-  assert.equal((await ask(it.socket, "POST", "/api/v1/guests", { body: { endsAt: clock.now() } })).status, 400);
+  assert.equal(
+    (await ask(it.socket, "POST", "/api/v1/guests", { body: { endsAt: clock.now() } })).status,
+    400,
+  );
 });
 
 test("a lent card belongs to its holder until its end, and may then be given to somebody else", async () => {
@@ -45,7 +56,9 @@ test("a lent card belongs to its holder until its end, and may then be given to 
   await using it = await served(undefined, fakeBox(clock));
   for (const login of ["ann", "bob"]) await ask(it.socket, "POST", "/api/v1/users", { body: { login } });
   const give = (login: string, endsAt?: number) =>
-    ask(it.socket, "POST", `/api/v1/users/${login}/cards`, { body: { number: "C0FFEE", ...defined({ endsAt }) } });
+    ask(it.socket, "POST", `/api/v1/users/${login}/cards`, {
+      body: { number: "C0FFEE", ...defined({ endsAt }) },
+    });
   const indexes = [it.box.deps.secrets.cardIndex("C0FFEE")];
   const holder = () => it.box.deps.accounting.ask({ name: "user-by-card", indexes })?.login;
   const endsAt = clock.now() + hour;
@@ -53,7 +66,10 @@ test("a lent card belongs to its holder until its end, and may then be given to 
   assert.equal((await give("bob")).json.code, "card-taken");
   assert.equal(holder(), "ann");
   const findings = (await ask(it.socket, "GET", "/api/v1/findings")).json.findings;
-  assert.match(findings.find(({ code }: { code: string }) => code === "card-claimed").sentence, /^bob wanted .* EE.* belongs to ann/);
+  assert.match(
+    findings.find(({ code }: { code: string }) => code === "card-claimed").sentence,
+    /^bob wanted .* EE.* belongs to ann/,
+  );
   const { cards } = (await ask(it.socket, "GET", "/api/v1/users/ann/cards")).json;
   assert.deepEqual([cards[0].ends, cards[0].endsAt], ["EE", endsAt]);
 

@@ -26,19 +26,26 @@ async function ownAuthority({ box }: ServedBox): Promise<X509Certificate> {
 function payloadsOf(profile: string): readonly Record<string, unknown>[] {
   const reads = `import base64, json, plistlib, sys
 print(json.dumps(plistlib.loads(sys.stdin.buffer.read()), default=lambda data: base64.b64encode(data).decode()))`;
-  return JSON.parse(execFileSync("python3", ["-c", reads], { input: profile, encoding: "utf8" })).PayloadContent;
+  return JSON.parse(execFileSync("python3", ["-c", reads], { input: profile, encoding: "utf8" }))
+    .PayloadContent;
 }
 
-test("managed devices get the printer with the box's certificate, in each system's own format", { skip: needs("python3") }, async () => {
+test("managed devices get the printer with the box's certificate, in each system's own format", {
+  skip: needs("python3"),
+}, async () => {
   await using it = await furnished();
   const certificate = await ownAuthority(it);
-  const file = async (name: string): Promise<string> => (await ask({ url: it.api.addresses.http }, "GET", `/add/main/${name}`)).text;
+  const file = async (name: string): Promise<string> =>
+    (await ask({ url: it.api.addresses.http }, "GET", `/add/main/${name}`)).text;
 
   const [printer, authority] = payloadsOf(await file("quoin.mobileconfig"));
   const [airPrint = {}] = (printer?.["AirPrint"] ?? []) as Record<string, unknown>[];
   assert.deepEqual([airPrint["IPAddress"], airPrint["ResourcePath"]], ["127.0.0.1", "ipp/print/main"]);
   assert.equal(authority?.["PayloadType"], "com.apple.security.root");
-  assert.deepEqual(new X509Certificate(Buffer.from(String(authority?.["PayloadContent"]), "base64")).raw, certificate.raw);
+  assert.deepEqual(
+    new X509Certificate(Buffer.from(String(authority?.["PayloadContent"]), "base64")).raw,
+    certificate.raw,
+  );
 
   const policies = JSON.parse(await file("chromeos.json"));
   const chromebook = JSON.parse(policies.Printers[0]);
@@ -67,7 +74,9 @@ test("where others vouch for the box its certificate is left out; unknown queues
 test("a person's own files lead to their own address, until they remove it", async () => {
   await using it = await furnished();
   const ann = await browser(it, "ann");
-  const { json: made } = await ask(ann, "POST", "/api/v1/me/addresses", { body: { queue: "main", device: "Mac" } });
+  const { json: made } = await ask(ann, "POST", "/api/v1/me/addresses", {
+    body: { queue: "main", device: "Mac" },
+  });
   const door = { url: it.api.addresses.http };
   const token = made.uri.split("/").at(-1);
   for (const path of [made.profile, made.scripts.shell, made.scripts.powershell])
@@ -83,6 +92,12 @@ test("names cannot end a script's quotes, nor be more than CUPS takes", () => {
   const said = execFileSync("sh", ["-s"], { input: `lpadmin() { :; }\n${script}`, encoding: "utf8" });
   assert.equal(said, `${name}\n`);
   assert.match(cupsName(`${"é".repeat(200)} / #1`), /^quoin-[\w-]{1,121}$/);
-  const windows = powershellScript({ name, uri: "ipp://box/ipp/print/a", sentences, certificate: undefined, unattended: true });
+  const windows = powershellScript({
+    name,
+    uri: "ipp://box/ipp/print/a",
+    sentences,
+    certificate: undefined,
+    unattended: true,
+  });
   assert.ok(windows.includes(`$printer = 'it''s "new" $(exit 3) ’’; exit'`));
 });

@@ -30,7 +30,8 @@ test("a required field is asked for, checked, and kept in the history", async ()
   const refused = await print("none");
   assert.deepEqual([refused.status, refused.json.code], [409, "job-field-needed"]);
   assert.match(refused.json.detail, /Order no\./);
-  const fill = (values: object) => ask(ann, "PATCH", `/api/v1/me/jobs/${job.id}`, { body: { fields: values } });
+  const fill = (values: object) =>
+    ask(ann, "PATCH", `/api/v1/me/jobs/${job.id}`, { body: { fields: values } });
   assert.equal((await fill({ cost: "C" })).status, 400, "only its choices");
   assert.equal((await fill({ colour: "red" })).status, 404, "no field of that name");
   assert.equal((await fill({ order: "PO-4711", cost: "B" })).status, 200);

@@ -15,17 +15,35 @@ import { quiet } from "../printing/spool-fixture.ts";
 
 const by = { kind: "operator", name: "desk" } as const;
 const asAnn = { kind: "user", name: "ann" } as const;
-const [ann, hall, main] = ["u-ann" as UserId, "hall" as PrinterName, "main" as QueueName];
+const ann = "u-ann" as UserId;
+const hall = "hall" as PrinterName;
+const main = "main" as QueueName;
 
 function waiting() {
   const clock = new ManualClock();
   const fake = fakeBox(clock);
   const { world } = fake;
-  world.must({ name: "set-price", by, profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} } });
+  world.must({
+    name: "set-price",
+    by,
+    profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} },
+  });
   world.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper" });
-  world.must({ name: "set-queue", by, makeDefault: true, queue: { name: main, mode: "pull", printers: [hall] } });
+  world.must({
+    name: "set-queue",
+    by,
+    makeDefault: true,
+    queue: { name: main, mode: "pull", printers: [hall] },
+  });
   world.must({ name: "add-user", by, user: ann, login: "ann", displayName: "Ann", limited: true });
-  world.must({ name: "top-up", by, id: "c-1" as CommandId, user: ann, amount: money(50_000), reason: "cash" });
+  world.must({
+    name: "top-up",
+    by,
+    id: "c-1" as CommandId,
+    user: ann,
+    amount: money(50_000),
+    reason: "cash",
+  });
   const { id: job } = fake.hold("letter", ann);
   const deps: Deps = { ...fake.deps, log: quiet };
   const isThere = (): boolean => deps.accounting.ask({ name: "job", id: job }) !== undefined;
@@ -70,7 +88,9 @@ test("a job that another box released meanwhile is stopped and deleted", async (
   fake.cameOut = 0;
   // Cut off, a box tells no other of its deletion.
   const propose = (async (command: Command) =>
-    command.name === "delete-later" ? refuse("box-cut-off") : linked.accounting.propose(command)) as Deps["accounting"]["propose"];
+    command.name === "delete-later"
+      ? refuse("box-cut-off")
+      : linked.accounting.propose(command)) as Deps["accounting"]["propose"];
   const deps: Deps = { ...linked, accounting: { ...linked.accounting, propose } };
   await deleteSoon(deps, deletion, 10, "en");
   assert.ok(!isRefusal(await deps.release({ id: "c-2" as CommandId, job, printer: hall, by: asAnn })));
@@ -83,7 +103,10 @@ test("a job that another box released meanwhile is stopped and deleted", async (
 test("a document at a silent box is decided at once: a box that is cut off says so", async () => {
   const { deps, job, isThere, deletion } = waiting();
   const silent: Deps = { ...deps, away: () => ({ box: "south" }) };
-  const cutOff: Deps = { ...silent, accounting: { ...deps.accounting, propose: async () => refuse("box-cut-off") as never } };
+  const cutOff: Deps = {
+    ...silent,
+    accounting: { ...deps.accounting, propose: async () => refuse("box-cut-off") as never },
+  };
   assert.deepEqual(await deleteSoon(cutOff, deletion, 10, "en"), refuse("box-cut-off"));
   assert.deepEqual([isThere(), deps.deletions.has(job)], [true, false]);
   assert.deepEqual(await deleteSoon(silent, deletion, 10, "en"), { done: true });
@@ -94,7 +117,8 @@ test("a store that does not answer when the time is over is asked again", async 
   const { clock, deps, job, isThere, deletion } = waiting();
   let asked = 0;
   const propose = (async (command: Command) => {
-    if (command.name === "cancel-job" && asked++ === 0) throw new Fault("store-unavailable", "no answer", { retry: "later" });
+    if (command.name === "cancel-job" && asked++ === 0)
+      throw new Fault("store-unavailable", "no answer", { retry: "later" });
     return deps.accounting.propose(command);
   }) as Deps["accounting"]["propose"];
   await deleteSoon({ ...deps, accounting: { ...deps.accounting, propose } }, deletion, 10, "en");

@@ -16,23 +16,40 @@ interface LiveClient {
   next(): Promise<number>;
 }
 
-async function listen(t: TestContext, door: Endpoint, headers: Record<string, string> = {}): Promise<LiveClient> {
+async function listen(
+  t: TestContext,
+  door: Endpoint,
+  headers: Record<string, string> = {},
+): Promise<LiveClient> {
   const { url, headers: own } = door as Web;
-  const socket = new WebSocket(`${url.replace("http", "ws")}/api/v1/live`, { headers: { ...own, ...headers } });
+  const socket = new WebSocket(`${url.replace("http", "ws")}/api/v1/live`, {
+    headers: { ...own, ...headers },
+  });
   t.after(() => socket.terminate());
   const told: number[] = [];
   socket.on("message", (data) => told.push(JSON.parse(String(data)).revision));
-  await Promise.race([once(socket, "message"), once(socket, "error").then(([error]) => Promise.reject(error))]);
+  await Promise.race([
+    once(socket, "message"),
+    once(socket, "error").then(([error]) => Promise.reject(error)),
+  ]);
   return { socket, told, next: async () => JSON.parse(String((await once(socket, "message"))[0])).revision };
 }
 
 const rowsOf = (it: ServedBox, ...users: string[]): void =>
-  it.box.tell({ kind: "rows", revision: it.box.world.revision, users: new Set(users.map((login) => `u-${login}` as UserId)) });
+  it.box.tell({
+    kind: "rows",
+    revision: it.box.world.revision,
+    users: new Set(users.map((login) => `u-${login}` as UserId)),
+  });
 
 test("a change of mine is told to my pages, a change of somebody else's to an administrator's only", async (t) => {
   await using it = await furnished();
   const ben = await listen(t, await browser(it, "ben"));
-  assert.deepEqual(ben.told, [it.box.world.revision], "first where the box stands: what was seen there is not out of date");
+  assert.deepEqual(
+    ben.told,
+    [it.box.world.revision],
+    "first where the box stands: what was seen there is not out of date",
+  );
   const boss = await listen(t, await browser(it, "boss", ["administrator"]));
   rowsOf(it, "cleo");
   await boss.next();
@@ -66,7 +83,9 @@ test("strangers, pages of other sites and other addresses hear nothing", async (
   await assert.rejects(listen(t, { url: it.api.addresses.http }), /401/);
   await assert.rejects(listen(t, door, { origin: "http://evil.example" }), /403/);
   await assert.rejects(listen(t, door, { host: "evil.example" }), /403/);
-  const elsewhere = new WebSocket(`${it.api.addresses.http.replace("http", "ws")}/api/v1/other`, { headers: (door as Web).headers });
+  const elsewhere = new WebSocket(`${it.api.addresses.http.replace("http", "ws")}/api/v1/other`, {
+    headers: (door as Web).headers,
+  });
   assert.match(String((await once(elsewhere, "error"))[0]), /404/);
 });
 
@@ -77,7 +96,9 @@ test("who is refused and breaks off at once harms nobody", async () => {
     for (let i = 0; i < 20; i++) {
       const socket = connect(Number(port), hostname);
       await once(socket, "connect");
-      socket.write(`GET ${path} HTTP/1.1\r\nHost: ${hostname}\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n`);
+      socket.write(
+        `GET ${path} HTTP/1.1\r\nHost: ${hostname}\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n`,
+      );
       if (i % 2 === 0) await once(socket, "readable");
       socket.resetAndDestroy();
     }
@@ -105,5 +126,8 @@ test("a printer that stops is told to everybody; every answer names where the bo
   const heard = ben.next();
   it.box.printersMoved();
   assert.equal(await heard, it.box.world.revision);
-  assert.equal((await ask(door, "GET", "/api/v1/me")).headers["quoin-revision"], String(it.box.world.revision));
+  assert.equal(
+    (await ask(door, "GET", "/api/v1/me")).headers["quoin-revision"],
+    String(it.box.world.revision),
+  );
 });

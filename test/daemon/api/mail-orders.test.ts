@@ -32,7 +32,12 @@ test("paper that runs out is one mail to each who is told, one when it is over, 
     limited: false,
   } as const;
   world.must({ ...technician, email: "tech@school.example" });
-  world.must({ name: "change-user", by: operator, user: technician.user, change: { roles: ["technician"], language: "en" } });
+  world.must({
+    name: "change-user",
+    by: operator,
+    user: technician.user,
+    change: { roles: ["technician"], language: "en" },
+  });
   world.must({ name: "set-printer", by: operator, printer: hall, uri: "ipp://192.0.2.5/ipp/print" });
   const seen = new Map<string, number>();
   const look = async (state: "stopped" | "idle"): Promise<void> => {
@@ -75,12 +80,27 @@ test("a person who chose mail for low credit gets one, in their language, with t
   world.records.clear();
   for (const [key, record] of school(money(600)).records) world.records.set(key, record);
   const user = "u-amelie" as UserId;
-  world.must({ name: "change-user", by: operator, user, change: { email: "amelie@school.example", language: "en" } });
-  world.must({ name: "set-notices", by: byBox, notices: { events: { "credit-low": "info" }, lowCredit: money(500) } });
+  world.must({
+    name: "change-user",
+    by: operator,
+    user,
+    change: { email: "amelie@school.example", language: "en" },
+  });
+  world.must({
+    name: "set-notices",
+    by: byBox,
+    notices: { events: { "credit-low": "info" }, lowCredit: money(500) },
+  });
   const choice = { name: "choose-notice", by: asAmelie, user, event: "credit-low" } as const;
   world.must({ ...choice, mail: true });
   arrive(world, jobOf("j1", facts(1)));
-  const reserved = world.must({ name: "reserve", by: asAmelie, job: "j1" as never, printer: hall, settler: box });
+  const reserved = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as never,
+    printer: hall,
+    settler: box,
+  });
   assert.ok(!isRefusal(reserved));
   world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printed(1) });
   await sendOrdered(deps);

@@ -46,7 +46,10 @@ const dkim = {
   privateKey: privateKey.export({ type: "pkcs8", format: "pem" }).toString(),
 };
 const letter: Mail.Options = {
-  ...{ from: "Amélie <amelie@school.example>", to: address, subject: "To print", text: "Please" },
+  from: "Amélie <amelie@school.example>",
+  to: address,
+  subject: "To print",
+  text: "Please",
   attachments: [
     { filename: "CV.pdf", content: "%PDF-1.7 one" },
     { filename: "Letter.pdf", content: "%PDF-1.7 two" },
@@ -55,7 +58,10 @@ const letter: Mail.Options = {
 };
 
 async function written(mail: Mail.Options, signed: boolean): Promise<Buffer> {
-  const { message } = await createTransport({ streamTransport: true, buffer: true }).sendMail({ ...mail, ...(signed ? { dkim } : {}) });
+  const { message } = await createTransport({ streamTransport: true, buffer: true }).sendMail({
+    ...mail,
+    ...(signed ? { dkim } : {}),
+  });
   return message as Buffer;
 }
 
@@ -79,7 +85,8 @@ async function uploadTo(fake: FakeBox, { document, title, user }: Upload) {
 
 const taking = { address: () => address, onlyEncrypted: () => false, log: createLog({ level: "error" }) };
 
-const held = ({ deps }: FakeBox, user: UserId = amelie) => deps.accounting.ask({ name: "jobs", user }).map(({ title }) => title);
+const held = ({ deps }: FakeBox, user: UserId = amelie) =>
+  deps.accounting.ask({ name: "jobs", user }).map(({ title }) => title);
 
 test("a signed mail becomes a job for each document, once, and the answer says price, place and what was wrong", async (t) => {
   await using answers = await startSmtpServer();
@@ -100,7 +107,10 @@ test("a signed mail becomes a job for each document, once, and the answer says p
   assert.match(plain, /CV\.pdf.*2 pages, €0\.10 at hall/);
   assert.match(plain, /Empty\.pdf.*was not taken/);
   assert.equal(answers.mails.length, 1);
-  await assert.rejects(transport.sendMail({ ...letter, to: "office@school.example" }), /nobody here has this address/);
+  await assert.rejects(
+    transport.sendMail({ ...letter, to: "office@school.example" }),
+    /nobody here has this address/,
+  );
 });
 
 test("a mail server hands documents over with TLS, also with a later certificate, and must where the settings ask for it", async (t) => {
@@ -109,15 +119,23 @@ test("a mail server hands documents over with TLS, also with a later certificate
   const names = { dns: ["quoin.school.example"], ip: [] };
   const { key, chain: cert } = await issue(authority, names, making);
   const renew: ((options: { key: string; cert: string }) => void)[] = [];
-  const tls: Tls = { key, cert, follow: (server) => renew.push((options) => server.setSecureContext(options)) };
+  const tls: Tls = {
+    key,
+    cert,
+    follow: (server) => renew.push((options) => server.setSecureContext(options)),
+  };
   const taken: string[] = [];
   const take = async (raw: Buffer): Promise<"done"> => {
     taken.push(raw.toString());
     return "done";
   };
-  const listener = await startSmtpListener({ host: "127.0.0.1", port: 0 }, { ...taking, take, tls, onlyEncrypted: () => true });
+  const listener = await startSmtpListener(
+    { host: "127.0.0.1", port: 0 },
+    { ...taking, take, tls, onlyEncrypted: () => true },
+  );
   t.after(() => listener.close());
-  const sent = (how: SMTPOptions) => createTransport({ host: "127.0.0.1", port: listener.port, ...how }).sendMail(letter);
+  const sent = (how: SMTPOptions) =>
+    createTransport({ host: "127.0.0.1", port: listener.port, ...how }).sendMail(letter);
   await assert.rejects(sent({ ignoreTLS: true }), /must issue a STARTTLS command first/);
   const trusting = { requireTLS: true, tls: { ca: authority.chain, servername: "quoin.school.example" } };
   await sent(trusting);
@@ -130,7 +148,8 @@ test("a mail server hands documents over with TLS, also with a later certificate
 test("an unsigned mail, or one with a second author, waits for its owner's word, and an answering machine is left alone", async () => {
   await using answers = await startSmtpServer();
   const fake = boxWithAmelie(answers.port);
-  const strengths = (): string[] => fake.deps.accounting.ask({ name: "jobs", user: amelie }).map(({ sender }) => sender.strength);
+  const strengths = (): string[] =>
+    fake.deps.accounting.ask({ name: "jobs", user: amelie }).map(({ sender }) => sender.strength);
   const uploads: (string | undefined)[] = [];
   const { upload } = fake.deps;
   const watched: typeof upload = (one) => {
@@ -145,20 +164,40 @@ test("an unsigned mail, or one with a second author, waits for its owner's word,
   assert.match((await answers.mail()).text, /Confirm the documents/);
   const twoAuthors = Buffer.concat([Buffer.from("From: boss@school.example\r\n"), await written(one, true)]);
   await printMail(deps, twoAuthors, undefined, resolver);
-  await printMail(deps, await written({ ...one, headers: { "Auto-Submitted": "auto-replied" } }, true), undefined, resolver);
+  await printMail(
+    deps,
+    await written({ ...one, headers: { "Auto-Submitted": "auto-replied" } }, true),
+    undefined,
+    resolver,
+  );
   assert.deepEqual(uploads, ["named"]);
-  const silent: MailResolver = () => Promise.reject(Object.assign(new Error("timeout"), { code: "ETIMEOUT" }));
-  assert.equal(await printMail(deps, await written({ ...one, subject: "later" }, true), undefined, silent), "later");
+  const silent: MailResolver = () =>
+    Promise.reject(Object.assign(new Error("timeout"), { code: "ETIMEOUT" }));
+  assert.equal(
+    await printMail(deps, await written({ ...one, subject: "later" }, true), undefined, silent),
+    "later",
+  );
   assert.deepEqual(uploads, ["named"]);
 });
 
-test("two boxes that read one mailbox make one job of each document", { skip: needs("dovecot", "root") }, async () => {
+test("two boxes that read one mailbox make one job of each document", {
+  skip: needs("dovecot", "root"),
+}, async () => {
   await using answers = await startSmtpServer();
   await using mailbox = await startDovecot();
   const fake = boxWithAmelie(answers.port);
-  await mailbox.deliver(await written({ ...letter, attachments: [{ filename: "CV.pdf", content: "%PDF" }] }, true));
-  const settings = { server: "127.0.0.1", port: mailbox.port, encryption: "none", user: mailbox.user, password: mailbox.password } as const;
-  const look = (): Promise<number> => fetchMail(settings, (raw) => printMail(fake.deps, raw, undefined, resolver));
+  await mailbox.deliver(
+    await written({ ...letter, attachments: [{ filename: "CV.pdf", content: "%PDF" }] }, true),
+  );
+  const settings = {
+    server: "127.0.0.1",
+    port: mailbox.port,
+    encryption: "none",
+    user: mailbox.user,
+    password: mailbox.password,
+  } as const;
+  const look = (): Promise<number> =>
+    fetchMail(settings, (raw) => printMail(fake.deps, raw, undefined, resolver));
   await Promise.all([look(), look()]);
   assert.deepEqual(held(fake), ["CV.pdf"]);
   await look();
@@ -184,10 +223,22 @@ test("a scanner's mails in a mailbox are scans, each taken once; a mail that onl
     return { id: "s1" } as never;
   };
   const deps = { ...fake.deps, scans: { ...noScans, take } };
-  const scan = { ...letter, from: "copier@school.example", attachments: [{ filename: "Scan001.pdf", content: "%PDF scanned" }] };
+  const scan = {
+    ...letter,
+    from: "copier@school.example",
+    attachments: [{ filename: "Scan001.pdf", content: "%PDF scanned" }],
+  };
   await mailbox.deliver(await written({ ...scan, headers: { "Auto-Submitted": "auto-generated" } }, true));
-  await mailbox.deliver(await written({ ...scan, attachments: [{ filename: "Forged.pdf", content: "%PDF forged" }] }, false));
-  const settings = { server: "127.0.0.1", port: mailbox.port, encryption: "none", user: mailbox.user, password: mailbox.password } as const;
+  await mailbox.deliver(
+    await written({ ...scan, attachments: [{ filename: "Forged.pdf", content: "%PDF forged" }] }, false),
+  );
+  const settings = {
+    server: "127.0.0.1",
+    port: mailbox.port,
+    encryption: "none",
+    user: mailbox.user,
+    password: mailbox.password,
+  } as const;
   const look = (): Promise<number> => fetchMail(settings, (raw) => printMail(deps, raw, undefined, resolver));
   await look();
   assert.deepEqual([scans, await mailbox.unread()], [[], 1]);

@@ -5,7 +5,8 @@ import type { TerminalName } from "../../../daemon/domain/ids.ts";
 import type { User } from "../../../daemon/domain/user.ts";
 import { ask, browser, furnished, type ServedBox } from "./asking.ts";
 
-const userOf = ({ box }: ServedBox, login: string): User => box.deps.accounting.ask({ name: "user-by-login", login }) as User;
+const userOf = ({ box }: ServedBox, login: string): User =>
+  box.deps.accounting.ask({ name: "user-by-login", login }) as User;
 
 test("a code is drawn by the box, long enough, told once, and the one before ends", async () => {
   await using it = await furnished();
@@ -13,7 +14,8 @@ test("a code is drawn by the box, long enough, told once, and the one before end
   const first = (await ask(ann, "POST", "/api/v1/me/code", { body: {} })).json.code;
   assert.match(first, /^\d{5}$/);
   const holder = (code: string) =>
-    it.box.deps.accounting.ask({ name: "user-by-code", indexes: [it.box.deps.secrets.codeIndex(code)] })?.login;
+    it.box.deps.accounting.ask({ name: "user-by-code", indexes: [it.box.deps.secrets.codeIndex(code)] })
+      ?.login;
   assert.equal(holder(first), "ann");
   const second = (await ask(ann, "POST", "/api/v1/me/code", { body: {} })).json.code;
   assert.equal(holder(second), "ann");
@@ -41,26 +43,43 @@ test("a PIN is digits, and only whether there is one is ever told", async () => 
 
 test("a card is mine by its number, known by how it ends, and opens nothing once removed", async () => {
   await using it = await furnished();
-  const [ann, ben] = [await browser(it, "ann"), await browser(it, "ben")];
+  const ann = await browser(it, "ann");
+  const ben = await browser(it, "ben");
   assert.equal((await ask(ann, "POST", "/api/v1/me/cards", { body: { number: "25f512ba" } })).status, 200);
-  assert.equal((await ask(ben, "POST", "/api/v1/me/cards", { body: { number: "25F512BA" } })).json.code, "card-taken");
+  assert.equal(
+    (await ask(ben, "POST", "/api/v1/me/cards", { body: { number: "25F512BA" } })).json.code,
+    "card-taken",
+  );
   const [card] = (await ask(ann, "GET", "/api/v1/me/cards")).json.cards;
   assert.deepEqual([card.ends, card.addedAt], ["BA", it.box.world.now]);
-  assert.equal((await ask(ben, "DELETE", `/api/v1/me/cards/${card.id}`)).json.code, "no-such-thing", "somebody else's");
+  assert.equal(
+    (await ask(ben, "DELETE", `/api/v1/me/cards/${card.id}`)).json.code,
+    "no-such-thing",
+    "somebody else's",
+  );
   assert.equal((await ask(ann, "DELETE", `/api/v1/me/cards/${card.id}`)).status, 200);
   assert.equal(it.box.deps.accounting.ask({ name: "user-by-card", indexes: [card.id] }), undefined);
 });
 
 test("a card shown at the reader I asked for is mine once I say so", async () => {
   await using it = await furnished();
-  const [ann, ben] = [await browser(it, "ann"), await browser(it, "ben")];
-  const begin = (door: typeof ann, terminal: string) => ask(door, "POST", "/api/v1/me/cards/reading", { body: { terminal } });
+  const ann = await browser(it, "ann");
+  const ben = await browser(it, "ben");
+  const begin = (door: typeof ann, terminal: string) =>
+    ask(door, "POST", "/api/v1/me/cards/reading", { body: { terminal } });
   assert.equal((await begin(ann, "nowhere")).json.code, "no-such-thing");
   assert.equal((await begin(ann, "hall")).status, 200);
   assert.equal((await begin(ben, "hall")).json.code, "still-in-use");
-  assert.equal((await ask(ann, "POST", "/api/v1/me/cards", { body: {} })).json.code, "no-such-thing", "nothing was read yet");
+  assert.equal(
+    (await ask(ann, "POST", "/api/v1/me/cards", { body: {} })).json.code,
+    "no-such-thing",
+    "nothing was read yet",
+  );
   it.box.cardReading.seen("hall" as TerminalName, "C0FFEE");
-  assert.deepEqual((await ask(ann, "GET", "/api/v1/me/cards")).json.reading, { terminal: "hall", ends: "EE" });
+  assert.deepEqual((await ask(ann, "GET", "/api/v1/me/cards")).json.reading, {
+    terminal: "hall",
+    ends: "EE",
+  });
   assert.equal((await ask(ben, "GET", "/api/v1/me/cards")).json.reading, undefined);
   assert.equal((await ask(ann, "POST", "/api/v1/me/cards", { body: {} })).status, 200);
   assert.equal(userOf(it, "ann").cards.length, 1);
@@ -70,14 +89,18 @@ test("a card shown at the reader I asked for is mine once I say so", async () =>
 
 test("an address for each device, shown once; its profile is for whoever has it; nobody else ends it, and ended it is nobody's", async () => {
   await using it = await furnished();
-  const [ann, ben] = [await browser(it, "ann"), await browser(it, "ben")];
+  const ann = await browser(it, "ann");
+  const ben = await browser(it, "ben");
   const [queue] = (await ask(ann, "GET", "/api/v1/me/printers")).json.queues;
-  const make = (device: string) => ask(ann, "POST", "/api/v1/me/addresses", { body: { queue: queue.name, device } });
+  const make = (device: string) =>
+    ask(ann, "POST", "/api/v1/me/addresses", { body: { queue: queue.name, device } });
   const { json: phone } = await make("iPhone");
   assert.equal(phone.name, `${queue.name} (ann)`, "as the device lists it");
   const token = phone.uri.split("/").at(-1);
   const list = async () => (await ask(ann, "GET", "/api/v1/me/addresses")).json.addresses;
-  assert.deepEqual(await list(), [{ id: phone.id, queue: queue.name, device: "iPhone", createdAt: it.box.world.now }]);
+  assert.deepEqual(await list(), [
+    { id: phone.id, queue: queue.name, device: "iPhone", createdAt: it.box.world.now },
+  ]);
   assert.equal(JSON.stringify(await list()).includes(token), false, "never again");
 
   const stranger = { url: it.api.addresses.http };
@@ -92,7 +115,11 @@ test("an address for each device, shown once; its profile is for whoever has it;
     assert.ok(profile.text.includes(part), part);
   assert.equal((await ask(stranger, "GET", phone.profile.replace(token, token.toUpperCase()))).status, 404);
 
-  assert.equal((await ask(ben, "DELETE", `/api/v1/me/addresses/${phone.id}`)).json.code, "no-such-thing", "somebody else's");
+  assert.equal(
+    (await ask(ben, "DELETE", `/api/v1/me/addresses/${phone.id}`)).json.code,
+    "no-such-thing",
+    "somebody else's",
+  );
   assert.equal((await ask(ann, "DELETE", `/api/v1/me/addresses/${phone.id}`)).status, 200);
   assert.equal((await ask(stranger, "GET", phone.profile)).status, 404);
   for (let i = 0; i < 20; i++) assert.equal((await make(`device ${i}`)).status, 200);

@@ -5,7 +5,8 @@ import type { UserId } from "../../../daemon/domain/ids.ts";
 import type { User } from "../../../daemon/domain/user.ts";
 import { ask, browser, type Endpoint, furnished, type ServedBox } from "./asking.ts";
 
-const annOf = ({ box }: ServedBox): UserId => (box.deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User).id;
+const annOf = ({ box }: ServedBox): UserId =>
+  (box.deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User).id;
 
 async function print(it: ServedBox, door: Endpoint, title: string): Promise<void> {
   const job = it.box.hold(title, annOf(it));
@@ -24,13 +25,17 @@ test("each job with the lines of its charge, newest first, a page at a time, wit
   const given = it.box.hold("Never", annOf(it));
   assert.equal((await ask(ann, "DELETE", `/api/v1/me/jobs/${given.id}`)).status, 200);
   const all = (await ask(ann, "GET", "/api/v1/me/history")).json;
-  assert.deepEqual([all.total, all.jobs.map(({ title }: { title: string }) => title)], [4, ["", "Three", "Two", "One"]]);
+  assert.deepEqual(
+    [all.total, all.jobs.map(({ title }: { title: string }) => title)],
+    [4, ["", "Three", "Two", "One"]],
+  );
   assert.equal(all.jobs[0].reason, "deleted by its owner");
   const line = { color: false, size: "a4", impressions: 2, unitPrice: 500, permille: 1000, amount: 1000 };
   assert.deepEqual([all.jobs[1].lines, all.jobs[0].lines], [[line], []]);
   const printed = (await ask(ann, "GET", "/api/v1/me/history?printed=true&limit=1")).json;
   assert.deepEqual([printed.total, printed.jobs[0].title], [3, "Three"]);
-  const next = (await ask(ann, "GET", `/api/v1/me/history?printed=true&limit=1&before=${printed.jobs[0].id}`)).json;
+  const next = (await ask(ann, "GET", `/api/v1/me/history?printed=true&limit=1&before=${printed.jobs[0].id}`))
+    .json;
   assert.equal(next.jobs[0].title, "Two");
 });
 

@@ -7,14 +7,16 @@ import type { User } from "../../../daemon/domain/user.ts";
 import { ask, browser, furnished, type ServedBox } from "./asking.ts";
 
 const by = { kind: "operator", name: "test" } as const;
-const annOf = ({ box }: ServedBox): UserId => (box.deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User).id;
+const annOf = ({ box }: ServedBox): UserId =>
+  (box.deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User).id;
 const plain = (text: string): string => text.replaceAll(/[\u2068\u2069]/g, "");
 
 test("printed, low on credit, forgotten, unreadable: each told once, in a sentence, and closed one by one", async () => {
   await using it = await furnished();
   const events = { printed: "info", "credit-low": "confirm", expired: "info", refused: "info" } as const;
   it.box.world.must({ name: "set-notices", by, notices: { events, lowCredit: money(49_500) } });
-  const [ann, ben] = [await browser(it, "ann"), await browser(it, "ben")];
+  const ann = await browser(it, "ann");
+  const ben = await browser(it, "ben");
   const job = it.box.hold("Essay \u202Efdp", annOf(it));
   const printed = await ask(ann, "POST", `/api/v1/me/jobs/${job.id}/release`, {
     body: { printer: "hall", shown: 1000 },
@@ -23,7 +25,12 @@ test("printed, low on credit, forgotten, unreadable: each told once, in a senten
   assert.equal(printed.status, 200, printed.text);
   await new Promise(setImmediate);
   const forgotten = it.box.hold("Forgotten", annOf(it));
-  it.box.world.must({ name: "cancel-job", by: { kind: "box", name: "test" }, job: forgotten.id, reason: "retention" });
+  it.box.world.must({
+    name: "cancel-job",
+    by: { kind: "box", name: "test" },
+    job: forgotten.id,
+    reason: "retention",
+  });
   for (const [title, problem] of [
     ["Broken", "document-damaged"],
     ["Locked", "document-password-error"],
@@ -45,7 +52,10 @@ test("printed, low on credit, forgotten, unreadable: each told once, in a senten
     ],
   );
   assert.deepEqual(await messages(ben), []);
-  assert.equal((await ask(ben, "DELETE", `/api/v1/me/messages/${encodeURIComponent(heard[0]?.id ?? "")}`)).status, 200);
+  assert.equal(
+    (await ask(ben, "DELETE", `/api/v1/me/messages/${encodeURIComponent(heard[0]?.id ?? "")}`)).status,
+    200,
+  );
   assert.equal((await messages(ann)).length, 5, "nobody else's to confirm");
   for (const { id } of heard) await ask(ann, "DELETE", `/api/v1/me/messages/${encodeURIComponent(id)}`);
   assert.deepEqual(await messages(ann), []);
@@ -53,11 +63,30 @@ test("printed, low on credit, forgotten, unreadable: each told once, in a senten
 
 test("each event has the box's choice until I make mine, and has it again when I give mine up", async () => {
   await using it = await furnished();
-  it.box.world.must({ name: "set-notices", by, notices: { events: { printed: "info" }, lowCredit: money(0) } });
+  it.box.world.must({
+    name: "set-notices",
+    by,
+    notices: { events: { printed: "info" }, lowCredit: money(0) },
+  });
   const ann = await browser(it, "ann");
   const choose = async (notice: string) =>
     (await ask(ann, "PUT", "/api/v1/me/notices", { body: { event: "printed", notice } })).json.events[0];
-  assert.deepEqual(await choose("confirm"), { event: "printed", notice: "confirm", usual: "info", own: true, mail: false });
-  assert.deepEqual(await choose("usual"), { event: "printed", notice: "info", usual: "info", own: false, mail: false });
-  assert.equal((await ask(ann, "PUT", "/api/v1/me/notices", { body: { event: "rain", notice: "info" } })).json.code, "bad-input");
+  assert.deepEqual(await choose("confirm"), {
+    event: "printed",
+    notice: "confirm",
+    usual: "info",
+    own: true,
+    mail: false,
+  });
+  assert.deepEqual(await choose("usual"), {
+    event: "printed",
+    notice: "info",
+    usual: "info",
+    own: false,
+    mail: false,
+  });
+  assert.equal(
+    (await ask(ann, "PUT", "/api/v1/me/notices", { body: { event: "rain", notice: "info" } })).json.code,
+    "bad-input",
+  );
 });

@@ -79,7 +79,9 @@ type Plain<T> = T extends string | number | boolean | undefined
 test("every schema says what is in it", () => {
   // Does not compile where the books or the terminals tell something that the description does not have.
   const rows: (row: Plain<Row>) => z.input<typeof described.Row> = (row) => row;
-  const screens: (screen: Plain<Exclude<Screen, { state: "countdown" }>>) => z.input<typeof described.KioskScreen> = (screen) => screen;
+  const screens: (
+    screen: Plain<Exclude<Screen, { state: "countdown" }>>,
+  ) => z.input<typeof described.KioskScreen> = (screen) => screen;
   assert.deepEqual([rows.length, screens.length], [1, 1]);
   const holds = new Set(["type", "$ref", "anyOf", "oneOf", "allOf", "enum", "const"]);
   const look = (schema: Schema, at: string): void => {
@@ -88,10 +90,13 @@ test("every schema says what is in it", () => {
       `${at} says nothing`,
     );
     if (schema.type === "array") assert.ok(schema.items || schema.prefixItems, `${at} is a list of nothing`);
-    if (schema.type === "object") assert.ok(schema.properties ?? schema.additionalProperties, `${at} has no fields`);
+    if (schema.type === "object")
+      assert.ok(schema.properties ?? schema.additionalProperties, `${at} has no fields`);
     for (const [name, field] of Object.entries(schema.properties ?? {})) look(field, `${at}.${name}`);
-    for (const part of [schema.items, schema.additionalProperties]) if (typeof part === "object") look(part, `${at}[]`);
-    for (const part of [...(schema.anyOf ?? []), ...(schema.oneOf ?? []), ...(schema.prefixItems ?? [])]) look(part, `${at}|`);
+    for (const part of [schema.items, schema.additionalProperties])
+      if (typeof part === "object") look(part, `${at}[]`);
+    for (const part of [...(schema.anyOf ?? []), ...(schema.oneOf ?? []), ...(schema.prefixItems ?? [])])
+      look(part, `${at}|`);
   };
   for (const [id, schema] of Object.entries(document.components.schemas)) {
     assert.notEqual(schema.$ref, `#/components/schemas/${id}`, id);
@@ -108,7 +113,8 @@ test("every schema says what is in it", () => {
 test("a document is sent as the file itself, in one of the formats the box reads", () => {
   const { requestBody } = operationOf("POST /api/v1/me/documents");
   const formats = Object.keys(requestBody?.content ?? {});
-  for (const format of ["application/pdf", "image/jpeg", "image/tiff", "text/plain"]) assert.ok(formats.includes(format), format);
+  for (const format of ["application/pdf", "image/jpeg", "image/tiff", "text/plain"])
+    assert.ok(formats.includes(format), format);
   assert.ok(!formats.includes("application/vnd.hp-PCL"), "only old machines send what cannot be drawn");
   const backup = operationOf("POST /api/v1/restore").requestBody;
   assert.deepEqual(Object.keys(backup?.content ?? {}), ["application/octet-stream"]);
@@ -117,7 +123,13 @@ test("a document is sent as the file itself, in one of the formats the box reads
 test("the codes of problems are those of the registries, and what a box answers is one of them", async () => {
   await using it = await furnished();
   const codes = document.components.schemas["Problem"]?.properties?.["code"]?.enum ?? [];
-  for (const code of ["account-limit-reached", "changed-meanwhile", "store-unavailable", "stale-page", "not-authenticated"])
+  for (const code of [
+    "account-limit-reached",
+    "changed-meanwhile",
+    "store-unavailable",
+    "stale-page",
+    "not-authenticated",
+  ])
     assert.ok(codes.includes(code), code);
   for (const [method, path, body] of [
     ["GET", "/api/v1/users/nobody", undefined],
@@ -132,7 +144,8 @@ test("the codes of problems are those of the registries, and what a box answers 
 
 test("what it asks a caller to show opens the route, and half of it does not", async () => {
   await using it = await furnished();
-  const schemesOf = (name: RouteName): string[] => operationOf(name).security.map((one) => Object.keys(one).join("+"));
+  const schemesOf = (name: RouteName): string[] =>
+    operationOf(name).security.map((one) => Object.keys(one).join("+"));
   assert.deepEqual(schemesOf("GET /api/v1/users"), ["token", "session", "sessionOverTls"]);
   assert.deepEqual(
     schemesOf("POST /api/v1/users"),
@@ -150,7 +163,9 @@ test("what it asks a caller to show opens the route, and half of it does not", a
     assert.ok(headers["cookie"]?.startsWith(`${schemes[scheme]?.name}=`));
     const page = schemes["page"]?.name ?? "";
     const send = (shown: Record<string, string>): Promise<{ status: number; json: { code: string } }> =>
-      ask({ url, headers: shown }, "POST", path, { body: path.endsWith("keys") ? { keys: "1" } : { login: "zoe" } });
+      ask({ url, headers: shown }, "POST", path, {
+        body: path.endsWith("keys") ? { keys: "1" } : { login: "zoe" },
+      });
     assert.equal((await send({ cookie: headers["cookie"] ?? "" })).json.code, "stale-page");
     assert.equal((await send({ cookie: headers["cookie"] ?? "", [page]: headers[page] ?? "" })).status, 200);
   }

@@ -17,15 +17,31 @@ test("each address answers its face; what they are made of is compressed and kep
   const data = await mkdtemp(join(tmpdir(), "quoin-api-"));
   const { deps, world } = fakeBox();
   // A box without users leads every address to the console.
-  world.must({ name: "add-user", by, user: "u-ann" as UserId, login: "ann", displayName: "Ann", limited: true });
+  world.must({
+    name: "add-user",
+    by,
+    user: "u-ann" as UserId,
+    login: "ann",
+    displayName: "Ann",
+    limited: true,
+  });
   const api = await startApi(deps, { data, http: { host: "127.0.0.1", port: 0 } });
   t.after(async () => {
     await api.stop();
     await rm(data, { recursive: true, force: true });
   });
-  const get = (path: string, headers: Record<string, string> = {}) => fetch(`${api.addresses.http}${path}`, { headers });
+  const get = (path: string, headers: Record<string, string> = {}) =>
+    fetch(`${api.addresses.http}${path}`, { headers });
   const seen = new Set<string>();
-  for (const path of ["/", "/my/history", "/admin", "/admin/accounts/amelie", "/kiosk", "/help/fr/", "/help/en/print"]) {
+  for (const path of [
+    "/",
+    "/my/history",
+    "/admin",
+    "/admin/accounts/amelie",
+    "/kiosk",
+    "/help/fr/",
+    "/help/en/print",
+  ]) {
     const answer = await get(path);
     const policy = answer.headers.get("content-security-policy") ?? "";
     assert.equal(answer.status, 200, path);
@@ -36,7 +52,11 @@ test("each address answers its face; what they are made of is compressed and kep
     assert.doesNotMatch(page, /<script(?![^>]*src=)/, "no script stands in a page");
     for (const [, asset = ""] of page.matchAll(/(?:src|href)="(\/pages\/[^"]+)"/g)) seen.add(asset);
   }
-  assert.equal([...seen].filter((asset) => asset.endsWith(".js")).length, 4, "one script for each face, and one for the manual");
+  assert.equal(
+    [...seen].filter((asset) => asset.endsWith(".js")).length,
+    4,
+    "one script for each face, and one for the manual",
+  );
   for (const asset of seen) assert.equal((await get(asset)).status, 200, asset);
   const script = [...seen].find((asset) => asset.endsWith(".js")) ?? "";
   const zipped = await get(script, { "accept-encoding": "gzip" });
@@ -49,10 +69,21 @@ test("each address answers its face; what they are made of is compressed and kep
   const nowhere = await get("/help/fr/nowhere-at-all");
   assert.equal(nowhere.status, 404);
   assert.match(await nowhere.text(), /Cette page du manuel n['’]existe pas/);
-  for (const path of ["/help/fr/..%2f.stamp", "/help/fr/words.json/x", "/help/fr/%2e%2e/index", "/help/fr/Print", "/help/de/print"])
+  for (const path of [
+    "/help/fr/..%2f.stamp",
+    "/help/fr/words.json/x",
+    "/help/fr/%2e%2e/index",
+    "/help/fr/Print",
+    "/help/de/print",
+  ])
     assert.equal((await get(path)).status, 404, path);
   assert.equal(
-    (await fetch(`${api.addresses.http}/help`, { redirect: "manual", headers: { "accept-language": "en-GB" } })).headers.get("location"),
+    (
+      await fetch(`${api.addresses.http}/help`, {
+        redirect: "manual",
+        headers: { "accept-language": "en-GB" },
+      })
+    ).headers.get("location"),
     "/help/en/",
   );
   assert.ok(Array.isArray(await (await get("/help/en/words.json")).json()));
@@ -74,7 +105,10 @@ test("a box that nobody runs yet leads every address to its first steps, until s
     await rm(data, { recursive: true, force: true });
   });
   const ledTo = async (path: string): Promise<string | number> => {
-    const answer = await fetch(`${api.addresses.http}${path}`, { redirect: "manual", headers: { accept: "text/html" } });
+    const answer = await fetch(`${api.addresses.http}${path}`, {
+      redirect: "manual",
+      headers: { accept: "text/html" },
+    });
     return answer.headers.get("location") ?? answer.status;
   };
   const addresses = ["/", "/my/history", "/kiosk", "/guest", "/anything"];
@@ -83,6 +117,13 @@ test("a box that nobody runs yet leads every address to its first steps, until s
     addresses.map(() => "/admin"),
   );
   assert.deepEqual([await ledTo("/admin"), await ledTo("/trust")], [200, 200]);
-  world.must({ name: "add-user", by, user: "u-ann" as UserId, login: "ann", displayName: "Ann", limited: true });
+  world.must({
+    name: "add-user",
+    by,
+    user: "u-ann" as UserId,
+    login: "ann",
+    displayName: "Ann",
+    limited: true,
+  });
   assert.deepEqual([await ledTo("/"), await ledTo("/anything")], [200, 404]);
 });

@@ -14,7 +14,9 @@ const paper = async ({ socket }: ServedBox, name: string): Promise<string> => {
 
 function set({ box }: ServedBox, change: (config: Config) => object): void {
   const { settings } = box.deps;
-  Object.assign(box.deps, { settings: { ...settings, config: { ...settings.config, ...change(settings.config) } } });
+  Object.assign(box.deps, {
+    settings: { ...settings, config: { ...settings.config, ...change(settings.config) } },
+  });
 }
 
 test("the register says how long this box keeps what, who gets data, and what its settings leave open", async () => {
@@ -33,7 +35,9 @@ test("the register says how long this box keeps what, who gets data, and what it
     visits: { ...visits, open: true },
     receipts: { issuer: "Université <Ada>" },
   }));
-  await ask(it.socket, "POST", "/api/v1/webhooks", { body: { url: "https://intranet.school.example/events", topics: ["jobs"] } });
+  await ask(it.socket, "POST", "/api/v1/webhooks", {
+    body: { url: "https://intranet.school.example/events", topics: ["jobs"] },
+  });
   await ask(it.socket, "POST", "/api/v1/api-keys", { body: { name: "timetable", scopes: ["read"] } });
   const after = await paper(it, "privacy-register");
   for (const told of [
@@ -50,7 +54,9 @@ test("the register says how long this box keeps what, who gets data, and what it
   assert.doesNotMatch(after, /ne sont pas chiffrées|un seul mot de passe/);
 });
 
-test("the register downloads as a PDF in French, with this box's own times", { skip: needs("pdftoppm") }, async () => {
+test("the register downloads as a PDF in French, with this box's own times", {
+  skip: needs("pdftoppm"),
+}, async () => {
   await using it = await furnished();
   await ask(it.socket, "PATCH", "/api/v1/privacy", { body: { titles: 7 } });
   const answer = await fetch(new URL("/api/v1/papers/privacy-register?as=pdf", it.api.addresses.http), {
@@ -68,7 +74,11 @@ test("without an audit the accessibility statement says so, and leaves open what
   const text = await paper(it, "accessibility");
   assert.match(text, /État de conformité : non conforme/);
   assert.match(text.replace(/<\/?span[^>]*>/g, ""), /Contact : …+ \(à compléter\)/);
-  assert.match(text, /role="textbox" aria-label="Contact" contenteditable/, "it can be typed in before printing");
+  assert.match(
+    text,
+    /role="textbox" aria-label="Contact" contenteditable/,
+    "it can be typed in before printing",
+  );
   const { headers } = await ask(it.socket, "GET", "/api/v1/papers/accessibility");
   assert.match(String(headers["content-security-policy"]), /default-src 'none'/);
   assert.equal(headers["content-disposition"], undefined, "the browser shows it");

@@ -6,8 +6,18 @@ import { refuse } from "../../../daemon/domain/refusal.ts";
 import { ask, served } from "./asking.ts";
 
 const around = [
-  { name: "HP LaserJet (Salle 12)", uri: "ipps://192.0.2.7/ipp/print", model: "HP LaserJet", place: "Salle des profs" },
-  { name: "HP LaserJet (2)", uri: "ipp://192.0.2.8/ipp/print", model: "HP LaserJet", place: "Salle des profs" },
+  {
+    name: "HP LaserJet (Salle 12)",
+    uri: "ipps://192.0.2.7/ipp/print",
+    model: "HP LaserJet",
+    place: "Salle des profs",
+  },
+  {
+    name: "HP LaserJet (2)",
+    uri: "ipp://192.0.2.8/ipp/print",
+    model: "HP LaserJet",
+    place: "Salle des profs",
+  },
   { name: "Quoin", uri: "ipp://192.0.2.1:8631/ipp/print" },
   { name: "Desk 2", uri: "usb:/dev/usb/lp0?serial=A1", model: "Desk 2" },
   { name: "Desk 2", uri: "usb:/dev/usb/lp1?serial=B2", model: "Desk 2" },
@@ -22,13 +32,19 @@ test("a found printer has a free name fit for addresses, or the name it has; thi
       around: async () => around,
       at: async () => undefined,
     },
-    printers: { ...it.box.deps.printers, refuses: (uri: string) => (uri.includes(":8631") ? refuse("bad-input") : undefined) },
+    printers: {
+      ...it.box.deps.printers,
+      refuses: (uri: string) => (uri.includes(":8631") ? refuse("bad-input") : undefined),
+    },
   });
   await ask(it.web, "PUT", "/api/v1/printers/hall", { body: { uri: "ipp://192.0.2.8:631/ipp/print" } });
   await ask(it.web, "PUT", "/api/v1/printers/office", { body: { uri: "usb:/dev/usb/lp0?serial=B2" } });
   const heard = await ask(it.web, "GET", "/api/v1/discovery/printers");
   assert.deepEqual(
-    heard.json.printers.map(({ suggested, added }: { suggested: string; added?: string }) => [suggested, added]),
+    heard.json.printers.map(({ suggested, added }: { suggested: string; added?: string }) => [
+      suggested,
+      added,
+    ]),
     [
       ["salle-des-profs", undefined],
       ["hall", "hall"],
@@ -49,10 +65,14 @@ test("what was heard at an address instead of a printer is told in words", async
   await using it = await served();
   const hears = (troubles: readonly string[]) =>
     Object.assign(it.box.deps, {
-      discovery: { around: async () => [], at: async () => troubles.map((trouble) => ({ uri: "ipp://a/", trouble })) },
+      discovery: {
+        around: async () => [],
+        at: async () => troubles.map((trouble) => ({ uri: "ipp://a/", trouble })),
+      },
     });
   const told = async (): Promise<string> =>
-    (await ask(it.web, "POST", "/api/v1/discovery/printers", { body: { address: "printer.example" } })).json.sentence;
+    (await ask(it.web, "POST", "/api/v1/discovery/printers", { body: { address: "printer.example" } })).json
+      .sentence;
   hears(["printer-unreachable", "printer-unreachable"]);
   assert.match(await told(), /^No answer at this address/);
   hears(["printer-unreachable", "printer-refuses"]);
@@ -60,7 +80,9 @@ test("what was heard at an address instead of a printer is told in words", async
   const needsDriver = refuse("bad-input", { field: "uri", detail: "needs-driver" });
   Object.assign(it.box.deps, { printers: { ...it.box.deps.printers, refuses: () => needsDriver } });
   hears(["printer-needs-driver"]);
-  const refused = await ask(it.web, "POST", "/api/v1/discovery/printers", { body: { address: "usb:/dev/usb/lp0" } });
+  const refused = await ask(it.web, "POST", "/api/v1/discovery/printers", {
+    body: { address: "usb:/dev/usb/lp0" },
+  });
   assert.match(refused.json.detail, /it needs its maker's driver\. Add it to CUPS/);
 });
 
@@ -74,8 +96,13 @@ test("names out of what people write", () => {
 test("the network is shown and tried; a time server's distance is told with the side it is on", async () => {
   await using it = await served();
   const network = (await ask(it.web, "GET", "/api/v1/network")).json;
-  assert.deepEqual([network.mayChange, network.zone, network.clock], [false, "Europe/Paris", { trusted: true, by: "network" }]);
-  const trial = await ask(it.web, "POST", "/api/v1/network/trial", { body: { try: "time", what: "ntp.example" } });
+  assert.deepEqual(
+    [network.mayChange, network.zone, network.clock],
+    [false, "Europe/Paris", { trusted: true, by: "network" }],
+  );
+  const trial = await ask(it.web, "POST", "/api/v1/network/trial", {
+    body: { try: "time", what: "ntp.example" },
+  });
   assert.deepEqual(trial.json, { ok: true, sentence: "The box is 90 seconds slow, says ntp.example." });
   const change = await ask(it.web, "PUT", "/api/v1/network", { body: { nameServers: [], timeServers: [] } });
   assert.equal(change.status, 409);
@@ -90,5 +117,8 @@ test("a clock nobody vouched for is found, and every answer names the zone of th
   assert.equal(found?.level, "needs");
   assert.match(found.sentence, /jumped by more than five minutes/);
   assert.equal(findings.headers["quoin-zone"], "Europe/Paris");
-  assert.deepEqual((await ask(it.web, "GET", "/api/v1/status")).json.clock, { trusted: false, why: "stepped" });
+  assert.deepEqual((await ask(it.web, "GET", "/api/v1/status")).json.clock, {
+    trusted: false,
+    why: "stepped",
+  });
 });

@@ -20,7 +20,12 @@ test("lines that are not counted are named with their reason; a clock that is a 
   const now = it.box.deps.clock.now();
   const old = lineOf(1, now - 401 * dayMs, "total 1");
   const future = lineOf(3, now + 2 * dayMs, "total 1");
-  const answer = await send(it, [old, lineOf(2, now + 3_600_000, "total 4"), future, ...Array.from({ length: 30 }, () => "nonsense")]);
+  const answer = await send(it, [
+    old,
+    lineOf(2, now + 3_600_000, "total 4"),
+    future,
+    ...Array.from({ length: 30 }, () => "nonsense"),
+  ]);
   assert.deepEqual([answer.counted, answer.impressions], [1, 4]);
   const bookedAt = it.box.world.rows.find(({ kind }) => kind === "job")?.at ?? 0;
   assert.ok(bookedAt >= now && bookedAt <= it.box.deps.clock.now());
@@ -41,7 +46,9 @@ test("lines that are not counted are named with their reason; a clock that is a 
 test("a job that went on after its log was sent counts only its new pages", async () => {
   await using it = await served();
   const now = it.box.deps.clock.now();
-  const tries = ["total 3", "total 6", "total 6", "total 9"].map((pages, i) => lineOf(1, now - 60_000 + i * 1000, pages));
+  const tries = ["total 3", "total 6", "total 6", "total 9"].map((pages, i) =>
+    lineOf(1, now - 60_000 + i * 1000, pages),
+  );
   const counted = [];
   for (const lines of [1, 2, 3, 4, 4]) counted.push((await send(it, tries.slice(0, lines))).impressions);
   assert.deepEqual(counted, [3, 3, 0, 3, 0]);

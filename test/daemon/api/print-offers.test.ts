@@ -13,7 +13,9 @@ async function office() {
     await put("queues/main", { mode: "pull", printers: ["hall", "desk"] }),
   ])
     assert.equal(heard.status, 200, heard.text);
-  const made = await ask(it.web, "POST", "/api/v1/api-keys", { body: { name: "pc-1", scopes: ["counting"] } });
+  const made = await ask(it.web, "POST", "/api/v1/api-keys", {
+    body: { name: "pc-1", scopes: ["counting"] },
+  });
   const key = { url: it.api.addresses.http, token: made.json.token as string };
   return { it, key };
 }
@@ -51,7 +53,8 @@ test("the key of a computer deletes no job that somebody sent", async () => {
 test("a job whose options cannot be passed on is offered nowhere", async () => {
   const { it, key } = await office();
   await using _it = it;
-  for (const options of ["page-set=odd", "number-up=3"]) assert.deepEqual((await offerOf(key, options)).json, {}, options);
+  for (const options of ["page-set=odd", "number-up=3"])
+    assert.deepEqual((await offerOf(key, options)).json, {}, options);
   assert.deepEqual(it.box.deps.accounting.ask({ name: "jobs", held: true }), []);
 });
 
@@ -60,5 +63,6 @@ test("the key of a computer sees no printers, queues or people, and removes noth
   await using _it = it;
   for (const path of ["printers", "queues", "users", "jobs", "status"])
     assert.equal((await ask(key, "GET", `/api/v1/${path}`)).status, 403);
-  for (const path of ["printers/desk", "queues/main"]) assert.equal((await ask(key, "DELETE", `/api/v1/${path}`)).status, 403);
+  for (const path of ["printers/desk", "queues/main"])
+    assert.equal((await ask(key, "DELETE", `/api/v1/${path}`)).status, 403);
 });

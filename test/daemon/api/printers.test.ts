@@ -5,7 +5,8 @@ import { ask, furnished } from "./asking.ts";
 
 test("a printer has opening hours, is cleared for confidential documents, needs a PIN beside the card, until all are taken back", async () => {
   await using it = await furnished();
-  const put = (body: object) => ask(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall", ...body } });
+  const put = (body: object) =>
+    ask(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall", ...body } });
   const hours = [{ from: "07:00", to: "19:00", days: [1, 2] }];
   assert.equal((await put({ hours: [{ from: "7h", to: "19:00" }] })).status, 400);
   await put({ hours, cleared: true, pinNeeded: true });

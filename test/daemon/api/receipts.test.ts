@@ -21,7 +21,10 @@ test("the receipts of a month and its VAT are the same money, to the last digit"
   const print = async (title: string): Promise<void> => {
     const { json } = await ask(ann, "GET", "/api/v1/me/printers");
     const job = it.box.hold(title, id).id as JobId;
-    const sent = { body: { printer: "hall", shown: 2 * json.printers[0].mono }, headers: { "idempotency-key": `print-${job}` } };
+    const sent = {
+      body: { printer: "hall", shown: 2 * json.printers[0].mono },
+      headers: { "idempotency-key": `print-${job}` },
+    };
     assert.equal((await ask(ann, "POST", `/api/v1/me/jobs/${job}/release`, sent)).status, 200);
     await new Promise(setImmediate);
   };
@@ -38,14 +41,27 @@ test("the receipts of a month and its VAT are the same money, to the last digit"
   }
   const { rows } = (await ask(ann, "GET", "/api/v1/me/statement")).json;
   const receipts = await Promise.all(
-    rows.map(async (row: { id: string }) => (await ask(ann, "GET", `/api/v1/me/receipt?of=${encodeURIComponent(row.id)}`)).json),
+    rows.map(
+      async (row: { id: string }) =>
+        (await ask(ann, "GET", `/api/v1/me/receipt?of=${encodeURIComponent(row.id)}`)).json,
+    ),
   );
   const [last, , , , first, paidIn] = receipts;
-  assert.deepEqual([last.title, last.printer, last.total, last.vat], ["Essay 3", "hall", 672, { permille: 55, net: 637, amount: 35 }]);
+  assert.deepEqual(
+    [last.title, last.printer, last.total, last.vat],
+    ["Essay 3", "hall", 672, { permille: 55, net: 637, amount: 35 }],
+  );
   assert.deepEqual([last.name, last.login, last.lines.length], ["Ann Martin", "ann", 1]);
-  assert.deepEqual([last.issuer, first.issuer], ["Lycée Ada Lovelace, quai du Port", "Lycée Ada Lovelace, rue des Écoles"]);
+  assert.deepEqual(
+    [last.issuer, first.issuer],
+    ["Lycée Ada Lovelace, quai du Port", "Lycée Ada Lovelace, rue des Écoles"],
+  );
   assert.deepEqual([first.title, first.vat], ["Before", undefined], "a rate changes no receipt of before");
-  assert.deepEqual([paidIn.kind, paidIn.total, paidIn.vat], ["top-up", 50_000, undefined], "VAT is told once, with the print");
+  assert.deepEqual(
+    [paidIn.kind, paidIn.total, paidIn.vat],
+    ["top-up", 50_000, undefined],
+    "VAT is told once, with the print",
+  );
   assert.equal(new Set(receipts.map(({ number }) => number)).size, rows.length);
 
   const year = new Date(world.now).getUTCFullYear();
@@ -65,14 +81,18 @@ test("the receipts of a month and its VAT are the same money, to the last digit"
 test("what is given back of a print lowers the VAT of the month, once, and the job says so", async () => {
   await using it = await furnished();
   const ann = await browser(it, "ann");
-  assert.equal((await ask(it.socket, "PUT", "/api/v1/prices/default", { body: { mono: 333, vat: 200 } })).status, 200);
+  assert.equal(
+    (await ask(it.socket, "PUT", "/api/v1/prices/default", { body: { mono: 333, vat: 200 } })).status,
+    200,
+  );
   const { id } = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User;
   const job = it.box.hold("Stained", id).id as JobId;
   const sent = { body: { printer: "hall", shown: 666 }, headers: { "idempotency-key": `print-${job}` } };
   assert.equal((await ask(ann, "POST", `/api/v1/me/jobs/${job}/release`, sent)).status, 200);
   await new Promise(setImmediate);
   const vat = async () =>
-    (await ask(it.socket, "GET", `/api/v1/ledger/vat?year=${new Date(it.box.world.now).getUTCFullYear()}`)).json.months[0];
+    (await ask(it.socket, "GET", `/api/v1/ledger/vat?year=${new Date(it.box.world.now).getUTCFullYear()}`))
+      .json.months[0];
   const giveBack = (body: object) => ask(it.socket, "PUT", `/api/v1/jobs/${job}/refund`, { body });
   const before = await vat();
   assert.deepEqual([before.receipts, before.net, before.amount], [1, 555, 111]);
@@ -95,15 +115,26 @@ test("what is given back of a print lowers the VAT of the month, once, and the j
   const again = await giveBack({ reason: "a stain", amount: 1 });
   assert.deepEqual([again.status, again.json.code], [409, "refunded-before"]);
   const { givenBack, refundable } = await told();
-  assert.deepEqual([givenBack, refundable, await review()], [666, undefined, undefined], "whoever gave it back has looked");
+  assert.deepEqual(
+    [givenBack, refundable, await review()],
+    [666, undefined, undefined],
+    "whoever gave it back has looked",
+  );
   rows[ended] = { ...(rows[ended] as JobRow), refunded: money(333) };
   const [back, charge] = (await ask(ann, "GET", "/api/v1/me/statement")).json.rows;
   assert.deepEqual([back.kind, back.title, back.refunded], ["refund", "Stained", undefined]);
   assert.deepEqual([charge.kind, charge.title, charge.refunded], ["charge", "Stained", 333]);
   const receipt = (await ask(ann, "GET", `/api/v1/me/receipt?of=${encodeURIComponent(charge.id)}`)).json;
-  assert.deepEqual([receipt.total, receipt.givenBack], [666, 666], "nobody shows as paid what they have back");
+  assert.deepEqual(
+    [receipt.total, receipt.givenBack],
+    [666, 666],
+    "nobody shows as paid what they have back",
+  );
   const waiting = it.box.hold("Waiting", id).id;
-  assert.equal((await ask(it.socket, "PUT", `/api/v1/jobs/${waiting}/refund`, { body: { reason: "r" } })).json.code, "job-not-possible");
+  assert.equal(
+    (await ask(it.socket, "PUT", `/api/v1/jobs/${waiting}/refund`, { body: { reason: "r" } })).json.code,
+    "job-not-possible",
+  );
 });
 
 test("by a number that two jobs had, nobody is given another's money; a number is this box's, or of the box that is named", async () => {
@@ -132,11 +163,15 @@ test("by a number that two jobs had, nobody is given another's money; a number i
     return it.box.world.rows.findLast((row) => row.kind === "job") ?? assert.fail("nothing ended");
   };
   const [first, , alone] = [await print(7), await print(7), await print(8)];
-  const giveBack = (job: string | number) => ask(it.socket, "PUT", `/api/v1/jobs/${job}/refund`, { body: { reason: "a stain" } });
+  const giveBack = (job: string | number) =>
+    ask(it.socket, "PUT", `/api/v1/jobs/${job}/refund`, { body: { reason: "a stain" } });
   const refused = (await giveBack(7)).json;
   assert.equal(refused.code, "job-not-possible");
   assert.match(refused.detail, /Several jobs have number/);
-  assert.match((await ask(it.socket, "PUT", "/api/v1/jobs/7/approval")).json.detail, /Several jobs have number/);
+  assert.match(
+    (await ask(it.socket, "PUT", "/api/v1/jobs/7/approval")).json.detail,
+    /Several jobs have number/,
+  );
   assert.equal((await giveBack(first.job)).json.givenBack, 1_000);
   assert.equal((await giveBack(8)).json.givenBack, 1_000);
   const given = it.box.world.rows.flatMap((row) => (row.kind === "refund" ? [row.job] : []));
@@ -148,7 +183,11 @@ test("by a number that two jobs had, nobody is given another's money; a number i
   assert.deepEqual([(await shown("8")).box, (await shown("8@north")).box], [undefined, "north"]);
   assert.equal((await giveBack("8@north")).json.givenBack, 1_000);
   const waiting = it.box.hold("Essay", id, { number: 9, spoolBox: north });
-  assert.equal((await shown("9")).code, "no-such-thing", "what waits on another box is not deleted by a number of this one");
+  assert.equal(
+    (await shown("9")).code,
+    "no-such-thing",
+    "what waits on another box is not deleted by a number of this one",
+  );
   assert.equal((await shown("9@north")).id, waiting.id);
   assert.match((await shown("9@south")).detail, /9@south/);
 });
@@ -182,7 +221,9 @@ test("where several boxes have one name, a job's number still says whose it is",
   const { json } = await ask(it.socket, "GET", "/api/v1/jobs");
   const named = jobs.map((job) => json.jobs.find((each: { id: string }) => each.id === job).box as string);
   assert.equal(named[3], "north", "whoever took a removed box's place has its name");
-  const found = named.map(async (box) => (await ask(it.socket, "GET", `/api/v1/jobs/${encodeURIComponent(`7@${box}`)}`)).json.id);
+  const found = named.map(
+    async (box) => (await ask(it.socket, "GET", `/api/v1/jobs/${encodeURIComponent(`7@${box}`)}`)).json.id,
+  );
   assert.deepEqual(await Promise.all(found), jobs);
   assert.equal((await ask(it.socket, "GET", "/api/v1/jobs/7@quoin")).json.code, "no-such-thing");
 });
@@ -213,24 +254,41 @@ test("what the phone says of a printer is what a page costs there, its paper inc
   const ann = await browser(it, "ann");
   const price = { sheet: 100, groups: { staff: 500 } };
   assert.equal((await ask(it.socket, "PUT", "/api/v1/prices/default", { body: price })).status, 200);
-  assert.equal((await ask(it.socket, "PATCH", "/api/v1/users/ann", { body: { groups: ["Staff"] } })).status, 200);
+  assert.equal(
+    (await ask(it.socket, "PATCH", "/api/v1/users/ann", { body: { groups: ["Staff"] } })).status,
+    200,
+  );
   const { mono, colorPrice, sheet } = (await ask(ann, "GET", "/api/v1/me/printers")).json.printers[0];
   assert.deepEqual([mono, colorPrice, sheet], [250, 1_000, 50]);
 });
 
 test("nobody reads another's receipt, nor one of what was neither charged nor paid in", async () => {
   await using it = await furnished();
-  const [ann, ben] = [await browser(it, "ann"), await browser(it, "ben")];
-  const adjusted = { body: { amount: 100, reason: "a present" }, headers: { "idempotency-key": "a-present-for-ann" } };
+  const ann = await browser(it, "ann");
+  const ben = await browser(it, "ben");
+  const adjusted = {
+    body: { amount: 100, reason: "a present" },
+    headers: { "idempotency-key": "a-present-for-ann" },
+  };
   assert.equal((await ask(it.socket, "POST", "/api/v1/users/ann/adjustments", adjusted)).status, 200);
   const [present, paidIn] = (await ask(ann, "GET", "/api/v1/me/statement")).json.rows;
-  const status = async (who: typeof ann, of: string) => (await ask(who, "GET", `/api/v1/me/receipt?of=${encodeURIComponent(of)}`)).status;
+  const status = async (who: typeof ann, of: string) =>
+    (await ask(who, "GET", `/api/v1/me/receipt?of=${encodeURIComponent(of)}`)).status;
   assert.deepEqual(
-    [await status(ann, paidIn.id), await status(ben, paidIn.id), await status(ann, present.id), await status(ann, "none/0")],
+    [
+      await status(ann, paidIn.id),
+      await status(ben, paidIn.id),
+      await status(ann, present.id),
+      await status(ann, "none/0"),
+    ],
     [200, 404, 404, 404],
   );
   assert.equal((await ask(ann, "GET", "/api/v1/ledger/vat?year=2026")).status, 403);
-  assert.equal((await ask(it.socket, "GET", "/api/v1/ledger/vat?year=9999")).status, 400, "the year after has five digits");
+  assert.equal(
+    (await ask(it.socket, "GET", "/api/v1/ledger/vat?year=9999")).status,
+    400,
+    "the year after has five digits",
+  );
 });
 
 test("a receipt says what was not paid: on an account without a limit, and where credit did not cover it", async () => {
@@ -238,7 +296,12 @@ test("a receipt says what was not paid: on an account without a limit, and where
   const { world, deps } = it.box;
   const ann = await browser(it, "ann");
   const { id } = deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User;
-  world.must({ name: "change-user", by: { kind: "operator", name: "test" }, user: id, change: { limited: false } });
+  world.must({
+    name: "change-user",
+    by: { kind: "operator", name: "test" },
+    user: id,
+    change: { limited: false },
+  });
   world.must({
     name: "adjust",
     by: { kind: "operator", name: "test" },
@@ -251,7 +314,8 @@ test("a receipt says what was not paid: on an account without a limit, and where
   const sent = { body: { printer: "hall", shown: 1_000 }, headers: { "idempotency-key": `print-${job}` } };
   assert.equal((await ask(ann, "POST", `/api/v1/me/jobs/${job}/release`, sent)).status, 200);
   await new Promise(setImmediate);
-  const receiptOf = async (of: string) => (await ask(ann, "GET", `/api/v1/me/receipt?of=${encodeURIComponent(of)}`)).json;
+  const receiptOf = async (of: string) =>
+    (await ask(ann, "GET", `/api/v1/me/receipt?of=${encodeURIComponent(of)}`)).json;
   const [{ id: charge }] = (await ask(ann, "GET", "/api/v1/me/statement")).json.rows;
   const { total, owed, uncovered } = await receiptOf(charge);
   assert.deepEqual([total, owed, uncovered], [1_000, 500, undefined]);
@@ -276,7 +340,13 @@ test("a month begins and ends by the clock of the place, also where that was put
     const row = { kind: "charge", id: at, at: Date.parse(at), legs, vat: vatIn(money(1_200), 200) };
     rows.push(row as unknown as MoneyRow);
   };
-  const firsts = ["2026-02-28T23:00:00Z", "2026-03-31T22:00:00Z", "2026-09-30T22:00:00Z", "2026-10-31T23:00:00Z", "2026-12-31T23:00:00Z"];
+  const firsts = [
+    "2026-02-28T23:00:00Z",
+    "2026-03-31T22:00:00Z",
+    "2026-09-30T22:00:00Z",
+    "2026-10-31T23:00:00Z",
+    "2026-12-31T23:00:00Z",
+  ];
   for (const first of firsts) {
     charged(first);
     charged(new Date(Date.parse(first) - 1).toISOString());
@@ -301,12 +371,16 @@ test("an operator refunds pages at their price, and grants a request for pages t
   await using it = await furnished();
   const ann = await browser(it, "ann");
   const { id } = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User;
-  const put = async (path: string, body: object) => (await ask(it.socket, "PUT", `/api/v1/${path}`, { body })).json;
+  const put = async (path: string, body: object) =>
+    (await ask(it.socket, "PUT", `/api/v1/${path}`, { body })).json;
   const used = async () => (await ask(it.socket, "GET", "/api/v1/quotas/user/ann")).json.lines[0].used;
   const print = async (mono: number): Promise<JobId> => {
     await put("prices/default", { mono });
     const job = it.box.hold("Stained", id).id as JobId;
-    const sent = { body: { printer: "hall", shown: 2 * mono, effect: "none" }, headers: { "idempotency-key": `print-${job}` } };
+    const sent = {
+      body: { printer: "hall", shown: 2 * mono, effect: "none" },
+      headers: { "idempotency-key": `print-${job}` },
+    };
     assert.equal((await ask(ann, "POST", `/api/v1/me/jobs/${job}/release`, sent)).status, 200);
     await new Promise(setImmediate);
     return job;
@@ -314,13 +388,21 @@ test("an operator refunds pages at their price, and grants a request for pages t
   await put("quotas/user/ann", { pages: 10 });
   const paid = await print(300);
   for (const _ of [1, 2])
-    assert.partialDeepStrictEqual(await put(`jobs/${paid}/refund`, { pages: 1, reason: "torn" }), { givenBack: 300, pages: 1 });
+    assert.partialDeepStrictEqual(await put(`jobs/${paid}/refund`, { pages: 1, reason: "torn" }), {
+      givenBack: 300,
+      pages: 1,
+    });
   assert.equal(await used(), 1);
   const free = await print(0);
-  const request = (await ask(ann, "POST", "/api/v1/me/refund-requests", { body: { job: free, reason: "pale" } })).json;
+  const request = (
+    await ask(ann, "POST", "/api/v1/me/refund-requests", { body: { job: free, reason: "pale" } })
+  ).json;
   const { decision } = await put(`refund-requests/${request.reservation}`, { reason: "sorry" });
   assert.partialDeepStrictEqual(decision, { amount: 0, pages: 2, granted: true });
   assert.equal(await used(), 1);
-  assert.partialDeepStrictEqual((await ask(it.socket, "GET", `/api/v1/jobs/${free}`)).json, { givenBack: 0, pagesGivenBack: 2 });
+  assert.partialDeepStrictEqual((await ask(it.socket, "GET", `/api/v1/jobs/${free}`)).json, {
+    givenBack: 0,
+    pagesGivenBack: 2,
+  });
   assert.equal((await put(`jobs/${free}/refund`, { reason: "again" })).code, "refunded-before");
 });

@@ -12,7 +12,13 @@ import { startSmtpServer } from "../../fakes/smtp-server.ts";
 import { ask, served } from "./asking.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
-const monthly = { report: "departments", span: "month", as: "csv", heads: true, to: ["head@school.example"] } as const;
+const monthly = {
+  report: "departments",
+  span: "month",
+  as: "csv",
+  heads: true,
+  to: ["head@school.example"],
+} as const;
 
 test("the report of a month goes out once when it is over, and a department's head gets theirs", async () => {
   await using server = await startSmtpServer();
@@ -21,7 +27,15 @@ test("the report of a month goes out once when it is over, and a department's he
   config.mail = mailSettings(server.port);
   const head = "u-marie" as UserId;
   const email = "marie@school.example";
-  world.must({ name: "add-user", by, user: head, login: "marie", displayName: "Marie", limited: true, email });
+  world.must({
+    name: "add-user",
+    by,
+    user: head,
+    login: "marie",
+    displayName: "Marie",
+    limited: true,
+    email,
+  });
   world.must({ name: "set-unit", by, unit: { kind: "department", name: "Physique", manager: head } });
   world.must({ name: "set-report-mail", by, mail: { ...monthly, id: "m1", language: "fr", zone: "UTC" } });
   await mailDue(deps);
@@ -29,10 +43,8 @@ test("the report of a month goes out once when it is over, and a department's he
   clock.advance(12 * 24 * 60 * 60_000);
   await mailDue(deps);
   await mailDue(deps);
-  const [first, second] = [
-    await server.mail(({ to }) => to.includes("head@school.example")),
-    await server.mail(({ to }) => to.includes(email)),
-  ];
+  const first = await server.mail(({ to }) => to.includes("head@school.example"));
+  const second = await server.mail(({ to }) => to.includes(email));
   assert.equal(server.mails.length, 2);
   for (const { text } of [first, second]) assert.match(text, /departments-2026-11-01-2026-11-30\.csv/);
 });
@@ -40,7 +52,8 @@ test("the report of a month goes out once when it is over, and a department's he
 test("a report is sent at once by a button, and an address that is none is refused", async () => {
   await using server = await startSmtpServer();
   await using it = await served();
-  const post = (path: string, body: object = {}) => ask(it.socket, "POST", `/api/v1/report-mails${path}`, { body });
+  const post = (path: string, body: object = {}) =>
+    ask(it.socket, "POST", `/api/v1/report-mails${path}`, { body });
   assert.equal((await post("", { ...monthly, to: ["a@b.example\r\nBcc: c@d.example"] })).status, 400);
   const made = await post("", { ...monthly, as: "xlsx" });
   assert.equal(made.status, 200, made.text);
@@ -52,14 +65,19 @@ test("a report is sent at once by a button, and an address that is none is refus
   assert.deepEqual((await ask(it.socket, "GET", "/api/v1/report-mails")).json.mails, []);
 });
 
-const [dayMs, minuteMs] = [24 * 60 * 60_000, 60_000];
+const dayMs = 24 * 60 * 60_000;
+const minuteMs = 60_000;
 
 async function monthlyMail(settings: Partial<ReportMail> = {}) {
   const server = await startSmtpServer();
   const clock = new ManualClock(Date.UTC(2026, 10, 20, 12));
   const box = fakeBox(clock);
   box.config.mail = mailSettings(server.port);
-  box.world.must({ name: "set-report-mail", by, mail: { ...monthly, heads: false, ...settings, id: "m1", language: "fr", zone: "UTC" } });
+  box.world.must({
+    name: "set-report-mail",
+    by,
+    mail: { ...monthly, heads: false, ...settings, id: "m1", language: "fr", zone: "UTC" },
+  });
   const pass = (ms: number): void => {
     clock.advance(ms);
     box.world.now = clock.now();
@@ -76,8 +94,21 @@ test("people with a role get the report in their language, and those whose role 
     ["eve", "fr", { sites: ["lyon"] }],
   ] as const) {
     const user = `u-${login}` as UserId;
-    world.must({ name: "add-user", by, user, login, displayName: login, limited: true, email: `${login}@school.example` });
-    world.must({ name: "change-user", by, user, change: { language, roles: ["auditor"], ...(scope ? { scope } : {}) } });
+    world.must({
+      name: "add-user",
+      by,
+      user,
+      login,
+      displayName: login,
+      limited: true,
+      email: `${login}@school.example`,
+    });
+    world.must({
+      name: "change-user",
+      by,
+      user,
+      change: { language, roles: ["auditor"], ...(scope ? { scope } : {}) },
+    });
   }
   const narrowed: (string | undefined)[] = [];
   const report: typeof deps.books.report = (asked) => {
@@ -86,10 +117,8 @@ test("people with a role get the report in their language, and those whose role 
   };
   pass(12 * dayMs);
   await mailDue({ ...deps, books: { ...deps.books, report } });
-  const [ann, luc] = [
-    await server.mail(({ to }) => to.includes("ann@school.example")),
-    await server.mail(({ to }) => to.includes("luc@school.example")),
-  ];
+  const ann = await server.mail(({ to }) => to.includes("ann@school.example"));
+  const luc = await server.mail(({ to }) => to.includes("luc@school.example"));
   assert.match(ann.text, /Volume by department/);
   assert.match(luc.text, /Content-Language: fr/i);
   assert.deepEqual([narrowed, server.mails.length], [[undefined, "Physique"], 2]);
@@ -99,7 +128,12 @@ test("a report whose box was lost before its mails were safe is sent by another 
   const { server, pass, deps, world } = await monthlyMail();
   await using _ = server;
   pass(12 * dayMs);
-  const lost = { name: "claim-report-mail", by: { kind: "box", name: "lost" }, mail: "m1", first: "2026-11-01" } as const;
+  const lost = {
+    name: "claim-report-mail",
+    by: { kind: "box", name: "lost" },
+    mail: "m1",
+    first: "2026-11-01",
+  } as const;
   assert.equal(world.must(lost).mine, true);
   await mailDue(deps);
   assert.equal(world.must(lost).mine, false);
@@ -141,9 +175,13 @@ test("a report says which box was not heard since, and not where it is of the ro
   await using it = await served();
   const view = it.box.deps.cluster.view;
   Object.assign(it.box.deps.cluster, {
-    view: async (language: "en") => ({ ...(await view(language)), boxes: [{ name: "branch", state: "silent", seenAt: 1_000 }] }),
+    view: async (language: "en") => ({
+      ...(await view(language)),
+      boxes: [{ name: "branch", state: "silent", seenAt: 1_000 }],
+    }),
   });
-  const notes = async (query: string): Promise<string[]> => (await ask(it.socket, "GET", `/api/v1/reports/departments${query}`)).json.notes;
+  const notes = async (query: string): Promise<string[]> =>
+    (await ask(it.socket, "GET", `/api/v1/reports/departments${query}`)).json.notes;
   assert.match((await notes(""))[0] ?? "", /branch/);
   assert.deepEqual(await notes("?upTo=1"), []);
 });

@@ -20,9 +20,18 @@ test("the office is mailed about each print that a rule names, once", async (t) 
   const { deps, world, config, hold, tell } = fakeBox();
   config.mail = mailSettings(server.port);
   const user = "u-ann" as UserId;
-  world.must({ name: "set-price", by, profile: { name: "default" as PriceName, mono: money(500), color: money(2000), sizes: {} } });
+  world.must({
+    name: "set-price",
+    by,
+    profile: { name: "default" as PriceName, mono: money(500), color: money(2000), sizes: {} },
+  });
   world.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper/hall" });
-  world.must({ name: "set-queue", by, makeDefault: true, queue: { name: queue, mode: "pull", printers: [hall] } });
+  world.must({
+    name: "set-queue",
+    by,
+    makeDefault: true,
+    queue: { name: queue, mode: "pull", printers: [hall] },
+  });
   world.must({ name: "add-user", by, user, login: "ann", displayName: "Ann", limited: false });
   const action = { do: "mail", to: "office@school.example" } as const;
   const rules = [{ id: "long", title: "Long prints", when: { title: "Thesis*" }, action }];

@@ -5,7 +5,8 @@ import { ask, furnished } from "./asking.ts";
 
 test("rules of before are brought back as they were, and count as the newest", async () => {
   await using it = await furnished();
-  const put = (rules: readonly object[], version: number) => ask(it.socket, "PUT", "/api/v1/rules", { body: { rules, version } });
+  const put = (rules: readonly object[], version: number) =>
+    ask(it.socket, "PUT", "/api/v1/rules", { body: { rules, version } });
   const black = { id: "black", when: { color: true }, action: { do: "black" } };
   assert.equal((await put([black], 0)).json.version, 1);
   assert.equal((await put([], 1)).json.version, 2);
@@ -29,7 +30,9 @@ test("a rule is tried on the last prints, and changes none", async () => {
     assert.equal(released.status, 200, released.text);
   }
   const trial = (when: object) =>
-    ask(it.socket, "POST", "/api/v1/rules/trial", { body: { rule: { id: "r", when, action: { do: "two-sided" }, off: true } } });
+    ask(it.socket, "POST", "/api/v1/rules/trial", {
+      body: { rule: { id: "r", when, action: { do: "two-sided" }, off: true } },
+    });
   const { looked, touched, jobs, saved } = (await trial({ title: "rep*", pagesOver: 1 })).json;
   assert.equal(saved.sheets, 1);
   assert.deepEqual([looked, touched, jobs.map((job: { title: string }) => job.title)], [2, 1, ["Report"]]);

@@ -25,17 +25,30 @@ const pay = (it: ServedBox, login: string, amount: number) =>
     headers: { "idempotency-key": `year-${login}-${amount}` },
   });
 
-const list = { raw: "login;classe\nann;3A\nbob;3A\nnew;2A", headers: { "content-type": "application/octet-stream" } };
+const list = {
+  raw: "login;classe\nann;3A\nbob;3A\nnew;2A",
+  headers: { "content-type": "application/octet-stream" },
+};
 const query = (it: ServedBox): URLSearchParams =>
   new URLSearchParams({
-    ...{ group: "students", leave: String(it.box.deps.clock.now() + 7 * dayMs), amount: "50000", until: "2099-06-30", pages: "500" },
+    group: "students",
+    leave: String(it.box.deps.clock.now() + 7 * dayMs),
+    amount: "50000",
+    until: "2099-06-30",
+    pages: "500",
   });
 
 const stateOf = async (it: ServedBox) => {
   const { users } = (await ask(it.web, "GET", "/api/v1/users")).json;
   const quotas = it.box.deps.accounting.ask({ name: "quotas" }).map(({ limits }) => limits);
   return JSON.stringify([
-    users.map(({ login, department, balance, groups, endsAt }: Record<string, unknown>) => [login, department, balance, groups, endsAt]),
+    users.map(({ login, department, balance, groups, endsAt }: Record<string, unknown>) => [
+      login,
+      department,
+      balance,
+      groups,
+      endsAt,
+    ]),
     quotas,
   ]);
 };
@@ -82,7 +95,10 @@ test("everybody in the list joins the group, and credit without its last day is 
 test("one person can be taken back alone; who paid since stays", async () => {
   await using it = await school();
   const { id } = (await ask(it.web, "POST", `/api/v1/school-year?${query(it)}`, list)).json;
-  assert.deepEqual((await ask(it.web, "DELETE", `/api/v1/imports/${id}?login=bob`)).json, { undone: 1, kept: 0 });
+  assert.deepEqual((await ask(it.web, "DELETE", `/api/v1/imports/${id}?login=bob`)).json, {
+    undone: 1,
+    kept: 0,
+  });
   const bob = (await ask(it.web, "GET", "/api/v1/users/bob")).json;
   assert.deepEqual([bob.department, bob.balance], ["2A", 0]);
   assert.equal((await ask(it.web, "GET", "/api/v1/users/ann")).json.department, "3A");

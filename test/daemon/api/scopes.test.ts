@@ -26,7 +26,10 @@ async function cities(): Promise<ServedBox> {
       department: department ?? "",
     });
     const header = { "idempotency-key": `top-up-of-${login}` };
-    await ask(it.web, "POST", `/api/v1/users/${login}/top-ups`, { body: { amount: 50_000, reason: "cash" }, headers: header });
+    await ask(it.web, "POST", `/api/v1/users/${login}/top-ups`, {
+      body: { amount: 50_000, reason: "cash" },
+      headers: header,
+    });
     const job = { ...jobOf(`j${Number(n) + 1}`, facts(1), "proven", user), queue: "main" as never };
     it.box.world.must({ name: "accept-job", by: byBox, job });
   }
@@ -61,7 +64,10 @@ test("a site's manager sees and touches that site only", async () => {
   await seesLyonOnly(door);
   const credit = { body: { amount: 100, reason: "cash" } };
   const pay = (login: string): Promise<ApiAnswer> =>
-    ask(door, "POST", `/api/v1/users/${login}/top-ups`, { ...credit, headers: { "idempotency-key": `once-for-${login}` } });
+    ask(door, "POST", `/api/v1/users/${login}/top-ups`, {
+      ...credit,
+      headers: { "idempotency-key": `once-for-${login}` },
+    });
   assert.equal((await pay("lea")).status, 200);
   assert.equal((await pay("tom")).status, 404);
   assert.equal((await ask(door, "DELETE", "/api/v1/jobs/2")).status, 404);
@@ -93,12 +99,18 @@ test("the session names what its user may do", async () => {
 
 test("a delegation opens another's documents in the portal until it ends", async () => {
   await using it = await cities();
-  const [lea, tom] = [await browser(it, "lea"), await browser(it, "tom")];
-  const shared = async (): Promise<{ id: string; owner: string }[]> => (await ask(tom, "GET", "/api/v1/me/shared-jobs")).json.jobs;
+  const lea = await browser(it, "lea");
+  const tom = await browser(it, "tom");
+  const shared = async (): Promise<{ id: string; owner: string }[]> =>
+    (await ask(tom, "GET", "/api/v1/me/shared-jobs")).json.jobs;
   assert.deepEqual(await shared(), []);
   const until = new Date(it.box.deps.clock.now() + 86_400_000).toISOString().slice(0, 10);
   const given = await ask(lea, "PUT", "/api/v1/me/delegations/tom", { body: { until } });
-  assert.deepEqual([given.json.given.map(({ login }: { login: string }) => login), given.json.received], [["tom"], []], given.text);
+  assert.deepEqual(
+    [given.json.given.map(({ login }: { login: string }) => login), given.json.received],
+    [["tom"], []],
+    given.text,
+  );
   assert.deepEqual(
     (await shared()).map(({ id, owner }) => [id, owner]),
     [["j1", "lea"]],

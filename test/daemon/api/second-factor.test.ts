@@ -17,9 +17,12 @@ const signIn = ({ api }: ServedBox, code?: string): Promise<ApiAnswer> =>
   });
 
 /** Code of the app, some periods from now. */
-const codeIn = (secret: string, periods = 0): string => codeAt(fromBase32(secret) ?? new Uint8Array(), periodAt(Date.now()) + periods);
+const codeIn = (secret: string, periods = 0): string =>
+  codeAt(fromBase32(secret) ?? new Uint8Array(), periodAt(Date.now()) + periods);
 
-async function switchedOn(door: Endpoint): Promise<{ readonly secret: string; readonly recovery: readonly string[] }> {
+async function switchedOn(
+  door: Endpoint,
+): Promise<{ readonly secret: string; readonly recovery: readonly string[] }> {
   const drawn = await ask(door, "POST", "/api/v1/me/second-factor", { body: {} });
   const { secret, address } = drawn.json;
   assert.equal(address, `otpauth://totp/corridor%3Aann?secret=${secret}&issuer=corridor`);
@@ -66,9 +69,18 @@ test("another app needs a code of the present one; an administrator takes a lost
   const { recovery } = await switchedOn(door);
   const { secret } = (await ask(door, "POST", "/api/v1/me/second-factor", { body: {} })).json;
   const body = { secret, code: codeIn(secret) };
-  assert.equal((await ask(door, "PUT", "/api/v1/me/second-factor", { body })).json.code, "second-factor-needed");
-  assert.equal((await ask(door, "PUT", "/api/v1/me/second-factor", { body: { ...body, before: recovery[0] } })).status, 200);
-  assert.equal((await ask(door, "POST", "/api/v1/me/second-factor/remove", { body: { code: "000000" } })).json.code, "code-wrong");
+  assert.equal(
+    (await ask(door, "PUT", "/api/v1/me/second-factor", { body })).json.code,
+    "second-factor-needed",
+  );
+  assert.equal(
+    (await ask(door, "PUT", "/api/v1/me/second-factor", { body: { ...body, before: recovery[0] } })).status,
+    200,
+  );
+  assert.equal(
+    (await ask(door, "POST", "/api/v1/me/second-factor/remove", { body: { code: "000000" } })).json.code,
+    "code-wrong",
+  );
   assert.equal((await ask(it.socket, "GET", "/api/v1/users/ann")).json.secondFactor, true);
   assert.equal((await ask(it.socket, "DELETE", "/api/v1/users/ann/second-factor")).status, 200);
   assert.equal((await signIn(it)).status, 200);
@@ -99,15 +111,22 @@ test("a large amount at a page left open asks again who is there; a program is n
   assert.equal((await pay(500_000)).status, 200, "fifty exactly");
   assert.equal((await pay(500_100)).json.code, "proof-needed");
   assert.equal((await pay(500_100, it.web)).status, 200);
-  assert.equal((await ask(door, "POST", "/api/v1/session/proof", { body: { secret: "wrong" } })).json.code, "sign-in-failed");
-  assert.equal((await ask(door, "POST", "/api/v1/session/proof", { body: { secret: password } })).status, 200);
+  assert.equal(
+    (await ask(door, "POST", "/api/v1/session/proof", { body: { secret: "wrong" } })).json.code,
+    "sign-in-failed",
+  );
+  assert.equal(
+    (await ask(door, "POST", "/api/v1/session/proof", { body: { secret: password } })).status,
+    200,
+  );
   assert.equal((await pay(500_100)).status, 200);
 });
 
 test("the first factor, and taking one away from somebody else, ask again who is there; nobody takes away their own without a code", async () => {
   const clock = new ManualClock(Date.now());
   await using it = await served(undefined, fakeBox(clock));
-  const [door, ann] = [await browser(it, "ben", ["administrator"]), await browser(it, "ann", ["administrator"])];
+  const door = await browser(it, "ben", ["administrator"]);
+  const ann = await browser(it, "ann", ["administrator"]);
   await switchedOn(ann);
   clock.advance(provenMs);
   const { secret } = it.box.deps.secondFactors.draw({ login: "ben" }, "corridor");
@@ -115,8 +134,12 @@ test("the first factor, and taking one away from somebody else, ask again who is
     ask(door, "PUT", "/api/v1/me/second-factor", {
       body: { secret, code: codeAt(fromBase32(secret) ?? new Uint8Array(), periodAt(clock.now())) },
     });
-  const take = (login: string): Promise<ApiAnswer> => ask(door, "DELETE", `/api/v1/users/${login}/second-factor`);
-  assert.deepEqual([(await set()).json.code, (await take("ann")).json.code], ["proof-needed", "proof-needed"]);
+  const take = (login: string): Promise<ApiAnswer> =>
+    ask(door, "DELETE", `/api/v1/users/${login}/second-factor`);
+  assert.deepEqual(
+    [(await set()).json.code, (await take("ann")).json.code],
+    ["proof-needed", "proof-needed"],
+  );
   await ask(door, "POST", "/api/v1/session/proof", { body: { secret: password } });
   assert.deepEqual([(await set()).status, (await take("ann")).status], [200, 200]);
   assert.equal((await take("ben")).json.code, "second-factor-needed");
@@ -125,5 +148,8 @@ test("the first factor, and taking one away from somebody else, ask again who is
 test("a password alone gives no role that a second factor protects", () => {
   const user = { login: "ann", roles: ["administrator"] } as unknown as User;
   const roles = (isOn: boolean, isAsked: boolean) => byPasswordAlone(user, { isOn, isAsked }).roles;
-  assert.deepEqual([roles(false, false), roles(true, false), roles(false, true)], [["administrator"], [], []]);
+  assert.deepEqual(
+    [roles(false, false), roles(true, false), roles(false, true)],
+    [["administrator"], [], []],
+  );
 });

@@ -12,11 +12,20 @@ const by = { kind: "operator", name: "test" } as const;
 test("notifications are shown as they are in force, and a box that does not vote refuses to change them", async () => {
   const { deps, world } = fakeBox();
   const shown = async () => {
-    const { settings } = (await settingsHandlers["GET /api/v1/settings"](deps, { language: "en" } as never)) as SettingsView;
+    const { settings } = (await settingsHandlers["GET /api/v1/settings"](deps, {
+      language: "en",
+    } as never)) as SettingsView;
     const of = (name: string) => settings.find((setting) => setting.name === name);
-    return [of("messages.printed"), of("messages.lowCreditHundredths")].map((setting) => [setting?.value, setting?.source]);
+    return [of("messages.printed"), of("messages.lowCreditHundredths")].map((setting) => [
+      setting?.value,
+      setting?.source,
+    ]);
   };
-  world.must({ name: "set-notices", by, notices: { events: { printed: "confirm" }, lowCredit: money(20_000) } });
+  world.must({
+    name: "set-notices",
+    by,
+    notices: { events: { printed: "confirm" }, lowCredit: money(20_000) },
+  });
   assert.deepEqual(await shown(), [
     ["confirm", "box"],
     ["200", "box"],
@@ -28,5 +37,7 @@ test("notifications are shown as they are in force, and a box that does not vote
   ]);
   const call = { body: { values: { "messages.printed": "none" } }, by, language: "en" };
   const refused = await settingsHandlers["PATCH /api/v1/settings"](deps, call as never);
-  assert.deepEqual("errors" in refused && refused.errors, [{ field: "messages.printed", detail: "Change this on a main box." }]);
+  assert.deepEqual("errors" in refused && refused.errors, [
+    { field: "messages.printed", detail: "Change this on a main box." },
+  ]);
 });

@@ -31,7 +31,10 @@ class Visitor {
     options: { body?: unknown; raw?: string; headers?: Record<string, string> } = {},
   ): Promise<ApiAnswer> {
     const cookie = [...this.#cookies].map(([name, value]) => `${name}=${value}`).join("; ");
-    const heard = await ask({ url: this.origin }, method, path, { ...options, headers: { ...options.headers, cookie } });
+    const heard = await ask({ url: this.origin }, method, path, {
+      ...options,
+      headers: { ...options.headers, cookie },
+    });
     for (const set of [heard.headers["set-cookie"] ?? []].flat()) {
       const [, name = "", value = ""] = /^([^=]+)=([^;]*)/.exec(set) ?? [];
       if (value === "") this.#cookies.delete(name);
@@ -44,10 +47,13 @@ class Visitor {
   async back(answer: URL, form?: Readonly<Record<string, string>>): Promise<string> {
     const path = answer.pathname + answer.search;
     const headers = { "content-type": "application/x-www-form-urlencoded", origin: "http://localhost:1" };
-    const heard = form ? await this.ask("POST", path, { raw: String(new URLSearchParams(form)), headers }) : await this.ask("GET", path);
+    const heard = form
+      ? await this.ask("POST", path, { raw: String(new URLSearchParams(form)), headers })
+      : await this.ask("GET", path);
     assert.equal(heard.status, 303, heard.text);
     const address = String(heard.headers["location"]);
-    const [, outcome = address, proof = this.proof] = /#sign-in=([\w-]+)(?:&proof=([\w-]+))?$/.exec(address) ?? [];
+    const [, outcome = address, proof = this.proof] =
+      /#sign-in=([\w-]+)(?:&proof=([\w-]+))?$/.exec(address) ?? [];
     this.proof = proof;
     return outcome;
   }
@@ -61,7 +67,11 @@ class Visitor {
 
 /** A person who logs in at a CAS server or an OpenID provider: the address to which they are sent back. */
 async function logIn(page: URL, field: string, user: string): Promise<URL> {
-  const { headers, status } = await fetch(page, { method: "POST", body: new URLSearchParams({ [field]: user }), redirect: "manual" });
+  const { headers, status } = await fetch(page, {
+    method: "POST",
+    body: new URLSearchParams({ [field]: user }),
+    redirect: "manual",
+  });
   assert.equal(status, 302);
   return new URL(headers.get("location") ?? "");
 }
@@ -74,15 +84,20 @@ interface Stage extends AsyncDisposable {
 }
 
 async function stage(): Promise<Stage> {
-  const it = await served((box) => Object.assign(box.deps, { certificates: { ...noCertificates(), publicName: "localhost" } }));
+  const it = await served((box) =>
+    Object.assign(box.deps, { certificates: { ...noCertificates(), publicName: "localhost" } }),
+  );
   const origin = it.api.addresses.http.replace("127.0.0.1", "localhost");
   it.box.status = { http: origin };
-  for (const login of ["amelie", "bruno"]) await ask(it.socket, "POST", "/api/v1/users", { body: { login, name: login } });
+  for (const login of ["amelie", "bruno"])
+    await ask(it.socket, "POST", "/api/v1/users", { body: { login, name: login } });
   return {
     it,
     visitor: () => new Visitor(origin),
     offer: async (name, settings) => {
-      const heard = await ask(it.socket, "PUT", `/api/v1/sign-in-services/${name}`, { body: { ...settings, offered: true } });
+      const heard = await ask(it.socket, "PUT", `/api/v1/sign-in-services/${name}`, {
+        body: { ...settings, offered: true },
+      });
       assert.equal(heard.status, 200, heard.text);
       assert.equal(heard.json.register.answer, `${origin}/sign-in/${name}/answer`);
     },
@@ -90,7 +105,8 @@ async function stage(): Promise<Stage> {
   };
 }
 
-const enter = (visitor: Visitor): Promise<ApiAnswer> => visitor.ask("POST", "/api/v1/session/entry", { body: { proof: visitor.proof } });
+const enter = (visitor: Visitor): Promise<ApiAnswer> =>
+  visitor.ask("POST", "/api/v1/session/entry", { body: { proof: visitor.proof } });
 
 test("CAS: a ticket signs its person in, once; the server's log-out ends the session", async (t) => {
   await using here = await stage();
@@ -98,7 +114,9 @@ test("CAS: a ticket signs its person in, once; the server's log-out ends the ses
   t.after(() => cas.close());
   await here.offer("cas", { kind: "cas", address: cas.address, title: "School" });
   const visitor = here.visitor();
-  assert.deepEqual((await visitor.ask("GET", "/api/v1/session/services")).json.services, [{ name: "cas", title: "School" }]);
+  assert.deepEqual((await visitor.ask("GET", "/api/v1/session/services")).json.services, [
+    { name: "cas", title: "School" },
+  ]);
   const answer = await logIn(await visitor.leave("cas"), "username", "amelie");
   assert.equal(await visitor.back(answer), "done");
   assert.equal(await here.visitor().back(answer), "sign-in-over", "the same answer again");
@@ -117,7 +135,8 @@ test("whoever sends the service's page to somebody else gets no session of their
   const cas = await startCasServer({ amelie: {} });
   t.after(() => cas.close());
   await here.offer("cas", { kind: "cas", address: cas.address });
-  const [sender, amelie] = [here.visitor(), here.visitor()];
+  const sender = here.visitor();
+  const amelie = here.visitor();
   assert.equal(await amelie.back(await logIn(await sender.leave("cas"), "username", "amelie")), "done");
   assert.equal((await enter(sender)).json.code, "sign-in-over");
   assert.equal((await enter(amelie)).json.code, "sign-in-over", "she had not asked");
@@ -152,11 +171,19 @@ test("CAS: a made-up ticket, a late answer, another's state and a service that i
   const madeUp = new URL(answer);
   madeUp.searchParams.set("ticket", "ST-1-made-up");
   assert.equal(await visitor.back(madeUp), "provider-refused");
-  assert.equal(await visitor.back(withState(state.replace(/.$/, (last) => (last === "A" ? "B" : "A")))), "sign-in-over");
-  const late = { id: "a".repeat(43), purpose: "portal", at: Date.now() - signInMs - 1000 } as const;
-  assert.equal(await visitor.back(withState(writeState({ mac: macOf }, "cas" as ProviderName, late))), "sign-in-over");
   assert.equal(
-    await visitor.back(withState(writeState({ mac: macOf }, "other" as ProviderName, { ...late, at: Date.now() }))),
+    await visitor.back(withState(state.replace(/.$/, (last) => (last === "A" ? "B" : "A")))),
+    "sign-in-over",
+  );
+  const late = { id: "a".repeat(43), purpose: "portal", at: Date.now() - signInMs - 1000 } as const;
+  assert.equal(
+    await visitor.back(withState(writeState({ mac: macOf }, "cas" as ProviderName, late))),
+    "sign-in-over",
+  );
+  assert.equal(
+    await visitor.back(
+      withState(writeState({ mac: macOf }, "other" as ProviderName, { ...late, at: Date.now() })),
+    ),
     "sign-in-over",
   );
   await ask(here.it.socket, "PUT", "/api/v1/sign-in-services/cas", { body: { offered: false } });
@@ -192,7 +219,10 @@ test("a login that several people have, a former one and that of a closed person
     return json.login ?? json.code;
   };
   const userOf = (login: string) => deps.accounting.ask({ name: "user-by-login", login }) as User;
-  assert.deepEqual([await outcome("amelie"), await outcome("bruno"), await outcome("chloe")], ["amelie", "bruno", "chloe"]);
+  assert.deepEqual(
+    [await outcome("amelie"), await outcome("bruno"), await outcome("chloe")],
+    ["amelie", "bruno", "chloe"],
+  );
   const bruno = userOf("bruno");
   const sources = [{ name: "school" as SourceName, id: "7", fields: [], digest: "" }];
   world.apply(
@@ -201,8 +231,15 @@ test("a login that several people have, a former one and that of a closed person
       [keys.user(bruno.id), { ...bruno, login: "bruno.petit", logins: ["bruno"], sources }],
     ]),
   );
-  world.must({ name: "close-user", by: { kind: "operator", name: "test" }, user: userOf("chloe").id, jobs: [], reason: "left" });
-  for (const login of ["amelie", "bruno", "chloe"]) assert.equal(await outcome(login), "provider-unknown-person", login);
+  world.must({
+    name: "close-user",
+    by: { kind: "operator", name: "test" },
+    user: userOf("chloe").id,
+    jobs: [],
+    reason: "left",
+  });
+  for (const login of ["amelie", "bruno", "chloe"])
+    assert.equal(await outcome(login), "provider-unknown-person", login);
 });
 
 test("a service that is removed ends its sessions, and its answers open none", async (t) => {
@@ -210,7 +247,8 @@ test("a service that is removed ends its sessions, and its answers open none", a
   const cas = await startCasServer({ amelie: {}, bruno: {} });
   t.after(() => cas.close());
   await here.offer("cas", { kind: "cas", address: cas.address });
-  const [amelie, bruno] = [here.visitor(), here.visitor()];
+  const amelie = here.visitor();
+  const bruno = here.visitor();
   await amelie.back(await logIn(await amelie.leave("cas"), "username", "amelie"));
   assert.equal((await enter(amelie)).status, 200);
   await bruno.back(await logIn(await bruno.leave("cas"), "username", "bruno"));
@@ -225,7 +263,14 @@ test("OpenID Connect: a mail address counts only where the provider says that it
   const oidc = await startOidcProvider({ "1": { email }, "2": { email, email_verified: "true" } });
   t.after(() => oidc.close());
   await ask(here.it.socket, "PATCH", "/api/v1/users/amelie", { body: { email } });
-  const settings = { kind: "oidc", address: oidc.issuer, client: oidc.client, secret: oidc.secret, finds: "email", attribute: "email" };
+  const settings = {
+    kind: "oidc",
+    address: oidc.issuer,
+    client: oidc.client,
+    secret: oidc.secret,
+    finds: "email",
+    attribute: "email",
+  };
   await here.offer("sso", settings);
   const visitor = here.visitor();
   await visitor.back(await logIn(await visitor.leave("sso"), "user", "1"));
@@ -236,7 +281,9 @@ test("OpenID Connect: a mail address counts only where the provider says that it
 
 test("OpenID Connect: a code signs its person in; forged, foreign and replayed tokens do not", async (t) => {
   await using here = await stage();
-  const oidc = await startOidcProvider({ "1": { preferred_username: "amelie", email: "amelie@school.example" } });
+  const oidc = await startOidcProvider({
+    "1": { preferred_username: "amelie", email: "amelie@school.example" },
+  });
   t.after(() => oidc.close());
   await here.offer("sso", { kind: "oidc", address: oidc.issuer, client: oidc.client, secret: oidc.secret });
   const visitor = here.visitor();
@@ -246,11 +293,17 @@ test("OpenID Connect: a code signs its person in; forged, foreign and replayed t
   assert.equal((await enter(visitor)).json.login, "amelie");
   await here.visitor().ask("GET", `/sign-in/sso/sign-out?iss=${oidc.issuer}&sid=session-1`);
   assert.equal((await visitor.ask("GET", "/api/v1/me")).status, 401, "signed out at the provider");
-  const again = async (): Promise<string> => visitor.back(await logIn(await visitor.leave("sso"), "user", "1"));
+  const again = async (): Promise<string> =>
+    visitor.back(await logIn(await visitor.leave("sso"), "user", "1"));
   oidc.forge = true;
   assert.equal(await again(), "provider-refused", "signed by somebody else");
   oidc.forge = false;
-  for (const change of [{ aud: "another client" }, { nonce: "of another sign-in" }, { exp: 1 }, { iss: "http://localhost:1" }]) {
+  for (const change of [
+    { aud: "another client" },
+    { nonce: "of another sign-in" },
+    { exp: 1 },
+    { iss: "http://localhost:1" },
+  ]) {
     oidc.tamper = (claims) => ({ ...claims, ...change });
     assert.equal(await again(), "provider-refused", JSON.stringify(change));
   }
@@ -280,7 +333,11 @@ test("SAML: a signed answer signs its person in; unsigned, changed, late and for
   ]) {
     saml.flaws = flaws;
     const flawed = saml.answer(await visitor.leave("idp"), "amelie");
-    assert.equal(await visitor.back(new URL(flawed.action), flawed.form), "provider-refused", JSON.stringify(flaws));
+    assert.equal(
+      await visitor.back(new URL(flawed.action), flawed.form),
+      "provider-refused",
+      JSON.stringify(flaws),
+    );
   }
   saml.flaws = {};
   const first = saml.answer(await visitor.leave("idp"), "amelie");
@@ -298,7 +355,9 @@ test("a trial shows an administrator what came back, and signs nobody in", async
   await using here = await stage();
   const cas = await startCasServer({ bruno: { employeeType: "staff" } });
   t.after(() => cas.close());
-  const put = await ask(here.it.socket, "PUT", "/api/v1/sign-in-services/cas", { body: { kind: "cas", address: cas.address } });
+  const put = await ask(here.it.socket, "PUT", "/api/v1/sign-in-services/cas", {
+    body: { kind: "cas", address: cas.address },
+  });
   assert.equal(put.json.offered, false);
   const visitor = here.visitor();
   assert.equal((await visitor.leave("cas", "trial")).hash, "#sign-in=sign-in-over", "nobody is signed in");
@@ -308,7 +367,9 @@ test("a trial shows an administrator what came back, and signs nobody in", async
   const kept = `${cookie}; ${String(begun.headers["set-cookie"]).split(";")[0]}`;
   const answer = await logIn(new URL(String(begun.headers["location"])), "username", "bruno");
   await here.visitor().back(answer);
-  const trial = await ask({ url: visitor.origin }, "GET", "/api/v1/sign-in-services/cas/trial", { headers: { ...headers, cookie: kept } });
+  const trial = await ask({ url: visitor.origin }, "GET", "/api/v1/sign-in-services/cas/trial", {
+    headers: { ...headers, cookie: kept },
+  });
   assert.deepEqual(trial.json, {
     named: "bruno",
     facts: [
@@ -317,13 +378,17 @@ test("a trial shows an administrator what came back, and signs nobody in", async
     ],
     user: { login: "bruno", name: "bruno" },
   });
-  const entry = await ask({ url: visitor.origin }, "POST", "/api/v1/session/entry", { body: { proof: "none" }, headers: { cookie: kept } });
+  const entry = await ask({ url: visitor.origin }, "POST", "/api/v1/session/entry", {
+    body: { proof: "none" },
+    headers: { cookie: kept },
+  });
   assert.equal(entry.json.code, "sign-in-over");
 });
 
 test("settings with which nobody could sign in are refused; without a public name no service is offered", async () => {
   await using it = await served();
-  const put = (body: object): Promise<ApiAnswer> => ask(it.socket, "PUT", "/api/v1/sign-in-services/x", { body });
+  const put = (body: object): Promise<ApiAnswer> =>
+    ask(it.socket, "PUT", "/api/v1/sign-in-services/x", { body });
   const field = async (body: object): Promise<string> => (await put(body)).json.with?.field;
   assert.equal(await field({ address: "https://cas.example" }), "kind");
   assert.equal(await field({ kind: "cas", address: "http://cas.example" }), "address");
@@ -331,7 +396,10 @@ test("settings with which nobody could sign in are refused; without a public nam
   assert.equal(await field({ kind: "oidc", address: "https://sso.example" }), "client");
   assert.equal(await field({ kind: "saml", address: "https://idp.example" }), "certificate");
   assert.equal(await field({ kind: "saml", metadata: "<EntityDescriptor>" }), "metadata");
-  assert.equal((await put({ kind: "cas", address: "https://cas.example", offered: true })).json.code, "public-name-needed");
+  assert.equal(
+    (await put({ kind: "cas", address: "https://cas.example", offered: true })).json.code,
+    "public-name-needed",
+  );
   const set = await put({ kind: "oidc", address: "https://sso.example", client: "quoin", secret: "hush" });
   assert.deepEqual([set.json.secret, set.text.includes("hush")], [true, false]);
   assert.equal((await ask(it.socket, "DELETE", "/api/v1/sign-in-services/x")).status, 200);
@@ -340,7 +408,10 @@ test("settings with which nobody could sign in are refused; without a public nam
 
 test("people are found by the mail address that a directory gives, and never by one that somebody chose for themselves", async (t) => {
   await using here = await stage();
-  const cas = await startCasServer({ zoe: { mail: "zoe@school.example" }, leo: { mail: "leo@school.example" } });
+  const cas = await startCasServer({
+    zoe: { mail: "zoe@school.example" },
+    leo: { mail: "leo@school.example" },
+  });
   t.after(() => cas.close());
   await here.offer("cas", { kind: "cas", address: cas.address, finds: "email", attribute: "mail" });
   const { world, deps } = here.it.box;
@@ -358,7 +429,12 @@ test("people are found by the mail address that a directory gives, and never by 
   } as const;
   world.must({ name: "sync-person", by, source, run: 1, ...person, fields: { email: "zoe@school.example" } });
   const amelie = deps.accounting.ask({ name: "user-by-login", login: "amelie" });
-  world.must({ name: "change-user", by, user: amelie?.id as UserId, change: { email: "leo@school.example" } });
+  world.must({
+    name: "change-user",
+    by,
+    user: amelie?.id as UserId,
+    change: { email: "leo@school.example" },
+  });
   const visitor = here.visitor();
   await visitor.back(await logIn(await visitor.leave("cas"), "username", "zoe"));
   assert.equal((await enter(visitor)).json.login, "z.lang");
@@ -381,12 +457,26 @@ test("OpenID Connect: the provider ends a session from server to server, by a to
   };
   const isIn = async (): Promise<boolean> => (await visitor.ask("GET", "/api/v1/me")).status === 200;
   const old = Math.floor(Date.now() / 1000) - 3600;
-  for (const changed of [{ aud: "other" }, { nonce: "n" }, { events: {} }, { iat: old, exp: old + 60 }, { iss: "http://localhost:1" }])
-    assert.deepEqual([await tell(oidc.logoutToken("7", changed)), await isIn()], [400, true], JSON.stringify(changed));
+  for (const changed of [
+    { aud: "other" },
+    { nonce: "n" },
+    { events: {} },
+    { iat: old, exp: old + 60 },
+    { iss: "http://localhost:1" },
+  ])
+    assert.deepEqual(
+      [await tell(oidc.logoutToken("7", changed)), await isIn()],
+      [400, true],
+      JSON.stringify(changed),
+    );
   oidc.forge = true;
   assert.deepEqual([await tell(oidc.logoutToken("7")), await isIn()], [400, true]);
   oidc.forge = false;
-  assert.deepEqual([await tell(oidc.logoutToken("8")), await isIn()], [200, true], "somebody else signed out");
+  assert.deepEqual(
+    [await tell(oidc.logoutToken("8")), await isIn()],
+    [200, true],
+    "somebody else signed out",
+  );
   assert.deepEqual([await tell(oidc.logoutToken("7")), await isIn()], [200, false]);
 });
 
@@ -414,7 +504,10 @@ test("SAML: a signed request ends the session, from server to server and by a fo
   assert.match(await told.text(), /LogoutResponse.*status:Success/);
   assert.equal(await isIn(), false);
   await signedIn();
-  const form = new URLSearchParams({ SAMLRequest: Buffer.from(saml.logoutRequest("amelie")).toString("base64"), RelayState: "r" });
+  const form = new URLSearchParams({
+    SAMLRequest: Buffer.from(saml.logoutRequest("amelie")).toString("base64"),
+    RelayState: "r",
+  });
   const { status, headers } = await send(form);
   const back = new URL(headers.get("location") ?? "");
   assert.deepEqual([status, back.pathname, back.searchParams.get("RelayState")], [303, "/sso/out", "r"]);

@@ -31,7 +31,8 @@ test("with them a hand is laid on a printer beside that screen, and on no other"
   };
   Object.assign(it.box.deps, { simulation });
   const screen = await screenOf(it, "hall");
-  const jam = (printer: string) => ask(screen, "PUT", `/api/v1/kiosk/simulation/printers/${printer}`, { body: { trouble: "jam" } });
+  const jam = (printer: string) =>
+    ask(screen, "PUT", `/api/v1/kiosk/simulation/printers/${printer}`, { body: { trouble: "jam" } });
   assert.deepEqual((await ask(screen, "GET", "/api/v1/kiosk/simulation")).json, {
     cards: [],
     coins: true,

@@ -5,10 +5,16 @@ import { ask, served } from "./asking.ts";
 
 async function told(percents: Readonly<Record<string, number>>, language = "en") {
   await using it = await served((box) => {
-    const files = Object.entries(percents).map(([name, percent]) => ({ name, file: percent * 20, limit: 2_000 }));
+    const files = Object.entries(percents).map(([name, percent]) => ({
+      name,
+      file: percent * 20,
+      limit: 2_000,
+    }));
     box.deps.cluster.storage = () => files;
   });
-  const { json } = await ask(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": language } });
+  const { json } = await ask(it.socket, "GET", "/api/v1/findings", {
+    headers: { "accept-language": language },
+  });
   return json.findings.find(({ code }: { code: string }) => code.startsWith("store-"));
 }
 

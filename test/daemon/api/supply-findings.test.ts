@@ -9,10 +9,17 @@ const idle = { name: "hall", state: "idle", reasons: [] } as const;
 
 async function told(condition: PlayedCondition, language = "en") {
   await using it = await served((box) => {
-    box.world.must({ name: "set-printer", by: { kind: "operator", name: "test" }, printer: "hall" as never, uri: "folder:/paper" });
+    box.world.must({
+      name: "set-printer",
+      by: { kind: "operator", name: "test" },
+      printer: "hall" as never,
+      uri: "folder:/paper",
+    });
     box.status = { printers: [condition as PrinterCondition] };
   });
-  const { json } = await ask(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": language } });
+  const { json } = await ask(it.socket, "GET", "/api/v1/findings", {
+    headers: { "accept-language": language },
+  });
   const view = await ask(it.socket, "GET", "/api/v1/printers/hall");
   const [found, stopped] = ["printer-supply", "printer-stopped"].map((code) =>
     json.findings.find((finding: { code: string }) => finding.code === code),
@@ -47,7 +54,10 @@ test("a printer that tells no level is believed when it says that its toner is l
 });
 
 test("why it stopped is told in words, without the keywords a printer adds for programs", async () => {
-  const jam = await told({ ...idle, state: "stopped", reasons: ["media-jam-error", "printer-stopped", "resources-are-not-ready"] }, "fr");
+  const jam = await told(
+    { ...idle, state: "stopped", reasons: ["media-jam-error", "printer-stopped", "resources-are-not-ready"] },
+    "fr",
+  );
   assert.match(jam.stopped.sentence, /hall est arrêtée\s: bourrage de papier\./);
   const odd = await told({ ...idle, state: "stopped", reasons: ["fuser-over-temp"] });
   assert.match(odd.stopped.sentence, /fuser-over-temp/, "better than nothing");

@@ -37,5 +37,9 @@ test("tar lists it, unpacks it, and finds nothing to complain of", { skip: needs
   const wrong = tarOf(files, at);
   wrong.write("Z", 0);
   await writeFile(archive, wrong);
-  await assert.rejects(run("tar", ["-tf", archive]), /checksum|tar archive/i, "a head that was changed is told by its sum");
+  await assert.rejects(
+    run("tar", ["-tf", archive]),
+    /checksum|tar archive/i,
+    "a head that was changed is told by its sum",
+  );
 });

@@ -12,7 +12,12 @@ test("a document that was never fetched is told as expired, with the pages that 
   await using it = await furnished();
   const ann = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id as UserId;
   const { id: job } = it.box.hold("letter", ann);
-  await it.box.deps.accounting.propose({ name: "cancel-job", by: { kind: "box", name: "test" }, job, reason: "retention" });
+  await it.box.deps.accounting.propose({
+    name: "cancel-job",
+    by: { kind: "box", name: "test" },
+    job,
+    reason: "retention",
+  });
   const { json } = await ask(it.socket, "GET", "/api/v1/users/ann/timeline");
   const entry = (json.entries as TimelineEntry[]).find((each) => each.job === job);
   assert.deepEqual([entry?.state, entry?.by, entry?.remedy], ["expired", undefined, undefined]);
@@ -37,7 +42,9 @@ test("each refusal leads to what mends it, as long as the document waits", async
   }
   const remedies = async (): Promise<unknown[]> => {
     const { json } = await ask(it.socket, "GET", "/api/v1/users/ann/timeline");
-    const refused = (json.entries as { state: string; remedy?: string }[]).filter(({ state }) => state === "refused");
+    const refused = (json.entries as { state: string; remedy?: string }[]).filter(
+      ({ state }) => state === "refused",
+    );
     return refused.map(({ remedy }) => remedy).toReversed();
   };
   assert.deepEqual(

@@ -10,10 +10,18 @@ import { ask, served } from "./asking.ts";
 
 test("a token of another length, of another box, or twice over opens nothing", async () => {
   await using it = await served();
-  const wrong = [`Bearer ${it.token}x`, `Bearer ${it.token.slice(1)}`, `bearer`, `Basic ${it.token}`, `Bearer ${it.token} ${it.token}`, ""];
+  const wrong = [
+    `Bearer ${it.token}x`,
+    `Bearer ${it.token.slice(1)}`,
+    `bearer`,
+    `Basic ${it.token}`,
+    `Bearer ${it.token} ${it.token}`,
+    "",
+  ];
   for (const authorization of wrong)
     assert.equal(
-      (await ask({ url: it.api.addresses.http }, "GET", "/api/v1/status", { headers: { authorization } })).status,
+      (await ask({ url: it.api.addresses.http }, "GET", "/api/v1/status", { headers: { authorization } }))
+        .status,
       401,
       authorization,
     );
@@ -24,9 +32,14 @@ test("wrong tokens are counted: the address that guesses waits, even with the ri
   const clock = { ...systemClock, now: () => now };
   let now = 1_000_000_000_000;
   const door = new TokenVerifier("right", clock);
-  for (let i = 0; i < wrongTokens.most; i++) assert.deepEqual(door.enter("Bearer wrong", "192.0.2.1"), { kind: "anonymous" });
+  for (let i = 0; i < wrongTokens.most; i++)
+    assert.deepEqual(door.enter("Bearer wrong", "192.0.2.1"), { kind: "anonymous" });
   assert.deepEqual(door.enter("Bearer right", "192.0.2.1"), { until: now + wrongTokens.withinMs });
-  assert.deepEqual(door.enter("Bearer right", "192.0.2.2"), { kind: "operator" }, "others are not locked out");
+  assert.deepEqual(
+    door.enter("Bearer right", "192.0.2.2"),
+    { kind: "operator" },
+    "others are not locked out",
+  );
   now += wrongTokens.withinMs;
   assert.deepEqual(door.enter("Bearer right", "192.0.2.1"), { kind: "operator" });
 });
@@ -39,13 +52,18 @@ test("over HTTP the twenty-first wrong token is told to wait", async () => {
   const locked = await ask(it.web, "GET", "/api/v1/status");
   assert.equal(locked.status, 429);
   assert.ok(Number(locked.headers["retry-after"]) > 800);
-  assert.equal((await ask(it.socket, "GET", "/api/v1/status")).status, 200, "the socket has no tokens to guess");
+  assert.equal(
+    (await ask(it.socket, "GET", "/api/v1/status")).status,
+    200,
+    "the socket has no tokens to guess",
+  );
   assert.equal((await ask({ url: it.api.addresses.http }, "GET", "/healthz")).status, 200);
 });
 
 test("the socket and the token are their owner's alone, and the token outlives a restart", async () => {
   await using it = await served();
-  const mode = async (...path: string[]): Promise<number> => (await stat(join(it.data, ...path))).mode & 0o777;
+  const mode = async (...path: string[]): Promise<number> =>
+    (await stat(join(it.data, ...path))).mode & 0o777;
   assert.equal(await mode("quoin.sock"), 0o600);
   assert.equal(await mode("secrets"), 0o700);
   assert.equal(await mode("secrets", "api-token"), 0o600);

@@ -15,7 +15,14 @@ test("twenty pages past the box are told as twenty, four of them in colour, besi
     world.must({ name: "set-printer", by, printer: "hall" as never, uri: "ipp://Hall.example/ipp/print" });
     world.must({ name: "set-printer", by, printer: "mute" as never, uri: "ipp://mute.example/ipp/print" });
     const now = deps.clock.now();
-    const row = { kind: "job", at: now - dayMs + 10, printer: "hall", impressions: 3, impressionsColor: 1, sheets: 3 };
+    const row = {
+      kind: "job",
+      at: now - dayMs + 10,
+      printer: "hall",
+      impressions: 3,
+      impressionsColor: 1,
+      sheets: 3,
+    };
     world.rows.push(row as never);
     const stretches = [{ since: now - dayMs, until: now - dayMs + 60_000, pages: 23, color: 5 }];
     box.counted.set("hall.example", { stretches });
@@ -26,10 +33,18 @@ test("twenty pages past the box are told as twenty, four of them in colour, besi
     json.days.map(({ pages, amount }: { pages: number; amount: number }) => [pages, amount]),
     [[20, 16 * 500 + 4 * 2_000]],
   );
-  const { findings } = (await ask(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": "en" } })).json;
+  const { findings } = (
+    await ask(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": "en" } })
+  ).json;
   const told = findings.find(({ code }: { code: string }) => code === "unexplained");
-  assert.deepEqual([told.subject, told.sentence], ["hall", "20 pages printed without Quoin in seven days (hall): at least €1.60."]);
-  assert.deepEqual((await ask(it.socket, "GET", "/api/v1/printers/mute/unexplained")).json, { counted: false, days: [] });
+  assert.deepEqual(
+    [told.subject, told.sentence],
+    ["hall", "20 pages printed without Quoin in seven days (hall): at least €1.60."],
+  );
+  assert.deepEqual((await ask(it.socket, "GET", "/api/v1/printers/mute/unexplained")).json, {
+    counted: false,
+    days: [],
+  });
 });
 
 test("consoles that ask again and again have the books read once", async () => {
@@ -47,7 +62,8 @@ test("consoles that ask again and again have the books read once", async () => {
     };
     Object.assign(deps.books, { printed: counting });
   });
-  const told = async () => (await ask(it.socket, "GET", "/api/v1/findings")).json.findings.map(({ code }: { code: string }) => code);
+  const told = async () =>
+    (await ask(it.socket, "GET", "/api/v1/findings")).json.findings.map(({ code }: { code: string }) => code);
   assert.ok((await told()).includes("unexplained"));
   assert.ok((await told()).includes("unexplained"));
   assert.equal(read, 1);
@@ -56,7 +72,11 @@ test("consoles that ask again and again have the books read once", async () => {
 test("copies of a copier at the printer's address explain its pages, although it is tied to no printer", async () => {
   await using it = await served(({ world, deps, counted }) => {
     world.must({ name: "set-printer", by, printer: "hall" as never, uri: "ipp://hall.example/ipp/print" });
-    world.must({ name: "set-copier", by, copier: { name: "glass" as never, address: "Hall.example", interface: "counters" } });
+    world.must({
+      name: "set-copier",
+      by,
+      copier: { name: "glass" as never, address: "Hall.example", interface: "counters" },
+    });
     const at = deps.clock.now() - dayMs;
     world.rows.push({
       kind: "job",

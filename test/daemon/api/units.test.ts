@@ -5,12 +5,19 @@ import { ask, furnished, type ServedBox } from "./asking.ts";
 
 const get = async (it: ServedBox, path: string) => (await ask(it.socket, "GET", `/api/v1/${path}`)).json;
 const act = (it: ServedBox, users: string[], what: unknown, key: string) =>
-  ask(it.socket, "POST", "/api/v1/users/acts", { body: { users, what }, headers: { "idempotency-key": key } });
+  ask(it.socket, "POST", "/api/v1/users/acts", {
+    body: { users, what },
+    headers: { "idempotency-key": key },
+  });
 
 test("words on people and in prices are units, and get a title, a manager and members", async () => {
   await using it = await furnished();
-  await ask(it.socket, "PATCH", "/api/v1/users/ann", { body: { department: "Physique / chimie", groups: ["staff"] } });
-  await ask(it.socket, "PUT", "/api/v1/prices/default", { body: { mono: 500, color: 2000, groups: { staff: 500, visitor: 2000 } } });
+  await ask(it.socket, "PATCH", "/api/v1/users/ann", {
+    body: { department: "Physique / chimie", groups: ["staff"] },
+  });
+  await ask(it.socket, "PUT", "/api/v1/prices/default", {
+    body: { mono: 500, color: 2000, groups: { staff: 500, visitor: 2000 } },
+  });
   const { units, total } = await get(it, "groups?sort=-members");
   assert.deepEqual(
     [total, units.map(({ name, members }: { name: string; members: number }) => [name, members])],
@@ -23,9 +30,14 @@ test("words on people and in prices are units, and get a title, a manager and me
     ],
   );
   const at = `/api/v1/departments/${encodeURIComponent("Physique / chimie")}`;
-  const set = await ask(it.socket, "PUT", at, { body: { title: "Sciences", manager: "ann", comment: "<b>2nd</b>", version: 0 } });
+  const set = await ask(it.socket, "PUT", at, {
+    body: { title: "Sciences", manager: "ann", comment: "<b>2nd</b>", version: 0 },
+  });
   assert.equal(set.status, 200, set.text);
-  assert.deepEqual([set.json.title, set.json.manager.login, set.json.members, set.json.comment], ["Sciences", "ann", 1, "<b>2nd</b>"]);
+  assert.deepEqual(
+    [set.json.title, set.json.manager.login, set.json.members, set.json.comment],
+    ["Sciences", "ann", 1, "<b>2nd</b>"],
+  );
   assert.equal((await ask(it.socket, "PUT", at, { body: { title: "Other", version: 0 } })).status, 412);
   assert.deepEqual((await get(it, "groups/staff")).prices, [{ price: "default", permille: 500 }]);
   assert.equal((await ask(it.socket, "DELETE", at)).status, 409, "somebody belongs to it");
@@ -53,7 +65,10 @@ test("people join and leave a unit together, each once, and what is empty can be
     assert.equal((await ask(it.socket, "GET", `/api/v1/${noun}/A-7`)).status, 404);
   }
   assert.deepEqual((await get(it, "users/bob")).groups, ["chess"]);
-  assert.equal((await ask(it.socket, "PUT", "/api/v1/sites/lyon", { body: { zone: "Europe/Nowhere" } })).status, 400);
+  assert.equal(
+    (await ask(it.socket, "PUT", "/api/v1/sites/lyon", { body: { zone: "Europe/Nowhere" } })).status,
+    400,
+  );
 });
 
 test("a unit that an administrator closes or renames is no more its directory's", async () => {
@@ -69,8 +84,14 @@ test("a unit that an administrator closes or renames is no more its directory's"
 test("the sixteen fields of a person are set and read, and further logins lead to them", async () => {
   await using it = await furnished();
   const body = {
-    ...{ comment: "Asks for paper", homeFolder: "\\\\10.0.0.3\\UserShares\\ann", logins: ["Ann.Martin"], activities: ["P-2026"] },
-    ...{ asksActivity: true, site: "Lyon", release: "manual", limited: false },
+    comment: "Asks for paper",
+    homeFolder: "\\\\10.0.0.3\\UserShares\\ann",
+    logins: ["Ann.Martin"],
+    activities: ["P-2026"],
+    asksActivity: true,
+    site: "Lyon",
+    release: "manual",
+    limited: false,
   };
   const changed = await ask(it.socket, "PATCH", "/api/v1/users/ann", { body });
   assert.equal(changed.status, 200, changed.text);
@@ -79,7 +100,9 @@ test("the sixteen fields of a person are set and read, and further logins lead t
     [ann.login, ann.comment, ann.homeFolder, ann.logins, ann.activities, ann.asksActivity, ann.site],
     ["ann", body.comment, body.homeFolder, ["ann.martin"], ["P-2026"], true, "Lyon"],
   );
-  await ask(it.socket, "PATCH", "/api/v1/users/ann", { body: { comment: "", logins: [], activities: [], asksActivity: false, site: "" } });
+  await ask(it.socket, "PATCH", "/api/v1/users/ann", {
+    body: { comment: "", logins: [], activities: [], asksActivity: false, site: "" },
+  });
   const { comment, logins, activities, site } = await get(it, "users/ann");
   assert.deepEqual([comment, logins, activities, site], [undefined, undefined, undefined, undefined]);
   assert.equal((await ask(it.socket, "GET", "/api/v1/users/ann.martin")).status, 404);

@@ -21,7 +21,8 @@ async function visitAt({ api }: ServedBox): Promise<Endpoint> {
 }
 
 const userOf = ({ box }: ServedBox, code: string) =>
-  box.deps.accounting.ask({ name: "user-by-code", indexes: [box.deps.secrets.codeIndex(code)] }) ?? assert.fail("nobody has the code");
+  box.deps.accounting.ask({ name: "user-by-code", indexes: [box.deps.secrets.codeIndex(code)] }) ??
+  assert.fail("nobody has the code");
 
 test("a visit opens its own documents alone, for less than an hour; its money stays and is listed", async () => {
   const clock = new ManualClock(Date.now());
@@ -30,7 +31,8 @@ test("a visit opens its own documents alone, for less than an hour; its money st
   assert.deepEqual((await ask({ url }, "GET", "/api/v1/visits")).json.open, false);
   assert.equal((await ask({ url }, "POST", "/api/v1/visits", { body: {} })).json.code, "visits-off");
   it.box.config.visits = { open: true, queue: "", group: "visitor" };
-  const [one, other] = [await visitAt(it), await visitAt(it)];
+  const one = await visitAt(it);
+  const other = await visitAt(it);
   const { code, endsAt } = (await ask(one, "GET", "/api/v1/me/visit")).json;
   assert.match(code, /^\d{6}$/);
   assert.notEqual((await ask(other, "GET", "/api/v1/me/visit")).json.code, code);
@@ -74,7 +76,8 @@ test("a code of six digits opens a visit at a terminal, however many people have
 test("floods: one address begins twenty in a quarter of an hour, all together have an end, and codes grow with their number", async () => {
   const it = fakeBox();
   it.config.visits = { open: true, queue: "", group: "" };
-  const begin = (address: string, n: number) => it.deps.visits.begin({ hash: `${address} ${n}`, address, agent: "", language: "fr" });
+  const begin = (address: string, n: number) =>
+    it.deps.visits.begin({ hash: `${address} ${n}`, address, agent: "", language: "fr" });
   for (let n = 0; n < 20; n++) assert.ok(!isRefusal(await begin("192.0.2.1", n)));
   const late = await begin("192.0.2.1", 20);
   assert.equal(isRefusal(late) && late.refused, "locked");
@@ -95,18 +98,41 @@ test("what is left becomes one voucher, whatever is repeated, and somebody else'
   const { code } = (await ask(door, "GET", "/api/v1/me/visit")).json;
   const by = { kind: "operator", name: "cli" } as const;
   const user = userOf(it, code);
-  it.box.world.must({ name: "top-up", by, id: "paid-2" as CommandId, user: user.id, amount: money(1_000), reason: "coins" });
-  const give = () => ask(door, "POST", "/api/v1/me/visit/voucher", { headers: { "idempotency-key": "the-same-press" } });
-  const [first, again] = [await give(), await give()];
+  it.box.world.must({
+    name: "top-up",
+    by,
+    id: "paid-2" as CommandId,
+    user: user.id,
+    amount: money(1_000),
+    reason: "coins",
+  });
+  const give = () =>
+    ask(door, "POST", "/api/v1/me/visit/voucher", { headers: { "idempotency-key": "the-same-press" } });
+  const first = await give();
+  const again = await give();
   assert.equal(first.status, 200, first.text);
   assert.deepEqual(again.json, first.json);
   assert.equal(first.json.amount, 1_000);
   assert.deepEqual(it.box.world.breaches(), []);
-  it.box.world.must({ name: "add-user", by, user: "u-ann" as UserId, login: "ann", displayName: "Ann", limited: true });
+  it.box.world.must({
+    name: "add-user",
+    by,
+    user: "u-ann" as UserId,
+    login: "ann",
+    displayName: "Ann",
+    limited: true,
+  });
   const redeem = { body: { code: first.json.code }, headers: { "idempotency-key": "redeemed-at-desk" } };
   assert.equal((await ask(it.socket, "POST", "/api/v1/users/ann/vouchers", redeem)).json.balance, 1_000);
   const batch = { id: "b", title: "B" };
-  const refused = it.box.world.propose({ name: "give-voucher", by, id: "x-1" as CommandId, user: "u-ann" as UserId, batch, voucher: "v" });
+  const refused = it.box.world.propose({
+    name: "give-voucher",
+    by,
+    id: "x-1" as CommandId,
+    user: "u-ann" as UserId,
+    batch,
+    voucher: "v",
+  });
   assert.equal(isRefusal(refused) && refused.refused, "account-authorization-failed");
 });
 
@@ -115,17 +141,24 @@ test("at the desk six digits are enough to pay for a visit, and tell nothing of 
   it.box.config.visits = { open: true, queue: "", group: "" };
   const { code } = (await ask(await visitAt(it), "GET", "/api/v1/me/visit")).json;
   await ask(it.socket, "PUT", "/api/v1/tills/desk", { body: {} });
-  const people = async (search: string) => (await ask(it.socket, "GET", `/api/v1/tills/desk/people?search=${search}`)).json.people;
+  const people = async (search: string) =>
+    (await ask(it.socket, "GET", `/api/v1/tills/desk/people?search=${search}`)).json.people;
   const [visit, ...others] = await people(code);
   assert.deepEqual([visit.spendable, others.length], [0, 0]);
   const ann = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" });
   it.box.world.must({
-    ...{ name: "set-code", by: { kind: "operator", name: "cli" }, user: ann?.id ?? ("" as UserId) },
-    ...{ index: it.box.deps.secrets.codeIndex("1234567"), digits: 7 },
+    name: "set-code",
+    by: { kind: "operator", name: "cli" },
+    user: ann?.id ?? ("" as UserId),
+    index: it.box.deps.secrets.codeIndex("1234567"),
+    digits: 7,
   });
   assert.deepEqual(await people("1234567"), []);
   const paying = (path: string, body: object) =>
-    ask(it.socket, "POST", `/api/v1/tills/desk/${path}`, { body, headers: { "idempotency-key": `desk-${path}` } });
+    ask(it.socket, "POST", `/api/v1/tills/desk/${path}`, {
+      body,
+      headers: { "idempotency-key": `desk-${path}` },
+    });
   assert.equal((await paying("opening", { float: 0 })).status, 200);
   assert.equal((await paying("payments", { login: visit.login, amount: 4_000 })).json.balance, 4_000);
 });

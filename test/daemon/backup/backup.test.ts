@@ -8,7 +8,13 @@ import { Readable } from "node:stream";
 import { after, describe, test } from "node:test";
 import { UnusableBackup } from "../../../daemon/backup/flaw.ts";
 import { authorityOf, fingerprintOf } from "../../../daemon/backup/authority.ts";
-import { backupBox, type BackupParts, type BackupEnd, type BackupHead, linesIn } from "../../../daemon/backup/index.ts";
+import {
+  backupBox,
+  type BackupParts,
+  type BackupEnd,
+  type BackupHead,
+  linesIn,
+} from "../../../daemon/backup/index.ts";
 import { unseal } from "../../../daemon/backup/seal.ts";
 import { carryOn } from "../../../daemon/restore/exchange.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
@@ -31,7 +37,11 @@ const made = { madeAt: 1_700_000_000_000, box: "b-1", name: "corridor", version:
 const passphrase = "correct horse battery";
 
 /** Parts of a backup, as the box with this store makes it. */
-const partsOf = (data: string, { store, books }: Pick<BooksFixture, "store" | "books">, slow: StateStore = store): BackupParts => ({
+const partsOf = (
+  data: string,
+  { store, books }: Pick<BooksFixture, "store" | "books">,
+  slow: StateStore = store,
+): BackupParts => ({
   data,
   books,
   moment: async () => {
@@ -39,13 +49,19 @@ const partsOf = (data: string, { store, books }: Pick<BooksFixture, "store" | "b
     return { rows, journals: [], state: dump(slow, (await store.status()).revision) };
   },
   made: () => made,
-  authority: () => authorityOf(data, { box: "b-1" as BoxId, boxName: "corridor", clock: systemClock, random: systemRandom }),
+  authority: () =>
+    authorityOf(data, { box: "b-1" as BoxId, boxName: "corridor", clock: systemClock, random: systemRandom }),
   random: systemRandom,
 });
 
 let ids = 0;
 const restore = (file: string, data: string, asked: Partial<RestoreInput> = {}) =>
-  restoreBox(file, data, { engine: restoring, newId: () => `i-${++ids}` }, { passphrase: async () => passphrase, ...asked });
+  restoreBox(
+    file,
+    data,
+    { engine: restoring, newId: () => `i-${++ids}` },
+    { passphrase: async () => passphrase, ...asked },
+  );
 
 const silent: Log = {
   debug: () => undefined,
@@ -73,7 +89,10 @@ test("where there is no directory for it, the backup says which", async () => {
   await place.close();
   assert.ok(isRefusal(refused));
   const whole = "“file” isn't valid: there is no folder";
-  assert.equal(sentence("en", refused, "EUR").slice(0, whole.length + root.length + 10), `${whole} ${join(root, "nowhere")}.`);
+  assert.equal(
+    sentence("en", refused, "EUR").slice(0, whole.length + root.length + 10),
+    `${whole} ${join(root, "nowhere")}.`,
+  );
 });
 
 describe("a backup of a box that works on meanwhile", () => {
@@ -99,7 +118,10 @@ describe("a backup of a box that works on meanwhile", () => {
     const data = join(root, "fresh");
     mkdirSync(data);
     writeFileSync(join(data, "restore.unfinished"), "what another restore left, and nobody can read");
-    await assert.rejects(carryOn(data), (error: Error) => isFault(error, "data-damaged") && /quoin restore FILE/.test(error.message));
+    await assert.rejects(
+      carryOn(data),
+      (error: Error) => isFault(error, "data-damaged") && /quoin restore FILE/.test(error.message),
+    );
     await restore(file, data);
     const restored = await openPlace(data);
     const again = keeperOf(restored);
@@ -108,7 +130,9 @@ describe("a backup of a box that works on meanwhile", () => {
     await again.settled();
     assert.equal(restored.accounting.rows(10).length, 0, "the keeper took them all");
     assert.equal(restored.books.verify().ok, true);
-    const ids = restored.books.statement(`user.${ann}` as never, { limit: 1000 }).map(({ id }) => id as string);
+    const ids = restored.books
+      .statement(`user.${ann}` as never, { limit: 1000 })
+      .map(({ id }) => id as string);
     for (let i = 0; i < 30; i++) assert.ok(ids.includes(`before-${i}/0`));
     assert.ok(ids.includes("in-the-outbox/0"));
     assert.equal(
@@ -142,8 +166,12 @@ describe("a backup of a box that works on meanwhile", () => {
   test("names in rows from before they were hashed can be deleted after a restore", async () => {
     const place = await openPlace(boxAt("clear"));
     await place.topUp("in-clear", 100);
-    const clear = (value: string): string => JSON.stringify({ ...(JSON.parse(value) as object), salt: undefined });
-    const writes = Array.from(place.store.projection.scan("/k/row/"), ({ key, value }) => ({ key, value: clear(value) }));
+    const clear = (value: string): string =>
+      JSON.stringify({ ...(JSON.parse(value) as object), salt: undefined });
+    const writes = Array.from(place.store.projection.scan("/k/row/"), ({ key, value }) => ({
+      key,
+      value: clear(value),
+    }));
     await place.store.commit({ compares: [], writes });
     const keeper = keeperOf(place);
     await keeper.settled();
@@ -191,18 +219,35 @@ describe("a backup of a box that works on meanwhile", () => {
       const into = join(root, "cut-into");
       const told = await restore(file, into, asked).catch((error: unknown) => error);
       assert.equal(existsSync(join(into, "box.json")), "keys" in (told as object));
-      return told instanceof UnusableBackup ? told.flaw : isRefusal(told) ? String(told.with?.["detail"]) : "none";
+      return told instanceof UnusableBackup
+        ? told.flaw
+        : isRefusal(told)
+          ? String(told.with?.["detail"])
+          : "none";
     };
     const altered = (at: number): Buffer => Buffer.from(whole).fill((whole[at] ?? 0) ^ 1, at, at + 1);
     for (const length of [60, 400, whole.length >> 1, whole.length - 1])
-      assert.equal(await flaws(whole.subarray(0, length)), length === 60 ? "no-backup" : "backup-cut", `${length}`);
+      assert.equal(
+        await flaws(whole.subarray(0, length)),
+        length === 60 ? "no-backup" : "backup-cut",
+        `${length}`,
+      );
     for (const at of [200, whole.length >> 1, whole.length - 30])
       assert.equal(await flaws(altered(at)), "backup-damaged", `${at} of ${whole.length}`);
-    assert.equal(await flaws(Buffer.concat([whole.subarray(0, -21), whole.subarray(-21)])), "none", "the same again");
+    assert.equal(
+      await flaws(Buffer.concat([whole.subarray(0, -21), whole.subarray(-21)])),
+      "none",
+      "the same again",
+    );
     rmSync(join(root, "cut-into"), { recursive: true });
-    assert.equal(await flaws(whole, { passphrase: async () => "correct horse batterie" }), "backup-passphrase");
+    assert.equal(
+      await flaws(whole, { passphrase: async () => "correct horse batterie" }),
+      "backup-passphrase",
+    );
     assert.equal(await flaws(whole, { passphrase: async () => undefined }), "backup-sealed");
-    assert.ok(!whole.includes("corridor") && !readFileSync(join(data, "box.json"), "utf8").includes("sealed"));
+    assert.ok(
+      !whole.includes("corridor") && !readFileSync(join(data, "box.json"), "utf8").includes("sealed"),
+    );
   });
 
   test("without a passphrase a key is drawn, lies beside it, and opens it also by hand", async () => {
@@ -213,12 +258,15 @@ describe("a backup of a box that works on meanwhile", () => {
     assert.ok("keys" in (await restore(file, join(root, "drawn-1"), none)));
     const text = readFileSync(key, "utf8");
     rmSync(key);
-    assert.ok("keys" in (await restore(file, join(root, "drawn-2"), { passphrase: async () => ` ${text.trim()}` })));
+    assert.ok(
+      "keys" in (await restore(file, join(root, "drawn-2"), { passphrase: async () => ` ${text.trim()}` })),
+    );
     writeFileSync(key, text);
   });
 
   test("one that another authority signed is refused where a box knows its own, unless its fingerprint is given", async () => {
-    const [own, foreign] = [await ours(), await theirs()];
+    const own = await ours();
+    const foreign = await theirs();
     const refused = await restore(foreign.file, own.data);
     assert.ok(isRefusal(refused));
     assert.deepEqual(
@@ -232,8 +280,14 @@ describe("a backup of a box that works on meanwhile", () => {
     );
     const again = await restore(own.file, own.data);
     assert.ok("keys" in again);
-    assert.deepEqual(again.lost, { rows: 1, in: join(own.data, "replaced-1") }, "what came after it is kept, and said");
-    assert.ok("keys" in (await restore(foreign.file, own.data, { authority: foreign.authority.toLowerCase() })));
+    assert.deepEqual(
+      again.lost,
+      { rows: 1, in: join(own.data, "replaced-1") },
+      "what came after it is kept, and said",
+    );
+    assert.ok(
+      "keys" in (await restore(foreign.file, own.data, { authority: foreign.authority.toLowerCase() })),
+    );
   });
 
   test("one of before backups were sealed and signed is restored as it was", async () => {
@@ -256,7 +310,9 @@ test("lines end where a line feed is, wherever the chunks were cut", async () =>
   const lines = ["one", "José\u2028Ana", "", "last"];
   for (const size of [1, 7, 1000]) {
     const whole = lines.join("\n");
-    const chunks = Array.from({ length: Math.ceil(whole.length / size) }, (_, i) => whole.slice(i * size, (i + 1) * size));
+    const chunks = Array.from({ length: Math.ceil(whole.length / size) }, (_, i) =>
+      whole.slice(i * size, (i + 1) * size),
+    );
     const given = (async function* () {
       yield* chunks;
     })();

@@ -24,7 +24,9 @@ function threePayments(): { rows: readonly Row[]; accounts: readonly Account[] }
 
 /** Accounts at the end of these rows. */
 const endsOf = (rows: readonly Row[]) => {
-  const legs = rows.flatMap((row) => (isMoneyRow(row) ? row.legs : [])).filter(({ account }) => account === ann);
+  const legs = rows
+    .flatMap((row) => (isMoneyRow(row) ? row.legs : []))
+    .filter(({ account }) => account === ann);
   const balance = legs.reduce((sum, { amount }) => sum + amount, 0);
   return new Map(legs.length === 0 ? [] : [[ann, { n: legs.length, balance }]]);
 };
@@ -53,5 +55,8 @@ test("rows missing at the end, in the middle, or altogether, and books that know
   assert.equal(disagreement(accounts, [], endsOf(rows.slice(0, 2))), sentence(3000, 2));
   assert.equal(disagreement(accounts, rows.slice(2), endsOf(rows.slice(0, 1))), sentence(1000, 1));
   assert.equal(disagreement(accounts, [], new Map()), sentence(0, 0));
-  assert.match(disagreement([openAccount(ann, true)], [], endsOf(rows)) ?? "", /stands at 0 after its row 0; the books end at 7000/);
+  assert.match(
+    disagreement([openAccount(ann, true)], [], endsOf(rows)) ?? "",
+    /stands at 0 after its row 0; the books end at 7000/,
+  );
 });

@@ -161,7 +161,8 @@ describe("asking", () => {
       ["charge"],
     );
     assert.deepEqual(
-      books.statement(ann, { limit: 10, to: oldest ?? 0 }).length + books.statement(ann, { limit: 10, from: newest ?? 0 }).length,
+      books.statement(ann, { limit: 10, to: oldest ?? 0 }).length +
+        books.statement(ann, { limit: 10, from: newest ?? 0 }).length,
       2,
     );
     assert.deepEqual(books.statement(userAccount("nobody" as UserId), { limit: 10 }), []);
@@ -169,7 +170,8 @@ describe("asking", () => {
 
   test("a statement and how jobs ended go on behind the last row seen, by its id", () => {
     const [newest, middle, oldest] = books.statement(ann, { limit: 10 });
-    const older = (row?: { id: RowId }) => books.statement(ann, { before: row?.id ?? ("" as RowId), limit: 1 }).map(({ id }) => id);
+    const older = (row?: { id: RowId }) =>
+      books.statement(ann, { before: row?.id ?? ("" as RowId), limit: 1 }).map(({ id }) => id);
     assert.deepEqual([older(newest), older(middle), older(oldest)], [[middle?.id], [oldest?.id], []]);
     const [latest, first] = endedJobs(books.file, { limit: 2 }).jobs;
     const next = endedJobs(books.file, { before: latest?.id ?? ("" as RowId), limit: 5 });
@@ -182,7 +184,8 @@ describe("asking", () => {
     some.printed("ann", 500, "a_b");
     some.printed("ann", 500, "aXb", undefined, { impressions: 0 });
     const kept = booksOf(some.rows);
-    const titles = (asked: object) => endedJobs(kept.file, { ...asked, limit: 9 }).jobs.map(({ title }) => title);
+    const titles = (asked: object) =>
+      endedJobs(kept.file, { ...asked, limit: 9 }).jobs.map(({ title }) => title);
     assert.deepEqual(
       [titles({ search: "LAINE" }), titles({ search: "%" }), titles({ search: "a_b" })],
       [["100 % laine"], ["100 % laine"], ["a_b"]],
@@ -199,8 +202,12 @@ describe("asking", () => {
     some.printed("ann", 500, "Essay", undefined, { activity: "P-2026" });
     some.printed("bob", 500, "Letter to Ann");
     const kept = booksOf(some.rows);
-    const titles = (search: string, whose = {}) => endedJobs(kept.file, { ...whose, search, limit: 9 }).jobs.map(({ title }) => title);
-    assert.deepEqual([titles("p-2026"), titles("ann essay"), titles("ann")], [["Essay"], ["Essay"], ["Letter to Ann", "Essay"]]);
+    const titles = (search: string, whose = {}) =>
+      endedJobs(kept.file, { ...whose, search, limit: 9 }).jobs.map(({ title }) => title);
+    assert.deepEqual(
+      [titles("p-2026"), titles("ann essay"), titles("ann")],
+      [["Essay"], ["Essay"], ["Letter to Ann", "Essay"]],
+    );
     const anns = { user: "ann" as UserId };
     assert.deepEqual([titles("ann", anns), titles("P-2026", anns)], [[], ["Essay"]]);
     kept.close();
@@ -208,12 +215,17 @@ describe("asking", () => {
 
   test("a title is found however its accents and capitals are typed, and signs that a pattern would mean are themselves", () => {
     const some = new Ledger();
-    for (const title of ["RÉSUMÉ de Noël", "resume_2", "100 % coton", "ÇA IRA"]) some.printed("ann", 500, title);
+    for (const title of ["RÉSUMÉ de Noël", "resume_2", "100 % coton", "ÇA IRA"])
+      some.printed("ann", 500, title);
     const kept = booksOf(some.rows);
-    const titles = (search: string) => endedJobs(kept.file, { search, limit: 9 }).jobs.map(({ title }) => title);
+    const titles = (search: string) =>
+      endedJobs(kept.file, { search, limit: 9 }).jobs.map(({ title }) => title);
     assert.deepEqual(titles("résumé"), ["resume_2", "RÉSUMÉ de Noël"]);
     assert.deepEqual(titles("noel resume"), ["RÉSUMÉ de Noël"]);
-    assert.deepEqual([titles("ça"), titles("E_2"), titles("0 %")], [["ÇA IRA"], ["resume_2"], ["100 % coton"]]);
+    assert.deepEqual(
+      [titles("ça"), titles("E_2"), titles("0 %")],
+      [["ÇA IRA"], ["resume_2"], ["100 % coton"]],
+    );
     kept.close();
   });
 
@@ -225,25 +237,39 @@ describe("asking", () => {
     const kept = booksOf(some.rows);
     const charged = (from: number, to: number): number => takings(kept.file, from, to).charged;
     assert.deepEqual([charged(0, at + 1), charged(0, at), charged(at, at + 1)], [600, 800, -200]);
-    assert.deepEqual([use(kept.file, "ann" as UserId, 0).charged, use(kept.file, "bob" as UserId, 0).charged], [300, 300]);
+    assert.deepEqual(
+      [use(kept.file, "ann" as UserId, 0).charged, use(kept.file, "bob" as UserId, 0).charged],
+      [300, 300],
+    );
     kept.close();
   });
 
   test("what came out of a printer is told for each job, with the pages that were not charged", () => {
     const some = new Ledger();
     const hall = { printer: "hall" as PrinterName, impressionsColor: 1 };
-    some.printed("ann", 500, "both sides, the last one blank", undefined, { ...hall, impressions: 3, sheets: 2 });
+    some.printed("ann", 500, "both sides, the last one blank", undefined, {
+      ...hall,
+      impressions: 3,
+      sheets: 2,
+    });
     some.printed("ann", 500, "one side", undefined, { ...hall, impressions: 5, sheets: 5 });
     some.printed("ann", 500, "charged two of four", "more-than-sent", {
       ...hall,
-      ...{ impressions: 2, sheets: 2, evidence: { source: "ipp", final: "completed", sent: true, impressions: 4 } },
+      impressions: 2,
+      sheets: 2,
+      evidence: { source: "ipp", final: "completed", sent: true, impressions: 4 },
     });
     some.printed("ann", 500, "elsewhere", undefined, { printer: "attic" as PrinterName });
     some.printed("ann", 0, "nothing", undefined, { impressions: 0, sheets: 0 });
     const kept = booksOf(some.rows);
     const { at = 0 } = some.rows.at(-1) ?? {};
     assert.deepEqual(
-      printed(kept.file, ["hall", "cellar"], 0).map(({ sides, sheets, duplex, color }) => [sides, sheets, duplex, color]),
+      printed(kept.file, ["hall", "cellar"], 0).map(({ sides, sheets, duplex, color }) => [
+        sides,
+        sheets,
+        duplex,
+        color,
+      ]),
       [
         [3, 2, true, 1],
         [5, 5, false, 1],
@@ -275,10 +301,16 @@ describe("asking", () => {
     assert.deepEqual(books.findJob(latest?.job as JobId), latest);
     const numbered = (number = 0, box = "box") => books.jobsByNumber(box as BoxId, number);
     assert.deepEqual([numbered(latest?.number), numbered(latest?.number, "another")], [[latest], []]);
-    assert.deepEqual([numbered(), endedJobs(books.file, { since: (latest?.at ?? 0) + 1, limit: 5 }).total], [[], 0]);
+    assert.deepEqual(
+      [numbered(), endedJobs(books.file, { since: (latest?.at ?? 0) + 1, limit: 5 }).total],
+      [[], 0],
+    );
     assert.equal(books.findJob("none" as JobId), undefined);
     const highest = Math.max(...endedJobs(books.file, { limit: 100 }).jobs.map(({ number }) => number));
-    assert.deepEqual([books.highestNumber("box" as BoxId, 100), books.highestNumber("other" as BoxId, 100)], [highest, 0]);
+    assert.deepEqual(
+      [books.highestNumber("box" as BoxId, 100), books.highestNumber("other" as BoxId, 100)],
+      [highest, 0],
+    );
   });
 
   test("an act is found by its id for ever, and no other whose id begins alike", () => {

@@ -8,7 +8,13 @@ import { incarnation, openPlace } from "./keeping.ts";
 
 const [directory = "", prefix = ""] = process.argv.slice(2);
 const { accounting, books, topUp } = await openPlace(directory);
-const keeper = new Keeper({ books: books.file, outbox: accounting, incarnation, clock: systemClock, log: createLog({ level: "warn" }) });
+const keeper = new Keeper({
+  books: books.file,
+  outbox: accounting,
+  incarnation,
+  clock: systemClock,
+  log: createLog({ level: "warn" }),
+});
 
 async function client(name: number): Promise<void> {
   for (let n = 0; ; n++) {

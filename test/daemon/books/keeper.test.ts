@@ -33,7 +33,10 @@ const log: Log = {
 };
 const clock = new ManualClock();
 
-const keeperOf = ({ accounting, books }: BooksFixture, bend: { outbox?: Partial<Outbox>; books?: Partial<BooksFile> } = {}): Keeper => {
+const keeperOf = (
+  { accounting, books }: BooksFixture,
+  bend: { outbox?: Partial<Outbox>; books?: Partial<BooksFile> } = {},
+): Keeper => {
   const outbox: Outbox = {
     get rowsWaiting() {
       return accounting.rowsWaiting;
@@ -43,7 +46,10 @@ const keeperOf = ({ accounting, books }: BooksFixture, bend: { outbox?: Partial<
     follow: (tell) => accounting.follow(tell),
     ...bend.outbox,
   };
-  const file = Object.assign(Object.create(books.file) as BooksFile, { append: books.file.append.bind(books.file), ...bend.books });
+  const file = Object.assign(Object.create(books.file) as BooksFile, {
+    append: books.file.append.bind(books.file),
+    ...bend.books,
+  });
   return new Keeper({ books: file, outbox, incarnation, clock, log });
 };
 
@@ -73,7 +79,11 @@ describe("the keeper", () => {
     clock.advance(50);
     await keeper.settled();
     agree(place, 4);
-    assert.deepEqual(place.books.file.kept(), { incarnation, revision: place.accounting.revision - 1 }, "the trim came after");
+    assert.deepEqual(
+      place.books.file.kept(),
+      { incarnation, revision: place.accounting.revision - 1 },
+      "the trim came after",
+    );
     assert.deepEqual(told, [place.accounting.revision - 1], "whoever reads the books hears of it");
     assert.deepEqual(
       place.books.findCommand("c-4" as never).map(({ kind }) => kind),
@@ -144,7 +154,9 @@ describe("the keeper", () => {
     const keeper = keeperOf(place, {
       outbox: {
         trimRows: (rows) =>
-          away ? Promise.reject(new Fault("store-unavailable", "away", { retry: "later" })) : place.accounting.trimRows(rows),
+          away
+            ? Promise.reject(new Fault("store-unavailable", "away", { retry: "later" }))
+            : place.accounting.trimRows(rows),
       },
     });
     await place.topUp("c-1", 500);
@@ -162,7 +174,8 @@ describe("the keeper", () => {
 
   test("a backlog larger than one batch is taken in whole revisions, in order", async () => {
     const place = await openPlace(directory("backlog"));
-    for (let wave = 0; wave < 6; wave++) await Promise.all(Array.from({ length: 400 }, (_, i) => place.topUp(`c-${wave}-${i}`, 1)));
+    for (let wave = 0; wave < 6; wave++)
+      await Promise.all(Array.from({ length: 400 }, (_, i) => place.topUp(`c-${wave}-${i}`, 1)));
     assert.equal(place.accounting.rowsWaiting, place.accounting.rows(10_000).length, "counted, not read");
     const taken: number[] = [];
     let looks = 0;
@@ -199,13 +212,19 @@ describe("the keeper", () => {
   });
 });
 
-test("killed with −9 between any two steps, again and again: nothing lost, nothing doubled", { timeout: 60_000 }, async () => {
+test("killed with −9 between any two steps, again and again: nothing lost, nothing doubled", {
+  timeout: 60_000,
+}, async () => {
   const where = directory("killed");
   const told: string[] = [];
   for (const [life, lines] of [3, 40, 11, 60].entries()) {
-    const child = spawn(process.execPath, [fileURLToPath(new URL("./keeper-child.ts", import.meta.url)), where, `life${life}`], {
-      stdio: ["ignore", "pipe", "inherit"],
-    });
+    const child = spawn(
+      process.execPath,
+      [fileURLToPath(new URL("./keeper-child.ts", import.meta.url)), where, `life${life}`],
+      {
+        stdio: ["ignore", "pipe", "inherit"],
+      },
+    );
     const output = createInterface({ input: child.stdout });
     const closed = once(output, "close");
     let heard = 0;
@@ -224,7 +243,10 @@ test("killed with −9 between any two steps, again and again: nothing lost, not
   const ids = new Set(rows.map(({ id }) => id as string));
   assert.equal(ids.size, rows.length);
   for (const id of told) assert.ok(ids.has(`${id}/0`), `${id} was acknowledged`);
-  assert.ok(rows.length <= told.length + 4 * 4, "at most what was under way at each kill beside what was told");
+  assert.ok(
+    rows.length <= told.length + 4 * 4,
+    "at most what was under way at each kill beside what was told",
+  );
   await keeper.close();
   await place.close();
 });

@@ -39,7 +39,12 @@ export async function openPlace(directory: string, passedMs: () => number = () =
     stamp: (order) => ({ at: at++ + passedMs(), box, order }),
   });
   const replica = followed({ store, projection: store.projection });
-  const accounting = new BoxAccounting({ now: Date.now, store, replica, propose: (command) => executor.decided(command) });
+  const accounting = new BoxAccounting({
+    now: Date.now,
+    store,
+    replica,
+    propose: (command) => executor.decided(command),
+  });
   const must = async (command: Command): Promise<void> => {
     const outcome = await accounting.propose(command);
     if (isRefusal(outcome)) throw new Error(`${command.name} was refused: ${outcome.refused}`);
@@ -53,7 +58,8 @@ export async function openPlace(directory: string, passedMs: () => number = () =
     store,
     accounting,
     books,
-    topUp: (id, amount) => must({ name: "top-up", by, id: id as CommandId, user: ann, amount: money(amount), reason: "cash" }),
+    topUp: (id, amount) =>
+      must({ name: "top-up", by, id: id as CommandId, user: ann, amount: money(amount), reason: "cash" }),
     close: async () => {
       accounting.close();
       await replica.close();

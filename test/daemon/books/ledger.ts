@@ -29,7 +29,13 @@ export class Ledger {
   }
 
   /** A job that came out: its line of the log and its charge. */
-  printed(user: string, amount: number, title = 'ä "title"', review?: string, more: Partial<JobRow> = {}): readonly [JobRow, MoneyRow] {
+  printed(
+    user: string,
+    amount: number,
+    title = 'ä "title"',
+    review?: string,
+    more: Partial<JobRow> = {},
+  ): readonly [JobRow, MoneyRow] {
     const job = `job${this.#acts++}` as JobId;
     const reservation = `${job}.box.0.1` as ReservationId;
     const line: JobRow = {
@@ -58,11 +64,16 @@ export class Ledger {
       ...more,
     };
     this.rows.push(line);
-    return [line, this.#move("charge", `settle.${reservation}`, user, -amount, revenue, { reservation, job })];
+    return [
+      line,
+      this.#move("charge", `settle.${reservation}`, user, -amount, revenue, { reservation, job }),
+    ];
   }
 
   adjust(user: string, amount: number): MoneyRow {
-    return this.#move("adjustment", `adjust-${this.#acts++}`, user, amount, adjustments, { reason: "put right" });
+    return this.#move("adjustment", `adjust-${this.#acts++}`, user, amount, adjustments, {
+      reason: "put right",
+    });
   }
 
   refund(user: string, amount: number, act = `refund-${this.#acts++}`): MoneyRow {
@@ -94,7 +105,14 @@ export class Ledger {
     return this;
   }
 
-  #move(kind: MoneyRow["kind"], act: string, user: string, amount: number, against: AccountId, more: Partial<MoneyRow>): MoneyRow {
+  #move(
+    kind: MoneyRow["kind"],
+    act: string,
+    user: string,
+    amount: number,
+    against: AccountId,
+    more: Partial<MoneyRow>,
+  ): MoneyRow {
     const account = userAccount(user as UserId);
     const before = this.#accounts.get(account) ?? { n: 0, balance: 0 };
     const after = { n: before.n + 1, balance: before.balance + amount };

@@ -24,7 +24,8 @@ function booksOf(rows: readonly Row[], file = fresh()): Books {
 }
 
 /** The rows after the first `clear` ones have a salt. */
-const salted = (rows: readonly Row[], clear = 0): Row[] => rows.map((row, i) => (i < clear ? row : { ...row, salt: `salt ${i}` }));
+const salted = (rows: readonly Row[], clear = 0): Row[] =>
+  rows.map((row, i) => (i < clear ? row : { ...row, salt: `salt ${i}` }));
 
 const dumped = (books: Books): string => [...books.dump()].join("\n");
 const verdictOf = (books: Books): string => {
@@ -33,7 +34,9 @@ const verdictOf = (books: Books): string => {
 };
 const changedIn = (books: Books, seq: number, change: (row: KeptRow) => object): void => {
   const [row] = [...books.rowsAfter(seq - 1)];
-  books.file.database.prepare("UPDATE row SET json = ? WHERE seq = ?").run(canonical(change(row as KeptRow)), seq);
+  books.file.database
+    .prepare("UPDATE row SET json = ? WHERE seq = ?")
+    .run(canonical(change(row as KeptRow)), seq);
 };
 
 test("rows in clear stay as they are, to the byte, when rows with a salt follow; both restore to the same chain", () => {
@@ -66,7 +69,8 @@ test("a row in clear after one with a salt is a break", () => {
 test("a row decided before salts that comes late gets one, the same in every ledger, and is known when it is told again", () => {
   const { rows } = new Ledger().fill(20);
   const late = [...salted(rows.slice(0, 10)), ...rows.slice(10)];
-  const [one, two] = [booksOf(late), booksOf(late)];
+  const one = booksOf(late);
+  const two = booksOf(late);
   one.file.append(late, kept);
   assert.deepEqual([dumped(one), verdictOf(one)], [dumped(two), "ok"]);
   one.close();
@@ -80,7 +84,8 @@ test("deleted words leave the row with its hash, and nothing of them in the file
   const titled = salted(rows, 10).map((row) => (row.kind === "job" ? { ...row, title: secret } : row));
   const books = booksOf(titled.slice(10), file);
   const end = books.hashOf(books.rows);
-  const isThere = (): boolean => ["", "-wal"].some((suffix) => readFileSync(`${file}${suffix}`).includes(secret));
+  const isThere = (): boolean =>
+    ["", "-wal"].some((suffix) => readFileSync(`${file}${suffix}`).includes(secret));
   assert.ok(isThere());
   const all = Array.from({ length: books.rows }, (_, i) => i + 1);
   books.file.deleteWords(all, ["title"]);
@@ -118,7 +123,8 @@ test("words that are left are covered as before", () => {
 
 test("no character moves between a word and its salt", () => {
   const [top] = new Ledger().fill(1).rows as [Row];
-  const saltedBy = (salt: string, login: string): KeptRow => ({ ...top, login, salts: { login: salt } }) as KeptRow;
+  const saltedBy = (salt: string, login: string): KeptRow =>
+    ({ ...top, login, salts: { login: salt } }) as KeptRow;
   assert.notDeepEqual(coveredBy(saltedBy("ab", "cd")), coveredBy(saltedBy("abc", "d")));
 });
 
@@ -159,7 +165,8 @@ test("facts of jobs stand in columns for reports; nothing is known of jobs witho
   } as const;
   ledger.topUp("ann", 50_000);
   ledger.printed("ann", 100, "old");
-  for (let i = 0; i < 3; i++) ledger.printed("ann", 100, "new", undefined, { report, impressionsColor: 1, sheets: 2 });
+  for (let i = 0; i < 3; i++)
+    ledger.printed("ann", 100, "new", undefined, { report, impressionsColor: 1, sheets: 2 });
   const books = booksOf(ledger.rows);
   const sums = books.file.database
     .prepare(

@@ -13,7 +13,8 @@ import { Ledger } from "./ledger.ts";
 function opened(t: TestContext) {
   const directory = mkdtempSync(join(tmpdir(), "quoin-reading-"));
   const file = join(directory, "books.sqlite");
-  const [books, clock] = [openBooks(file), new ManualClock()];
+  const books = openBooks(file);
+  const clock = new ManualClock();
   const reading = new Reading(file, clock);
   t.after(async () => {
     await reading.close();
@@ -21,18 +22,28 @@ function opened(t: TestContext) {
     rmSync(directory, { recursive: true });
   });
   let revision = 0;
-  const keep = (some: Ledger): void => books.file.append(some.rows, { incarnation: "one", revision: ++revision });
+  const keep = (some: Ledger): void =>
+    books.file.append(some.rows, { incarnation: "one", revision: ++revision });
   return { books, clock, reading, keep };
 }
 
 test("a timeline is narrowed to expired documents, to a printer, and to a span of time", async (t) => {
   const { reading, keep } = opened(t);
   const some = new Ledger();
-  const [hall, attic] = ["hall" as PrinterName, "attic" as PrinterName];
+  const hall = "hall" as PrinterName;
+  const attic = "attic" as PrinterName;
   const [essay] = some.printed("ann", 500, "Essay", undefined, { printer: hall });
   const [letter] = some.printed("ann", 500, "Letter", undefined, { printer: attic });
-  const [expired] = some.printed("ann", 1, "", undefined, { ended: "canceled", impressions: 0, reason: "retention" });
-  const [deleted] = some.printed("ann", 1, "", undefined, { ended: "canceled", impressions: 0, reason: "twice" });
+  const [expired] = some.printed("ann", 1, "", undefined, {
+    ended: "canceled",
+    impressions: 0,
+    reason: "retention",
+  });
+  const [deleted] = some.printed("ann", 1, "", undefined, {
+    ended: "canceled",
+    impressions: 0,
+    reason: "twice",
+  });
   some.topUp("ann", 100);
   keep(some);
   const found = async (asked: Partial<TimelineQuery>): Promise<string[]> =>
@@ -58,7 +69,10 @@ test("what was just written is read, and each question has its own answer", asyn
     reading.ask("takings", 0, Number.MAX_SAFE_INTEGER),
   ]);
   assert.deepEqual([all.total, all.jobs.map(({ title }) => title)], [2, ["Letter"]]);
-  assert.deepEqual([searched.jobs.map(({ title }) => title), anns.charged, taken.charged], [["Essay"], 500, 800]);
+  assert.deepEqual(
+    [searched.jobs.map(({ title }) => title), anns.charged, taken.charged],
+    [["Essay"], 500, 800],
+  );
 });
 
 test("use is told by what the machine was used for: eight copies, ninety-two prints", async (t) => {
@@ -69,7 +83,14 @@ test("use is told by what the machine was used for: eight copies, ninety-two pri
   some.printed("bob", 500);
   keep(some);
   const used = await reading.ask("use", "ann" as UserId, 0);
-  assert.deepEqual(used, { jobs: 2, mono: 98, color: 2, services: { copy: 8, print: 92, scan: 0, fax: 0 }, sheets: 54, charged: 1000 });
+  assert.deepEqual(used, {
+    jobs: 2,
+    mono: 98,
+    color: 2,
+    services: { copy: 8, print: 92, scan: 0, fax: 0 },
+    sheets: 54,
+    charged: 1000,
+  });
   assert.equal((await reading.ask("use", "ann" as UserId, some.rows.at(-1)?.at ?? 0)).jobs, 0);
 });
 

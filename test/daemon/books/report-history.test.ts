@@ -6,7 +6,18 @@ import { report } from "../../../daemon/books/reports.ts";
 import { type CommandId, refundOf } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { amelie, arrive, asAmelie, byBox, facts, hall, jobOf, operator, printed, school } from "../state/school.ts";
+import {
+  amelie,
+  arrive,
+  asAmelie,
+  byBox,
+  facts,
+  hall,
+  jobOf,
+  operator,
+  printed,
+  school,
+} from "../state/school.ts";
 import { box, type World } from "../state/world.ts";
 
 const march = (day: number): number => Date.UTC(2026, 2, day, 10);
@@ -22,7 +33,8 @@ function print(world: World, name: string, pages: number) {
 
 test("a person who changes department on 15 March is in both that month, and a later refund is the former one's", () => {
   const world = school();
-  const join = (department: string): void => void world.must({ name: "change-user", by: operator, user: amelie, change: { department } });
+  const join = (department: string): void =>
+    void world.must({ name: "change-user", by: operator, user: amelie, change: { department } });
   world.now = march(1);
   join("Physics");
   const first = print(world, "j1", 4);

@@ -29,28 +29,64 @@ function rowsOf(chance: (most: number) => number, n: number): Row[] {
   const common = { by: { kind: "box", name: "b" }, box: "b", user: `u${chance(30)}`, login: "x" };
   const amount = 100 * (mono + color);
   const charge = {
-    ...{ ...common, kind: "charge", id: `settle.r${n}/0`, at, reservation: `r${n}`, job: `j${n}` },
+    ...common,
+    kind: "charge",
+    id: `settle.r${n}/0`,
+    at,
+    reservation: `r${n}`,
+    job: `j${n}`,
     legs: [
       { account: common.user, currency: "money", amount: -amount },
       { account: "revenue", currency: "money", amount },
     ],
   };
   const job = {
-    ...{ ...common, kind: "job", id: `job.j${n}/0`, at, job: `j${n}`, number: n, spoolBox: "b", queue: "q", named: "x", strength: "named" },
-    ...{ title: "", ended: mono + color > 0 ? "completed" : "canceled", impressions: mono + color, impressionsColor: color, expected: 3 },
-    ...{ sheets: mono + color, charged: amount, reservation: `r${n}`, printer: `p${chance(4)}` },
+    ...common,
+    kind: "job",
+    id: `job.j${n}/0`,
+    at,
+    job: `j${n}`,
+    number: n,
+    spoolBox: "b",
+    queue: "q",
+    named: "x",
+    strength: "named",
+    title: "",
+    ended: mono + color > 0 ? "completed" : "canceled",
+    impressions: mono + color,
+    impressionsColor: color,
+    expected: 3,
+    sheets: mono + color,
+    charged: amount,
+    reservation: `r${n}`,
+    printer: `p${chance(4)}`,
     ...(chance(9) === 0
       ? {}
-      : { report: { groups: ["a", "b"].slice(chance(3)), sides: { a4: [mono, color] }, twoSided: 0, department: `d${chance(5)}` } }),
+      : {
+          report: {
+            groups: ["a", "b"].slice(chance(3)),
+            sides: { a4: [mono, color] },
+            twoSided: 0,
+            department: `d${chance(5)}`,
+          },
+        }),
   };
   const refund = {
-    ...{ ...common, kind: "refund", id: `refund.r${n}/0`, at: at + chance(60 * dayMs), corrects: charge.id },
+    ...common,
+    kind: "refund",
+    id: `refund.r${n}/0`,
+    at: at + chance(60 * dayMs),
+    corrects: charge.id,
     legs: [
       { account: common.user, currency: "money", amount },
       { account: "revenue", currency: "money", amount: -amount },
     ],
   };
-  return (amount === 0 ? [job] : chance(10) === 0 ? [charge, job, refund] : [charge, job]) as unknown as Row[];
+  return (amount === 0
+    ? [job]
+    : chance(10) === 0
+      ? [charge, job, refund]
+      : [charge, job]) as unknown as Row[];
 }
 
 async function ledger(t: TestContext, seed: number) {
@@ -63,7 +99,8 @@ async function ledger(t: TestContext, seed: number) {
     books.close();
     await rm(directory, { recursive: true });
   });
-  let [next, revision] = [1, 0];
+  let next = 1;
+  let revision = 0;
   const add = (jobs: number): void => {
     const rows = Array.from({ length: jobs }, () => rowsOf(chance, next++)).flat();
     books.append(rows, { incarnation: "i", revision: ++revision });
@@ -79,8 +116,18 @@ test("kept sums give what the whole ledger gives, whatever the period and howeve
     const from = begun + chance(300 * dayMs);
     const period = { from, to: from + chance(200 * dayMs) + 1 };
     const by = reportKeys[round % reportKeys.length] ?? "user";
-    for (const more of [{}, { upTo: 1 + chance(books.rows) }, { only: { department: "d1" } }, { most: 3 }, { most: 2, skip: 2 }])
-      assert.deepEqual(kept.report({ by, ...period, ...more }), report(books, { by, ...period, ...more }), `seed ${seed}, round ${round}`);
+    for (const more of [
+      {},
+      { upTo: 1 + chance(books.rows) },
+      { only: { department: "d1" } },
+      { most: 3 },
+      { most: 2, skip: 2 },
+    ])
+      assert.deepEqual(
+        kept.report({ by, ...period, ...more }),
+        report(books, { by, ...period, ...more }),
+        `seed ${seed}, round ${round}`,
+      );
     assert.deepEqual(kept.transactions(period), transactions(books, period), `seed ${seed}, round ${round}`);
   }
 });

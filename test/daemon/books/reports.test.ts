@@ -32,20 +32,40 @@ interface PrintedJob {
 
 const row = (
   n: number,
-  { department, groups = [], mono, color = 0, a4 = mono + color, twoSided = 0, at = 10, known = true, service, saved }: PrintedJob,
+  {
+    department,
+    groups = [],
+    mono,
+    color = 0,
+    a4 = mono + color,
+    twoSided = 0,
+    at = 10,
+    known = true,
+    service,
+    saved,
+  }: PrintedJob,
 ): JobRow =>
   ({
-    ...{ kind: "job", id: `job.${n}/0`, at, by: { kind: "box", name: "b" }, box: "b", job: `j${n}`, number: n, spoolBox: "b", queue: "q" },
-    ...{
-      named: "a",
-      strength: "named",
-      title: "",
-      ended: "completed",
-      impressions: mono + color,
-      impressionsColor: color,
-      sheets: mono + color - twoSided,
-    },
-    ...{ charged: money(100 * (mono + color)), user: `u${n}`, reservation: `r${n}` },
+    kind: "job",
+    id: `job.${n}/0`,
+    at,
+    by: { kind: "box", name: "b" },
+    box: "b",
+    job: `j${n}`,
+    number: n,
+    spoolBox: "b",
+    queue: "q",
+
+    named: "a",
+    strength: "named",
+    title: "",
+    ended: "completed",
+    impressions: mono + color,
+    impressionsColor: color,
+    sheets: mono + color - twoSided,
+    charged: money(100 * (mono + color)),
+    user: `u${n}`,
+    reservation: `r${n}`,
     ...(service ? { service } : {}),
     ...(known
       ? {
@@ -69,11 +89,21 @@ function ledgerOf(...jobs: readonly PrintedJob[]): BooksFile {
   return books;
 }
 
-const tableFrom = (books: BooksFile, name: JobReportName = "departments", more: Partial<Parameters<typeof tableOf>[0]> = {}) =>
+const tableFrom = (
+  books: BooksFile,
+  name: JobReportName = "departments",
+  more: Partial<Parameters<typeof tableOf>[0]> = {},
+) =>
   tableOf({
-    ...{ name, definition: reports[name], by: reports[name].by, dayOf: (at) => at, nameOf: (key) => key },
+    name,
+    definition: reports[name],
+    by: reports[name].by,
+    dayOf: (at) => at,
+    nameOf: (key) => key,
     result: report(books, { by: reports[name].by, from: 0, to: 100 }),
-    ...{ language: "fr", currency: "EUR", period: { from: "2014-09-01", to: "2014-12-31" } },
+    language: "fr",
+    currency: "EUR",
+    period: { from: "2014-09-01", to: "2014-12-31" },
     paper: { sheetsPerTree: 8_333, source: "Conservatree" },
     ...more,
   });
@@ -111,13 +141,24 @@ test("narrowed to people and departments, a report holds what either printed, an
 
 test("the volume by department has the brochure's eleven columns to the digit, and a right total", () => {
   const lines = brochure.map(([key, mono, color, scans, twoSided, a4, copies]) => ({
-    ...{ ...noSums, key, jobs: 1, mono, color, scans, twoSided, a4, copies },
+    ...noSums,
+    key,
+    jobs: 1,
+    mono,
+    color,
+    scans,
+    twoSided,
+    a4,
+    copies,
   }));
   const total = Object.fromEntries(
     Object.keys(noSums).map((field) => [field, lines.reduce((sum, line) => sum + line[field as "mono"], 0)]),
   ) as unknown as typeof noSums;
   const table = tableFrom(ledgerOf(), "departments", { result: { lines, total, unknown: noSums, upTo: 9 } });
-  const written = csvOf({ ...table, rows: table.rows.filter(({ name }) => name !== "Production") }, "fr").split("\r\n");
+  const written = csvOf(
+    { ...table, rows: table.rows.filter(({ name }) => name !== "Production") },
+    "fr",
+  ).split("\r\n");
   assert.deepEqual(written, [
     "\uFEFFDépartement;Pages NB;Pages couleur;Total de pages;Total de scan;% pages couleur;% pages R/V;% pages A4;% copie;% scan;% du total",
     "Marketing;4015;6697;10712;53;0,6252;0,6341;0,9961;0,1528;0,0049;0,2215",
@@ -139,7 +180,10 @@ test("copies are pages, and scans are none: each has its own column", () => {
   );
   const [physics] = tableFrom(books).rows;
   // Pages, all of them, scans; then the shares of copies, and of scans among all that was made.
-  assert.deepEqual([physics?.values[2], physics?.values[3], physics?.values[7], physics?.values[8]], [8, 2, 0.25, 0.2]);
+  assert.deepEqual(
+    [physics?.values[2], physics?.values[3], physics?.values[7], physics?.values[8]],
+    [8, 2, 0.25, 0.2],
+  );
 });
 
 test("each print counts where its owner was that day, once in the total, and what is not known says so", () => {
@@ -158,7 +202,10 @@ test("each print counts where its owner was that day, once in the total, and wha
       ["Non connu", 9],
     ],
   );
-  assert.deepEqual([byDepartment.rows[0]?.values[5], byDepartment.rows[0]?.values[6], byDepartment.total.values[2]], [0.5, 0.5, 15]);
+  assert.deepEqual(
+    [byDepartment.rows[0]?.values[5], byDepartment.rows[0]?.values[6], byDepartment.total.values[2]],
+    [0.5, 0.5, 15],
+  );
   const byGroup = tableFrom(books, "groups");
   assert.deepEqual(byGroup.rows.map(({ name }) => name).toSorted(), ["Aucun", "Non connu", "choir", "staff"]);
   assert.equal(byGroup.total.values[3], 15);
@@ -172,19 +219,30 @@ test("behind each figure are its jobs: of a department, of none, of a group, and
     { mono: 1, saved: { "not-released": saved } },
     { mono: 9, known: false },
   );
-  const numbers = (asked: Partial<EndedJobsQuery>): number[] => endedJobs(books, { ...asked, limit: 9 }).jobs.map(({ number }) => number);
+  const numbers = (asked: Partial<EndedJobsQuery>): number[] =>
+    endedJobs(books, { ...asked, limit: 9 }).jobs.map(({ number }) => number);
   assert.deepEqual(numbers({ facts: { department: "Physics" } }), [2, 1]);
   assert.deepEqual(numbers({ facts: { department: "Physics", group: "staff" } }), [1]);
-  assert.deepEqual([numbers({ facts: { department: "" } }), numbers({ facts: { group: "" } })], [[3], [3, 2]]);
+  assert.deepEqual(
+    [numbers({ facts: { department: "" } }), numbers({ facts: { group: "" } })],
+    [[3], [3, 2]],
+  );
   assert.deepEqual([numbers({ saved: "any" }), numbers({ saved: "declined" })], [[3, 1], [2]]);
   assert.deepEqual(numbers({ saved: "black", facts: { department: "" } }), []);
 });
 
 test("a spreadsheet reads numbers as numbers, and a name that looks like a formula as text", async () => {
-  const table = tableFrom(ledgerOf({ department: "=cmd|' /C calc'!A0", mono: 1_234, color: 1 }, { department: "<b>&\u0001", mono: 5 }));
+  const table = tableFrom(
+    ledgerOf(
+      { department: "=cmd|' /C calc'!A0", mono: 1_234, color: 1 },
+      { department: "<b>&\u0001", mono: 5 },
+    ),
+  );
   const bytes = xlsxOf(table);
   assert.deepEqual(bytes, xlsxOf(table), "the same report is the same file");
-  const [sheet] = (await readXlsxFile(Buffer.from(bytes))) as unknown as readonly { readonly data: readonly (readonly unknown[])[] }[];
+  const [sheet] = (await readXlsxFile(Buffer.from(bytes))) as unknown as readonly {
+    readonly data: readonly (readonly unknown[])[];
+  }[];
   const rows = sheet?.data ?? [];
   assert.deepEqual(rows[1]?.slice(0, 4), ["=cmd|' /C calc'!A0", 1_234, 1, 1_235]);
   assert.deepEqual(rows[2]?.slice(0, 2), ["<b>&", 5]);
@@ -203,9 +261,15 @@ test("of ten printers the two with fewer than 100 pages are listed, also one tha
   const printers = Array.from({ length: 10 }, (_, i) => `printer-${i}`);
   const result = {
     lines: printers.slice(0, 9).map((key, i) => ({ ...noSums, key, mono: i === 3 ? 99 : 100 + i, jobs: 1 })),
-    ...{ total: noSums, unknown: noSums, upTo: 9 },
+    total: noSums,
+    unknown: noSums,
+    upTo: 9,
   };
-  const complete = printers.map((key) => ({ ...noSums, key, ...(key === "printer-9" ? {} : { last: 86_400_000 }) }));
+  const complete = printers.map((key) => ({
+    ...noSums,
+    key,
+    ...(key === "printer-9" ? {} : { last: 86_400_000 }),
+  }));
   const table = tableFrom(ledgerOf(), "rarely-used", { result, complete });
   assert.deepEqual(
     table.rows.map(({ name, values }) => [name, values[0], values[3]]),

@@ -10,7 +10,10 @@ import { money } from "../../../daemon/domain/money.ts";
 import type { RuleAction, RuleCondition } from "../../../daemon/domain/rule.ts";
 
 const pricesOf = (name: string, mono: number, color: number) => ({
-  ...{ name: name as PriceName, mono: money(mono), color: money(color), sizes: {} },
+  name: name as PriceName,
+  mono: money(mono),
+  color: money(color),
+  sizes: {},
 });
 const prices = { hall: pricesOf("hall", 500, 2_000), copier: pricesOf("copier", 200, 1_000) } as Record<
   PrinterName,
@@ -27,9 +30,27 @@ interface Print {
 
 const row = (n: number, { title, mono, color = 0, at = 1_000, more }: Print): JobRow =>
   ({
-    ...{ kind: "job", id: `job.${n}/0`, at, by: { kind: "box", name: "b" }, box: "b", job: `j${n}`, number: n, spoolBox: "b", queue: "q" },
-    ...{ printer: "hall", login: "ann", named: "ann", strength: "named", title, ended: "completed", charged: money(0), user: "u-ann" },
-    ...{ impressions: mono + color, impressionsColor: color, sheets: mono + color, reservation: `r${n}` },
+    kind: "job",
+    id: `job.${n}/0`,
+    at,
+    by: { kind: "box", name: "b" },
+    box: "b",
+    job: `j${n}`,
+    number: n,
+    spoolBox: "b",
+    queue: "q",
+    printer: "hall",
+    login: "ann",
+    named: "ann",
+    strength: "named",
+    title,
+    ended: "completed",
+    charged: money(0),
+    user: "u-ann",
+    impressions: mono + color,
+    impressionsColor: color,
+    sheets: mono + color,
+    reservation: `r${n}`,
     report: { groups: ["pupils"], twoSided: 0, sides: { a4: [mono, color] }, ...more },
   }) as unknown as JobRow;
 
@@ -46,7 +67,11 @@ books.append(
 );
 
 function tried(when: RuleCondition, action: RuleAction) {
-  const { jobs, ...trial } = ruleTrial(books, { rule: { id: "r", when, action, off: true }, zone: "UTC", prices }, 100);
+  const { jobs, ...trial } = ruleTrial(
+    books,
+    { rule: { id: "r", when, action, off: true }, zone: "UTC", prices },
+    100,
+  );
   return { ...trial, titles: jobs.map(({ title }) => title) };
 }
 
@@ -60,5 +85,8 @@ test("both sides save sheets, a cheaper printer money, and a refusal touches wit
   const elsewhere = tried({ departments: ["physics"] }, { do: "suggest", printer: "copier" as PrinterName });
   assert.deepEqual([elsewhere.saved.amount, elsewhere.titles], [60 * 300, ["Thesis"]]);
   const refused = tried({ groups: ["pupils"], title: "L*" }, { do: "refuse" });
-  assert.deepEqual([refused.touched, refused.saved, refused.titles], [1, { amount: 0, sheets: 0 }, ["Letter"]]);
+  assert.deepEqual(
+    [refused.touched, refused.saved, refused.titles],
+    [1, { amount: 0, sheets: 0 }, ["Letter"]],
+  );
 });

@@ -16,7 +16,9 @@ const kept = { incarnation: "one", revision: 1 };
 const title = "Lettre au médecin";
 const salt = "sugar-and-salt";
 
-const rows = new Ledger().fill(60).rows.map((row): Row => (row.kind === "job" ? { ...row, title, salt } : { ...row, salt: "s" }));
+const rows = new Ledger()
+  .fill(60)
+  .rows.map((row): Row => (row.kind === "job" ? { ...row, title, salt } : { ...row, salt: "s" }));
 const jobs = rows.filter(({ kind }) => kind === "job");
 
 function ledger(name: string, secret?: string): Books {
@@ -37,12 +39,16 @@ const verdictOf = (books: Books): string => {
 };
 
 test("neither a title nor the salt by which guesses could be tried is on the disk, and all that is read is as without a seal", () => {
-  const [sealed, open] = [ledger("sealed", "site"), ledger("open")];
+  const sealed = ledger("sealed", "site");
+  const open = ledger("open");
   for (const books of [sealed, open]) {
     books.file.append(rows, kept);
     books.file.append(rows, kept);
   }
-  assert.deepEqual([onDisk("sealed", title), onDisk("sealed", salt), onDisk("open", title)], [false, false, true]);
+  assert.deepEqual(
+    [onDisk("sealed", title), onDisk("sealed", salt), onDisk("open", title)],
+    [false, false, true],
+  );
   assert.equal(dumped(sealed), dumped(open));
   assert.deepEqual([...sealed.rowsAfter(0)], [...open.rowsAfter(0)]);
   assert.equal(verdictOf(sealed), "ok");

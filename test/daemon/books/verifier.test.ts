@@ -50,7 +50,13 @@ test("sound, then wrong, then unreadable: each verdict is kept with its time", a
 test("while it reads, it says how far it is; who asks meanwhile joins, and hears the same", async () => {
   const place = await openPlace(join(root, "long"));
   await Promise.all(Array.from({ length: 2_500 }, (_, n) => place.topUp(`c-${n}`, 1)));
-  const keeper = new Keeper({ books: place.books.file, outbox: place.accounting, incarnation, clock: systemClock, log });
+  const keeper = new Keeper({
+    books: place.books.file,
+    outbox: place.accounting,
+    incarnation,
+    clock: systemClock,
+    log,
+  });
   await keeper.settled();
   const seen: (number | undefined)[] = [];
   const watched = {

@@ -56,18 +56,32 @@ describe("verifying names the first break", () => {
       spoilt(`UPDATE row SET json = replace(json, '50000', '60000') WHERE seq = 1`),
       /^Row 1 \(topup-0\/0\): it does not match its hash/,
     );
-    assert.match(spoilt(`UPDATE row SET json = replace(json, 'completed', 'aborted') WHERE seq = 2`), /^Row 2 /);
+    assert.match(
+      spoilt(`UPDATE row SET json = replace(json, 'completed', 'aborted') WHERE seq = 2`),
+      /^Row 2 /,
+    );
     assert.match(spoilt("DELETE FROM row WHERE seq = 9"), /^Row 9 is missing; after row 8 comes row 10 \(/);
     assert.match(
-      spoilt("UPDATE row SET seq = -1 WHERE seq = 4; UPDATE row SET seq = 4 WHERE seq = 5; UPDATE row SET seq = 5 WHERE seq = -1"),
+      spoilt(
+        "UPDATE row SET seq = -1 WHERE seq = 4; UPDATE row SET seq = 4 WHERE seq = 5; UPDATE row SET seq = 5 WHERE seq = -1",
+      ),
       /^Row 4 /,
     );
-    assert.match(spoilt("UPDATE row SET id = 'other/0' WHERE seq = 3"), /^Row 3 \(other\/0\): it says it is row settle\./);
+    assert.match(
+      spoilt("UPDATE row SET id = 'other/0' WHERE seq = 3"),
+      /^Row 3 \(other\/0\): it says it is row settle\./,
+    );
   });
 
   test("columns that no longer say what the text says, and an index that misses a row", () => {
-    assert.match(spoilt("UPDATE row SET reservation = 'another' WHERE seq = 3"), /^Row 3 .*its columns say something else than its text/);
-    assert.match(spoilt("UPDATE row SET kind = 'refund' WHERE seq = 1"), /^Row 1 .*its columns say something else/);
+    assert.match(
+      spoilt("UPDATE row SET reservation = 'another' WHERE seq = 3"),
+      /^Row 3 .*its columns say something else than its text/,
+    );
+    assert.match(
+      spoilt("UPDATE row SET kind = 'refund' WHERE seq = 1"),
+      /^Row 1 .*its columns say something else/,
+    );
   });
 
   test("legs that no longer say what the rows say", () => {
@@ -75,7 +89,10 @@ describe("verifying names the first break", () => {
       spoilt("UPDATE leg SET amount = amount + 1 WHERE account = 'cash' AND seq = 1"),
       /^Account cash: its rows add up to -\d+ in money, the table of legs to -\d+\.$/,
     );
-    assert.match(spoilt("DELETE FROM leg WHERE account = 'user.u0'"), /^Account user\.u0: its rows are missing/);
+    assert.match(
+      spoilt("DELETE FROM leg WHERE account = 'user.u0'"),
+      /^Account user\.u0: its rows are missing/,
+    );
   });
 
   test("legs that do not balance", () => {
@@ -118,7 +135,10 @@ describe("verifying names the first break", () => {
       verdictOf([first, line, charge, line2, { ...charge2, ...same }]),
       /^Row 5 .*settles a reservation that was settled before/,
     );
-    assert.match(verdictOf([first, line, charge, { ...line2, ...same }]), /^Row 4 .*ends a release that had ended before/);
+    assert.match(
+      verdictOf([first, line, charge, { ...line2, ...same }]),
+      /^Row 4 .*ends a release that had ended before/,
+    );
   });
 
   test("between its slices others get their turn", async () => {
@@ -139,7 +159,10 @@ describe("verifying names the first break", () => {
     assert.equal(breaths, 45 + 4, "cash and Ann have 45 000 legs each");
     if (isSweep) {
       books.file.database.exec("UPDATE leg SET amount = 2 WHERE account = 'cash' AND seq = 44000");
-      assert.match(JSON.stringify(books.verify()), /^\{"ok":false,"sentence":"Account cash: its rows add up to -45000/);
+      assert.match(
+        JSON.stringify(books.verify()),
+        /^\{"ok":false,"sentence":"Account cash: its rows add up to -45000/,
+      );
     }
     books.close();
   });
@@ -163,7 +186,8 @@ describe("verifying names the first break", () => {
     while (ledger.rows.length < rows) ledger.printed("ann", 1);
     const books = booksOf(ledger.rows.splice(0));
     const heap: number[] = [];
-    const [first, last] = [5_000, rows - 1_000];
+    const first = 5_000;
+    const last = rows - 1_000;
     const measure = async (read: number): Promise<void> => {
       if (read !== first && read !== last) return;
       collect();
@@ -197,16 +221,24 @@ describe("a damaged file of books", () => {
       return "right";
     } catch (error) {
       if (!isFault(error, "data-damaged")) throw error;
-      assert.match(error.message, /^The books in .* (are damaged|cannot be read)|not a file of books|newer version/);
+      assert.match(
+        error.message,
+        /^The books in .* (are damaged|cannot be read)|not a file of books|newer version/,
+      );
       return "told";
     } finally {
       books?.close();
     }
   };
 
-  test("16 flipped bytes anywhere are told by opening or verifying, or harmed nothing", { timeout: 60_000 }, () => {
+  test("16 flipped bytes anywhere are told by opening or verifying, or harmed nothing", {
+    timeout: 60_000,
+  }, () => {
     const flips = fc.array(
-      fc.record({ place: fc.double({ min: 0, max: 1, noNaN: true, maxExcluded: true }), mask: fc.integer({ min: 1, max: 255 }) }),
+      fc.record({
+        place: fc.double({ min: 0, max: 1, noNaN: true, maxExcluded: true }),
+        mask: fc.integer({ min: 1, max: 255 }),
+      }),
       { minLength: 16, maxLength: 16 },
     );
     let told = 0;
@@ -214,7 +246,8 @@ describe("a damaged file of books", () => {
       fc.property(fc.noShrink(flips), (all) => {
         const file = fresh();
         const bytes = readFileSync(sound);
-        for (const { place, mask } of all) bytes[Math.floor(place * bytes.length)] = (bytes[Math.floor(place * bytes.length)] ?? 0) ^ mask;
+        for (const { place, mask } of all)
+          bytes[Math.floor(place * bytes.length)] = (bytes[Math.floor(place * bytes.length)] ?? 0) ^ mask;
         writeFileSync(file, bytes);
         if (heard(file) === "told") told++;
       }),

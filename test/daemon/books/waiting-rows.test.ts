@@ -13,7 +13,9 @@ test("rows whose ids, times and places say nothing of their order reach the ledg
       const { rows } = new Ledger().fill(50);
       // Each is the first row of its own transaction. A journal's rows bear the time of the outage.
       const waiting = rows.map((row, i) => ({ ...row, index: 0, at: isJournal ? (places[i] ?? 0) : row.at }));
-      const mixed = waiting.toSorted((a, b) => (places[waiting.indexOf(a)] ?? 0) - (places[waiting.indexOf(b)] ?? 0));
+      const mixed = waiting.toSorted(
+        (a, b) => (places[waiting.indexOf(a)] ?? 0) - (places[waiting.indexOf(b)] ?? 0),
+      );
       const books = openBooks(":memory:");
       books.file.append(inAccountOrder(mixed), { incarnation: "one", revision: 1 });
       const verdict = books.verify();

@@ -21,7 +21,8 @@ type Routes = Map<string, Parameters<Peers["serve"]>[1]>;
 const peersOf = (routes: Routes, node: string): LedgerReplicationParts["peers"] => ({
   serve: (path, handler) => void routes.set(`${node}/${path}`, handler),
   call: async (to, path, { query = {} } = {}) => {
-    const { body } = (await routes.get(`${to}/${path}`)?.({ node, query: new URLSearchParams(query) } as PeerCall)) ?? {};
+    const { body } =
+      (await routes.get(`${to}/${path}`)?.({ node, query: new URLSearchParams(query) } as PeerCall)) ?? {};
     const lines = (async function* () {
       for await (const line of body as AsyncIterable<string>) yield Buffer.from(line);
     })();
@@ -53,7 +54,10 @@ async function ledger(t: TestContext): Promise<Ledger> {
 }
 
 /** The books of one more box. */
-async function keeping({ place, routes, ends }: Ledger, node: "voter" | "observer"): Promise<ReplicatedBooks> {
+async function keeping(
+  { place, routes, ends }: Ledger,
+  node: "voter" | "observer",
+): Promise<ReplicatedBooks> {
   const data = await mkdtemp(join(tmpdir(), "quoin-books-"));
   const books = openBooks(join(data, "books.sqlite"));
   const { store } = place;
@@ -69,9 +73,19 @@ async function keeping({ place, routes, ends }: Ledger, node: "voter" | "observe
       return copy.revision;
     },
   };
-  const accounting = new BoxAccounting({ replica: copy, now: Date.now, propose: () => Promise.reject(new Error("nobody is asked")) });
+  const accounting = new BoxAccounting({
+    replica: copy,
+    now: Date.now,
+    propose: () => Promise.reject(new Error("nobody is asked")),
+  });
   const together = new LedgerReplication({
-    ...{ node, books, accounting, clock, log, peers: peersOf(routes, node), replica: replica as never },
+    node,
+    books,
+    accounting,
+    clock,
+    log,
+    peers: peersOf(routes, node),
+    replica: replica as never,
     ...(node === "voter" ? { store } : {}),
     voters: () => ["voter"],
     isExecutor: () => node === "voter",
@@ -118,7 +132,15 @@ test("books that hold what a ledger lost which went on without it are no damage:
   const voter = await keeping(site, "voter");
   const observer = await keeping(site, "observer");
   await observer.keeper.settled();
-  const lost = { kind: "audit", id: "lost/0", at: 1, by: { kind: "box", name: "b" }, box: "b", act: "lost", subject: "" } as never;
+  const lost = {
+    kind: "audit",
+    id: "lost/0",
+    at: 1,
+    by: { kind: "box", name: "b" },
+    box: "b",
+    act: "lost",
+    subject: "",
+  } as never;
   observer.books.file.append([lost], { incarnation: "the life before", revision: 99 });
   await place.topUp("c-1", 100);
   await voter.keeper.settled();

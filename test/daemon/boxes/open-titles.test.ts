@@ -34,13 +34,22 @@ test("a box of an older level reads the titles that a newer one writes; from the
   const decide = ((_command, read) => {
     const before = read(key);
     const { title } = JSON.parse(before?.value ?? '{"title":"Thesis "}') as { title: string };
-    const writes = [key, "/q/printer/hall"].map((each) => [each, JSON.stringify({ title: `${title}x` })] as const);
-    return { outcome: { done: true }, reads: new Map([[key, before?.revision ?? 0]]), writes: new Map(writes) };
+    const writes = [key, "/q/printer/hall"].map(
+      (each) => [each, JSON.stringify({ title: `${title}x` })] as const,
+    );
+    return {
+      outcome: { done: true },
+      reads: new Map([[key, before?.revision ?? 0]]),
+      writes: new Map(writes),
+    };
   }) as Decide;
   const propose = engine.start({ box: "box" as BoxId, decide, now: () => 0 });
   const act = () => propose({ name: "raise-level", by: { kind: "box", name: "box" } });
   const level = (now: number) =>
-    engine.store?.commit({ compares: [], writes: [{ key: "/q/meta", value: JSON.stringify({ level: now }) }] });
+    engine.store?.commit({
+      compares: [],
+      writes: [{ key: "/q/meta", value: JSON.stringify({ level: now }) }],
+    });
 
   await level(1);
   await act();
@@ -48,7 +57,11 @@ test("a box of an older level reads the titles that a newer one writes; from the
   await level(2);
   await act();
   assert.match(stored.replica.get(key)?.value ?? "", /^\{"sealedTitle":"[\w-]+"\}$/);
-  assert.equal(stored.replica.get("/q/printer/hall")?.value, '{"title":"Thesis xx"}', "the name of a printer is no secret");
+  assert.equal(
+    stored.replica.get("/q/printer/hall")?.value,
+    '{"title":"Thesis xx"}',
+    "the name of a printer is no secret",
+  );
   await act();
   const expected = '{"title":"Thesis xxx"}';
   assert.equal(engine.replica.get(key)?.value, expected);

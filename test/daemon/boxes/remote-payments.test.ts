@@ -27,9 +27,22 @@ test("an observer has no secrets: a voter begins the payment and credits what th
   await using stripe = await startStripe();
   const voter = fakeBox();
   const { accounting, secrets, clock, random, log } = voter.deps;
-  voter.world.must({ name: "add-user", by, user: amelie, login: "amelie", displayName: "Amélie", limited: true });
+  voter.world.must({
+    name: "add-user",
+    by,
+    user: amelie,
+    login: "amelie",
+    displayName: "Amélie",
+    limited: true,
+  });
   const sealed = { key: secrets.seal(stripeKey), endpoint: secrets.seal(stripeEndpoint) };
-  const cards = { name: contract, provider: "stripe", fields: { address: stripe.address }, mode: "live", offered: true } as const;
+  const cards = {
+    name: contract,
+    provider: "stripe",
+    fields: { address: stripe.address },
+    mode: "live",
+    offered: true,
+  } as const;
   voter.world.must({ name: "set-payment-contract", by, contract: cards, secrets: sealed });
 
   let handler: Handler | undefined;
@@ -47,7 +60,12 @@ test("an observer has no secrets: a voter begins the payment and credits what th
   const data = await mkdtemp(join(tmpdir(), "quoin-observer-"));
   t.after(() => rm(data, { recursive: true, force: true }));
   const observer = new OnlinePayments({
-    ...{ clock, random, log, data, box: "observer" as BoxId, config: { currency: "EUR" } },
+    clock,
+    random,
+    log,
+    data,
+    box: "observer" as BoxId,
+    config: { currency: "EUR" },
     http: testHttpClient(),
     accounting: {
       propose: () => assert.fail("only the voter decides"),
@@ -62,9 +80,17 @@ test("an observer has no secrets: a voter begins the payment and credits what th
     books: fakePaymentBooks(voter.world),
   });
   // The test works off by itself, and its timer would write the same note at the same time.
-  await observer.start(paymentsThrough({ peers: { call } as unknown as Voters["peers"], voters: () => ["voter"] })).stop();
+  await observer
+    .start(paymentsThrough({ peers: { call } as unknown as Voters["peers"], voters: () => ["voter"] }))
+    .stop();
 
-  const order = { user: amelie, contract, amount: money(100_000), origin: "http://quoin.local", notified: "http://quoin.local" };
+  const order = {
+    user: amelie,
+    contract,
+    amount: money(100_000),
+    origin: "http://quoin.local",
+    notified: "http://quoin.local",
+  };
   const begun = await observer.act("begin", { ...order, purpose: "Crédit", language: "fr" });
   assert.ok(!isRefusal(begun), JSON.stringify(begun));
   const payment = stripe.payments[0] ?? assert.fail("nobody pays");

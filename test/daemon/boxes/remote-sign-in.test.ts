@@ -4,7 +4,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ProviderName, UserId } from "../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { checkAnswerThere, type SignInProof, serveSignIn, signInThere } from "../../../daemon/boxes/remote-sign-in.ts";
+import {
+  checkAnswerThere,
+  type SignInProof,
+  serveSignIn,
+  signInThere,
+} from "../../../daemon/boxes/remote-sign-in.ts";
 import { codeAt, fromBase32, periodAt } from "../../../daemon/people/totp.ts";
 import { type FakeBox, fakeBox } from "../../fakes/api-box.ts";
 import { startCasServer } from "../../fakes/cas-server.ts";
@@ -24,7 +29,10 @@ function reaching(voter: FakeBox): Voters {
     const sent = async function* () {
       yield Buffer.from(JSON.stringify(body));
     };
-    const answer = await handlers.get(path)?.({ node: "observer", body: sent() } as unknown as Parameters<Handler>[0]);
+    const answer = await handlers.get(path)?.({
+      node: "observer",
+      body: sent(),
+    } as unknown as Parameters<Handler>[0]);
     return { json: async () => JSON.parse(JSON.stringify(answer?.body)) };
   };
   return { peers: { call } as unknown as Voters["peers"], voters: () => ["voter"] };
@@ -32,8 +40,20 @@ function reaching(voter: FakeBox): Voters {
 
 async function voter(): Promise<FakeBox> {
   const box = fakeBox();
-  box.world.must({ name: "add-user", by, user: amelie, login: "amelie", displayName: "Amélie", limited: true });
-  box.world.must({ name: "change-user", by, user: amelie, change: { password: await box.deps.secrets.hashSecret(password) } });
+  box.world.must({
+    name: "add-user",
+    by,
+    user: amelie,
+    login: "amelie",
+    displayName: "Amélie",
+    limited: true,
+  });
+  box.world.must({
+    name: "change-user",
+    by,
+    user: amelie,
+    change: { password: await box.deps.secrets.hashSecret(password) },
+  });
   return box;
 }
 
@@ -52,7 +72,8 @@ test("a password and the code after it are checked by the voter, and the code co
   const session = box.deps.accounting.ask({ name: "session", id });
   assert.deepEqual([session?.user, session?.onlyAt], [amelie, undefined], "believed by all boxes");
   const { secret } = box.deps.secondFactors.draw({ login: "amelie" }, "box");
-  const code = (periods: number): string => codeAt(fromBase32(secret) ?? new Uint8Array(), periodAt(Date.now()) + periods);
+  const code = (periods: number): string =>
+    codeAt(fromBase32(secret) ?? new Uint8Array(), periodAt(Date.now()) + periods);
   const user = box.deps.accounting.ask({ name: "user", id: amelie });
   assert.ok(user && !isRefusal(await box.deps.secondFactors.set(user, by, { secret, code: code(0) })));
   assert.equal(await outcome(voters, { password }), "second-factor-needed");
@@ -67,11 +88,21 @@ test("a service's answer that an observer received is checked and spent by the v
   const cas = await startCasServer({ amelie: {} });
   t.after(() => cas.close());
   const provider = "cas" as ProviderName;
-  box.world.must({ name: "set-provider", by, provider: { name: provider, kind: "cas", address: cas.address, offered: true } });
-  const [origin, token, proof] = ["http://localhost:1", "token of the browser", "proof behind the address"];
+  box.world.must({
+    name: "set-provider",
+    by,
+    provider: { name: provider, kind: "cas", address: cas.address, offered: true },
+  });
+  const origin = "http://localhost:1";
+  const token = "token of the browser";
+  const proof = "proof behind the address";
   const page = await box.deps.providers.begin(provider, { purpose: "portal", token, origin });
   assert.ok(!isRefusal(page));
-  const { headers } = await fetch(page, { method: "POST", body: new URLSearchParams({ username: "amelie" }), redirect: "manual" });
+  const { headers } = await fetch(page, {
+    method: "POST",
+    body: new URLSearchParams({ username: "amelie" }),
+    redirect: "manual",
+  });
   const answer = {
     provider,
     origin,

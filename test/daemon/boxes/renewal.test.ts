@@ -5,7 +5,15 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { fingerprintOf, isDue, isWhole, readJson, serialOf, sign, StoreUnavailable } from "../../../cluster/index.ts";
+import {
+  fingerprintOf,
+  isDue,
+  isWhole,
+  readJson,
+  serialOf,
+  sign,
+  StoreUnavailable,
+} from "../../../cluster/index.ts";
 import { defaults } from "../../../config/index.ts";
 import type { Accounting } from "../../../daemon/accounting.ts";
 import { readIdentity, writeCaKey, writeIdentity } from "../../../daemon/boxes/identity-files.ts";
@@ -73,8 +81,18 @@ async function stage(t: TestContext, own: BoxId, role: "voter" | "observer") {
       nodes.peers(own).renew(next);
     },
   };
-  const known = (): { fingerprint?: string; nextFingerprint?: string } => world.get(`/q/box/${own}`) as object;
-  return { nodes, data, parts, clustered, world, known, report: () => report(parts, clustered), renew: () => renew(parts, clustered) };
+  const known = (): { fingerprint?: string; nextFingerprint?: string } =>
+    world.get(`/q/box/${own}`) as object;
+  return {
+    nodes,
+    data,
+    parts,
+    clustered,
+    world,
+    known,
+    report: () => report(parts, clustered),
+    renew: () => renew(parts, clustered),
+  };
 }
 
 test("the only box that votes renews its own certificate, and keeps it whole on its disk", async (t) => {
@@ -86,9 +104,16 @@ test("the only box that votes renews its own certificate, and keeps it whole on 
   const after = it.clustered.identity();
   assert.notEqual(after.certificate, before.certificate);
   assert.notEqual(after.key, before.key);
-  assert.deepEqual(it.known().fingerprint, fingerprintOf(before.certificate), "until it says that it shows the new one");
+  assert.deepEqual(
+    it.known().fingerprint,
+    fingerprintOf(before.certificate),
+    "until it says that it shows the new one",
+  );
   await it.report();
-  assert.deepEqual([it.known().fingerprint, it.known().nextFingerprint], [fingerprintOf(after.certificate), undefined]);
+  assert.deepEqual(
+    [it.known().fingerprint, it.known().nextFingerprint],
+    [fingerprintOf(after.certificate), undefined],
+  );
   const kept = await readIdentity(it.data, hall);
   assert.equal(kept.certificate.trim(), after.certificate.trim());
   assert.ok(isWhole(kept));

@@ -31,7 +31,10 @@ test("whoever is removed while the list is being written stands in it, too", asy
   try {
     const kept = keepRevoked({ data, ca: await makeCa("Quoin test", tools), tools, accounting, log });
     for (let n = 1; n <= 20; n++) {
-      boxes.push({ serials: [`0${n.toString(16).padStart(3, "0")}`], removed: { at: 0, reason: "test" } } as unknown as BoxRecord);
+      boxes.push({
+        serials: [`0${n.toString(16).padStart(3, "0")}`],
+        removed: { at: 0, reason: "test" },
+      } as unknown as BoxRecord);
       tell({ kind: "boxes", revision: n });
       await Promise.resolve();
     }

@@ -61,7 +61,8 @@ async function etcdAt(data: string, filled: Items = new Map()): Promise<ModelSto
   const known = etcds.get(data);
   if (known && existsSync(memberOf(data))) return known;
   const store = new ModelStore();
-  if (filled.size > 0) await store.commit({ compares: [], writes: Array.from(filled, ([key, value]) => ({ key, value })) });
+  if (filled.size > 0)
+    await store.commit({ compares: [], writes: Array.from(filled, ([key, value]) => ({ key, value })) });
   mkdirSync(join(data, "etcd"), { recursive: true });
   writeFileSync(memberOf(data), "");
   etcds.set(data, store);
@@ -70,7 +71,10 @@ async function etcdAt(data: string, filled: Items = new Map()): Promise<ModelSto
 
 const start = (data: string): Promise<StoredRole | undefined> =>
   completeTransition({
-    ...{ data, decide: decideOnKeys, clock: systemClock, log },
+    data,
+    decide: decideOnKeys,
+    clock: systemClock,
+    log,
     serve: async () => ({ store: watched(await etcdAt(data)), close: async () => undefined }),
   });
 
@@ -81,13 +85,29 @@ function movesAt(data: string, place?: StoredRole): MembershipChanges {
       ? {}
       : {
           certificate: await sign(ca, csr, { node: box, addresses: [], voter: true }, tools),
-          ...{ caKey: ca.key, members: { [box]: "https://b" }, token: "t" },
+          caKey: ca.key,
+          members: { [box]: "https://b" },
+          token: "t",
         };
-  const peers = { call: async (_node: string, _path: string, { body }: { body: { csr?: string } }) => ({ json: () => voter(body.csr) }) };
+  const peers = {
+    call: async (_node: string, _path: string, { body }: { body: { csr?: string } }) => ({
+      json: () => voter(body.csr),
+    }),
+  };
   const identity = (): Partial<NodeIdentity> => ({ ca: ca.certificate });
-  const clustered = place && ({ place, peers, voters: () => ["other"], identity } as unknown as ClusterAccess);
+  const clustered =
+    place && ({ place, peers, voters: () => ["other"], identity } as unknown as ClusterAccess);
   return movesOf({
-    ...{ data, box, version: "1", config, etcd: "etcd", tools, clock: systemClock, log, newId: () => "i-2", restart: () => undefined },
+    data,
+    box,
+    version: "1",
+    config,
+    etcd: "etcd",
+    tools,
+    clock: systemClock,
+    log,
+    newId: () => "i-2",
+    restart: () => undefined,
     ...(clustered ? { clustered } : {}),
     rename: async () => undefined,
     accounting: { ask: () => assert.fail(), propose: async () => ({ done: true }) } as never,
@@ -127,7 +147,10 @@ async function everywhere(
 
 const nothing = async (): Promise<void> => undefined;
 
-function booksAt(data: string, name = "books.sqlite"): { readonly rows: number; readonly life: string | undefined } {
+function booksAt(
+  data: string,
+  name = "books.sqlite",
+): { readonly rows: number; readonly life: string | undefined } {
   const books = openBooks(join(data, name));
   try {
     assert.ok(books.verify().ok);
@@ -168,7 +191,12 @@ test("a box that founds a cluster is the first of it with all it had, or works a
   assert.ok(points >= 30, `${points}`);
 });
 
-const voting: StoredRole = { role: "voter", node: box, boxes: [], etcd: { members: {}, joins: false, token: "t" } };
+const voting: StoredRole = {
+  role: "voter",
+  node: box,
+  boxes: [],
+  etcd: { members: {}, joins: false, token: "t" },
+};
 const watching: StoredRole = { role: "observer", node: box, boxes: [] };
 
 /** Box in a cluster: with its certificate and, on a voter, the state in its etcd. */
@@ -179,7 +207,10 @@ const among = (place: StoredRole) => async (data: string) => {
   await writeRole(data, place);
   if (!isVoter) return;
   await writeCaKey(data, ca.key);
-  const records = [box, "other"].map((id): [string, string] => [`/q/box/${id}`, JSON.stringify({ id, name: id, role: "voter" })]);
+  const records = [box, "other"].map((id): [string, string] => [
+    `/q/box/${id}`,
+    JSON.stringify({ id, name: id, role: "voter" }),
+  ]);
   await etcdAt(data, new Map([...items, ...records]));
 };
 
@@ -190,10 +221,14 @@ test("a box that goes on alone begins one new life with all it had, or votes as 
     async (data, place) => {
       assert.deepEqual([place?.role, place?.step], ["voter", undefined]);
       const { keys, life } = await inEtcd(data);
-      for (const [key, value] of withoutHead(items)) if (!/^\/q\/(box|count)\//.test(key)) assert.equal(keys.get(key), value, key);
+      for (const [key, value] of withoutHead(items))
+        if (!/^\/q\/(box|count)\//.test(key)) assert.equal(keys.get(key), value, key);
       const other = JSON.parse(keys.get("/q/box/other") ?? "{}") as { role: string };
       assert.equal(other.role, life === "i-2" ? "observer" : "voter");
-      assert.equal([...keys.values()].filter((value) => value.includes("box goes on alone")).length, life === "i-2" ? 1 : 0);
+      assert.equal(
+        [...keys.values()].filter((value) => value.includes("box goes on alone")).length,
+        life === "i-2" ? 1 : 0,
+      );
       assert.deepEqual(booksAt(data), { rows, life });
     },
   );
@@ -221,7 +256,8 @@ test("a box that votes no more keeps no etcd and no authority; books of a life t
       among(voting),
       (data) => movesAt(data, voting).observe(over),
       async (data, place) => {
-        if (place?.role === "voter") return assert.ok(existsSync(memberOf(data)) && (await readCa(data)) !== undefined);
+        if (place?.role === "voter")
+          return assert.ok(existsSync(memberOf(data)) && (await readCa(data)) !== undefined);
         assert.ok(!existsSync(join(data, "etcd")) && (await readCa(data)) === undefined);
         assert.equal(booksAt(data, over === undefined ? "books.sqlite" : "books-before.sqlite").rows, rows);
       },

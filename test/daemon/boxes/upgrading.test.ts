@@ -46,7 +46,10 @@ test("what is new begins ten minutes after the last box has it; one that goes ba
   upgraded(ownLevel);
   assert.equal(await after(minute), ownLevel);
   upgraded(next);
-  assert.deepEqual([await after(0), await after(9 * minute), await after(minute)], [ownLevel, ownLevel, next]);
+  assert.deepEqual(
+    [await after(0), await after(9 * minute), await after(minute)],
+    [ownLevel, ownLevel, next],
+  );
 });
 
 test("only the box that decides raises it, and counts its own time", async () => {

@@ -7,7 +7,12 @@ import type { BoxRecord, BoxRole } from "../../../daemon/domain/box.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import { zero } from "../../../daemon/domain/money.ts";
 
-const box = (id: string, role: BoxRole, more: Partial<BoxRecord> = {}): BoxRecord => ({ id: id as BoxId, name: id, role, ...more });
+const box = (id: string, role: BoxRole, more: Partial<BoxRecord> = {}): BoxRecord => ({
+  id: id as BoxId,
+  name: id,
+  role,
+  ...more,
+});
 const heard = (revision: number, behind = 0, undrained = 0): NeighbourStatus => ({
   health: { revision, version: "1.0.0", undrained, executor: false },
   behind,
@@ -15,7 +20,11 @@ const heard = (revision: number, behind = 0, undrained = 0): NeighbourStatus => 
   silent: false,
 });
 
-const seenFrom = (boxes: readonly BoxRecord[], seen: Readonly<Record<string, NeighbourStatus>>, more: Partial<ClusterViewParts> = {}) =>
+const seenFrom = (
+  boxes: readonly BoxRecord[],
+  seen: Readonly<Record<string, NeighbourStatus>>,
+  more: Partial<ClusterViewParts> = {},
+) =>
   clusterView({
     here: "here",
     role: "voter",
@@ -32,7 +41,9 @@ const seenFrom = (boxes: readonly BoxRecord[], seen: Readonly<Record<string, Nei
   });
 
 test("the sentence for all tells what works, who does not answer, and how many may fail", () => {
-  const [a, b, c] = [box("here", "voter"), box("hall", "voter"), box("attic", "voter")];
+  const a = box("here", "voter");
+  const b = box("hall", "voter");
+  const c = box("attic", "voter");
   const all = { hall: heard(100), attic: heard(100) };
   assert.equal(seenFrom([a], {}).sentence, "Everything works. Add another box.");
   assert.equal(seenFrom([a, b], all).sentence, "Everything works. 2 boxes are connected.");
@@ -42,7 +53,10 @@ test("the sentence for all tells what works, who does not answer, and how many m
   const silent = { ...all, attic: { ...heard(90), silent: true } };
   assert.equal(seenFrom([a, b, c], silent).sentence, "Everything works here. attic doesn't answer.");
   const both = { hall: { silent: true }, attic: { silent: true } };
-  assert.equal(seenFrom([a, b, c], both).sentence, "Everything works here. 2 boxes don't answer: hall, attic.");
+  assert.equal(
+    seenFrom([a, b, c], both).sentence,
+    "Everything works here. 2 boxes don't answer: hall, attic.",
+  );
 });
 
 test("a box is behind by what stood here when it answered; this one by what others have and it has not", () => {
@@ -55,8 +69,14 @@ test("a box is behind by what stood here when it answered; this one by what othe
 test("of each box that votes it is told how large its store's file is, against its limit", () => {
   const boxes = [box("here", "voter"), box("hall", "voter"), box("attic", "observer")];
   const sizes = [7, 8].map((file) => ({ file, used: 3, limit: 2_000 }));
-  const [here, hall] = sizes as [NonNullable<ClusterViewParts["storage"]>, NonNullable<ClusterViewParts["storage"]>];
-  const heardWith = { ...heard(100), health: { revision: 100, version: "1.0.0", undrained: 0, executor: false, store: hall } };
+  const [here, hall] = sizes as [
+    NonNullable<ClusterViewParts["storage"]>,
+    NonNullable<ClusterViewParts["storage"]>,
+  ];
+  const heardWith = {
+    ...heard(100),
+    health: { revision: 100, version: "1.0.0", undrained: 0, executor: false, store: hall },
+  };
   const views = seenFrom(boxes, { hall: heardWith, attic: heard(100) }, { storage: here }).boxes;
   assert.deepEqual(
     views.map(({ name, storage }) => [name, storage]),
@@ -71,14 +91,21 @@ test("of each box that votes it is told how large its store's file is, against i
 test("of a box whose clock is another day's it is told by how much, and what to do", () => {
   const boxes = [box("here", "voter"), box("hall", "observer"), box("attic", "observer")];
   const day = 24 * 60 * 60_000;
-  const { boxes: views } = seenFrom(boxes, { hall: { ...heard(100), aheadMs: day }, attic: { ...heard(100), aheadMs: -day } });
+  const { boxes: views } = seenFrom(boxes, {
+    hall: { ...heard(100), aheadMs: day },
+    attic: { ...heard(100), aheadMs: -day },
+  });
   const said = (name: string): string => views.find((one) => one.name === name)?.sentence ?? "";
   assert.match(said("hall"), /^Its clock is 24 hours fast\. Set it under System/);
   assert.match(said("attic"), /24 hours slow/);
 });
 
 test("of a box that was removed, or never heard, nothing is told that nobody knows", () => {
-  const boxes = [box("here", "voter"), box("hall", "observer"), box("old", "voter", { removed: { at: 5_000, reason: "stolen" } })];
+  const boxes = [
+    box("here", "voter"),
+    box("hall", "observer"),
+    box("old", "voter", { removed: { at: 5_000, reason: "stolen" } }),
+  ];
   const { boxes: views, mayFail } = seenFrom(boxes, { old: heard(50, 50, 3) });
   const [, hall, old] = views;
   assert.equal(hall?.state, "silent");
@@ -97,7 +124,10 @@ test("of an upgrade it is told which boxes it waits for, then that what is new b
     return [upgrade, views.filter(({ late }) => late).map(({ name }) => name)];
   };
   assert.deepEqual(at([1, 1, 1], 1), [undefined, []]);
-  assert.deepEqual(at([2, 1, 1], 1), ["Update in progress: 2 boxes don't have it yet (hall, attic).", ["attic", "hall"]]);
+  assert.deepEqual(at([2, 1, 1], 1), [
+    "Update in progress: 2 boxes don't have it yet (hall, attic).",
+    ["attic", "hall"],
+  ]);
   assert.deepEqual(at([2, 2, 1], 1), ["Update in progress: attic doesn't have it yet.", ["attic"]]);
   assert.match(String(at([2, 2, 2], 1)[0]), /^Every box is up to date\. New features start in a few minutes/);
   assert.deepEqual(at([2, 2, 2], 2), [undefined, []]);
@@ -112,7 +142,8 @@ test("a box that upgrades go on without holds none of them back, and says what w
 
 test("a box that holds an older copy says so, here and from elsewhere, with the way out", () => {
   const boxes = [box("here", "voter"), box("hall", "observer")];
-  const copy = /^(here|hall) has stopped printing: its data is an old copy\. Stop .* resume printing in the console of /;
+  const copy =
+    /^(here|hall) has stopped printing: its data is an old copy\. Stop .* resume printing in the console of /;
   const here = seenFrom(boxes, { hall: heard(100) }, { link: { revision: 100, undrained: 0, halt: "copy" } });
   assert.match(here.sentence, copy);
   assert.deepEqual([here.boxes[0]?.halt, here.boxes[1]?.halt], ["copy", undefined]);

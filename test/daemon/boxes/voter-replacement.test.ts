@@ -12,12 +12,26 @@ import { answer } from "../../../daemon/state/query.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { World } from "../state/world.ts";
 
-const [hall, attic, library, yard, gym] = ["hall", "attic", "library", "yard", "gym"] as BoxId[] as [BoxId, BoxId, BoxId, BoxId, BoxId];
+const [hall, attic, library, yard, gym] = ["hall", "attic", "library", "yard", "gym"] as BoxId[] as [
+  BoxId,
+  BoxId,
+  BoxId,
+  BoxId,
+  BoxId,
+];
 const minute = 60_000;
 
-const heard = (behind: number, health: Partial<Health> = {}, more: Partial<NeighbourStatus> = {}): NeighbourStatus => ({
+const heard = (
+  behind: number,
+  health: Partial<Health> = {},
+  more: Partial<NeighbourStatus> = {},
+): NeighbourStatus => ({
   health: { revision: 100, version: "1", undrained: 0, executor: false, mayStandIn: true, ...health },
-  ...{ behind, at: 1, aheadMs: 0, silent: false, ...more },
+  behind,
+  at: 1,
+  aheadMs: 0,
+  silent: false,
+  ...more,
 });
 
 /** Site whose hall decides now, with the attic and the library; the yard and the gym observe. */
@@ -31,8 +45,15 @@ function site(seen: Record<string, NeighbourStatus> = {}) {
     [yard, "observer"],
     [gym, "observer"],
   ];
-  for (const [id, role] of boxes) world.records.set(`/q/box/${id}`, { value: { id, name: id, role, serials: [id] }, revision: 1 });
-  const now: Record<string, NeighbourStatus> = { attic: heard(0), library: heard(0), yard: heard(4), gym: heard(2), ...seen };
+  for (const [id, role] of boxes)
+    world.records.set(`/q/box/${id}`, { value: { id, name: id, role, serials: [id] }, revision: 1 });
+  const now: Record<string, NeighbourStatus> = {
+    attic: heard(0),
+    library: heard(0),
+    yard: heard(4),
+    gym: heard(2),
+    ...seen,
+  };
   const done: string[] = [];
   const clock = new ManualClock();
   const it = { decides: true, refuses: false };
@@ -81,7 +102,11 @@ test("after a quarter of an hour the least behind takes its place, and the lost 
   const { role, standIn, revoked } = world.get(`/q/box/${attic}`) as BoxRecord;
   assert.deepEqual([role, standIn, revoked], ["observer", gym, [attic]]);
   world.must({ name: "report-box", by: { kind: "box", name: attic }, box: attic, role: "observer" });
-  assert.equal((world.get(`/q/box/${attic}`) as BoxRecord).promoted, undefined, "back, it is an observer until somebody promotes it");
+  assert.equal(
+    (world.get(`/q/box/${attic}`) as BoxRecord).promoted,
+    undefined,
+    "back, it is an observer until somebody promotes it",
+  );
 });
 
 test("one that answers now and then is not lost; nor is any while this box does not decide", async () => {

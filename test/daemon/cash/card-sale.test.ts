@@ -53,7 +53,9 @@ class Corner {
         ask: accounting.ask.bind(accounting),
         propose: (command: never) => around(() => accounting.propose(command)),
       } as never,
-      ...{ secrets, clock: this.clock, random: systemRandom },
+      secrets,
+      clock: this.clock,
+      random: systemRandom,
     };
     const visits = new Visits({ ...shared, config, box: "box-1" as never });
     const corner = this;
@@ -65,7 +67,10 @@ class Corner {
         },
         change: (change) => around(() => void (corner.disk = structuredClone(change(corner.disk)))),
       },
-      ...{ by, title: "Card", nameOf: (number) => `Card ${number}`, beginVisit: () => visits.beginAtTerminal("en") },
+      by,
+      title: "Card",
+      nameOf: (number) => `Card ${number}`,
+      beginVisit: () => visits.beginAtTerminal("en"),
       log: log as never,
       changed: () => undefined,
     });
@@ -99,7 +104,8 @@ class Corner {
 
   pay(user: UserId, amount: Money = paid): void {
     this.box.world.must({
-      ...{ name: "top-up", by: { kind: "operator", name: "cli" } },
+      name: "top-up",
+      by: { kind: "operator", name: "cli" },
       id: `coin-${user}` as CommandId,
       user,
       amount,
@@ -109,7 +115,8 @@ class Corner {
 
   /** The card belongs to somebody already. */
   giveAway(card: string): void {
-    const [by, user] = [{ kind: "operator", name: "cli" } as const, "u-zoe" as UserId];
+    const by = { kind: "operator", name: "cli" } as const;
+    const user = "u-zoe" as UserId;
     this.box.world.must({ name: "add-user", by, user, login: "zoe", displayName: "Zoé", limited: true });
     this.box.world.must({ name: "add-card", by, user, index: this.box.deps.secrets.cardIndex(card) });
   }
@@ -119,7 +126,9 @@ class Corner {
   }
 
   users(): readonly User[] {
-    return [...this.box.world.scan("/q/user/")].filter((user) => user.cards.length > 0 || user.visit !== undefined);
+    return [...this.box.world.scan("/q/user/")].filter(
+      (user) => user.cards.length > 0 || user.visit !== undefined,
+    );
   }
 }
 
@@ -139,8 +148,14 @@ test("a card costs its price, opens its own account, and the rest is its credit"
   assert.ok(!isRefusal(sold));
   assert.match(sold.login, /^card-\d{6}$/);
   assert.equal(sold.credit, paid - price);
-  const found = corner.box.deps.accounting.ask({ name: "user-by-card", indexes: [corner.box.deps.secrets.cardIndex("CARD-1")] });
-  assert.deepEqual([found?.id, found?.limited, found?.visit, found?.endsAt], [user, true, undefined, undefined]);
+  const found = corner.box.deps.accounting.ask({
+    name: "user-by-card",
+    indexes: [corner.box.deps.secrets.cardIndex("CARD-1")],
+  });
+  assert.deepEqual(
+    [found?.id, found?.limited, found?.visit, found?.endsAt],
+    [user, true, undefined, undefined],
+  );
   assert.equal(sales.read("reader", "CARD-1"), true, "it still lies in the slot");
   assert.equal(sales.read("reader", "C0FFEE"), false);
   assert.notEqual(await begun(sales), user);
@@ -183,12 +198,16 @@ test("a card that was read as the box was cut off is its buyer's once the box is
   await assert.rejects(sales.sell(user), /cut off/);
   isCut = false;
   await corner.pass();
-  const found = accounting.ask({ name: "user-by-card", indexes: [corner.box.deps.secrets.cardIndex("CARD-1")] });
+  const found = accounting.ask({
+    name: "user-by-card",
+    indexes: [corner.box.deps.secrets.cardIndex("CARD-1")],
+  });
   assert.deepEqual([found?.id, corner.creditOf(user)], [user, paid - price]);
 });
 
 test("wherever the box is killed, there is one account at most, and no coin is lost", async (t) => {
-  let [kills, accounts] = [0, 0];
+  let kills = 0;
+  let accounts = 0;
   for (const reads of [true, false])
     for (let steps = 0; ; steps++) {
       const corner = new Corner();
@@ -216,7 +235,11 @@ test("wherever the box is killed, there is one account at most, and no coin is l
       assert.equal(second.price, price, `${where}: cards are sold again`);
       const next = await second.begin();
       assert.ok(!isRefusal(next));
-      assert.deepEqual([next.user.id === user, next.paid], isSold ? [false, 0] : [true, paid], `${where}: who goes on has their money`);
+      assert.deepEqual(
+        [next.user.id === user, next.paid],
+        isSold ? [false, 0] : [true, paid],
+        `${where}: who goes on has their money`,
+      );
       assert.deepEqual(corner.box.world.breaches(), [], where);
     }
   assert.ok(accounts > 0 && accounts < kills);

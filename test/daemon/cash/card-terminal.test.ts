@@ -97,7 +97,11 @@ for (const [name, profile] of Object.entries(readers)) {
         kills++;
         await hall.start();
         const where = `killed after ${steps} steps`;
-        assert.deepEqual([hall.reader.balance, hall.credit, hall.disk.cards ?? []], [isPrinted ? 970 : 1_000, 0, []], where);
+        assert.deepEqual(
+          [hall.reader.balance, hall.credit, hall.disk.cards ?? []],
+          [isPrinted ? 970 : 1_000, 0, []],
+          where,
+        );
         assert.ok(await hall.pay(), where);
         assert.deepEqual(hall.box.world.breaches(), [], where);
       }
@@ -111,7 +115,10 @@ test("an approval that crosses the withdrawal of its request goes back onto the 
   hall.reader.beforeLine = (line) => line === "D,REQ,-1" && hall.reader.hold();
   hall.terminal.cancel();
   await hall.pass(300);
-  assert.deepEqual([hall.result, hall.money, hall.reader.heard.includes("D,END,-1")], ["refused", [1_000, 0, []], true]);
+  assert.deepEqual(
+    [hall.result, hall.money, hall.reader.heard.includes("D,END,-1")],
+    ["refused", [1_000, 0, []], true],
+  );
 });
 
 test("a request is withdrawn when the box stops, and when it starts after a kill", async () => {

@@ -34,7 +34,11 @@ export class PaymentHall {
     this.#adapter = adapter;
     const { world, deps } = this.box;
     world.must({ name: "add-user", by, user, login: "amelie", displayName: "Amélie", limited: true });
-    world.must({ name: "set-till", by, till: { name: till, box: deps.box, mostADay: money(1_000_000), automatic: true, zone: "UTC" } });
+    world.must({
+      name: "set-till",
+      by,
+      till: { name: till, box: deps.box, mostADay: money(1_000_000), automatic: true, zone: "UTC" },
+    });
   }
 
   /** Kills the program, and returns the parts of the next one. */
@@ -48,9 +52,11 @@ export class PaymentHall {
       get record() {
         return hall.disk;
       },
-      change: (change: (record: CashRecord) => CashRecord) => step(() => void (hall.disk = structuredClone(change(hall.disk)))),
+      change: (change: (record: CashRecord) => CashRecord) =>
+        step(() => void (hall.disk = structuredClone(change(hall.disk)))),
     };
-    const propose = (command: never) => step(() => (this.isCutOff ? Promise.reject(new Error("cut off")) : accounting.propose(command)));
+    const propose = (command: never) =>
+      step(() => (this.isCutOff ? Promise.reject(new Error("cut off")) : accounting.propose(command)));
     return {
       file: file as never,
       accounting: { ask: accounting.ask.bind(accounting), propose } as never,
@@ -81,7 +87,10 @@ export class PaymentHall {
         const reply = (bytes: Uint8Array): void => {
           if (this.isHeard) this.clock.after(1, () => lives() && heard(bytes));
         };
-        return { write: (bytes: Uint8Array) => step(() => this.#adapter?.hear(bytes, reply)), close: async () => undefined };
+        return {
+          write: (bytes: Uint8Array) => step(() => this.#adapter?.hear(bytes, reply)),
+          close: async () => undefined,
+        };
       },
     };
     const lost = ({ code }: DeviceFault): void => {
@@ -115,12 +124,22 @@ export class PaymentHall {
 
   /** Cents of the payments that are listed to be compared with the device's report. */
   get listed(): readonly number[] {
-    return (this.box.deps.accounting.ask({ name: "till", till })?.state?.unclaimed ?? []).map(({ amount = 0 }) => amount / 100);
+    return (this.box.deps.accounting.ask({ name: "till", till })?.state?.unclaimed ?? []).map(
+      ({ amount = 0 }) => amount / 100,
+    );
   }
 
   adjust(cents: number): void {
     const id = `test-${this.#commands++}` as CommandId;
-    this.box.world.must({ name: "adjust", by, id, user, amount: money(cents * 100), reason: "test", own: true });
+    this.box.world.must({
+      name: "adjust",
+      by,
+      id,
+      user,
+      amount: money(cents * 100),
+      reason: "test",
+      own: true,
+    });
   }
 
   /** A program that is killed does nothing more. */

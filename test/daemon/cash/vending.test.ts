@@ -52,7 +52,10 @@ for (const [outcome, credit, listed] of [
     await other.start();
     other.machine.finish(outcome);
     await other.pass(300);
-    assert.deepEqual([other.credit, other.listed, other.machine.state, other.disk.sale], [credit, listed, "ENABLED", undefined]);
+    assert.deepEqual(
+      [other.credit, other.listed, other.machine.state, other.disk.sale],
+      [credit, listed, "ENABLED", undefined],
+    );
   });
 
 for (const error of ['c,ERR,"VEND -2"', 'c,ERR,"VEND -3"', "c,ERR,-3"])

@@ -38,7 +38,12 @@ async function stage(t: TestContext, validDays = 60, proxy?: SiteService) {
     announced: true,
     names: () => [],
     // Behind a proxy the box knows no name of the internet.
-    http: testHttpClient(proxy && { settings: () => ({ proxy: proxy.at, withoutProxy: [] }), resolve: () => Promise.reject(new Error()) }),
+    http: testHttpClient(
+      proxy && {
+        settings: () => ({ proxy: proxy.at, withoutProxy: [] }),
+        resolve: () => Promise.reject(new Error()),
+      },
+    ),
     clock,
     random: systemRandom,
     log,
@@ -46,7 +51,10 @@ async function stage(t: TestContext, validDays = 60, proxy?: SiteService) {
   let listens = true;
   const web = createServer((request, response) => {
     const token = /^\/\.well-known\/acme-challenge\/(.+)$/.exec(request.url ?? "")?.[1] ?? "";
-    const proof = listens && certificates.knows(String(request.headers.host).replace(/:\d+$/, "")) ? certificates.proof(token) : undefined;
+    const proof =
+      listens && certificates.knows(String(request.headers.host).replace(/:\d+$/, ""))
+        ? certificates.proof(token)
+        : undefined;
     response.writeHead(proof === undefined ? 404 : 200).end(proof);
   });
   await new Promise<void>((resolve) => web.listen(0, "127.0.0.1", resolve));
@@ -57,7 +65,14 @@ async function stage(t: TestContext, validDays = 60, proxy?: SiteService) {
     await rm(data, { recursive: true, force: true });
   });
   const { directory, root, keyId, hmac } = pebble;
-  const settings: AcmeSettings = { directory, root, keyId, hmac, email: "print@school.example", names: ["print.school.example"] };
+  const settings: AcmeSettings = {
+    directory,
+    root,
+    keyId,
+    hmac,
+    email: "print@school.example",
+    names: ["print.school.example"],
+  };
   const until = async (fits: (state: CertificateState) => boolean): Promise<CertificateState> => {
     const endAt = systemClock.monotonic() + withinMs;
     for (;;) {
@@ -67,19 +82,43 @@ async function stage(t: TestContext, validDays = 60, proxy?: SiteService) {
       await systemClock.sleep(20);
     }
   };
-  return { data, clock, certificates, pebble, settings, until, lines, silence: (quiet: boolean) => (listens = !quiet) };
+  return {
+    data,
+    clock,
+    certificates,
+    pebble,
+    settings,
+    until,
+    lines,
+    silence: (quiet: boolean) => (listens = !quiet),
+  };
 }
 
-test("ordered, in force, renewed at two thirds of its life; its secrets stand in no log and in no answer", { skip }, async (t) => {
+test("ordered, in force, renewed at two thirds of its life; its secrets stand in no log and in no answer", {
+  skip,
+}, async (t) => {
   const it = await stage(t);
-  assert.equal(await it.certificates.order({ ...it.settings, names: ["print.school.example", "impression.school.example"] }), undefined);
+  assert.equal(
+    await it.certificates.order({
+      ...it.settings,
+      names: ["print.school.example", "impression.school.example"],
+    }),
+    undefined,
+  );
   const first = await it.until(({ source }) => source === "acme");
-  assert.deepEqual([...(first.inForce?.names ?? [])].sort(), ["impression.school.example", "print.school.example"]);
+  assert.deepEqual([...(first.inForce?.names ?? [])].sort(), [
+    "impression.school.example",
+    "print.school.example",
+  ]);
   assert.ok(it.certificates.isVouched("print.school.example") && it.certificates.tls);
   const { from = 0, until = 0 } = first.inForce ?? {};
   assert.ok(Math.abs((first.acme?.nextAt ?? 0) - (from + ((until - from) * 2) / 3)) < minute);
   await it.certificates.look();
-  assert.equal(it.certificates.state().inForce?.fingerprint, first.inForce?.fingerprint, "not before its time");
+  assert.equal(
+    it.certificates.state().inForce?.fingerprint,
+    first.inForce?.fingerprint,
+    "not before its time",
+  );
 
   it.clock.advance(41 * day);
   await it.until(({ inForce }) => inForce?.fingerprint !== first.inForce?.fingerprint);
@@ -87,10 +126,15 @@ test("ordered, in force, renewed at two thirds of its life; its secrets stand in
   const told = it.lines.join("") + JSON.stringify(it.certificates.state());
   assert.doesNotMatch(told, new RegExp(it.settings.hmac ?? ""));
   assert.doesNotMatch(told, /PRIVATE KEY/);
-  assert.match(await readFile(join(it.data, "secrets/tls/chosen.json"), "utf8"), new RegExp(it.settings.hmac ?? ""));
+  assert.match(
+    await readFile(join(it.data, "secrets/tls/chosen.json"), "utf8"),
+    new RegExp(it.settings.hmac ?? ""),
+  );
 });
 
-test("why there is none is told, tried again ever more rarely, and what is in force stays", { skip }, async (t) => {
+test("why there is none is told, tried again ever more rarely, and what is in force stays", {
+  skip,
+}, async (t) => {
   const it = await stage(t);
   const own = it.certificates.state().inForce?.fingerprint;
   const { root: _root, ...rootless } = it.settings;

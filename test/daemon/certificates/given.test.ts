@@ -13,7 +13,12 @@ import { rsa, type School, school } from "./openssl.ts";
 const skip = needs("openssl");
 const host = "print.school.example";
 
-async function given(it: School, names: readonly string[], passphrase = "", own: readonly string[] = []): Promise<Bundle | Refusal> {
+async function given(
+  it: School,
+  names: readonly string[],
+  passphrase = "",
+  own: readonly string[] = [],
+): Promise<Bundle | Refusal> {
   const files = await Promise.all(names.map((name) => it.file(name)));
   return readGiven(files, { passphrase, names: own, now: systemClock.now() });
 }
@@ -26,7 +31,8 @@ function whole(read: Bundle | Refusal): Bundle {
 /** Code of the refusal, after checking that it has words in both languages, and no empty placeholder. */
 function wrong(read: Bundle | Refusal): string {
   assert.ok(isRefusal(read));
-  for (const language of ["fr", "en"] as const) assert.doesNotMatch(sentence(language, read, "EUR"), /\{|cert-/);
+  for (const language of ["fr", "en"] as const)
+    assert.doesNotMatch(sentence(language, read, "EUR"), /\{|cert-/);
   return String(read.with?.["detail"]).replace("cert-", "");
 }
 
@@ -35,11 +41,15 @@ const subjects = (chain: string): string[] =>
     (pem) => /CN=(.*)/.exec(new X509Certificate(pem).subject)?.[1] ?? "",
   );
 
-test("PEM in any order: the chain is put in order, and what does not belong to it is left out", { skip }, async (t) => {
+test("PEM in any order: the chain is put in order, and what does not belong to it is left out", {
+  skip,
+}, async (t) => {
   const it = await school(t);
   await it.leaf(host, { names: [host, "impression.school.example"] });
   await it.leaf("other", { names: ["other.example"] });
-  const read = whole(await given(it, ["root.pem", `${host}.key`, "middle.pem", "other.pem", `${host}.pem`], "", [host]));
+  const read = whole(
+    await given(it, ["root.pem", `${host}.key`, "middle.pem", "other.pem", `${host}.pem`], "", [host]),
+  );
   assert.deepEqual(subjects(read.chain), [host, "middle", "root"]);
   assert.deepEqual(read.facts.names, [host, "impression.school.example"]);
   assert.equal(read.facts.issuer, "middle");
@@ -57,10 +67,30 @@ test("encrypted keys, DER and PFX of today and of old Windows, elliptic and RSA"
     await it.leaf(name, { names: [host], ...(key ? { key } : {}) });
     const pem = await it.file(`${name}.pem`);
     const certificate = new X509Certificate(pem).fingerprint256;
-    const [crt, private_] = [`${name}.pem`, `${name}.key`];
-    await it.openssl("pkcs8", "-topk8", "-in", private_, "-out", `${name}.locked.key`, "-passout", "pass:sésame");
+    const crt = `${name}.pem`;
+    const private_ = `${name}.key`;
+    await it.openssl(
+      "pkcs8",
+      "-topk8",
+      "-in",
+      private_,
+      "-out",
+      `${name}.locked.key`,
+      "-passout",
+      "pass:sésame",
+    );
     await it.openssl("x509", "-in", crt, "-outform", "DER", "-out", `${name}.der`);
-    await it.openssl("pkcs8", "-topk8", "-nocrypt", "-in", private_, "-outform", "DER", "-out", `${name}.key.der`);
+    await it.openssl(
+      "pkcs8",
+      "-topk8",
+      "-nocrypt",
+      "-in",
+      private_,
+      "-outform",
+      "DER",
+      "-out",
+      `${name}.key.der`,
+    );
     const pfx = ["pkcs12", "-export", "-inkey", private_, "-in", crt, "-certfile", "middle.pem"];
     await it.openssl(...pfx, "-out", `${name}.pfx`, "-passout", "pass:sesame");
     await it.openssl(...pfx, "-legacy", "-out", `${name}.old.pfx`, "-passout", "pass:sesame");

@@ -31,12 +31,34 @@ export const rsa = (bits: number): string[] => ["-newkey", `rsa:${bits}`];
 export async function school(t: TestContext): Promise<School> {
   const directory = await mkdtemp(join(tmpdir(), "quoin-school-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
-  const openssl = async (...args: string[]): Promise<string> => (await run("openssl", args, { cwd: directory })).stdout;
-  const make = async (name: string, { names = [], key = elliptic, days, extensions = [] }: Leaf, above?: string): Promise<void> => {
-    const lines = [...extensions, ...(names.length === 0 ? [] : [`subjectAltName=${names.map((one) => `DNS:${one}`).join(",")}`])];
+  const openssl = async (...args: string[]): Promise<string> =>
+    (await run("openssl", args, { cwd: directory })).stdout;
+  const make = async (
+    name: string,
+    { names = [], key = elliptic, days, extensions = [] }: Leaf,
+    above?: string,
+  ): Promise<void> => {
+    const lines = [
+      ...extensions,
+      ...(names.length === 0 ? [] : [`subjectAltName=${names.map((one) => `DNS:${one}`).join(",")}`]),
+    ];
     await writeFile(join(directory, `${name}.ext`), `${lines.join("\n")}\n`);
-    await openssl("req", "-new", ...key, "-nodes", "-keyout", `${name}.key`, "-out", `${name}.csr`, "-subj", `/O=School/CN=${name}`);
-    const signed = above === undefined ? ["-signkey", `${name}.key`] : ["-CA", `${above}.pem`, "-CAkey", `${above}.key`, "-CAcreateserial"];
+    await openssl(
+      "req",
+      "-new",
+      ...key,
+      "-nodes",
+      "-keyout",
+      `${name}.key`,
+      "-out",
+      `${name}.csr`,
+      "-subj",
+      `/O=School/CN=${name}`,
+    );
+    const signed =
+      above === undefined
+        ? ["-signkey", `${name}.key`]
+        : ["-CA", `${above}.pem`, "-CAkey", `${above}.key`, "-CAcreateserial"];
     const when = days ? ["-not_before", days[0], "-not_after", days[1]] : ["-days", "60"];
     const x509 = days
       ? [

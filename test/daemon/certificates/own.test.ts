@@ -103,9 +103,12 @@ async function stage(t: TestContext, clock = new ManualClock(begin)): Promise<St
   });
 }
 
-test("curl trusts it by every name and address once it knows the authority, and openssl finds nothing to say", { skip }, async (t) => {
+test("curl trusts it by every name and address once it knows the authority, and openssl finds nothing to say", {
+  skip,
+}, async (t) => {
   const it = await stage(t);
-  for (const host of ["localhost", "127.0.0.1", "quoin-ab12.local"]) assert.equal(await it.curl(host), "here", host);
+  for (const host of ["localhost", "127.0.0.1", "quoin-ab12.local"])
+    assert.equal(await it.curl(host), "here", host);
   await assert.rejects(it.curl("evil.example"), /60|subject name/);
   const leaf = join(it.data, "leaf.pem");
   await writeFile(leaf, it.certificates.tls?.cert ?? "");
@@ -129,7 +132,9 @@ test("curl trusts it by every name and address once it knows the authority, and 
   assert.equal(new X509Certificate(it.certificates.tls?.cert ?? "").keyUsage?.join(), "1.3.6.1.5.5.7.3.1");
 });
 
-test("a new name, and age, make a new one under the running listener; the authority and what was trusted stay", { skip }, async (t) => {
+test("a new name, and age, make a new one under the running listener; the authority and what was trusted stay", {
+  skip,
+}, async (t) => {
   const it = await stage(t);
   const first = await it.shown("localhost");
   await it.certificates.look();
@@ -141,7 +146,11 @@ test("a new name, and age, make a new one under the running listener; the author
   assert.equal(await it.curl("print.school.example"), "here");
   it.names = [];
   await it.certificates.look();
-  await assert.rejects(it.curl("print.school.example"), /60|subject name/, "a name that was taken away is vouched for no more");
+  await assert.rejects(
+    it.curl("print.school.example"),
+    /60|subject name/,
+    "a name that was taken away is vouched for no more",
+  );
   const third = await it.shown("localhost");
   it.clock.advance(250 * day);
   await it.certificates.look();
@@ -178,9 +187,12 @@ test("one that was brought is shown for its names only; going back destroys it; 
   const brought = await it.shown("print.school.example");
   assert.notEqual(brought, own);
   assert.equal(await it.shown("kiosk.school.example"), brought);
-  for (const host of ["localhost", "a.b.school.example", undefined]) assert.equal(await it.shown(host), own, host);
+  for (const host of ["localhost", "a.b.school.example", undefined])
+    assert.equal(await it.shown(host), own, host);
   assert.deepEqual(
-    ["print.school.example", "x.school.example", "school.example", "quoin-ab12.local"].map((host) => it.certificates.isVouched(host)),
+    ["print.school.example", "x.school.example", "school.example", "quoin-ab12.local"].map((host) =>
+      it.certificates.isVouched(host),
+    ),
     [true, true, false, false],
   );
   assert.equal(it.certificates.publicName, "print.school.example");
@@ -207,7 +219,9 @@ test("one that was brought is shown for its names only; going back destroys it; 
   assert.equal(it.certificates.publicName, undefined);
 });
 
-test("a damaged authority keeps the box from starting, rather than have everybody trust another one in silence", { skip }, async (t) => {
+test("a damaged authority keeps the box from starting, rather than have everybody trust another one in silence", {
+  skip,
+}, async (t) => {
   const it = await stage(t);
   const file = join(it.data, "secrets", "tls", "authority.pem");
   await writeFile(file, (await readFile(file, "utf8")).slice(0, 300));

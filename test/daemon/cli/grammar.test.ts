@@ -14,7 +14,8 @@ after(() => it[Symbol.asyncDispose]());
 const at = (line: string, input?: string): Promise<CommandResult> =>
   quoinHere([...words(line), "--data", it.data], input === undefined ? {} : { input });
 /** Words of a line, as a shell splits it. */
-const words = (line: string): string[] => [...line.matchAll(/"([^"]*)"|(\S+)/g)].map((match) => match[1] ?? match[2] ?? "");
+const words = (line: string): string[] =>
+  [...line.matchAll(/"([^"]*)"|(\S+)/g)].map((match) => match[1] ?? match[2] ?? "");
 const done = async (line: string, input?: string): Promise<CommandResult> => {
   const ran = await at(line, input);
   assert.equal(ran.code, 0, `${line}\n${ran.stdout}${ran.stderr}`);
@@ -33,18 +34,38 @@ test("from nothing to a printed and charged page, by commands alone", async () =
   await done("topup ann 5.00 --reason cash");
   const ann = (await done("user show ann --json")).json;
   assert.deepEqual(
-    [ann.login, ann.name, ann.department, ann.limited, ann.balance, ann.cards, ann.code, ann.pin, ann.password],
+    [
+      ann.login,
+      ann.name,
+      ann.department,
+      ann.limited,
+      ann.balance,
+      ann.cards,
+      ann.code,
+      ann.pin,
+      ann.password,
+    ],
     ["ann", "Ann Martin", "Maths", true, 50_000, 1, true, true, true],
   );
   const job = it.box.hold("Thesis", ann.id);
   const held = (await done("job list --held --user ann --json")).json;
-  assert.deepEqual([held.total, held.jobs[0].id, held.jobs[0].price, held.jobs[0].held], [1, job.id, 1000, true]);
+  assert.deepEqual(
+    [held.total, held.jobs[0].id, held.jobs[0].price, held.jobs[0].held],
+    [1, job.id, 1000, true],
+  );
   const printed = (await done(`job release ${job.number} --printer hall --json`)).json;
-  assert.deepEqual([printed.id, printed.state, printed.charged, printed.impressions], [job.id, "completed", 1000, 2]);
+  assert.deepEqual(
+    [printed.id, printed.state, printed.charged, printed.impressions],
+    [job.id, "completed", 1000, 2],
+  );
   assert.equal((await done("user show ann --json")).json.balance, 49_000);
   const statement = (await done("ledger statement ann --json")).json;
   assert.deepEqual(
-    statement.rows.map((row: { kind: string; amount: number; balance: number }) => [row.kind, row.amount, row.balance]),
+    statement.rows.map((row: { kind: string; amount: number; balance: number }) => [
+      row.kind,
+      row.amount,
+      row.balance,
+    ]),
     [
       ["charge", -1000, 49_000],
       ["top-up", 50_000, 50_000],
@@ -54,8 +75,12 @@ test("from nothing to a printed and charged page, by commands alone", async () =
 
 test("amounts and card numbers are taken as people type them; what could mean two amounts is asked for again", async () => {
   await done("user add typist");
-  const balance = async (amount: string) => (await done(`topup typist "${amount}" --reason cash --json`)).json.balance;
-  assert.deepEqual([await balance("5 €"), await balance("€1,50"), await balance("1\u202f000,00")], [50_000, 65_000, 10_065_000]);
+  const balance = async (amount: string) =>
+    (await done(`topup typist "${amount}" --reason cash --json`)).json.balance;
+  assert.deepEqual(
+    [await balance("5 €"), await balance("€1,50"), await balance("1\u202f000,00")],
+    [50_000, 65_000, 10_065_000],
+  );
   const unclear = await at("topup typist 1,000 --reason credit");
   assert.deepEqual([unclear.code, unclear.stderr.split("? ")[0]], [2, "quoin: “1,000”: 1.00 or 1000"]);
   assert.equal((await done("user show typist --json")).json.balance, 10_065_000, "nothing was paid in");
@@ -64,20 +89,36 @@ test("amounts and card numbers are taken as people type them; what could mean tw
   const rounded = await at("card add typist 4,56E+15");
   assert.equal(rounded.code, 1);
   assert.match(rounded.stderr, /a spreadsheet rounded it/);
-  assert.deepEqual((await done('user change typist --groups "staff; chess" --json')).json.groups, ["staff", "chess"]);
+  assert.deepEqual((await done('user change typist --groups "staff; chess" --json')).json.groups, [
+    "staff",
+    "chess",
+  ]);
   await done("adjust typist -1006.50 --reason paid-back");
   await done("user remove typist");
 });
 
 test("prices are told in the units they are kept in", async () => {
-  const price = (await done("price list --json")).json.prices.find((one: { name: string }) => one.name === "default");
+  const price = (await done("price list --json")).json.prices.find(
+    (one: { name: string }) => one.name === "default",
+  );
   assert.deepEqual([price.mono, price.color, price.sizes], [500, 2000, { a3: 2000 }]);
-  assert.deepEqual((await done("price set default --mono 0.05 --color 0.20 --json")).json.sizes, { a3: 2000 }, "what is not given stays");
+  assert.deepEqual(
+    (await done("price set default --mono 0.05 --color 0.20 --json")).json.sizes,
+    { a3: 2000 },
+    "what is not given stays",
+  );
   assert.match((await done("price list")).stdout, /default\s+€0\.05\s+€0\.20\s+A3 × 2/);
   const raised = await done("price set default --a3 2.5");
-  assert.equal(raised.stdout, "default: €0.05 in black, €0.20 in colour.\nTimes the price of A4: A3 × 2.5.\n", "what is not named stays");
+  assert.equal(
+    raised.stdout,
+    "default: €0.05 in black, €0.20 in colour.\nTimes the price of A4: A3 × 2.5.\n",
+    "what is not named stays",
+  );
   const fresh = await at("price set fresh --mono 0.05");
-  assert.deepEqual([fresh.code, /fresh is new: give a price in black \(--mono\) and one in colour/.test(fresh.stderr)], [1, true]);
+  assert.deepEqual(
+    [fresh.code, /fresh is new: give a price in black \(--mono\) and one in colour/.test(fresh.stderr)],
+    [1, true],
+  );
   const free = await at("price set default --a3 0");
   assert.deepEqual([free.code, /“0” isn't a number above 0/.test(free.stderr)], [2, true]);
   assert.deepEqual((await done("price list --json")).json.prices[0].sizes, { a3: 2500 });
@@ -85,11 +126,21 @@ test("prices are told in the units they are kept in", async () => {
 
 test("queues are pull, direct or tracked, and a personal address is shown once", async () => {
   assert.equal((await done("queue add quick --printer hall --json")).json.mode, "direct");
-  assert.equal((await done("queue add lab --printer hall --tracked --least none --json")).json.mode, "tracked");
-  assert.deepEqual((await done("queue add both --pull hall,hall --least proven --json")).json.printers, ["hall", "hall"]);
+  assert.equal(
+    (await done("queue add lab --printer hall --tracked --least none --json")).json.mode,
+    "tracked",
+  );
+  assert.deepEqual((await done("queue add both --pull hall,hall --least proven --json")).json.printers, [
+    "hall",
+    "hall",
+  ]);
   const { queues } = (await done("queue list --json")).json;
   assert.deepEqual(
-    queues.map((queue: { name: string; default: boolean; least: string }) => [queue.name, queue.default, queue.least]),
+    queues.map((queue: { name: string; default: boolean; least: string }) => [
+      queue.name,
+      queue.default,
+      queue.least,
+    ]),
     [
       ["both", false, "proven"],
       ["lab", false, "none"],
@@ -99,12 +150,19 @@ test("queues are pull, direct or tracked, and a personal address is shown once",
   );
   assert.match((await done("queue list --language fr")).stdout, /lab\s+enregistrée\s+hall\s+aucune /);
   const loose = await at("queue add loose --direct hall");
-  assert.deepEqual([loose.code, loose.stderr], [2, "quoin: Give the printer like this: --printer hall --direct. See quoin --help.\n"]);
+  assert.deepEqual(
+    [loose.code, loose.stderr],
+    [2, "quoin: Give the printer like this: --printer hall --direct. See quoin --help.\n"],
+  );
   const token = (await done("queue token ann main --json")).json;
   assert.match(token.uri, /^ipp:\/\/127\.0\.0\.1:8631\/ipp\/print\/main\/[\w-]{20,}$/);
   const changed = (await done("queue add both --pull hall --json")).json;
   assert.deepEqual([changed.printers, changed.least], [["hall"], "proven"], "who it accepts stays as it was");
-  assert.equal((await done("queue add both --pull hall --least named --json")).json.least, "named", "unless it is said");
+  assert.equal(
+    (await done("queue add both --pull hall --least named --json")).json.least,
+    "named",
+    "unless it is said",
+  );
   await done("queue remove both");
   assert.equal((await at("queue remove both")).code, 1);
 });
@@ -124,7 +182,8 @@ test("printers are added, shown, calibrated, and removed when nothing uses them"
 });
 
 test("an unclaimed job is in no list but its own, without its title; it is assigned with a reason, never deleted", async () => {
-  const [job, other] = [it.box.hold("Whose?"), it.box.hold("Nobody's")];
+  const job = it.box.hold("Whose?");
+  const other = it.box.hold("Nobody's");
   const numbers = async (options: string): Promise<readonly number[]> =>
     (await done(`job list ${options} --json`)).json.jobs.map((one: { number: number }) => one.number);
   for (const options of ["", "--held"]) {
@@ -199,7 +258,11 @@ test("a person is changed, listed and closed; what they had stays listed", async
   assert.deepEqual([changed.limited, changed.name], [false, "Anne"]);
   assert.deepEqual((await done("user change ann --administrator --json")).json.roles, ["administrator"]);
   assert.match((await done("user show ann")).stdout, /administrator +yes/);
-  assert.deepEqual((await done("user change ann --name Anne --json")).json.roles, ["administrator"], "what is not named stays");
+  assert.deepEqual(
+    (await done("user change ann --name Anne --json")).json.roles,
+    ["administrator"],
+    "what is not named stays",
+  );
   assert.deepEqual((await done("user change ann --no-administrator --json")).json.roles, []);
   await done("adjust ann -1,50 --reason slip");
   assert.equal((await done("user list --search anne --json")).json.users.length, 1);
@@ -211,7 +274,11 @@ test("a person is changed, listed and closed; what they had stays listed", async
 test("who left is listed with their money, shown, and paid out by the login they had or by their id", async () => {
   const closed = (await done("user list --closed --json")).json.users;
   assert.deepEqual(
-    closed.map((user: { login: string; balance: number; closed: boolean }) => [user.login, user.balance, user.closed]),
+    closed.map((user: { login: string; balance: number; closed: boolean }) => [
+      user.login,
+      user.balance,
+      user.closed,
+    ]),
     [["ann", 34_000, true]],
   );
   const { id } = closed[0];

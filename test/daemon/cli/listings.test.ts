@@ -34,7 +34,13 @@ async function printed(title: string, evidence: Partial<Evidence>, more: Partial
   const { accounting } = it.box.deps;
   const job = it.box.hold(title, accounting.ask({ name: "user-by-login", login: "ann" })?.id, more);
   const by = { kind: "operator", name: "test" } as const;
-  const reserved = await accounting.propose({ name: "reserve", by, job: job.id, printer: "hall" as never, settler: box });
+  const reserved = await accounting.propose({
+    name: "reserve",
+    by,
+    job: job.id,
+    printer: "hall" as never,
+    settler: box,
+  });
   const reservation = (reserved as { id: ReservationId }).id;
   await accounting.propose({
     name: "settle",
@@ -50,8 +56,15 @@ test("a job is released at the price of the printer that is named, not of the ch
   await at("printer", "add", "gallery", "--uri", "folder:/srv/gallery", "--price", "dear");
   await at("queue", "add", "main", "--pull", "hall,gallery");
   const job = it.box.hold("Poster", it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id);
-  assert.match(await at("job", "show", String(job.number)), /price\s+€0\.10/, "no printer named: the cheapest");
-  assert.match(await at("job", "release", String(job.number), "--printer", "gallery"), /2 pages printed, €0\.60 charged\./);
+  assert.match(
+    await at("job", "show", String(job.number)),
+    /price\s+€0\.10/,
+    "no printer named: the cheapest",
+  );
+  assert.match(
+    await at("job", "release", String(job.number), "--printer", "gallery"),
+    /2 pages printed, €0\.60 charged\./,
+  );
   await at("queue", "add", "main", "--pull", "hall");
 });
 
@@ -67,7 +80,10 @@ test("what was charged without proof is listed for review, newest first, and doc
       [first.id, "no-count"],
     ],
   );
-  assert.match(await at("job", "list", "--review"), /Second .* The printer didn't count the pages\. The announced price was charged\.\n/);
+  assert.match(
+    await at("job", "list", "--review"),
+    /Second .* The printer didn't count the pages\. The announced price was charged\.\n/,
+  );
   assert.equal(JSON.parse(await at("job", "list", "--ended", "--json")).jobs[0].id, second.id);
   const doctor = await quoinHere(["doctor", "--data", it.data, "--language", "fr"]);
   assert.match(doctor.stdout, /2 impressions à vérifier depuis sept jours/);
@@ -80,7 +96,11 @@ test("what does not fit is said in the reader's language, down to the field and 
       "« identifiant » n'est pas valide : lettres, chiffres et . _ + @ - ' &, 64 au plus.",
       "“login” isn't valid: letters",
     ],
-    [["topup", "ann", "0", "--reason", "r"], "« montant » n'est pas valide : plus de 0.", "“amount” isn't valid: more than 0."],
+    [
+      ["topup", "ann", "0", "--reason", "r"],
+      "« montant » n'est pas valide : plus de 0.",
+      "“amount” isn't valid: more than 0.",
+    ],
     [
       ["topup", "ann", "5", "--reason", " "],
       "« motif » n'est pas valide : au moins 1 caractère.",
@@ -97,9 +117,21 @@ test("what does not fit is said in the reader's language, down to the field and 
       "“job” isn't valid: a number",
     ],
     [["job", "show", "999"], "Introuvable : impression « 999 ».", "There is no print job “999”."],
-    [["pin", "set", "ann", "12a"], "« PIN » n'est pas valide : 4 à 16 chiffres.", "“PIN” isn't valid: 4 to 16 digits."],
-    [["card", "add", "ann", "1"], "« numéro » n'est pas valide : au moins 4 caractères.", "“number” isn't valid: at least 4 characters."],
-    [["queue", "add", "é", "--pull", "hall"], "« file » n'est pas valide : lettres", "“queue” isn't valid: letters"],
+    [
+      ["pin", "set", "ann", "12a"],
+      "« PIN » n'est pas valide : 4 à 16 chiffres.",
+      "“PIN” isn't valid: 4 to 16 digits.",
+    ],
+    [
+      ["card", "add", "ann", "1"],
+      "« numéro » n'est pas valide : au moins 4 caractères.",
+      "“number” isn't valid: at least 4 characters.",
+    ],
+    [
+      ["queue", "add", "é", "--pull", "hall"],
+      "« file » n'est pas valide : lettres",
+      "“queue” isn't valid: letters",
+    ],
     [
       ["ledger", "statement", "ann", "--limit", "x"],
       "« limite » n'est pas valide : un nombre entier.",
@@ -113,7 +145,10 @@ test("what does not fit is said in the reader's language, down to the field and 
     ] as const) {
       const ran = await quoinHere([...args, "--data", it.data, "--language", language]);
       assert.equal(ran.code, 1, args.join(" "));
-      assert.ok(ran.stderr.replaceAll(/[\u00a0\u202f]/g, " ").startsWith(`quoin: ${sentence}`), `${args.join(" ")}: ${ran.stderr}`);
+      assert.ok(
+        ran.stderr.replaceAll(/[\u00a0\u202f]/g, " ").startsWith(`quoin: ${sentence}`),
+        `${args.join(" ")}: ${ran.stderr}`,
+      );
     }
   }
 });
@@ -121,7 +156,10 @@ test("what does not fit is said in the reader's language, down to the field and 
 test("the newest ended jobs come first, also where there are more than are asked for", async () => {
   for (let i = 0; i < 5; i++) await printed(`Later ${i}`, { impressions: 2 });
   const { jobs, total } = (await ask(it.socket, "GET", "/api/v1/jobs?ended=true&limit=2")).json;
-  assert.deepEqual([jobs.map(({ title }: { title: string }) => title), total >= 5], [["Later 4", "Later 3"], true]);
+  assert.deepEqual(
+    [jobs.map(({ title }: { title: string }) => title), total >= 5],
+    [["Later 4", "Later 3"], true],
+  );
 });
 
 test("what a job was to be booked under is told while it waits, and is its activity only where its owner has that one", async () => {
@@ -152,11 +190,18 @@ test("states, kinds and reasons are words of the reader's language; money has it
   assert.match(await at("printer", "list", "--language", "fr"), /hall\s+arrêtée, bourrage de papier/);
   assert.match(await at("printer", "list"), /hall\s+stopped, the paper is jammed/);
   await printed("Deux pages", { impressions: 2 });
-  assert.match(await at("job", "list", "--ended", "--language", "fr"), /Deux pages\s+2\s+0,10 €\s+main\s+imprimée/);
+  assert.match(
+    await at("job", "list", "--ended", "--language", "fr"),
+    /Deux pages\s+2\s+0,10 €\s+main\s+imprimée/,
+  );
   assert.match(await at("ledger", "statement", "ann", "--language", "fr"), /débit\s+-0,10 €\s+\d,\d\d €/);
   assert.match(await at("ledger", "dump", "--language", "fr"), /ajout de crédit\s+ann\s+5,00 € {2}caisse/);
   assert.match(await at("user", "show", "ann"), /credit\s+€\d\.\d\d/);
-  assert.equal(JSON.parse(await at("user", "show", "ann", "--json")).balance % 500, 0, "programs read ten-thousandths");
+  assert.equal(
+    JSON.parse(await at("user", "show", "ann", "--json")).balance % 500,
+    0,
+    "programs read ten-thousandths",
+  );
   const doctor = await quoinHere(["doctor", "--data", it.data]);
   assert.match(doctor.stdout, /hall has stopped: the paper is jammed\./);
 });
@@ -170,7 +215,10 @@ test("a correction that takes too much speaks of credit, and of no job; a closed
   await at("user", "remove", "leo");
   const closed = await quoinHere(["adjust", "leo", "-100", "--reason", "slip", "--data", it.data]);
   assert.equal(closed.code, 1);
-  assert.match(closed.stderr, /^quoin: This account is closed\. Only its balance of €10\.20 can still be settled\./);
+  assert.match(
+    closed.stderr,
+    /^quoin: This account is closed\. Only its balance of €10\.20 can still be settled\./,
+  );
 });
 
 test("a document that cannot be printed says why where the list says that the others wait", () => {
@@ -193,14 +241,28 @@ test("an option for a list takes each value that is given, and any other option 
     papers.map(({ name }) => name),
     ["Ivory", "Card", "Blue"],
   );
-  assert.equal(JSON.parse(await at("user", "add", "zed", "--name", "Z", "--name", "Zed", "--json")).name, "Zed");
+  assert.equal(
+    JSON.parse(await at("user", "add", "zed", "--name", "Z", "--name", "Zed", "--json")).name,
+    "Zed",
+  );
 });
 
 test("a box that dies while it releases: the paper may be out, and the list will tell", async () => {
   it.box.printsAtOnce = false;
   const job = it.box.hold("Late", it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id);
-  const released = quoinHere(["job", "release", String(job.number), "--printer", "hall", "--data", it.data, "--language", "fr"]);
-  while (it.box.deps.accounting.ask({ name: "job", id: job.id })?.state === "pending-held") await systemClock.sleep(50);
+  const released = quoinHere([
+    "job",
+    "release",
+    String(job.number),
+    "--printer",
+    "hall",
+    "--data",
+    it.data,
+    "--language",
+    "fr",
+  ]);
+  while (it.box.deps.accounting.ask({ name: "job", id: job.id })?.state === "pending-held")
+    await systemClock.sleep(50);
   await it.api.stop();
   const { code, stderr } = await released;
   assert.equal(code, 3);

@@ -5,7 +5,8 @@ import { renderUnicodeCompact } from "uqr";
 import { drawn } from "../../../daemon/cli/monitor-page.ts";
 
 const link = "https://192.168.100.200/admin#code=ABCDE-23467";
-const sentence = "This box has no administrator yet. Open https://192.168.100.200/admin and type this code: ABCDE-23467";
+const sentence =
+  "This box has no administrator yet. Open https://192.168.100.200/admin and type this code: ABCDE-23467";
 const fingerprint = `Your browser will show a warning. The box's fingerprint: ${"AB:".repeat(31)}AB`;
 const page = { lines: ["Quoin", "", sentence, "", fingerprint], link };
 const rowsOf = (text: string): readonly string[] => text.replaceAll(/\u001b\[\d*[A-Za-z]/g, "").split("\r\n");
@@ -28,7 +29,12 @@ test("a new box's page fits every monitor, with its code in one piece, and with 
 });
 
 test("the addresses are in the last row", () => {
-  const shown = rowsOf(drawn({ lines: ["Show your card", "or type a code"], foot: "https://10.1.2.3" }, { columns: 80, rows: 25 }));
+  const shown = rowsOf(
+    drawn(
+      { lines: ["Show your card", "or type a code"], foot: "https://10.1.2.3" },
+      { columns: 80, rows: 25 },
+    ),
+  );
   assert.deepEqual([shown.length, shown.at(-1)?.trim()], [25, "https://10.1.2.3"]);
 });
 

@@ -22,23 +22,44 @@ test("done is 0, refused 1, usage 2; a sentence goes to stderr, an answer to std
   const added = await at("user", "add", "ann", "--json");
   assert.deepEqual([added.code, added.json.login, added.stderr], [0, "ann", ""]);
   const again = await at("user", "add", "ann");
-  assert.deepEqual([again.code, again.stdout, again.stderr], [1, "", "quoin: That name is taken: there is already a user “ann”.\n"]);
+  assert.deepEqual(
+    [again.code, again.stdout, again.stderr],
+    [1, "", "quoin: That name is taken: there is already a user “ann”.\n"],
+  );
   assert.equal((await at("topup", "ann", "five", "--reason", "r")).code, 2);
-  const choice = await quoinHere(["queue", "add", "q", "--pull", "hall", "--least", "proben", "--data", it.data]);
-  assert.deepEqual([choice.code, /least.*proben.*"proven"/.test(choice.stderr)], [2, true], "what may be chosen is said");
+  const choice = await quoinHere([
+    "queue",
+    "add",
+    "q",
+    "--pull",
+    "hall",
+    "--least",
+    "proben",
+    "--data",
+    it.data,
+  ]);
+  assert.deepEqual(
+    [choice.code, /least.*proben.*"proven"/.test(choice.stderr)],
+    [2, true],
+    "what may be chosen is said",
+  );
   const password = await quoin(["password", "set", "ann", "--data", it.data], { input: "correct horse\n" });
   assert.equal(password.code, 0, password.stderr);
 });
 
 test("help and version are answers, in French too", async () => {
   assert.match((await quoin(["--help"])).stdout, /quoin doctor\s+Problems, and how/);
-  assert.match((await quoin(["job", "--help", "--language", "fr"])).stdout, /Impressions[\s\S]*job release <id>\s+Libérer/);
+  assert.match(
+    (await quoin(["job", "--help", "--language", "fr"])).stdout,
+    /Impressions[\s\S]*job release <id>\s+Libérer/,
+  );
   assert.match((await quoin(["--version"])).stdout, /^\d+\.\d+\.\d+\n$/);
   assert.match((await quoin(["run", "--help"])).stdout, /^Usage: quoin run --data DIR/);
 });
 
 test("a variable of the environment that is set to nothing is not set", async () => {
-  const first = async (env: Record<string, string>): Promise<string> => (await quoin(["--help"], { env })).stdout.split("\n")[0] ?? "";
+  const first = async (env: Record<string, string>): Promise<string> =>
+    (await quoin(["--help"], { env })).stdout.split("\n")[0] ?? "";
   assert.match(await first({ LC_ALL: "", LANG: "en_US.UTF-8" }), /^quoin <noun>/);
   assert.match(await first({ LC_ALL: "", LANG: "fr_FR.UTF-8" }), /^quoin <nom>/);
   assert.match(await first({ LC_ALL: "fr_CH@euro", LANG: "en_US.UTF-8" }), /^quoin <nom>/);
@@ -51,7 +72,10 @@ test("a file that is no backup is refused, and what stands there stays", async (
   await writeFile(file, "%PDF-1.7\n");
   const ran = await quoin(["restore", file, "--data", data, "--language", "fr"]);
   assert.equal(ran.code, 1, ran.stderr);
-  assert.match(ran.stderr, /^quoin: «\u00a0fichier\u00a0» n'est pas valide\u00a0: ce n'est pas une sauvegarde de boîtier\./);
+  assert.match(
+    ran.stderr,
+    /^quoin: «\u00a0fichier\u00a0» n'est pas valide\u00a0: ce n'est pas une sauvegarde de boîtier\./,
+  );
   await rm(data, { recursive: true });
 });
 
@@ -62,13 +86,20 @@ test("from afar the token opens, a wrong one or none does not, and a backup is f
   assert.deepEqual([wrong.code, /the box's token/.test(wrong.stderr)], [1, true]);
   assert.equal((await quoinHere(["status", "--box", url])).code, 2);
   const { host } = new URL(url);
-  assert.equal((await quoinHere(["status", "--box", host, "--token", token, "--json"])).json.name, "corridor", "http is understood");
+  assert.equal(
+    (await quoinHere(["status", "--box", host, "--token", token, "--json"])).json.name,
+    "corridor",
+    "http is understood",
+  );
   for (const box of ["nonsense", "ftp://box", "http://", "box:port"]) {
     const ran = await quoinHere(["status", "--box", box, "--token", "t"]);
     assert.deepEqual([ran.code, ran.stdout], [2, ""], box);
     assert.match(ran.stderr, /^quoin: “.*” isn't an address like https:\/\/192\.168\.1\.5:8443\./, box);
   }
-  assert.equal((await quoinHere(["backup", join(it.data, "a.backup"), "--box", url, "--token", token])).code, 2);
+  assert.equal(
+    (await quoinHere(["backup", join(it.data, "a.backup"), "--box", url, "--token", token])).code,
+    2,
+  );
   assert.equal((await quoin(["backup", join(it.data, "b.backup"), "--data", it.data])).code, 0);
 });
 
@@ -78,12 +109,18 @@ test("where no box runs: the sentence, the command that starts one, and 3", asyn
   assert.equal(ran.code, 3);
   assert.ok(ran.stderr.includes(`quoin run --data ${data}`), ran.stderr);
   const french = await quoinHere(["user", "list", "--data", data, "--language", "fr"]);
-  assert.match(french.stderr, /^quoin: Aucun boîtier ne répond à .*quoin\.sock\. Pour en démarrer un\s: quoin run --data /);
+  assert.match(
+    french.stderr,
+    /^quoin: Aucun boîtier ne répond à .*quoin\.sock\. Pour en démarrer un\s: quoin run --data /,
+  );
   const elsewhere = await quoin(["user", "list"], { env: { QUOIN_DATA: data } });
   assert.ok(elsewhere.stderr.includes(data), elsewhere.stderr);
   const doctor = await quoin(["doctor", "--data", data, "--json"]);
   assert.equal(doctor.code, 1);
-  assert.deepEqual([doctor.json.running, doctor.json.findings.some((one: { code: string }) => one.code === "not-running")], [false, true]);
+  assert.deepEqual(
+    [doctor.json.running, doctor.json.findings.some((one: { code: string }) => one.code === "not-running")],
+    [false, true],
+  );
   await rm(data, { recursive: true });
 });
 
@@ -99,7 +136,8 @@ test("doctor sees a data directory that others can read and a store that was set
   assert.ok(told.includes(`data-open chmod go= ${join(data, "secrets", "api-token")}`));
   assert.ok(
     json.findings.some(
-      (one: { code: string; sentence: string }) => one.code === "store-quarantined" && one.sentence.includes("quarantine-1"),
+      (one: { code: string; sentence: string }) =>
+        one.code === "store-quarantined" && one.sentence.includes("quarantine-1"),
     ),
   );
   await rm(data, { recursive: true });
@@ -122,7 +160,11 @@ test("the books of a stopped box are read from its data directory, and nothing e
     ],
   };
   const books = openBooks(join(data, "books.sqlite"));
-  const second = { ...row, id: "c-2/0" as RowId, legs: row.legs.map((leg) => ("n" in leg ? { ...leg, n: 2, balance: 100_000 } : leg)) };
+  const second = {
+    ...row,
+    id: "c-2/0" as RowId,
+    legs: row.legs.map((leg) => ("n" in leg ? { ...leg, n: 2, balance: 100_000 } : leg)),
+  };
   books.file.append([row, second], { incarnation: "i-1", revision: 1 });
   books.close();
   const dump = await quoin(["ledger", "dump", "--json", "--data", data]);
@@ -130,8 +172,15 @@ test("the books of a stopped box are read from its data directory, and nothing e
     .trimEnd()
     .split("\n")
     .map((line) => JSON.parse(line));
-  assert.deepEqual([dump.code, rows.map((one) => one.id), rows[0].legs[0].amount], [0, ["c-1/0", "c-2/0"], 50_000], dump.stderr);
-  assert.deepEqual((await quoinHere(["ledger", "verify", "--json", "--data", data])).json, { ok: true, rows: 2 });
+  assert.deepEqual(
+    [dump.code, rows.map((one) => one.id), rows[0].legs[0].amount],
+    [0, ["c-1/0", "c-2/0"], 50_000],
+    dump.stderr,
+  );
+  assert.deepEqual((await quoinHere(["ledger", "verify", "--json", "--data", data])).json, {
+    ok: true,
+    rows: 2,
+  });
   const alter = (id: string): void => {
     const database = new DatabaseSync(join(data, "books.sqlite"));
     database.prepare("UPDATE row SET json = replace(json, '50000', '60000') WHERE id = ?").run(id);
@@ -143,7 +192,11 @@ test("the books of a stopped box are read from its data directory, and nothing e
     assert.equal(broken.code, 1, broken.stderr);
     assert.ok(broken.stdout.includes("c-1/0") || broken.stdout.includes(id), broken.stdout);
   }
-  assert.equal((await quoinHere(["ledger", "statement", "ann", "--data", data])).code, 3, "whose account it is only a running box knows");
+  assert.equal(
+    (await quoinHere(["ledger", "statement", "ann", "--data", data])).code,
+    3,
+    "whose account it is only a running box knows",
+  );
   await rm(data, { recursive: true });
 });
 
@@ -157,7 +210,11 @@ test("run: what does not fit is usage, what cannot start is a fault, each with i
     [["--json"], 2, /Unknown option '--json'/],
     [["extra"], 2, /Unexpected argument 'extra'/],
     [["--config", join(data, "absent.yaml")], 3, /^quoin: .*absent\.yaml/],
-    [["--http", `127.0.0.1:${port}`, "--ipp", "127.0.0.1:0"], 3, new RegExp(`cannot listen on 127\\.0\\.0\\.1:${port}`)],
+    [
+      ["--http", `127.0.0.1:${port}`, "--ipp", "127.0.0.1:0"],
+      3,
+      new RegExp(`cannot listen on 127\\.0\\.0\\.1:${port}`),
+    ],
   ];
   const before = await quoin(["--data", data, "run", "--http", "8080"]);
   assert.deepEqual([before.code, before.stdout], [2, ""], "options may stand before the command");

@@ -14,7 +14,10 @@ export interface CommandResult {
   readonly json: any;
 }
 
-export function quoin(args: readonly string[], options: { input?: string; env?: Record<string, string> } = {}): Promise<CommandResult> {
+export function quoin(
+  args: readonly string[],
+  options: { input?: string; env?: Record<string, string> } = {},
+): Promise<CommandResult> {
   const child = spawn(process.execPath, [boxProgram(), ...args], {
     stdio: ["pipe", "pipe", "pipe"],
     env: {
@@ -38,9 +41,14 @@ export function quoin(args: readonly string[], options: { input?: string; env?: 
 }
 
 /** The same without a process: main.ts is left out, everything behind it is real. */
-export async function quoinHere(args: readonly string[], { input = "" }: { input?: string } = {}): Promise<CommandResult> {
-  const collect = (into: Buffer[]): PassThrough => new PassThrough().on("data", (chunk: Buffer) => into.push(chunk));
-  const [out, err]: [Buffer[], Buffer[]] = [[], []];
+export async function quoinHere(
+  args: readonly string[],
+  { input = "" }: { input?: string } = {},
+): Promise<CommandResult> {
+  const collect = (into: Buffer[]): PassThrough =>
+    new PassThrough().on("data", (chunk: Buffer) => into.push(chunk));
+  const out: Buffer[] = [];
+  const err: Buffer[] = [];
   const code = await runCli(args, {
     stdin: Readable.from(input === "" ? [] : [input]),
     stdout: collect(out),

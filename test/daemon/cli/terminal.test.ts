@@ -10,8 +10,14 @@ const main = boxProgram();
 const patienceMs = 20_000;
 
 /** util-linux `script` gives its command a terminal of its own and passes what is typed. */
-function onTerminal(command: string): { type(text: string): void; shows(text: string): Promise<void>; end: Promise<number | null> } {
-  const child = spawn("/usr/bin/script", ["-qefc", command, "/dev/null"], { stdio: ["pipe", "pipe", "inherit"] });
+function onTerminal(command: string): {
+  type(text: string): void;
+  shows(text: string): Promise<void>;
+  end: Promise<number | null>;
+} {
+  const child = spawn("/usr/bin/script", ["-qefc", command, "/dev/null"], {
+    stdio: ["pipe", "pipe", "inherit"],
+  });
   let seen = "";
   const waiting = new Set<() => void>();
   child.stdout.on("data", (chunk: Buffer) => {
@@ -22,7 +28,9 @@ function onTerminal(command: string): { type(text: string): void; shows(text: st
     type: (text) => void child.stdin.write(text),
     shows: (text) =>
       new Promise((resolve, reject) => {
-        const cancel = systemClock.after(patienceMs, () => reject(new Error(`never showed ${text}; showed ${seen}`)));
+        const cancel = systemClock.after(patienceMs, () =>
+          reject(new Error(`never showed ${text}; showed ${seen}`)),
+        );
         const look = (): void => {
           const at = seen.indexOf(text);
           if (at < 0) return;

@@ -18,7 +18,13 @@ const at = "/api/v1/me/clouds/nextcloud";
 function withCloud({ box }: ServedBox, address: string, guard = new Guard()): void {
   const { accounting, secrets } = box.deps;
   Object.assign(box.deps, {
-    clouds: new Clouds({ accounting, secrets, http: testHttpClient({}, guard), log: { warn: () => undefined }, addressOf: () => address }),
+    clouds: new Clouds({
+      accounting,
+      secrets,
+      http: testHttpClient({}, guard),
+      log: { warn: () => undefined },
+      addressOf: () => address,
+    }),
   });
 }
 
@@ -32,7 +38,9 @@ async function permit(person: Endpoint, cloud: Nextcloud): Promise<void> {
   assert.deepEqual((await asks()).json, { given: true });
 }
 
-test("a file is chosen and waits to be printed; permission taken back at the cloud, or here, is over at once", { skip }, async () => {
+test("a file is chosen and waits to be printed; permission taken back at the cloud, or here, is over at once", {
+  skip,
+}, async () => {
   await using cloud = await startNextcloud();
   await using it = await furnished();
   withCloud(it, `${cloud.address}/`);
@@ -52,9 +60,14 @@ test("a file is chosen and waits to be printed; permission taken back at the clo
   assert.deepEqual((await folder()).json.files, [{ name: "Cours & TD", folder: true }]);
   const file = { name: "100 % prêt #2.pdf", folder: false, bytes: 14 };
   assert.deepEqual((await folder("Cours & TD")).json.files, [{ name: "été", folder: true }, file]);
-  const { json: job } = await ask(ann, "POST", `${at}/documents`, { body: { path: ["Cours & TD", file.name] } });
+  const { json: job } = await ask(ann, "POST", `${at}/documents`, {
+    body: { path: ["Cours & TD", file.name] },
+  });
   assert.deepEqual([job.title, job.held], ["100 % prêt #2", true]);
-  assert.equal((await ask(ann, "POST", `${at}/documents`, { body: { path: ["gone.pdf"] } })).json.code, "cloud-file-missing");
+  assert.equal(
+    (await ask(ann, "POST", `${at}/documents`, { body: { path: ["gone.pdf"] } })).json.code,
+    "cloud-file-missing",
+  );
   for (const path of [[".."], ["a/b"], [""]]) assert.equal((await folder(...path)).status, 400, `${path}`);
 
   const [given = ""] = cloud.passwords;
@@ -79,7 +92,9 @@ test("a folder of 50,000 files is refused with a sentence, and not read to its e
   assert.ok(cloud.sent.bytes < 20_000_000, `${cloud.sent.bytes} bytes of some 30 million`);
 });
 
-test("a cloud whose address is the box's own is not spoken to, and one that is away is said to be", { skip }, async () => {
+test("a cloud whose address is the box's own is not spoken to, and one that is away is said to be", {
+  skip,
+}, async () => {
   const cloud = await startNextcloud();
   await using it = await furnished();
   const guard = new Guard();

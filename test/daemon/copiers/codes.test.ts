@@ -29,11 +29,29 @@ const files: Readonly<Record<string, readonly (readonly string[])[]>> = {
   ],
   "konica-minolta": [
     ["Serial", "A5C0021"],
-    ["No.", "Account Name", "Copy Black", "Copy Full Color", "Copy Single Color", "Print Black", "Scan Black", "Scan Full Color", "Fax TX"],
+    [
+      "No.",
+      "Account Name",
+      "Copy Black",
+      "Copy Full Color",
+      "Copy Single Color",
+      "Print Black",
+      "Scan Black",
+      "Scan Full Color",
+      "Fax TX",
+    ],
     ["1", "amelie", "1012", "2", "1", "9", "4", "1", "2"],
   ],
   canon: [
-    ["Department ID", "Total Prints", "Black & White Copies", "Color Copies", "Black & White Scans", "Color Scans", "Fax"],
+    [
+      "Department ID",
+      "Total Prints",
+      "Black & White Copies",
+      "Color Copies",
+      "Black & White Scans",
+      "Color Scans",
+      "Fax",
+    ],
     ["4123456", "9999", "1012", "3", "4", "1", "2"],
   ],
 };
@@ -61,9 +79,16 @@ test("a file without codes is none", () => {
 });
 
 /** Reads files one after the other, each with the copies of two users, and answers what came of each. */
-function outcomes(listed: boolean, ...readings: readonly (readonly [number, number, CodeReset?])[]): readonly unknown[] {
+function outcomes(
+  listed: boolean,
+  ...readings: readonly (readonly [number, number, CodeReset?])[]
+): readonly unknown[] {
   const users = ["u1", "u2"] as UserId[];
-  let record: CopierRecord = { visits: [], unbooked: [], codes: Object.fromEntries(listed ? users.map((user) => [user, {}]) : []) };
+  let record: CopierRecord = {
+    visits: [],
+    unbooked: [],
+    codes: Object.fromEntries(listed ? users.map((user) => [user, {}]) : []),
+  };
   return readings.map(([first, second, reset]) => {
     const rows = users.map((user, i) => ({ code: user, user, counts: { copy: i === 0 ? first : second } }));
     const read = afterCodes({ ...record, unbooked: [] }, { rows, ...(reset ? { reset } : {}) }, 1);
@@ -86,7 +111,12 @@ test("an older file charges no user again, whether it was read before or not", (
 });
 
 test("counters that the operator has reset count from 0, once", () => {
-  assert.deepEqual(outcomes(true, [130, 5], [4, 20, "all"], [4, 20, "all"], [130, 5, "all"]), [135, 24, 0, "repeat"]);
+  assert.deepEqual(outcomes(true, [130, 5], [4, 20, "all"], [4, 20, "all"], [130, 5, "all"]), [
+    135,
+    24,
+    0,
+    "repeat",
+  ]);
   assert.deepEqual(outcomes(true, [130, 5], [4, 20, "lower"], [6, 20]), [135, 19, 2]);
   assert.deepEqual(outcomes(true, [0, 0], [9, 9], [0, 0, "all"], [3, 0]), [0, 18, 0, 3]);
 });
@@ -122,20 +152,31 @@ test("Ricoh's file is read with the function last, brackets and dashes; totals, 
     ["Color (YMC)(Development)", "210"],
     [copier("2 sided Sheets"), "9"],
   ];
-  assert.deepEqual(readLines("ricoh", ...[0, 1].map((place) => columns.map((column) => column[place]).join(";"))), {
-    rows: [{ code: "0042", counts: { copy: 40, "copy-color": 6, scan: 12, fax: 3, "copy:a3": 6, "copy-color:a3": 2 } }],
-    unreadCodes: [],
-    unreadColumns: [],
-  });
+  assert.deepEqual(
+    readLines("ricoh", ...[0, 1].map((place) => columns.map((column) => column[place]).join(";"))),
+    {
+      rows: [
+        {
+          code: "0042",
+          counts: { copy: 40, "copy-color": 6, scan: 12, fax: 3, "copy:a3": 6, "copy-color:a3": 2 },
+        },
+      ],
+      unreadCodes: [],
+      unreadColumns: [],
+    },
+  );
 });
 
 test("columns and rows that are not understood are named; large paper is part of its total, also where that counts it twice", () => {
   const heads = "Account Name;Copy Black Total;Copy Black Small;Copy Black Large Size;Copy Gold;Kopien";
-  assert.deepEqual(readLines("konica-minolta", heads, "ann;10;6;4;1;1", "bob;14;6;4;1;1", "eve;1.5;0;0;0;0", "joe;7"), {
-    rows: ["ann", "bob"].map((code) => ({ code, counts: { copy: 10, "copy:a3": 4 } })),
-    unreadCodes: ["eve", "joe"],
-    unreadColumns: ["Copy Gold", "Kopien"],
-  });
+  assert.deepEqual(
+    readLines("konica-minolta", heads, "ann;10;6;4;1;1", "bob;14;6;4;1;1", "eve;1.5;0;0;0;0", "joe;7"),
+    {
+      rows: ["ann", "bob"].map((code) => ({ code, counts: { copy: 10, "copy:a3": 4 } })),
+      unreadCodes: ["eve", "joe"],
+      unreadColumns: ["Copy Gold", "Kopien"],
+    },
+  );
   assert.equal(readLines("ricoh", "User;Name;Total Prints;Kopien", "1;Ann;4;4"), undefined);
 });
 
@@ -148,8 +189,15 @@ test("columns that the second release did not read, or read twice, charge no jum
       1,
     );
     assert.deepEqual(record.codes?.[user], counts);
-    return [outcome, ...record.unbooked.map(({ service, mono, user, review }) => `${service} ${mono} ${user ?? review}`)];
+    return [
+      outcome,
+      ...record.unbooked.map(({ service, mono, user, review }) => `${service} ${mono} ${user ?? review}`),
+    ];
   };
-  assert.deepEqual(after({ scan: 10 }, { copy: 4_000, scan: 12, "copy:a3": 9 }), [2, "scan 2 u1", "copy 4000 copied-unchecked"]);
+  assert.deepEqual(after({ scan: 10 }, { copy: 4_000, scan: 12, "copy:a3": 9 }), [
+    2,
+    "scan 2 u1",
+    "copy 4000 copied-unchecked",
+  ]);
   assert.deepEqual(after({ copy: 140 }, { copy: 101, "copy:a3": 40 }), [0]);
 });

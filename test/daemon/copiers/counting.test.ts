@@ -9,20 +9,33 @@ import { printed } from "../state/school.ts";
 import { goodTrial, library, servedCopier, servedMachine } from "./served-copiers.ts";
 
 const skip = needs("snmpd");
-const [hall, terminal] = ["hall" as PrinterName, "hall" as TerminalName];
+const hall = "hall" as PrinterName;
+const terminal = "hall" as TerminalName;
 
-const findingsOf = async ({ call }: Pick<Awaited<ReturnType<typeof servedCopier>>, "call">): Promise<string> =>
+const findingsOf = async ({
+  call,
+}: Pick<Awaited<ReturnType<typeof servedCopier>>, "call">): Promise<string> =>
   (await call("GET", "findings")).text;
 
 for (const profile of ["hp", "xerox-totals", "standard"] as const)
   test(`${profile}: a print that begins and ends between two looks is no copy, and the next visitor pays only theirs`, {
     skip,
   }, async (t) => {
-    const { it, world, by, ann, clock, machine, signIn, passUntil, record, booked } = await servedMachine(t, profile, {
-      profile: profile.replace("-totals", ""),
-    });
+    const { it, world, by, ann, clock, machine, signIn, passUntil, record, booked } = await servedMachine(
+      t,
+      profile,
+      {
+        profile: profile.replace("-totals", ""),
+      },
+    );
     const { id } = it.box.hold("Essay", ann);
-    const reservation = world.must({ name: "reserve", by, job: id, printer: hall, settler: it.box.deps.box }).id;
+    const reservation = world.must({
+      name: "reserve",
+      by,
+      job: id,
+      printer: hall,
+      settler: it.box.deps.box,
+    }).id;
     const job = world.get(keys.job(id)) as Job;
     it.box.tell({ kind: "job", revision: world.revision, job, ended: false });
     world.must({ name: "settle", by, reservation, evidence: printed(2) });
@@ -39,7 +52,9 @@ for (const profile of ["hp", "xerox-totals", "standard"] as const)
     ]);
   });
 
-test("a counter that dips and returns is an alarm while it is low, and charges only what was made", { skip }, async (t) => {
+test("a counter that dips and returns is an alarm while it is low, and charges only what was made", {
+  skip,
+}, async (t) => {
   const place = await servedMachine(t, "kyocera");
   const { machine, signIn, passUntil, record, booked, status } = place;
   await signIn();
@@ -52,8 +67,13 @@ test("a counter that dips and returns is an alarm while it is low, and charges o
   assert.equal((await status()).alarm, undefined);
 });
 
-test("counters that stay low are believed after trial copies; the pages in between are listed", { skip }, async (t) => {
-  const { machine, signIn, passUntil, during, record, booked, status, call, copiers } = await servedMachine(t, "kyocera");
+test("counters that stay low are believed after trial copies; the pages in between are listed", {
+  skip,
+}, async (t) => {
+  const { machine, signIn, passUntil, during, record, booked, status, call, copiers } = await servedMachine(
+    t,
+    "kyocera",
+  );
   await machine.set({ copy: 0 });
   await passUntil("the alarm", () => record()?.alarm !== undefined);
   await machine.press({ copy: 4 });
@@ -87,15 +107,23 @@ test("a fax that is sent is the visitor's; one that comes in is counted for no u
   assert.deepEqual([jobs()[1]?.service, jobs()[1]?.price], ["fax", undefined]);
 });
 
-test("a copier that miscounted its trial copies charges no user, and its pages are listed", { skip }, async (t) => {
-  const { machine, signIn, booked, status } = await servedMachine(t, "kyocera", { trial: { ...goodTrial, counted: 6 } });
+test("a copier that miscounted its trial copies charges no user, and its pages are listed", {
+  skip,
+}, async (t) => {
+  const { machine, signIn, booked, status } = await servedMachine(t, "kyocera", {
+    trial: { ...goodTrial, counted: 6 },
+  });
   assert.equal((await status()).control, "none");
   await signIn();
   await machine.press({ copy: 2 });
   assert.deepEqual(await booked(1), [["copy", 2, undefined, 0, "copied-unchecked"]]);
 });
 
-const locked = { address: "simulated:1", interface: "coin-box", trial: { ...goodTrial, locked: true, runsOn: 2 } } as const;
+const locked = {
+  address: "simulated:1",
+  interface: "coin-box",
+  trial: { ...goodTrial, locked: true, runsOn: 2 },
+} as const;
 
 test("credit closes a copier as many sheets early as it runs on", async (t) => {
   const { copiers, signIn, passUntil, booked } = await servedCopier(t, locked);
@@ -121,7 +149,11 @@ test("a sign-in beside a copier that another box counts is a finding, until the 
   const place = await servedCopier(t, locked);
   const { it, world, by, ann, copiers, call, signIn, passUntil, record } = place;
   const annex = "0199a0c0-0000-7000-8000-000000000002" as BoxId;
-  world.apply(new Map([[keys.box(annex), { ...(world.get(keys.box(it.box.deps.box)) as object), id: annex, name: "annex" }]]));
+  world.apply(
+    new Map([
+      [keys.box(annex), { ...(world.get(keys.box(it.box.deps.box)) as object), id: annex, name: "annex" }],
+    ]),
+  );
   const { boxes } = (await call("GET", "copiers")).json;
   assert.deepEqual(boxes[0], { id: annex, name: "annex", here: false });
   await call("PUT", "copiers/library", { box: annex });
@@ -129,7 +161,11 @@ test("a sign-in beside a copier that another box counts is a finding, until the 
   assert.equal(copiers.visit(terminal, { user: ann, copied: () => undefined }), undefined);
   assert.match(await findingsOf(place), /copier-elsewhere/);
 
-  await it.box.deps.accounting.propose({ name: "set-copier", by, copier: { name: library, box: it.box.deps.box } });
+  await it.box.deps.accounting.propose({
+    name: "set-copier",
+    by,
+    copier: { name: library, box: it.box.deps.box },
+  });
   await passUntil("its start", () => record() !== undefined);
   await signIn();
   assert.equal(copiers.panel(terminal)?.press("copy", 1), undefined);
@@ -138,7 +174,11 @@ test("a sign-in beside a copier that another box counts is a finding, until the 
 
 test("a card that comes while the copier is being saved opens it", async (t) => {
   const { it, by, copiers, signIn, booked } = await servedCopier(t, locked);
-  await it.box.deps.accounting.propose({ name: "set-copier", by, copier: { name: library, title: "Library" } });
+  await it.box.deps.accounting.propose({
+    name: "set-copier",
+    by,
+    copier: { name: library, title: "Library" },
+  });
   await signIn();
   assert.equal(copiers.panel(terminal)?.press("copy", 2), undefined);
   assert.deepEqual(await booked(1), [["copy", 2, "ann", 1_000, undefined]]);

@@ -20,7 +20,12 @@ import { needs } from "../../setup/tools.ts";
 
 const signal = new AbortController().signal;
 
-const pages = [{ copy: 5, "copy-color": 2 }, { "copy-a3": 3 }, { "copy-color-a3": 1, scan: 4, fax: 3 }, { "fax-in": 6 }];
+const pages = [
+  { copy: 5, "copy-color": 2 },
+  { "copy-a3": 3 },
+  { "copy-color-a3": 1, scan: 4, fax: 3 },
+  { "fax-in": 6 },
+];
 const bySize = "5 a4, 2 colour a4, 3 a3, 1 colour a3";
 const byColor = "8 a4, 3 colour a4";
 const everything = `${bySize}; 4 scan; 3 fax; 6 fax in`;
@@ -56,16 +61,23 @@ const expected: Readonly<Record<keyof typeof layouts, readonly [profile: string,
 };
 
 for (const [machine, [profile, counted]] of Object.entries(expected))
-  test(`${machine}: its profile is proposed, and tells pages apart as far as the machine does`, { skip: needs("snmpd") }, async (t) => {
+  test(`${machine}: its profile is proposed, and tells pages apart as far as the machine does`, {
+    skip: needs("snmpd"),
+  }, async (t) => {
     const copier = await startCopier(machine as keyof typeof layouts);
     t.after(() => copier.close());
-    const deps = { clock: systemClock, random: systemRandom, access: { community: "public", port: copier.port } };
+    const deps = {
+      clock: systemClock,
+      random: systemRandom,
+      access: { community: "public", port: copier.port },
+    };
     const proposed = await proposeMaker("127.0.0.1", deps, signal);
     assert.equal(proposed.name, profile);
     const meter = snmpMeter("127.0.0.1", proposed, deps);
     let counts = await meter.read(signal);
     const { proofs } = layoutNamed(counts.layout) ?? assert.fail("no layout");
-    for (const feature of featuresOf(counts, meter.countsPrints)) assert.ok(proofs[feature], `no evidence is named for ${feature}`);
+    for (const feature of featuresOf(counts, meter.countsPrints))
+      assert.ok(proofs[feature], `no evidence is named for ${feature}`);
     /** Makes pages, and describes what is counted. */
     const make = async (...presses: readonly Parameters<typeof copier.press>[0][]): Promise<string> => {
       let record: CopierRecord = { visits: [], unbooked: [], look: { at: 0, counts } };
@@ -77,7 +89,11 @@ for (const [machine, [profile, counted]] of Object.entries(expected))
       return record.unbooked.map(describePages).join("; ");
     };
     assert.equal(await make(...pages), counted);
-    if (!meter.countsPrints) assert.equal(await make({ copy: 2, print: 10, "print-a3": 4 }).then((text) => text.split(";")[0]), "2 a4");
+    if (!meter.countsPrints)
+      assert.equal(
+        await make({ copy: 2, print: 10, "print-a3": 4 }).then((text) => text.split(";")[0]),
+        "2 a4",
+      );
     await copier.set({ copy: 3 });
     assert.equal(madeBetween(counts, await meter.read(signal)), "backwards");
   });
@@ -92,16 +108,31 @@ function describePages(made: MadePages): string {
 test("an agent that speaks only version 1 is recognised and read", { skip: needs("snmpd") }, async (t) => {
   const copier = await startCopier("lexmark", { isVersion1: true });
   t.after(() => copier.close());
-  const deps = { clock: systemClock, random: systemRandom, access: { community: "public", port: copier.port } };
-  const { layout, copy, scan } = await snmpMeter("127.0.0.1", await proposeMaker("127.0.0.1", deps, signal), deps).read(signal);
+  const deps = {
+    clock: systemClock,
+    random: systemRandom,
+    access: { community: "public", port: copier.port },
+  };
+  const { layout, copy, scan } = await snmpMeter(
+    "127.0.0.1",
+    await proposeMaker("127.0.0.1", deps, signal),
+    deps,
+  ).read(signal);
   assert.deepEqual([layout, copy, scan], ["lexmark", 12_000, 300]);
 });
 
 test("the profile of another maker finds no counters, and says so", { skip: needs("snmpd") }, async (t) => {
   const copier = await startCopier("ricoh");
   t.after(() => copier.close());
-  const deps = { clock: systemClock, random: systemRandom, access: { community: "public", port: copier.port } };
-  await assert.rejects(snmpMeter("127.0.0.1", makerNamed("kyocera"), deps).read(signal), /no counters of Kyocera/);
+  const deps = {
+    clock: systemClock,
+    random: systemRandom,
+    access: { community: "public", port: copier.port },
+  };
+  await assert.rejects(
+    snmpMeter("127.0.0.1", makerNamed("kyocera"), deps).read(signal),
+    /no counters of Kyocera/,
+  );
 });
 
 test("counters that wrap go on, one that goes down is an alarm, and another machine is told", () => {
@@ -111,7 +142,9 @@ test("counters that wrap go on, one that goes down is an alarm, and another mach
   assert.equal(madeBetween({ copy: 500 }, { copy: 900_000 }), "other");
   assert.equal(madeBetween({ copy: 500 }, { copy: 501, scan: 3 }), "other");
   // A side is counted before its colour is.
-  assert.deepEqual(madeBetween({ copy: 10, "copy-color": 5 }, { copy: 9, "copy-color": 7 }), [{ service: "copy", mono: 0, color: 1 }]);
+  assert.deepEqual(madeBetween({ copy: 10, "copy-color": 5 }, { copy: 9, "copy-color": 7 }), [
+    { service: "copy", mono: 0, color: 1 },
+  ]);
 });
 
 test("an I/O module counts pulses while the box is away, opens the copier, and its trial learns how far it runs on", async (t) => {

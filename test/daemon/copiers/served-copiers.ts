@@ -43,8 +43,16 @@ export async function servedCopier(t: TestContext, copier: Partial<Copier>, snmp
   Object.assign(deps.accounting, { propose: telling });
   let number = 0;
   const copiers = new Copiers({
-    ...{ data: it.data, accounting: deps.accounting, box: deps.box, clock, random: systemRandom, log: deps.log },
-    ...{ guard: new Guard(), simulated: true, titleOf: (service) => service, nextNumber: async () => ++number },
+    data: it.data,
+    accounting: deps.accounting,
+    box: deps.box,
+    clock,
+    random: systemRandom,
+    log: deps.log,
+    guard: new Guard(),
+    simulated: true,
+    titleOf: (service) => service,
+    nextNumber: async () => ++number,
     snmp: { clock: systemClock, random: systemRandom, access: { community: "public", port: snmpPort } },
   });
   Object.assign(deps, { copiers, clock });
@@ -71,17 +79,31 @@ export async function servedCopier(t: TestContext, copier: Partial<Copier>, snmp
   const jobs = (): readonly JobRow[] => world.rows.filter((row) => row.kind === "job");
 
   const by = { kind: "operator", name: "test" } as const;
-  await telling({ name: "set-copier", by, copier: { name: library, address: "127.0.0.1", terminal: "hall" as TerminalName, ...copier } });
+  await telling({
+    name: "set-copier",
+    by,
+    copier: { name: library, address: "127.0.0.1", terminal: "hall" as TerminalName, ...copier },
+  });
   await passUntil("the first look", () => record()?.look !== undefined);
   const ann = deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id as UserId;
   return {
-    ...{ it, world, by, clock, copiers, ann, passUntil, during, record, jobs },
+    it,
+    world,
+    by,
+    clock,
+    copiers,
+    ann,
+    passUntil,
+    during,
+    record,
+    jobs,
     /** Asks the API, under `/api/v1/`. */
     call: (method: string, path: string, body?: unknown) => ask(it.web, method, `/api/v1/${path}`, { body }),
     /** Signs Ann in beside the copier. */
     async signIn(): Promise<CopierVisitHandle | undefined> {
       let isBegun = false;
-      const copied = (): void => void (isBegun ||= record()?.visits.some(({ to }) => to === undefined) === true);
+      const copied = (): void =>
+        void (isBegun ||= record()?.visits.some(({ to }) => to === undefined) === true);
       const visit = copiers.visit("hall" as TerminalName, { user: ann, copied });
       await passUntil("the visit", () => isBegun);
       return visit;
@@ -89,15 +111,31 @@ export async function servedCopier(t: TestContext, copier: Partial<Copier>, snmp
     /** Rows of the ledger once there are so many and no page waits: title, pages, login, charge, reason for a review. */
     async booked(rows: number): Promise<readonly unknown[]> {
       await passUntil(`${rows} rows`, () => jobs().length >= rows && record()?.unbooked.length === 0);
-      return jobs().map(({ title, impressions, login, charged, review }) => [title, impressions, login, charged, review]);
+      return jobs().map(({ title, impressions, login, charged, review }) => [
+        title,
+        impressions,
+        login,
+        charged,
+        review,
+      ]);
     },
   };
 }
 
 /** A maker's machine behind `snmpd`, which is the printer in the hall and is counted by the profile of its layout's name. */
-export async function servedMachine(t: TestContext, layout: keyof typeof layouts, more: Partial<Copier> = {}) {
+export async function servedMachine(
+  t: TestContext,
+  layout: keyof typeof layouts,
+  more: Partial<Copier> = {},
+) {
   const machine = await startCopier(layout);
-  const copier = { interface: "counters", profile: layout, printer: "hall" as PrinterName, trial: goodTrial, ...more } as const;
+  const copier = {
+    interface: "counters",
+    profile: layout,
+    printer: "hall" as PrinterName,
+    trial: goodTrial,
+    ...more,
+  } as const;
   const place = await servedCopier(t, copier, machine.port).finally(() => t.after(() => machine.close()));
   const status = async () => (await place.call("GET", "copiers")).json.copiers[0];
   return { ...place, machine, status };

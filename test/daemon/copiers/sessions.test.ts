@@ -90,7 +90,8 @@ function life(parts: {
       }),
   } as CopierFile;
   const meter: CopierMeter = {
-    ...{ lateMs, lookMs: 500 },
+    lateMs,
+    lookMs: 500,
     read: () =>
       unlessDead(() => {
         if (copier.isPulled) throw new Error("no answer");
@@ -104,17 +105,26 @@ function life(parts: {
       const luck = chance(10);
       if (luck === 0) throw new Error("no answer");
       const pages = command.sides.reduce((sum, { count }) => sum + count, 0);
-      if (!books.has(command.job)) books.set(command.job, { ...(command.user ? { user: command.user } : {}), pages });
+      if (!books.has(command.job))
+        books.set(command.job, { ...(command.user ? { user: command.user } : {}), pages });
       if (luck === 1) throw new Error("answer lost");
       return { impressions: pages, charged: money(0) };
     });
   const library: Copier = {
-    ...{ name: "library" as CopierName, address: "192.0.2.30", interface: isLocked ? "coin-box" : "counters" },
+    name: "library" as CopierName,
+    address: "192.0.2.30",
+    interface: isLocked ? "coin-box" : "counters",
     trial: { at: 0, made: 3, counted: 3, ...(isLocked ? { locked: true } : {}) },
   };
   let number = 0;
   const point = new CopierPoint({
-    ...{ copier: library, meter, file, clock, random: systemRandom, log: quietLog, by: { kind: "box", name: "box" } },
+    copier: library,
+    meter,
+    file,
+    clock,
+    random: systemRandom,
+    log: quietLog,
+    by: { kind: "box", name: "box" },
     accounting: { ask: () => terms, propose } as never,
     titleOf: () => "Copies",
     nextNumber: async () => ++number,
@@ -125,7 +135,10 @@ function life(parts: {
 
 async function play(seed: number, isLocked: boolean, visits: number) {
   const disk: Disk = { record: { visits: [], unbooked: [] } };
-  const [clock, chance, copier, books] = [new ManualClock(), numbers(seed), new LateCopier(), new Map<string, Booking>()];
+  const clock = new ManualClock();
+  const chance = numbers(seed);
+  const copier = new LateCopier();
+  const books = new Map<string, Booking>();
   const made = new Map<UserId, number>();
   let now = life({ disk, clock, copier, isLocked, books, chance });
   const pass = async (ms: number): Promise<void> => {
@@ -176,8 +189,12 @@ for (const isLocked of [false, true])
       const { made, of, total } = await play(seed, isLocked, 200);
       const booked = people.map((user) => of(user));
       for (const [i, user] of people.entries())
-        assert.ok((booked[i] ?? 0) <= (made.get(user) ?? 0), `seed ${seed}: ${user} made ${made.get(user)} pages and pays ${booked[i]}`);
-      const [paid, listed] = [booked.reduce((sum, pages) => sum + pages, 0), of(undefined)];
+        assert.ok(
+          (booked[i] ?? 0) <= (made.get(user) ?? 0),
+          `seed ${seed}: ${user} made ${made.get(user)} pages and pays ${booked[i]}`,
+        );
+      const paid = booked.reduce((sum, pages) => sum + pages, 0);
+      const listed = of(undefined);
       t.diagnostic(`seed ${seed}: ${total} pages made, ${paid} booked for who made them, ${listed} listed`);
       assert.equal(paid + listed, total, `seed ${seed}: every page is somewhere, once`);
       assert.ok(listed < total / 2, `seed ${seed}: ${listed} of ${total} pages are nobody's`);

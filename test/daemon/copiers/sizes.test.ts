@@ -46,8 +46,13 @@ test("a machine that may count A3 twice is charged the fewest sides until a tria
   assert.equal(copiesFor({ copy: 6, "copy:a3": 3 }, "unused"), "6 a4");
 });
 
-test("A3 copies cost A3 at the terminal and in the ledger, and count as one side each in a quota", { skip }, async (t) => {
-  const { machine, copiers, ann, world, by, passUntil, record, booked, jobs } = await servedMachine(t, "kyocera");
+test("A3 copies cost A3 at the terminal and in the ledger, and count as one side each in a quota", {
+  skip,
+}, async (t) => {
+  const { machine, copiers, ann, world, by, passUntil, record, booked, jobs } = await servedMachine(
+    t,
+    "kyocera",
+  );
   const owner = { kind: "user", name: ann } as const;
   world.must({ name: "set-quota", by, quota: { owner, limits: { pages: 100 }, span: "month", zone: "UTC" } });
   const amounts: number[] = [];
@@ -72,15 +77,29 @@ test("A3 copies cost A3 at the terminal and in the ledger, and count as one side
     ],
   );
   const reservation = charge.reservation ?? assert.fail("no reservation");
-  const refund = { name: "refund", by, id: refundOf(reservation), user: ann, reservation, reason: "streaks" } as const;
+  const refund = {
+    name: "refund",
+    by,
+    id: refundOf(reservation),
+    user: ann,
+    reservation,
+    reason: "streaks",
+  } as const;
   assert.ok(isRefusal(world.propose({ ...refund, amount: money(price + 100) })));
   world.must({ ...refund, amount: money(price) });
   assert.deepEqual(world.breaches(), []);
 });
 
-test("A3 that a rule refuses is charged and listed, and waits with its size while the box is cut off", { skip }, async (t) => {
+test("A3 that a rule refuses is charged and listed, and waits with its size while the box is cut off", {
+  skip,
+}, async (t) => {
   const { it, machine, world, by, signIn, passUntil, record, booked } = await servedMachine(t, "kyocera");
-  world.must({ name: "set-rules", by, rules: [{ id: "a3", when: { size: "a3" }, action: { do: "refuse" } }], zone: "UTC" });
+  world.must({
+    name: "set-rules",
+    by,
+    rules: [{ id: "a3", when: { size: "a3" }, action: { do: "refuse" } }],
+    zone: "UTC",
+  });
   await signIn();
   await machine.press({ copy: 1 });
   await booked(1);

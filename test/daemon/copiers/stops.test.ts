@@ -18,7 +18,10 @@ import { ManualClock } from "../../fakes/clock.ts";
 
 const log = createLog({ level: "error" });
 const free = money(0);
-const terms: CopierTerms = { functions: ["copy"], prices: { copy: free, "copy-color": free, scan: free, fax: free } };
+const terms: CopierTerms = {
+  functions: ["copy"],
+  prices: { copy: free, "copy-color": free, scan: free, fax: free },
+};
 const amelie = "amelie" as UserId;
 const box = "box" as BoxId;
 
@@ -37,14 +40,22 @@ test("a copier that a killed box left open is closed at its next start, and by e
   let isOpen = true;
   const point = new CopierPoint({
     copier: { name: "library" as CopierName, address: "192.0.2.30", interface: "coin-box" },
-    meter: { lateMs: 500, lookMs: 250, read: async () => ({ copy: 1 }), open: async (functions) => void (isOpen = functions.size > 0) },
+    meter: {
+      lateMs: 500,
+      lookMs: 250,
+      read: async () => ({ copy: 1 }),
+      open: async (functions) => void (isOpen = functions.size > 0),
+    },
     file: {
       get record() {
         return record;
       },
       change: async (change: (before: CopierRecord) => CopierRecord) => void (record = change(record)),
     } as never,
-    ...{ clock, random: systemRandom, log, by: { kind: "box", name: box } },
+    clock,
+    random: systemRandom,
+    log,
+    by: { kind: "box", name: box },
     accounting: { ask: () => terms } as never,
     titleOf: () => "Copies",
     nextNumber: async () => 1,
@@ -78,7 +89,13 @@ test("pages that are being booked while somebody changes the copier are booked o
   const number = Promise.withResolvers<number>();
   let asked = 0;
   const copiers = new Copiers({
-    ...{ data, box, clock, random: systemRandom, log, simulated: true, titleOf: () => "Copies" },
+    data,
+    box,
+    clock,
+    random: systemRandom,
+    log,
+    simulated: true,
+    titleOf: () => "Copies",
     nextNumber: () => {
       asked += 1;
       return number.promise;

@@ -38,7 +38,9 @@ async function duringTrial<T>(
 const tryPart = async (place: ServedMachine, part: TrialPart, made: number, pages: Partial<PlayedCounts>) =>
   (await duringTrial(place, pages, () => place.call("POST", "copiers/library/trial", { part, made }))).json;
 
-test("a colour copy, a scan and an A3 copy each move their own price; the command line names what is left to try", { skip }, async (t) => {
+test("a colour copy, a scan and an A3 copy each move their own price; the command line names what is left to try", {
+  skip,
+}, async (t) => {
   const place = await servedMachine(t, "konica-minolta");
   const { stdout } = await duringTrial(place, { "copy-color": 1 }, () =>
     quoinHere(["copier", "try", "library", "--part", "color", "--data", place.it.data]),
@@ -46,20 +48,32 @@ test("a colour copy, a scan and an A3 copy each move their own price; the comman
   assert.match(stdout, /Colour is counted as colour\. Counted only\.\n.*--part scan\n.*--part a3/);
   await tryPart(place, "scan", 1, { scan: 1 });
   const { control, trial } = await tryPart(place, "a3", 1, { "copy-a3": 1 });
-  assert.deepEqual([control, trial.color.counted, trial.scan.counted, trial.a3.counted, trial.a3.total], ["counted", 1, 1, 1, 2]);
+  assert.deepEqual(
+    [control, trial.color.counted, trial.scan.counted, trial.a3.counted, trial.a3.total],
+    ["counted", 1, 1, 1, 2],
+  );
   assert.deepEqual(place.jobs(), []);
 });
 
-test("copies that also move the scan counter fail the trial, and pass once that counter is ignored", { skip }, async (t) => {
+test("copies that also move the scan counter fail the trial, and pass once that counter is ignored", {
+  skip,
+}, async (t) => {
   const place = await servedMachine(t, "canon-scanning-copies", { profile: "canon" });
   const { call, it, machine, signIn, booked } = place;
   const failed = await tryPart(place, "counted", 3, { copy: 3 });
   assert.deepEqual([failed.control, failed.trial.counted, failed.trial.alsoMoved], ["none", 3, ["scan"]]);
   assert.equal((await call("PUT", "copiers/library", { ignoreScans: true })).json.trial, undefined);
-  assert.equal((await call("POST", "copiers/library/trial", { part: "color" })).json.code, "copier-trial-first");
+  assert.equal(
+    (await call("POST", "copiers/library/trial", { part: "color" })).json.code,
+    "copier-trial-first",
+  );
   const passed = await tryPart(place, "counted", 3, { copy: 3 });
   assert.deepEqual([passed.control, passed.counters.scans], ["counted", "unknown"]);
-  assert.equal(countsScans(it.box.deps.accounting, library, false), false, "scans are booked when they arrive");
+  assert.equal(
+    countsScans(it.box.deps.accounting, library, false),
+    false,
+    "scans are booked when they arrive",
+  );
   assert.equal((await tryPart(place, "scan", 1, {})).code, "copier-counter-unknown");
   await signIn();
   await machine.press({ copy: 2 });
@@ -72,12 +86,19 @@ async function controlAfter(part: TrialPart, moved: Record<string, number>): Pro
   clock.sleep = async (ms) => clock.advance(ms);
   const before = { copy: 0, "copy-color": 0, scan: 0, fax: 0, "copy:a3": 0 };
   let looks = 0;
-  const meter = { lateMs: 0, lookMs: 1_000, read: async () => (looks++ === 0 ? before : { ...before, ...moved }) };
+  const meter = {
+    lateMs: 0,
+    lookMs: 1_000,
+    read: async () => (looks++ === 0 ? before : { ...before, ...moved }),
+  };
   const result = await tryCopier(meter, { part, made: 1, clock, signal: new AbortController().signal });
   assert.ok(result && !isRefusal(result));
   // Good black copies do not make up for another part.
   const trial = withPart(goodTrial, part, result);
-  return controlOf({ interface: "counters", trial: part === "counted" ? trial : withPart(trial, "counted", goodTrial) });
+  return controlOf({
+    interface: "counters",
+    trial: part === "counted" ? trial : withPart(trial, "counted", goodTrial),
+  });
 }
 
 test("an act that moves two prices, or the wrong one, fails the trial", async () => {
@@ -96,5 +117,6 @@ test("an act that moves two prices, or the wrong one, fails the trial", async ()
     ["a3", { copy: 1 }, "counted"],
     ["a3", { copy: 1, "copy:a3": 1, scan: 1 }, "none"],
   ];
-  for (const [part, moved, control] of acts) assert.equal(await controlAfter(part, moved), control, `${part}: ${JSON.stringify(moved)}`);
+  for (const [part, moved, control] of acts)
+    assert.equal(await controlAfter(part, moved), control, `${part}: ${JSON.stringify(moved)}`);
 });

@@ -14,7 +14,11 @@ test("some two thousand jobs in the order they ended, none in August, none after
   const printed = days.filter(({ what }) => what === "printed");
   assert.ok(printed.length > 1_000 && printed.length < 4_000, String(printed.length));
   assert.ok(printed.every(({ at }) => new Date(at).getUTCMonth() !== 7));
-  assert.ok(days.every(({ at }, place) => at < noon && at >= midnight - daysBack * dayMs && at >= (days[place - 1]?.at ?? 0)));
+  assert.ok(
+    days.every(
+      ({ at }, place) => at < noon && at >= midnight - daysBack * dayMs && at >= (days[place - 1]?.at ?? 0),
+    ),
+  );
   assert.ok(
     days.some((act) => act.what === "printed" && act.jammedAfter !== undefined),
     "a jam that gave money back",
@@ -45,6 +49,7 @@ test("every job is somebody's, at a printer that can print it, and the days are 
     if (act.what !== "printed") continue;
     const printer = printers.find(({ name }) => name === act.printer);
     assert.ok(printer);
-    if (/[A-Z]/.test(act.pages)) assert.ok(!printer.query.includes("color=no"), "colour goes where colour is");
+    if (/[A-Z]/.test(act.pages))
+      assert.ok(!printer.query.includes("color=no"), "colour goes where colour is");
   }
 });

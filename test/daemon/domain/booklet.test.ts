@@ -16,7 +16,8 @@ const facts = (pages: string): PackedFacts => ({ pages, copiesInside: 1, engine:
 
 /** Sheets inside each other, folded: the right halves of the fronts and the left ones of the backs, then the way out again. */
 function read(order: readonly number[]): number[] {
-  const [inwards, outwards]: [number[], number[]] = [[], []];
+  const inwards: number[] = [];
+  const outwards: number[] = [];
   for (let at = 0; at < order.length; at += 4) {
     const [frontLeft = 0, frontRight = 0, backLeft = 0, backRight = 0] = order.slice(at, at + 4);
     inwards.push(frontRight, backLeft);
@@ -52,6 +53,11 @@ test("asking for another layout unfolds it", () => {
   const booklet = asBooklet({ ...plainTicket, copies: 3 });
   assert.ok(isBooklet(booklet));
   assert.ok(!isBooklet({ ...booklet, sides: "one-sided" }));
-  assert.deepEqual(withPagesOnSide(booklet, 4), { ...plainTicket, copies: 3, numberUp: 4, sides: "two-sided-long-edge" });
+  assert.deepEqual(withPagesOnSide(booklet, 4), {
+    ...plainTicket,
+    copies: 3,
+    numberUp: 4,
+    sides: "two-sided-long-edge",
+  });
   assert.deepEqual(withPagesOnSide(plainTicket, 2), { ...plainTicket, numberUp: 2 });
 });

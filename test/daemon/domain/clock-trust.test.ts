@@ -2,7 +2,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { type Anchor, clockToleranceMs, judgeClock, mayJudgeAge, periodToday, refusesClosing } from "../../../daemon/domain/clock-trust.ts";
+import {
+  type Anchor,
+  clockToleranceMs,
+  judgeClock,
+  mayJudgeAge,
+  periodToday,
+  refusesClosing,
+} from "../../../daemon/domain/clock-trust.ts";
 
 const day = 24 * 60 * 60_000;
 const noon = Date.UTC(2026, 10, 26, 12);
@@ -22,7 +29,8 @@ test("nobody vouched since the machine started: not trusted; a time server, or s
 });
 
 test("once right it stays right while both clocks go on alike, for months, also without a server", () => {
-  for (const ms of [0, 1, day, 200 * day]) assert.equal(judgeClock({ ...facts, anchor, reading: later(ms) }).trusted, true);
+  for (const ms of [0, 1, day, 200 * day])
+    assert.equal(judgeClock({ ...facts, anchor, reading: later(ms) }).trusted, true);
   assert.equal(judgeClock({ ...facts, anchor, reading: later(day, clockToleranceMs) }).trusted, true);
 });
 
@@ -44,13 +52,22 @@ test("a battery clock is believed where it was seen right before and does not sh
 });
 
 test("a period never goes back, and goes on only by a clock that is trusted, whatever the clocks do", () => {
-  const steps = fc.array(fc.record({ ms: fc.nat(3 * day), step: fc.integer({ min: -400 * day, max: 400 * day }), ntp: fc.boolean() }));
+  const steps = fc.array(
+    fc.record({
+      ms: fc.nat(3 * day),
+      step: fc.integer({ min: -400 * day, max: 400 * day }),
+      ntp: fc.boolean(),
+    }),
+  );
   fc.assert(
     fc.property(steps, (moves) => {
-      let [now, up, period] = [noon, 0, 10];
+      let now = noon;
+      let up = 0;
+      let period = 10;
       let anchored: Anchor = { now, up, by: "network" };
       for (const { ms, step, ntp } of moves) {
-        [now, up] = [now + ms + step, up + ms];
+        now = now + ms + step;
+        up = up + ms;
         const trust = judgeClock({ reading: { now, up }, synchronised: ntp, chip: false, anchor: anchored });
         if (trust.trusted) anchored = trust.anchor;
         const due = Math.floor(now / day);
@@ -70,6 +87,13 @@ test("age deletes nothing by a clock that was set, or that jumped over a year wh
   const unset = { trusted: false, why: "unset" } as const;
   assert.equal(mayJudgeAge(unset, { now: last + 90 * day, up: 0 }, last), true, "after the holidays");
   assert.equal(mayJudgeAge(unset, { now: last + 900 * day, up: 0 }, last), false);
-  assert.equal(mayJudgeAge(unset, { now: last + 900 * day, up: 890 * day }, last), true, "it ran all the time");
-  assert.equal(mayJudgeAge({ trusted: false, why: "stepped", byMs: 900 * day }, { now: last, up: 0 }, last), false);
+  assert.equal(
+    mayJudgeAge(unset, { now: last + 900 * day, up: 890 * day }, last),
+    true,
+    "it ran all the time",
+  );
+  assert.equal(
+    mayJudgeAge({ trusted: false, why: "stepped", byMs: 900 * day }, { now: last, up: 0 }, last),
+    false,
+  );
 });

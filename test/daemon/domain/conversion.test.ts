@@ -5,7 +5,12 @@ import { type Engine, type ConversionOrder, wayToPrint } from "../../../daemon/d
 import { type PackedFacts, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
 import type { Capabilities } from "../../../daemon/domain/printing.ts";
 
-const pages = (word: string, more: Partial<PackedFacts> = {}): PackedFacts => ({ pages: word, copiesInside: 1, engine: "any", ...more });
+const pages = (word: string, more: Partial<PackedFacts> = {}): PackedFacts => ({
+  pages: word,
+  copiesInside: 1,
+  engine: "any",
+  ...more,
+});
 const all: Capabilities = {
   makeModel: "",
   formats: ["application/pdf"],
@@ -20,10 +25,19 @@ const all: Capabilities = {
 };
 const pwgOnly: Capabilities = { ...all, formats: ["image/pwg-raster"] };
 const gs = ["ghostscript"] as const;
-const ask = (ticket: Partial<Ticket>, able: Capabilities, facts = pages("aAa"), engines: readonly "ghostscript"[] = gs) =>
-  wayToPrint({ ...plainTicket, ...ticket }, facts, "application/pdf", able, engines);
+const ask = (
+  ticket: Partial<Ticket>,
+  able: Capabilities,
+  facts = pages("aAa"),
+  engines: readonly "ghostscript"[] = gs,
+) => wayToPrint({ ...plainTicket, ...ticket }, facts, "application/pdf", able, engines);
 
-function made(...asked: Parameters<typeof ask>): { making: ConversionOrder; told: Ticket; ticket: Ticket; format: string } {
+function made(...asked: Parameters<typeof ask>): {
+  making: ConversionOrder;
+  told: Ticket;
+  ticket: Ticket;
+  format: string;
+} {
   const way = ask(...asked);
   assert.ok(!("lacks" in way), JSON.stringify(way));
   assert.ok(way.making, "nothing is made");
@@ -43,12 +57,25 @@ test("a printer that can do it is asked to, and gets what came", () => {
 });
 
 test("a printer without PDF gets the first it takes of what is made here; paper and sides stay its own", () => {
-  const { making, told, ticket } = made({ copies: 2, sides: "two-sided-long-edge", pageRanges: [[2, 3]] }, pwgOnly);
-  assert.deepEqual([making.target, making.impressions, making.copies, making.sides], ["image/pwg-raster", 4, 2, "two-sided-long-edge"]);
+  const { making, told, ticket } = made(
+    { copies: 2, sides: "two-sided-long-edge", pageRanges: [[2, 3]] },
+    pwgOnly,
+  );
+  assert.deepEqual(
+    [making.target, making.impressions, making.copies, making.sides],
+    ["image/pwg-raster", 4, 2, "two-sided-long-edge"],
+  );
   assert.deepEqual(making.sheet?.map(Math.round), [595, 842]);
-  assert.deepEqual(told, { ...plainTicket, sides: "two-sided-long-edge" }, "range and copies are in the document by now");
+  assert.deepEqual(
+    told,
+    { ...plainTicket, sides: "two-sided-long-edge" },
+    "range and copies are in the document by now",
+  );
   assert.deepEqual(ticket.pageRanges, [[2, 3]], "and is paid for as a range");
-  assert.equal(made({}, { ...all, formats: ["image/jpeg", "application/vnd.hp-pclxl"] }).format, "application/vnd.hp-pclxl");
+  assert.equal(
+    made({}, { ...all, formats: ["image/jpeg", "application/vnd.hp-pclxl"] }).format,
+    "application/vnd.hp-pclxl",
+  );
 });
 
 test("what only printers can draw goes to one that does, or nowhere", () => {
@@ -64,12 +91,19 @@ test("what only printers can draw goes to one that does, or nowhere", () => {
 test("grey that the printer cannot be told is made, priced and never told twice", () => {
   const deaf: Capabilities = { ...all, colorModes: ["auto", "color"] };
   const { making, told, ticket } = made({ color: "monochrome" }, deaf);
-  assert.deepEqual([making.target, making.gray, told.color, ticket.color], ["application/pdf", true, "auto", "monochrome"]);
+  assert.deepEqual(
+    [making.target, making.gray, told.color, ticket.color],
+    ["application/pdf", true, "auto", "monochrome"],
+  );
 });
 
 test("several pages on a side are laid out here only for a printer that cannot, and counted as they come out", () => {
   const own = made({ numberUp: 2 }, { ...all, formats: ["application/postscript"] }).making;
-  assert.deepEqual([own.layout, own.impressions], [undefined, 3], "it gets three pages, and puts two on a side");
+  assert.deepEqual(
+    [own.layout, own.impressions],
+    [undefined, 3],
+    "it gets three pages, and puts two on a side",
+  );
   const { making, told } = made(
     {
       numberUp: 4,
@@ -89,7 +123,8 @@ test("several pages on a side are laid out here only for a printer that cannot, 
 });
 
 test("slides, and pages of several sizes, share a sheet that the printer has, and are paid for as that", () => {
-  const [a4, a3] = ["iso_a4_210x297mm", "iso_a3_297x420mm"];
+  const a4 = "iso_a4_210x297mm";
+  const a3 = "iso_a3_297x420mm";
   const both: Capabilities = { ...all, media: [a4, a3] };
   const laid = (word: string, able = both, ticket: Partial<Ticket> = { numberUp: 4 }) => {
     const { making, told, ticket: paid } = made(ticket, able, pages(word, { across: true }));
@@ -101,8 +136,16 @@ test("slides, and pages of several sizes, share a sheet that the printer has, an
   assert.deepEqual(laid("OOOO"), onA4);
   assert.deepEqual(laid("alac"), onA4, "most are");
   assert.deepEqual(laid("bbao"), [a3, [842, 1191], true]);
-  assert.deepEqual(laid("oooo", { ...all, media: ["na_letter_8.5x11in"] }), ["na_letter_8.5x11in", [612, 792], true]);
-  assert.deepEqual(laid("oooo", { ...both, media: ["na_letter_8.5x11in", a4] }), onA4, "whatever it names first");
+  assert.deepEqual(laid("oooo", { ...all, media: ["na_letter_8.5x11in"] }), [
+    "na_letter_8.5x11in",
+    [612, 792],
+    true,
+  ]);
+  assert.deepEqual(
+    laid("oooo", { ...both, media: ["na_letter_8.5x11in", a4] }),
+    onA4,
+    "whatever it names first",
+  );
   const raster: Capabilities = { ...both, formats: ["image/pwg-raster"] };
   const american = "na_letter_8.5x11in";
   assert.deepEqual(
@@ -110,9 +153,17 @@ test("slides, and pages of several sizes, share a sheet that the printer has, an
     [a4, [595, 842], undefined],
     "it would wait for Letter",
   );
-  assert.deepEqual(laid("aa", { ...raster, media: [american, a4], mediaDefault: american }, {}), [american, [612, 792], undefined]);
+  assert.deepEqual(laid("aa", { ...raster, media: [american, a4], mediaDefault: american }, {}), [
+    american,
+    [612, 792],
+    undefined,
+  ]);
   assert.deepEqual(laid("ll", raster, {}), onA4Upright, "it has no Letter");
-  assert.deepEqual(laid("oaoo", raster, {}), [a4, [595, 842], undefined], "it would wait for paper of a slide's size");
+  assert.deepEqual(
+    laid("oaoo", raster, {}),
+    [a4, [595, 842], undefined],
+    "it would wait for paper of a slide's size",
+  );
   assert.deepEqual(laid("ab", raster, {}), [undefined, undefined, undefined], "each on its own paper");
 });
 
@@ -136,10 +187,22 @@ test("copies follow each other in the document only where each begins on a new s
   };
   assert.deepEqual(severally({ copies: 3, sides: "two-sided-long-edge" }, single), [undefined, 3]);
   assert.equal(made({ copies: 3, sides: "two-sided-long-edge" }, single, pages("aa")).making.impressions, 6);
-  assert.deepEqual(severally({ copies: 30 }, { ...all, copies: 10 }), [undefined, 30], "its count might be one copy's");
+  assert.deepEqual(
+    severally({ copies: 30 }, { ...all, copies: 10 }),
+    [undefined, 30],
+    "its count might be one copy's",
+  );
   const stapler: Capabilities = { ...single, finishings: { staple: 4 } };
-  assert.deepEqual(severally({ copies: 3, finishing: "staple" }, stapler), [undefined, 3], "one staple would hold all three");
-  assert.deepEqual(severally({ copies: 999 }, single, pages("a".repeat(50))), [undefined, 999], "50 000 sides in one document");
+  assert.deepEqual(
+    severally({ copies: 3, finishing: "staple" }, stapler),
+    [undefined, 3],
+    "one staple would hold all three",
+  );
+  assert.deepEqual(
+    severally({ copies: 999 }, single, pages("a".repeat(50))),
+    [undefined, 999],
+    "50 000 sides in one document",
+  );
   assert.deepEqual(
     severally({ copies: 30 }, { ...all, formats: ["application/postscript"], copies: 10 }),
     [1, 30],
@@ -150,7 +213,9 @@ test("copies follow each other in the document only where each begins on a new s
 test("without an engine, and for what no document can make up for, the printer lacks what it lacks", () => {
   assert.deepEqual(ask({}, pwgOnly, undefined, []), { lacks: ["document-format"] });
   assert.deepEqual(ask({}, { ...all, formats: ["image/x-strange"] }), { lacks: ["document-format"] });
-  assert.deepEqual(ask({ sides: "two-sided-long-edge" }, { ...pwgOnly, duplex: false }), { lacks: ["sides"] });
+  assert.deepEqual(ask({ sides: "two-sided-long-edge" }, { ...pwgOnly, duplex: false }), {
+    lacks: ["sides"],
+  });
   assert.deepEqual(ask({ color: "color" }, { ...pwgOnly, color: false }), { lacks: ["print-color-mode"] });
   assert.deepEqual(ask({ media: "iso_a3_297x420mm" }, pwgOnly), { lacks: ["media"] });
   assert.deepEqual(ask({ finishing: "staple" }, pwgOnly), { lacks: ["finishings"] });
@@ -158,8 +223,12 @@ test("without an engine, and for what no document can make up for, the printer l
 
 test("rasters are as fine as text needs, or as the printer can", () => {
   const dpi = (...able: number[]) =>
-    made({}, { ...pwgOnly, raster: { types: [], dpi: able }, backs: { "image/pwg-raster": "rotated" } }).making;
-  assert.deepEqual([dpi(150, 300, 600).dpi, dpi(1200, 600).dpi, dpi(150).dpi, dpi(300).back], [300, 600, 150, "rotated"]);
+    made({}, { ...pwgOnly, raster: { types: [], dpi: able }, backs: { "image/pwg-raster": "rotated" } })
+      .making;
+  assert.deepEqual(
+    [dpi(150, 300, 600).dpi, dpi(1200, 600).dpi, dpi(150).dpi, dpi(300).back],
+    [300, 600, 150, "rotated"],
+  );
 });
 
 test("a picture becomes a PDF without Ghostscript, and brings its own copies and sides with it", () => {
@@ -168,8 +237,15 @@ test("a picture becomes a PDF without Ghostscript, and brings its own copies and
     wayToPrint({ ...plainTicket, copies: 3, ...more }, facts, "image/pwg-raster", able, engines);
   const made = way(all, ["rasters"]);
   assert.ok("told" in made && made.making);
-  assert.deepEqual([made.format, made.told.copies, made.told.sides], ["application/pdf", 6, "two-sided-long-edge"]);
-  assert.partialDeepStrictEqual(way({ ...all, copies: 1 }, ["rasters"]), { making: { copies: 1 }, told: { copies: 6 } }, "six jobs");
+  assert.deepEqual(
+    [made.format, made.told.copies, made.told.sides],
+    ["application/pdf", 6, "two-sided-long-edge"],
+  );
+  assert.partialDeepStrictEqual(
+    way({ ...all, copies: 1 }, ["rasters"]),
+    { making: { copies: 1 }, told: { copies: 6 } },
+    "six jobs",
+  );
   assert.deepEqual(way({ ...all, pageRanges: false }, ["rasters"], { pageRanges: [[1, 1]] }), {
     lacks: ["document-format", "page-ranges"],
   });

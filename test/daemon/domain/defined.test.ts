@@ -5,5 +5,10 @@ import { defined } from "../../../daemon/domain/defined.ts";
 
 test("fields that are undefined are absent; empty, zero, false and null stay", () => {
   const printer: string | undefined = undefined;
-  assert.deepEqual(Object.keys(defined({ printer, title: "", pages: 0, color: false, owner: null })), ["title", "pages", "color", "owner"]);
+  assert.deepEqual(Object.keys(defined({ printer, title: "", pages: 0, color: false, owner: null })), [
+    "title",
+    "pages",
+    "color",
+    "owner",
+  ]);
 });

@@ -26,9 +26,27 @@ const lines: readonly [
   verdict: Partial<Verdict>,
 ][] = [
   ["all counted", { impressions: 10 }, ten, calibrated, { impressions: 10, verified: true, none: false }],
-  ["all counted by a printer nobody calibrated", { impressions: 10 }, ten, undefined, { impressions: 10, verified: false }],
-  ["completed without a count", {}, ten, calibrated, { impressions: 10, verified: false, review: "no-count" }],
-  ["completed without a count, by a printer nobody calibrated", {}, ten, undefined, { impressions: 10, review: "no-count" }],
+  [
+    "all counted by a printer nobody calibrated",
+    { impressions: 10 },
+    ten,
+    undefined,
+    { impressions: 10, verified: false },
+  ],
+  [
+    "completed without a count",
+    {},
+    ten,
+    calibrated,
+    { impressions: 10, verified: false, review: "no-count" },
+  ],
+  [
+    "completed without a count, by a printer nobody calibrated",
+    {},
+    ten,
+    undefined,
+    { impressions: 10, review: "no-count" },
+  ],
   [
     "a printer that is known to count nothing is asked about once, not with each job",
     {},
@@ -36,7 +54,13 @@ const lines: readonly [
     "none",
     { impressions: 10, verified: false },
   ],
-  ["and of a bare connection nobody expects a count", { source: "quote" }, ten, undefined, { impressions: 10, verified: false }],
+  [
+    "and of a bare connection nobody expects a count",
+    { source: "quote" },
+    ten,
+    undefined,
+    { impressions: 10, verified: false },
+  ],
   [
     "unless there was one when it was calibrated",
     { source: "quote" },
@@ -44,7 +68,13 @@ const lines: readonly [
     { ...calibrated, source: "pjl" },
     { impressions: 10, verified: false, review: "no-count" },
   ],
-  ["a life count, which somebody's copies hide", { source: "quote" }, ten, { ...calibrated, source: "snmp" }, { verified: false }],
+  [
+    "a life count, which somebody's copies hide",
+    { source: "quote" },
+    ten,
+    { ...calibrated, source: "snmp" },
+    { verified: false },
+  ],
   [
     "stopped without a count, where none is to be had",
     { final: "aborted" },
@@ -52,13 +82,49 @@ const lines: readonly [
     "none",
     { impressions: 0, review: "stopped-without-count" },
   ],
-  ["completed with a count of 0", { impressions: 0 }, ten, calibrated, { impressions: 10, verified: false, review: "no-count" }],
-  ["a negative count is no count", { impressions: -4 }, ten, calibrated, { impressions: 10, review: "no-count" }],
+  [
+    "completed with a count of 0",
+    { impressions: 0 },
+    ten,
+    calibrated,
+    { impressions: 10, verified: false, review: "no-count" },
+  ],
+  [
+    "a negative count is no count",
+    { impressions: -4 },
+    ten,
+    calibrated,
+    { impressions: 10, review: "no-count" },
+  ],
   ["half a page is no count", { impressions: 4.5 }, ten, calibrated, { impressions: 10, review: "no-count" }],
-  ["fewer than sent, and completed", { impressions: 7 }, ten, calibrated, { impressions: 7, review: "fewer-than-sent" }],
-  ["more than sent is the operator's affair", { impressions: 12 }, ten, calibrated, { impressions: 10, review: "more-than-sent" }],
-  ["stopped after four", { final: "aborted", impressions: 4 }, ten, calibrated, { impressions: 4, verified: true, none: false }],
-  ["stopped before the first, and counted", { final: "canceled", impressions: 0 }, ten, calibrated, { impressions: 0, none: true }],
+  [
+    "fewer than sent, and completed",
+    { impressions: 7 },
+    ten,
+    calibrated,
+    { impressions: 7, review: "fewer-than-sent" },
+  ],
+  [
+    "more than sent is the operator's affair",
+    { impressions: 12 },
+    ten,
+    calibrated,
+    { impressions: 10, review: "more-than-sent" },
+  ],
+  [
+    "stopped after four",
+    { final: "aborted", impressions: 4 },
+    ten,
+    calibrated,
+    { impressions: 4, verified: true, none: false },
+  ],
+  [
+    "stopped before the first, and counted",
+    { final: "canceled", impressions: 0 },
+    ten,
+    calibrated,
+    { impressions: 0, none: true },
+  ],
   [
     "stopped at 0 by a printer never seen to count",
     { final: "canceled", impressions: 0 },
@@ -66,8 +132,20 @@ const lines: readonly [
     undefined,
     { impressions: 0, none: false, review: "stopped-without-count" },
   ],
-  ["stopped without a count", { final: "aborted" }, ten, calibrated, { impressions: 0, none: false, review: "stopped-without-count" }],
-  ["the printer forgot the job", { final: "unknown" }, ten, calibrated, { impressions: 0, none: false, review: "printer-lost" }],
+  [
+    "stopped without a count",
+    { final: "aborted" },
+    ten,
+    calibrated,
+    { impressions: 0, none: false, review: "stopped-without-count" },
+  ],
+  [
+    "the printer forgot the job",
+    { final: "unknown" },
+    ten,
+    calibrated,
+    { impressions: 0, none: false, review: "printer-lost" },
+  ],
   [
     "lost after four were counted",
     { final: "unknown", impressions: 4 },
@@ -82,8 +160,20 @@ const lines: readonly [
     calibrated,
     { impressions: 0, verified: false, none: false, review: "may-come-out" },
   ],
-  ["nothing was sent", { sent: false, final: "aborted" }, ten, undefined, { impressions: 0, none: true, verified: true }],
-  ["counts one copy only", { impressions: 3 }, twoCopiesDuplex, { ...calibrated, perCopy: true }, { impressions: 6, verified: true }],
+  [
+    "nothing was sent",
+    { sent: false, final: "aborted" },
+    ten,
+    undefined,
+    { impressions: 0, none: true, verified: true },
+  ],
+  [
+    "counts one copy only",
+    { impressions: 3 },
+    twoCopiesDuplex,
+    { ...calibrated, perCopy: true },
+    { impressions: 6, verified: true },
+  ],
   [
     "counts blank backs",
     { impressions: 8 },
@@ -119,8 +209,20 @@ const lines: readonly [
     { ...calibrated, perCopy: true },
     { impressions: 2, verified: false },
   ],
-  ["A3 counted as one, all out", { impressions: 20 }, tenOfThemA3, calibrated, { impressions: 20, verified: true }],
-  ["A3 counted as two, all out", { impressions: 30 }, tenOfThemA3, calibrated, { impressions: 20, verified: true }],
+  [
+    "A3 counted as one, all out",
+    { impressions: 20 },
+    tenOfThemA3,
+    calibrated,
+    { impressions: 20, verified: true },
+  ],
+  [
+    "A3 counted as two, all out",
+    { impressions: 30 },
+    tenOfThemA3,
+    calibrated,
+    { impressions: 20, verified: true },
+  ],
   [
     "a part of a job with A3: as few as the count can stand for",
     { final: "aborted", impressions: 13 },
@@ -136,7 +238,13 @@ const lines: readonly [
     { impressions: 13, verified: true },
   ],
   ["one-sided sheets are sides", { sheets: 10 }, ten, calibrated, { impressions: 10, verified: true }],
-  ["all sheets printed on both sides", { sheets: 4 }, twoCopiesDuplex, calibrated, { impressions: 6, verified: true }],
+  [
+    "all sheets printed on both sides",
+    { sheets: 4 },
+    twoCopiesDuplex,
+    calibrated,
+    { impressions: 6, verified: true },
+  ],
   [
     "stopped, by a printer that counts its sheets and leaves impressions at 0",
     { final: "canceled", impressions: 0, sheets: 3 },
@@ -144,7 +252,13 @@ const lines: readonly [
     calibrated,
     { impressions: 3, verified: true, none: false },
   ],
-  ["one copy and a sheet of the next", { final: "aborted", sheets: 3 }, twoCopiesDuplex, calibrated, { impressions: 5, verified: true }],
+  [
+    "one copy and a sheet of the next",
+    { final: "aborted", sheets: 3 },
+    twoCopiesDuplex,
+    calibrated,
+    { impressions: 5, verified: true },
+  ],
   [
     "three of four sheets, by a printer that calls them impressions",
     { impressions: 3 },
@@ -152,7 +266,13 @@ const lines: readonly [
     { ...calibrated, inSheets: true },
     { impressions: 5, verified: true, review: "fewer-than-sent" },
   ],
-  ["and all of them", { impressions: 4 }, twoCopiesDuplex, { ...calibrated, inSheets: true }, { impressions: 6, verified: true }],
+  [
+    "and all of them",
+    { impressions: 4 },
+    twoCopiesDuplex,
+    { ...calibrated, inSheets: true },
+    { impressions: 6, verified: true },
+  ],
 ];
 
 for (const [story, evidence, expected, counting, verdict] of lines) {
@@ -181,7 +301,11 @@ test("whatever a printer says, nobody pays for more than was set aside, nor for 
       (evidence, perCopy, copies, duplex, flag) => {
         const expected = { impressions: perCopy * copies, copies, duplex };
         const judged = judge(evidence, expected, { perCopy: flag, countsBlankBacks: !flag, calibratedAt: 0 });
-        assert.ok(Number.isSafeInteger(judged.impressions) && judged.impressions >= 0 && judged.impressions <= expected.impressions);
+        assert.ok(
+          Number.isSafeInteger(judged.impressions) &&
+            judged.impressions >= 0 &&
+            judged.impressions <= expected.impressions,
+        );
         assert.ok(!judged.none || judged.impressions === 0);
       },
     ),

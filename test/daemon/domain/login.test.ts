@@ -44,13 +44,38 @@ test("with named domains only their people are known", () => {
 });
 
 test("what names nobody is nobody", () => {
-  for (const typed of ["", " ", "@", "@school.example", "SCHOOL\\", "rene", "a/b", "a\\b\\c", `${"a".repeat(400)}@b`])
+  for (const typed of [
+    "",
+    " ",
+    "@",
+    "@school.example",
+    "SCHOOL\\",
+    "rene",
+    "a/b",
+    "a\\b\\c",
+    `${"a".repeat(400)}@b`,
+  ])
     assert.equal(named(typed), undefined, typed);
 });
 
 test("logins hold what systems allow in account names, and nothing that separates them from other things", () => {
-  for (const login of ["a", "o'hare", "rené", "jean-luc.p_2", "7b", "李雷", "r&d", "x".repeat(64)]) assert.ok(isLogin(login), login);
-  for (const login of ["", " a", "a ", "a b", "'a", "a/b", "a\\b", "a:b", "a;b", "a,b", 'a"b', "a\nb", "x".repeat(65)])
+  for (const login of ["a", "o'hare", "rené", "jean-luc.p_2", "7b", "李雷", "r&d", "x".repeat(64)])
+    assert.ok(isLogin(login), login);
+  for (const login of [
+    "",
+    " a",
+    "a ",
+    "a b",
+    "'a",
+    "a/b",
+    "a\\b",
+    "a:b",
+    "a;b",
+    "a,b",
+    'a"b',
+    "a\nb",
+    "x".repeat(65),
+  ])
     assert.ok(!isLogin(login), login);
   assert.equal(loginOf(" RENE\u0301 "), "rené");
 });

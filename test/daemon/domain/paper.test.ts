@@ -9,16 +9,24 @@ import { mediaSize, sizeClass } from "../../../daemon/domain/paper.ts";
 import { quote } from "../../../daemon/domain/price.ts";
 import { type Capabilities, leftOut } from "../../../daemon/domain/printing.ts";
 
-const [a5, a4, a3, a2, a1] = [...["iso_a5_148x210mm", "iso_a4_210x297mm", "iso_a3_297x420mm", "iso_a2_420x594mm", "iso_a1_594x841mm"]] as [
-  string,
-  string,
-  string,
-  string,
-  string,
-];
-const [letter, tabloid, envelope] = ["na_letter_8.5x11in", "na_ledger_11x17in", "iso_dl_110x220mm"] as const;
+const [a5, a4, a3, a2, a1] = [
+  "iso_a5_148x210mm",
+  "iso_a4_210x297mm",
+  "iso_a3_297x420mm",
+  "iso_a2_420x594mm",
+  "iso_a1_594x841mm",
+] as [string, string, string, string, string];
+const letter = "na_letter_8.5x11in";
+const tabloid = "na_ledger_11x17in";
+const envelope = "iso_dl_110x220mm";
 const able = (...media: string[]): Capabilities => ({
-  ...{ makeModel: "", formats: ["application/pdf"], color: true, duplex: true, copies: 99, media, askedAt: 0 },
+  makeModel: "",
+  formats: ["application/pdf"],
+  color: true,
+  duplex: true,
+  copies: 99,
+  media,
+  askedAt: 0,
 });
 const pages = (word: string, odd?: PackedFacts["odd"]): PackedFacts => ({
   pages: word,
@@ -63,7 +71,11 @@ for (const [what, facts, has, media, said, price] of table) {
     assert.deepEqual([way.told.media, way.ticket.media], [media, media]);
     assert.deepEqual(leftOut(plainTicket, facts, able(...has)), said);
     assert.equal(quote(facts, way.ticket, prices).total, price * 500);
-    assert.equal(way.making?.sheet === undefined, media === undefined, "made to fit where it comes out on other paper");
+    assert.equal(
+      way.making?.sheet === undefined,
+      media === undefined,
+      "made to fit where it comes out on other paper",
+    );
   });
 }
 
@@ -77,11 +89,25 @@ test("without an engine the printer is told the paper, and makes the page fit it
 
 test("a size is known by its measures, either way round, and larger paper never costs less", () => {
   assert.deepEqual(
-    [sizeClass(1684, 2384), sizeClass(1191, 842), sizeClass(595, 842), sizeClass(612, 792), sizeClass(729, 1032), sizeClass(100, 100)],
+    [
+      sizeClass(1684, 2384),
+      sizeClass(1191, 842),
+      sizeClass(595, 842),
+      sizeClass(612, 792),
+      sizeClass(729, 1032),
+      sizeClass(100, 100),
+    ],
     ["a1", "a3", "a4", "letter", "large", "other"],
   );
-  assert.deepEqual([a2, letter, tabloid, "om_small-photo_100x150mm", "auto"].map(mediaSize), ["a2", "letter", "ledger", "other", "other"]);
-  const cost = (word: string, sizes: object): number => quote(pages(word), plainTicket, { ...prices, sizes }).total;
+  assert.deepEqual([a2, letter, tabloid, "om_small-photo_100x150mm", "auto"].map(mediaSize), [
+    "a2",
+    "letter",
+    "ledger",
+    "other",
+    "other",
+  ]);
+  const cost = (word: string, sizes: object): number =>
+    quote(pages(word), plainTicket, { ...prices, sizes }).total;
   for (const sizes of [{ a3: 2000 }, { a3: 2000, a2: 4000 }, {}]) {
     const all = [..."abdef"].map((word) => cost(word, sizes));
     assert.deepEqual(
@@ -89,5 +115,9 @@ test("a size is known by its measures, either way round, and larger paper never 
       all.toSorted((one, other) => one - other),
     );
   }
-  assert.equal(cost("x", { a3: 2000, other: 5000 }), 2500, "what was set for sizes without a name holds for posters");
+  assert.equal(
+    cost("x", { a3: 2000, other: 5000 }),
+    2500,
+    "what was set for sizes without a name holds for posters",
+  );
 });

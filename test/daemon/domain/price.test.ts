@@ -2,11 +2,25 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { impressionsInCopy, impressionsOfCopy, pack, type PackedFacts, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
+import {
+  impressionsInCopy,
+  impressionsOfCopy,
+  pack,
+  type PackedFacts,
+  plainTicket,
+  type Ticket,
+} from "../../../daemon/domain/document.ts";
 import { finishings } from "../../../daemon/domain/finishes.ts";
 import type { PriceName } from "../../../daemon/domain/ids.ts";
 import { money, parseMoney, share, showMoney } from "../../../daemon/domain/money.ts";
-import { type PriceProfile, pricesAt, pricesFor, quote, quoteCheapest, quoteFirst } from "../../../daemon/domain/price.ts";
+import {
+  type PriceProfile,
+  pricesAt,
+  pricesFor,
+  quote,
+  quoteCheapest,
+  quoteFirst,
+} from "../../../daemon/domain/price.ts";
 
 const profile = (mono: string, color: string, sizes = {}): PriceProfile => ({
   name: "p" as PriceName,
@@ -32,27 +46,42 @@ test("five colour at 0.50 and five black at 0.20 are exactly 3.50", () => {
 });
 
 test("a price that somebody mistyped by millions is an amount for any job, and stops nobody's list", () => {
-  const absurd = { ...profile("1000000000", "1000000000", { a3: 100_000 }), sheet: money(1e13), finishing: money(1e13) };
+  const absurd = {
+    ...profile("1000000000", "1000000000", { a3: 100_000 }),
+    sheet: money(1e13),
+    finishing: money(1e13),
+  };
   const ticket = { ...plainTicket, copies: 999, finishing: "staple" } as const;
   const thick = pages(...Array.from({ length: 20_000 }, (_, i) => (i % 2 ? "c3" : "k")));
   for (const one of [absurd, { ...absurd, group: { name: "guests", permille: 100_000 } }])
-    assert.ok(money(1_000 * quote(thick, ticket, one).total) >= 1e15, "dearer than anybody can pay, and a thousand of them have a sum");
+    assert.ok(
+      money(1_000 * quote(thick, ticket, one).total) >= 1e15,
+      "dearer than anybody can pay, and a thousand of them have a sum",
+    );
 });
 
 test("A3 costs double where the profile says so, and a size it does not name costs as A4", () => {
-  assert.equal(quote(pages("k3", "k"), plainTicket, profile("0.05", "0.20", { a3: 2000 })).total, parseMoney("0.15"));
+  assert.equal(
+    quote(pages("k3", "k"), plainTicket, profile("0.05", "0.20", { a3: 2000 })).total,
+    parseMoney("0.15"),
+  );
   assert.equal(quote(pages("k3", "k"), plainTicket, profile("0.05", "0.20")).total, parseMoney("0.10"));
 });
 
 test("black and white turns every impression black; duplex halves the sheets, not the impressions", () => {
   const ticket: Ticket = { ...plainTicket, color: "monochrome", sides: "two-sided-long-edge", copies: 2 };
   const priced = quote(pages("c", "c", "k"), ticket, profile("0.05", "0.20"));
-  assert.deepEqual([priced.total, priced.impressions, priced.impressionsColor, priced.sheets], [3000, 6, 0, 4]);
+  assert.deepEqual(
+    [priced.total, priced.impressions, priced.impressionsColor, priced.sheets],
+    [3000, 6, 0, 4],
+  );
 });
 
 test("sides and sheets: one page in colour is exactly 0.1000, two on one sheet 0.1950", () => {
   const prices = { ...profile("0.02", "0.0950"), sheet: money(50) };
-  const [one, two] = [pages("c"), pages("c", "c")].map((facts) => quote(facts, { ...plainTicket, sides: "two-sided-long-edge" }, prices));
+  const [one, two] = [pages("c"), pages("c", "c")].map((facts) =>
+    quote(facts, { ...plainTicket, sides: "two-sided-long-edge" }, prices),
+  );
   assert.deepEqual([one?.total, two?.total], [parseMoney("0.1000"), parseMoney("0.1950")]);
   assert.deepEqual(two?.lines.at(-1), {
     color: false,
@@ -68,7 +97,8 @@ test("sides and sheets: one page in colour is exactly 0.1000, two on one sheet 0
 
 test("ten per cent less on both sides, and not for a page that stands alone", () => {
   const prices = { ...profile("0.05", "0.20", { a3: 2000 }), duplex: 900 };
-  const total = (facts: PackedFacts, sides: Ticket["sides"]) => quote(facts, { ...plainTicket, sides }, prices).total;
+  const total = (facts: PackedFacts, sides: Ticket["sides"]) =>
+    quote(facts, { ...plainTicket, sides }, prices).total;
   assert.equal(total(pages("k", "k3"), "two-sided-long-edge"), parseMoney("0.1350"));
   assert.equal(total(pages("k", "k3"), "one-sided"), parseMoney("0.15"));
   assert.equal(total(pages("k"), "two-sided-long-edge"), parseMoney("0.05"));
@@ -85,24 +115,51 @@ test("ten pages cost a student 0.50, staff 0.25 and a visitor 1.00, each with a 
   const profiled = { ...profile("0.05", "0.20"), groups: { student: 1000, staff: 500, visitor: 2000 } };
   const ten = pages(..."kkkkkkkkkk");
   const paidBy = (...groups: string[]) => quote(ten, plainTicket, pricesFor(profiled, 0, groups));
-  const totals = [paidBy("student"), paidBy("staff"), paidBy("visitor"), paidBy(), paidBy("chess")].map(({ total }) => total);
+  const totals = [paidBy("student"), paidBy("staff"), paidBy("visitor"), paidBy(), paidBy("chess")].map(
+    ({ total }) => total,
+  );
   assert.deepEqual(totals, [5000, 2500, 10_000, 5000, 5000]);
-  const explained = { color: false, size: "other", impressions: 0, unitPrice: 5000, permille: 500, group: "staff", amount: -2500 };
+  const explained = {
+    color: false,
+    size: "other",
+    impressions: 0,
+    unitPrice: 5000,
+    permille: 500,
+    group: "staff",
+    amount: -2500,
+  };
   assert.deepEqual(paidBy("staff").lines.slice(1), [explained]);
   assert.equal(paidBy("student").lines.length, 1, "who pays what everybody pays reads nothing of groups");
   assert.equal(paidBy("visitor", "Staff").total, 2500, "of several the cheapest, however it is written");
-  assert.equal(paidBy("visitor", "chess").total, 10_000, "a group without a share of its own makes nothing cheaper");
+  assert.equal(
+    paidBy("visitor", "chess").total,
+    10_000,
+    "a group without a share of its own makes nothing cheaper",
+  );
 });
 
 test("each copy that is stapled or punched costs that once; a copy that is not whole, or a single sheet, is not stapled", () => {
   const prices = { ...profile("0.05", "0.20"), finishing: money(200) };
-  const finished = (kinds: string, ticket: Partial<Ticket>) => quote(pages(...kinds), { ...plainTicket, ...ticket }, prices);
+  const finished = (kinds: string, ticket: Partial<Ticket>) =>
+    quote(pages(...kinds), { ...plainTicket, ...ticket }, prices);
   const three = finished("kk", { copies: 3, finishing: "staple-punch" });
   assert.equal(three.total, parseMoney("0.36"));
-  const line = { color: false, size: "other", impressions: 0, unitPrice: 200, permille: 1000, finished: 3, amount: 600 };
+  const line = {
+    color: false,
+    size: "other",
+    impressions: 0,
+    unitPrice: 200,
+    permille: 1000,
+    finished: 3,
+    amount: 600,
+  };
   assert.deepEqual(three.lines.at(-1), line);
   assert.equal(finished("kk", { copies: 3 }).total, parseMoney("0.30"), "loose sheets");
-  assert.equal(finished("kk", { finishing: "staple", sides: "two-sided-long-edge" }).total, parseMoney("0.10"), "one sheet");
+  assert.equal(
+    finished("kk", { finishing: "staple", sides: "two-sided-long-edge" }).total,
+    parseMoney("0.10"),
+    "one sheet",
+  );
   assert.equal(finished("k", { finishing: "punch" }).total, parseMoney("0.07"));
   const ticket: Ticket = { ...plainTicket, copies: 3, finishing: "staple" };
   const sets = (priceOf: typeof quoteFirst, k: number) =>
@@ -116,12 +173,20 @@ test("each copy that is stapled or punched costs that once; a copy that is not w
 });
 
 test("two pages on one side cost one impression, in colour if either is", () => {
-  const priced = quote(pages("k", "c", "k", "k", "k"), { ...plainTicket, numberUp: 2 }, profile("0.05", "0.20"));
+  const priced = quote(
+    pages("k", "c", "k", "k", "k"),
+    { ...plainTicket, numberUp: 2 },
+    profile("0.05", "0.20"),
+  );
   assert.deepEqual([priced.impressions, priced.impressionsColor], [3, 1]);
 });
 
 test("only the pages asked for are priced", () => {
-  const priced = quote(pages("c", "k", "k", "c"), { ...plainTicket, pageRanges: [[2, 3]] }, profile("0.05", "0.20"));
+  const priced = quote(
+    pages("c", "k", "k", "c"),
+    { ...plainTicket, pageRanges: [[2, 3]] },
+    profile("0.05", "0.20"),
+  );
   assert.deepEqual([priced.impressions, priced.total], [2, 1000]);
 });
 
@@ -131,7 +196,9 @@ test("ranges count each page once, whatever their order, and a count without the
   fc.assert(
     fc.property(fc.array(range, { maxLength: 6 }), fc.constantFrom(1, 2, 4), (pageRanges, numberUp) => {
       const ticket: Ticket = { ...plainTicket, numberUp, pageRanges };
-      const chosen = [...facts.pages].filter((_, i) => pageRanges.some(([from, to]) => i + 1 >= from && i + 1 <= to));
+      const chosen = [...facts.pages].filter((_, i) =>
+        pageRanges.some(([from, to]) => i + 1 >= from && i + 1 <= to),
+      );
       const sides = Math.ceil(chosen.length / numberUp);
       const { impressions, impressionsColor } = quote(facts, ticket, profile("0.05", "0.20"));
       const made = impressionsOfCopy(facts, ticket);
@@ -154,7 +221,9 @@ test("500 thick books in 200 ranges each are counted and priced before anybody n
   };
   const listed = timed((facts) => assert.equal(impressionsInCopy(facts, ticket), 20_000));
   for (const facts of books) quote(facts, ticket, profile("0.05", "0.20"));
-  const priced = timed((facts) => assert.equal(quote(facts, { ...ticket }, profile("0.05", "0.20")).impressions, 20_000));
+  const priced = timed((facts) =>
+    assert.equal(quote(facts, { ...ticket }, profile("0.05", "0.20")).impressions, 20_000),
+  );
   assert.ok(listed < 1_500 && priced < 1_500, `listed in ${listed} ms, priced again in ${priced} ms`);
 });
 
@@ -170,11 +239,14 @@ test("money is read and shown without loss", () => {
       assert.equal(parseMoney(showMoney(money(amount))), amount);
     }),
   );
-  for (const bad of ["", "1e3", "0.00001", "12 €", "--1", "1.", "Infinity", "1,2,3"]) assert.equal(parseMoney(bad), undefined, bad);
+  for (const bad of ["", "1e3", "0.00001", "12 €", "--1", "1.", "Infinity", "1,2,3"])
+    assert.equal(parseMoney(bad), undefined, bad);
   assert.throws(() => money(0.5));
 });
 
-const anyFacts = fc.array(fc.constantFrom("k", "c", "k3", "c3"), { minLength: 1, maxLength: 12 }).map((kinds) => pages(...kinds));
+const anyFacts = fc
+  .array(fc.constantFrom("k", "c", "k3", "c3"), { minLength: 1, maxLength: 12 })
+  .map((kinds) => pages(...kinds));
 const anyTicket = fc.record({
   copies: fc.integer({ min: 1, max: 5 }),
   sides: fc.constantFrom("one-sided" as const, "two-sided-long-edge" as const),
@@ -202,19 +274,27 @@ const anyProfile = fc.record(anyPrices).map(({ mono, color, a3, duplex, sheet, f
 
 test("a group pays its share of what everybody pays, rounded once, whatever comes out", () => {
   fc.assert(
-    fc.property(anyFacts, anyTicket, anyProfile, fc.nat(3000), fc.nat(60), (facts, ticket, prices, permille, sides) => {
-      const own = pricesFor({ ...prices, groups: { staff: permille } }, 0, ["staff"]);
-      const k = Math.min(sides, quote(facts, ticket, prices).impressions);
-      for (const priceOf of [quoteFirst, quoteCheapest]) {
-        const [all, theirs] = [priceOf(facts, ticket, prices, k), priceOf(facts, ticket, own, k)];
-        assert.equal(theirs.total, Math.floor((all.total * permille + 500) / 1000));
-        assert.equal(
-          theirs.total,
-          theirs.lines.reduce((sum, { amount }) => sum + amount, 0),
-        );
-        assert.deepEqual([theirs.impressions, theirs.sheets], [all.impressions, all.sheets]);
-      }
-    }),
+    fc.property(
+      anyFacts,
+      anyTicket,
+      anyProfile,
+      fc.nat(3000),
+      fc.nat(60),
+      (facts, ticket, prices, permille, sides) => {
+        const own = pricesFor({ ...prices, groups: { staff: permille } }, 0, ["staff"]);
+        const k = Math.min(sides, quote(facts, ticket, prices).impressions);
+        for (const priceOf of [quoteFirst, quoteCheapest]) {
+          const all = priceOf(facts, ticket, prices, k);
+          const theirs = priceOf(facts, ticket, own, k);
+          assert.equal(theirs.total, Math.floor((all.total * permille + 500) / 1000));
+          assert.equal(
+            theirs.total,
+            theirs.lines.reduce((sum, { amount }) => sum + amount, 0),
+          );
+          assert.deepEqual([theirs.impressions, theirs.sheets], [all.impressions, all.sheets]);
+        }
+      },
+    ),
   );
 });
 

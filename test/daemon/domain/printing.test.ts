@@ -2,7 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defined } from "../../../daemon/domain/defined.ts";
-import { type DocumentFormat, type PackedFacts, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
+import {
+  type DocumentFormat,
+  type PackedFacts,
+  plainTicket,
+  type Ticket,
+} from "../../../daemon/domain/document.ts";
 import { asTold, type Capabilities, lacking } from "../../../daemon/domain/printing.ts";
 
 const everything: Capabilities = {
@@ -17,7 +22,15 @@ const everything: Capabilities = {
   pageRanges: true,
   askedAt: 0,
 };
-const old: Capabilities = { makeModel: "", formats: ["application/pdf"], color: true, duplex: false, copies: 1, media: [], askedAt: 0 };
+const old: Capabilities = {
+  makeModel: "",
+  formats: ["application/pdf"],
+  color: true,
+  duplex: false,
+  copies: 1,
+  media: [],
+  askedAt: 0,
+};
 const mono: Capabilities = { ...old, color: false };
 const finisher: Capabilities = { ...old, finishings: { staple: 20, punch: 5 } };
 const all: Partial<Ticket> = {
@@ -45,11 +58,35 @@ const table: readonly [string, Partial<Ticket>, DocumentFormat, Capabilities | u
   ["monochrome where there is no colour", { color: "monochrome" }, "application/pdf", mono, []],
   ["colour where there is none", { color: "color" }, "application/pdf", mono, ["print-color-mode"]],
   ["staples and holes, where it has both", { finishing: "staple-punch" }, "application/pdf", finisher, []],
-  ["holes, where it only staples", { finishing: "staple-punch" }, "application/pdf", { ...old, finishings: { staple: 4 } }, ["finishings"]],
-  ["a staple, where nothing was heard of one", { finishing: "staple" }, "application/pdf", everything, ["finishings"]],
+  [
+    "holes, where it only staples",
+    { finishing: "staple-punch" },
+    "application/pdf",
+    { ...old, finishings: { staple: 4 } },
+    ["finishings"],
+  ],
+  [
+    "a staple, where nothing was heard of one",
+    { finishing: "staple" },
+    "application/pdf",
+    everything,
+    ["finishings"],
+  ],
   ["a plain job, never asked", {}, "application/pdf", undefined, []],
-  ["copies and sides, never asked", { copies: 2, sides: "two-sided-long-edge" }, "application/pdf", undefined, []],
-  ["what it would leave aside, never asked", all, "application/pdf", undefined, ["print-color-mode", "number-up", "page-ranges", "media"]],
+  [
+    "copies and sides, never asked",
+    { copies: 2, sides: "two-sided-long-edge" },
+    "application/pdf",
+    undefined,
+    [],
+  ],
+  [
+    "what it would leave aside, never asked",
+    all,
+    "application/pdf",
+    undefined,
+    ["print-color-mode", "number-up", "page-ranges", "media"],
+  ],
 ];
 for (const [what, ticket, format, capabilities, lacks] of table) {
   test(`${what}: lacks ${lacks.join(", ") || "nothing"}`, () =>
@@ -62,7 +99,10 @@ const a4: Ticket = { ...plainTicket, media: "iso_a4_210x297mm" };
 test("a medium a printer does not announce is left away where the pages have that size, and lacking where it would change the price", () => {
   assert.deepEqual(asTold(a4, sized("aaA"), old), plainTicket);
   assert.deepEqual(asTold(a4, sized("ab"), old), a4);
-  assert.deepEqual(asTold({ ...a4, pageRanges: [[1, 1]] }, sized("ab"), old), { ...plainTicket, pageRanges: [[1, 1]] });
+  assert.deepEqual(asTold({ ...a4, pageRanges: [[1, 1]] }, sized("ab"), old), {
+    ...plainTicket,
+    pageRanges: [[1, 1]],
+  });
   assert.deepEqual(asTold(a4, sized("ab"), everything), a4);
 });
 
@@ -79,13 +119,18 @@ test("a printer without A3 prints A3 pages on what it has, and is paid for that;
 });
 
 test("of A4 and Letter a printer is told the one that lies in it, and of other paper what was asked", () => {
-  const [letter, a3] = ["na_letter_8.5x11in", "iso_a3_297x420mm"];
+  const letter = "na_letter_8.5x11in";
+  const a3 = "iso_a3_297x420mm";
   const stocked = { ...everything, media: [a4.media ?? "", letter, a3], mediaReady: [a4.media ?? ""] };
   const told = (media: string | undefined, pages: string, able = stocked) =>
     asTold({ ...plainTicket, ...defined({ media }) }, sized(pages), able).media;
   assert.equal(told(letter, "aa"), a4.media);
   assert.equal(told(letter, "aa", { ...stocked, mediaReady: [a4.media ?? "", letter] }), letter);
-  assert.equal(told(letter, "aa", { ...stocked, mediaReady: [a3] }), letter, "nothing that could stand in for it lies there");
+  assert.equal(
+    told(letter, "aa", { ...stocked, mediaReady: [a3] }),
+    letter,
+    "nothing that could stand in for it lies there",
+  );
   assert.equal(told(undefined, "ll"), a4.media, "pages of Letter that ask for nothing");
   assert.equal(told(undefined, "aa"), undefined);
   assert.equal(told(a4.media, "aa", { ...stocked, mediaReady: [letter] }), letter);
@@ -95,7 +140,11 @@ test("of A4 and Letter a printer is told the one that lies in it, and of other p
 test("a printer without colour is told black, unless colour was asked for by name", () => {
   assert.equal(asTold(plainTicket, sized("A"), mono).color, "monochrome");
   assert.equal(asTold({ ...plainTicket, color: "color" }, sized("A"), mono).color, "color");
-  assert.equal(asTold({ ...plainTicket, color: "color" }, sized("a"), mono).color, "monochrome", "of pages that have some");
+  assert.equal(
+    asTold({ ...plainTicket, color: "color" }, sized("a"), mono).color,
+    "monochrome",
+    "of pages that have some",
+  );
   assert.equal(asTold(plainTicket, sized("A"), old).color, "auto");
 });
 

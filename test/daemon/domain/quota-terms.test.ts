@@ -5,10 +5,20 @@ import { immediateTerms, type Quota } from "../../../daemon/domain/quota.ts";
 
 test("a limit of sides that follows one of sheets and a time without any does not count sheets", () => {
   const monthly = { owner: { kind: "group", name: "pupils" }, span: "month", zone: "UTC" } as const;
-  const change = (before: Quota | undefined, after: Quota): Quota => ({ ...after, immediate: immediateTerms(before, after, 1) });
+  const change = (before: Quota | undefined, after: Quota): Quota => ({
+    ...after,
+    immediate: immediateTerms(before, after, 1),
+  });
   const sheets = change(undefined, { ...monthly, limits: { pages: 60 }, sheets: true });
   const moneyOnly = change(sheets, { ...monthly, limits: { amount: 40_000 } });
 
-  assert.deepEqual(change(moneyOnly, { ...monthly, limits: { pages: 25 } }).immediate, { at: 1, limits: { pages: 25 } });
-  assert.deepEqual(change(sheets, { ...monthly, limits: { pages: 25 } }).immediate, { at: 1, limits: { pages: 60 }, sheets: true });
+  assert.deepEqual(change(moneyOnly, { ...monthly, limits: { pages: 25 } }).immediate, {
+    at: 1,
+    limits: { pages: 25 },
+  });
+  assert.deepEqual(change(sheets, { ...monthly, limits: { pages: 25 } }).immediate, {
+    at: 1,
+    limits: { pages: 60 },
+    sheets: true,
+  });
 });

@@ -23,7 +23,18 @@ test("single pages, ranges, open ends, and nothing for all", () => {
 });
 
 test("what is no list of pages is refused, however long", () => {
-  for (const text of ["0", "3-1", "a", "1-2-3", "-", "1 2", "1.5", "1234567", "x".repeat(10_000), Array(101).fill("1").join()])
+  for (const text of [
+    "0",
+    "3-1",
+    "a",
+    "1-2-3",
+    "-",
+    "1 2",
+    "1.5",
+    "1234567",
+    "x".repeat(10_000),
+    Array(101).fill("1").join(),
+  ])
     assert.equal(parseRanges(text), undefined, text.slice(0, 20));
 });
 

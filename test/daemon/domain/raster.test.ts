@@ -34,7 +34,11 @@ const inkjet: Capabilities = {
   askedAt: 1,
 };
 
-const document = (pages: number): PackedFacts => ({ pages: "A".repeat(pages), copiesInside: 1, engine: "any" });
+const document = (pages: number): PackedFacts => ({
+  pages: "A".repeat(pages),
+  copiesInside: 1,
+  engine: "any",
+});
 const drawn = (more: Partial<RasterFacts> = {}, pages = 2): PackedFacts => ({
   ...document(pages),
   raster: { dpi: 300, types: ["srgb_8"], sides: "one-sided", copies: 1, ...more },
@@ -58,25 +62,44 @@ const copiesIn = ({ making, told }: PrintPlan): number[] => [making?.copies ?? 1
 test("the box makes the copies of a raster, unless the printer announces them for that format", () => {
   assert.deepEqual(copiesIn(plan({ copies: 3 }, document(2), pdf)), [3, 1]);
   assert.deepEqual(copiesIn(plan({ copies: 999 }, document(20), pdf)), [999, 1]);
-  assert.deepEqual(copiesIn(plan({ copies: 3 }, document(2), pdf, { formats: ["application/PCLm"] })), [3, 1]);
-  assert.deepEqual(copiesIn(plan({ copies: 3 }, document(2), pdf, { byFormat: { [urf]: { copies: 99 } } })), [1, 3]);
-  assert.deepEqual(plan({ copies: 3 }, document(1), "image/jpeg").making, undefined, "a photograph goes as it came");
+  assert.deepEqual(
+    copiesIn(plan({ copies: 3 }, document(2), pdf, { formats: ["application/PCLm"] })),
+    [3, 1],
+  );
+  assert.deepEqual(
+    copiesIn(plan({ copies: 3 }, document(2), pdf, { byFormat: { [urf]: { copies: 99 } } })),
+    [1, 3],
+  );
+  assert.deepEqual(
+    plan({ copies: 3 }, document(1), "image/jpeg").making,
+    undefined,
+    "a photograph goes as it came",
+  );
 });
 
 test("copies that would share a sheet or a staple are left to a job each", () => {
   assert.deepEqual(copiesIn(plan({ copies: 3, sides: longEdge }, document(3), pdf)), [1, 3]);
   assert.deepEqual(copiesIn(plan({ copies: 3, finishing: "staple" }, document(2), pdf)), [1, 3]);
   const single = plan({ copies: 30, sides: longEdge }, document(1), pdf);
-  assert.deepEqual([copiesIn(single), single.told.sides, single.making?.sides], [[30, 1], "one-sided", "one-sided"]);
+  assert.deepEqual(
+    [copiesIn(single), single.told.sides, single.making?.sides],
+    [[30, 1], "one-sided", "one-sided"],
+  );
   const twoUp = plan({ copies: 2, numberUp: 2 }, document(3), pdf, { formats: [pdf], copies: 1 });
-  assert.deepEqual([twoUp.making?.impressions, twoUp.told.numberUp], [4, 1], "the printer would make three sides of six pages");
+  assert.deepEqual(
+    [twoUp.making?.impressions, twoUp.told.numberUp],
+    [4, 1],
+    "the printer would make three sides of six pages",
+  );
 });
 
 test("uncollated copies are made sheet by sheet, or refused where only a job for each is possible", () => {
   assert.equal(plan({ copies: 3, uncollated: true }, document(2), pdf).making?.uncollated, true);
   const ticket: Ticket = { ...plainTicket, copies: 3, uncollated: true, sides: longEdge };
   const printer: Capabilities = { ...inkjet, collations: ["collated", "uncollated"] };
-  assert.deepEqual(wayToPrint(ticket, document(3), pdf, printer, ["ghostscript"]), { lacks: ["multiple-document-handling"] });
+  assert.deepEqual(wayToPrint(ticket, document(3), pdf, printer, ["ghostscript"]), {
+    lacks: ["multiple-document-handling"],
+  });
 });
 
 test("a phone's raster goes as it came where it fits, and is rewritten without Ghostscript where it does not", () => {
@@ -89,13 +112,21 @@ test("a phone's raster goes as it came where it fits, and is rewritten without G
   assert.equal(rewritten({ sides: longEdge }, twoSided), undefined);
   assert.equal(rewritten({ sides: longEdge }, twoSided, { backs: { [urf]: "manual-tumble" } }), undefined);
   assert.equal(rewritten({ sides: longEdge }, twoSided, { backs: { [urf]: "rotated" } })?.back, "rotated");
-  assert.equal(rewritten({ sides: longEdge }, drawn())?.sides, longEdge, "its owner chose both sides afterwards");
+  assert.equal(
+    rewritten({ sides: longEdge }, drawn())?.sides,
+    longEdge,
+    "its owner chose both sides afterwards",
+  );
   assert.equal(rewritten({}, drawn(), { urfDpi: [360, 600] })?.dpi, 600);
   assert.equal(rewritten({}, drawn(), { color: false, urfTypes: ["sgray_8"] })?.rasterType, "sgray_8");
   assert.equal(rewritten({ color: "monochrome" }, drawn())?.rasterType, "sgray_8");
   assert.equal(rewritten({}, drawn(), { formats: [pwg] })?.target, pwg);
   assert.equal(rewritten({ pageRanges: [[2, 2]] }, drawn())?.impressions, 1);
-  assert.equal(rewritten({}, drawn({ copies: 3 }))?.copies, 1, "its headers ask for copies that the ticket does not");
+  assert.equal(
+    rewritten({}, drawn({ copies: 3 }))?.copies,
+    1,
+    "its headers ask for copies that the ticket does not",
+  );
   assert.equal(rewritten({}, document(2))?.target, urf, "an older record does not say how it was drawn");
 });
 
@@ -103,7 +134,11 @@ test("a printer gets the raster that it describes, in a type that it names", () 
   const both = { formats: [pwg, urf], backs: { [urf]: "rotated" } } as const;
   const raster = { types: ["Sgray_8", "Srgb_8"], dpi: [360] };
   assert.equal(plan({}, document(2), pdf, both).format, urf);
-  assert.partialDeepStrictEqual(plan({}, document(2), pdf, { ...both, raster }).making, { target: pwg, rasterType: "srgb_8", dpi: 360 });
+  assert.partialDeepStrictEqual(plan({}, document(2), pdf, { ...both, raster }).making, {
+    target: pwg,
+    rasterType: "srgb_8",
+    dpi: 360,
+  });
   assert.equal(plan({ sides: longEdge }, drawn({ sides: longEdge }), pwg, { ...both, raster }).format, urf);
   const laser = { formats: [pwg], color: false, raster: { types: ["black_1", "black_8"], dpi: [300] } };
   assert.equal(plan({}, document(2), pdf, laser).making?.rasterType, "black_8");
@@ -112,7 +147,8 @@ test("a printer gets the raster that it describes, in a type that it names", () 
 });
 
 test("copies that a client has drawn, or written into the headers, are not made again", () => {
-  const copies = (asked: number, facts: PackedFacts): number => asAsked({ ...plainTicket, copies: asked }, urf, facts).ticket.copies;
+  const copies = (asked: number, facts: PackedFacts): number =>
+    asAsked({ ...plainTicket, copies: asked }, urf, facts).ticket.copies;
   assert.deepEqual([copies(3, drawn({ repeats: 3 }, 6)), copies(3, drawn({ repeats: 6 }, 6))], [1, 1]);
   assert.deepEqual([copies(3, drawn()), copies(3, drawn({ repeats: 2 }))], [3, 3]);
   assert.equal(copies(2, { ...drawn({ copies: 2, repeats: 2 }), copiesInside: 2 }), 2);
@@ -121,7 +157,14 @@ test("copies that a client has drawn, or written into the headers, are not made 
 test("a printer whose calibration saw no second copy is asked for none", () => {
   const copiesAfter = (more: object): number[] => {
     const evidence = { perCopy: false, countsBlankBacks: false, calibratedAt: 1, ...more };
-    return copiesIn(plan({ copies: 3 }, document(2), pdf, trustedCapabilities({ capabilities: { ...inkjet, formats: [pdf] }, evidence })));
+    return copiesIn(
+      plan(
+        { copies: 3 },
+        document(2),
+        pdf,
+        trustedCapabilities({ capabilities: { ...inkjet, formats: [pdf] }, evidence }),
+      ),
+    );
   };
   assert.deepEqual(
     [copiesAfter({ singleCopies: true }), copiesAfter({ perCopy: true })],

@@ -24,7 +24,8 @@ test("they sum to 100, each is the exact share rounded up or down, and more is n
       );
       for (const [i, count] of counts.entries()) {
         assert.ok(Math.abs((percents[i] ?? 0) - (100 * count) / whole) < 1);
-        for (const [j, other] of counts.entries()) if (count > other) assert.ok((percents[i] ?? 0) >= (percents[j] ?? 0));
+        for (const [j, other] of counts.entries())
+          if (count > other) assert.ok((percents[i] ?? 0) >= (percents[j] ?? 0));
       }
     }),
   );

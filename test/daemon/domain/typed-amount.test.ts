@@ -8,17 +8,31 @@ import { clearAmounts, formatAmount, formatMoney, readAmount } from "../../../da
 
 test("one amount is read in every way that people write it", () => {
   const ways: readonly (readonly [number, readonly string[]])[] = [
-    [50_000, ["5", "5.00", "5,00", " 5 ", "5 €", "€5", "5,00\u00a0€", "5 EUR", "EUR 5.00", "€ 5", "5,0", "\uff15"]],
+    [
+      50_000,
+      ["5", "5.00", "5,00", " 5 ", "5 €", "€5", "5,00\u00a0€", "5 EUR", "EUR 5.00", "€ 5", "5,0", "\uff15"],
+    ],
     [-5_000, ["-0.50", "-0,5", "\u22120,50 €", "-€0.50", "€-0.50", "\u2013 0,50"]],
     [
       12_345_000,
-      ["1234.5", "1234,50", "1 234,50", "1\u00a0234,50 €", "1\u202f234,50", "1,234.50", "1.234,50", "1'234.50", "1\u2019234.50"],
+      [
+        "1234.5",
+        "1234,50",
+        "1 234,50",
+        "1\u00a0234,50 €",
+        "1\u202f234,50",
+        "1,234.50",
+        "1.234,50",
+        "1'234.50",
+        "1\u2019234.50",
+      ],
     ],
     [10_000_000_000, ["1000000", "1,000,000", "1.000.000", "1 000 000", "1,000,000.00"]],
     [1_250, ["0.125", "0,125", ".125"]],
     [12_345_670, ["1234.567", "1 234,567"]],
   ];
-  for (const [amount, texts] of ways) for (const text of texts) assert.deepEqual(readTypedAmount(text), { amount }, text);
+  for (const [amount, texts] of ways)
+    for (const text of texts) assert.deepEqual(readTypedAmount(text), { amount }, text);
 });
 
 test("what could be a thousand or one is neither, and both ways to type it are told", () => {

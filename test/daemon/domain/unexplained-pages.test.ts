@@ -3,7 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import type { JobRow } from "../../../daemon/domain/ledger.ts";
-import { type CountedPages, explainedBy, unexplainedByDay } from "../../../daemon/domain/unexplained-pages.ts";
+import {
+  type CountedPages,
+  explainedBy,
+  unexplainedByDay,
+} from "../../../daemon/domain/unexplained-pages.ts";
 
 const minute = 60_000;
 const day = 24 * 60 * minute;
@@ -43,11 +47,19 @@ for (const [name, counts] of Object.entries(counters))
     const rows = jobs.map(([sides, more], i) => row(day + i * minute + 10, sides, more));
     const moves = counts.map((pages, i) => move(day + i * minute, pages));
     const hour = (more: number) => [
-      { since: day, until: day + 9 * minute, pages: counts.reduce((sum, each) => sum + each, more), color: 0 },
+      {
+        since: day,
+        until: day + 9 * minute,
+        pages: counts.reduce((sum, each) => sum + each, more),
+        color: 0,
+      },
     ];
     assert.deepEqual(pagesOf({ stretches: hour(0), moves }, rows), [0, 0]);
     assert.deepEqual(pagesOf({ stretches: hour(0) }, rows), [0, 0]);
-    assert.deepEqual(pagesOf({ stretches: hour(20), moves: [...moves, move(day + 8 * minute, 20)] }, rows), [20, 0]);
+    assert.deepEqual(
+      pagesOf({ stretches: hour(20), moves: [...moves, move(day + 8 * minute, 20)] }, rows),
+      [20, 0],
+    );
   });
 
 test("where nothing shows how the counter runs, the fewest pages are unexplained; an earlier day settles it", () => {
@@ -59,9 +71,15 @@ test("where nothing shows how the counter runs, the fewest pages are unexplained
 test("a counter that lags invents nothing, and a job from before the first look explains nothing", () => {
   const rows = [row(day + 10, 10, { sheets: 5 })];
   const halves = [move(day, 5), move(day + minute, 5)];
-  assert.deepEqual(pagesOf({ stretches: [{ ...move(day, 10), until: day + 2 * minute }], moves: halves }, rows), [0, 0]);
+  assert.deepEqual(
+    pagesOf({ stretches: [{ ...move(day, 10), until: day + 2 * minute }], moves: halves }, rows),
+    [0, 0],
+  );
   assert.deepEqual(pagesOf({ stretches: [move(day + minute, 10)] }, rows), [0, 0]);
-  assert.deepEqual(pagesOf({ stretches: [move(day + minute, 20)], watchedSince: day + minute }, rows), [20, 0]);
+  assert.deepEqual(
+    pagesOf({ stretches: [move(day + minute, 20)], watchedSince: day + minute }, rows),
+    [20, 0],
+  );
 });
 
 test("copies and received faxes explain pages, also when booked the next day; scans and sent faxes do not", () => {
@@ -98,10 +116,16 @@ test("backs that a driver drew count at a printer that counts no others, and an 
     row(day + 3 * minute + 20, 1, { uncounted: true }),
   ];
   const moves = [3, 3, 12, 70, 20].map((pages, i) => move(day + i * minute, pages));
-  assert.deepEqual(pagesOf({ stretches: [{ since: day, until: day + 5 * minute, pages: 108, color: 0 }], moves }, rows), [20, 0]);
+  assert.deepEqual(
+    pagesOf({ stretches: [{ since: day, until: day + 5 * minute, pages: 108, color: 0 }], moves }, rows),
+    [20, 0],
+  );
 });
 
 test("a locked print explains its pages on the day on which it is collected, once", () => {
-  const rows = [row(day - 60 * minute, 4, { lockedPrint: true }), row(day + 60 * minute, 6, { lockedPrint: true })];
+  const rows = [
+    row(day - 60 * minute, 4, { lockedPrint: true }),
+    row(day + 60 * minute, 6, { lockedPrint: true }),
+  ];
   assert.deepEqual(pagesOf({ stretches: [move(day, 4), move(2 * day, 26)] }, rows), [0, 20]);
 });

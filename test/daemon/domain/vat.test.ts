@@ -6,7 +6,11 @@ import { money, parseMoney } from "../../../daemon/domain/money.ts";
 import { addVat, vatIn, type VatTotal } from "../../../daemon/domain/vat.ts";
 
 test("1.20 at 20 % is 1.00 net and 0.20 VAT; a page at 0.05 holds 0.0083", () => {
-  assert.deepEqual(vatIn(money(12_000), 200), { permille: 200, net: parseMoney("1.00"), amount: parseMoney("0.20") });
+  assert.deepEqual(vatIn(money(12_000), 200), {
+    permille: 200,
+    net: parseMoney("1.00"),
+    amount: parseMoney("0.20"),
+  });
   assert.deepEqual(vatIn(money(500), 200), { permille: 200, net: 417, amount: 83 });
   assert.deepEqual(vatIn(money(10_550), 55), { permille: 55, net: 10_000, amount: 550 });
 });
@@ -20,7 +24,8 @@ test("net and VAT are what was paid, the VAT is the nearest there is, and a mont
       for (const [i, { net, amount, permille }] of receipts.entries()) {
         assert.equal(net + amount, paid[i]?.[0]);
         // Twice the distance from the exact part, in units of 1 / (1000 + rate): half a ten-thousandth at most.
-        const beside = 2n * (BigInt(amount) * BigInt(1000 + permille) - BigInt(net + amount) * BigInt(permille));
+        const beside =
+          2n * (BigInt(amount) * BigInt(1000 + permille) - BigInt(net + amount) * BigInt(permille));
         assert.ok(beside <= BigInt(1000 + permille) && beside > -BigInt(1000 + permille));
       }
       const byRate = new Map<number, VatTotal>();
@@ -29,7 +34,10 @@ test("net and VAT are what was paid, the VAT is the nearest there is, and a mont
       for (const total of totals) {
         const these = receipts.filter(({ permille }) => permille === total.permille);
         const sum = (of: "net" | "amount"): number => these.reduce((all, one) => all + one[of], 0);
-        assert.deepEqual([total.receipts, total.net, total.amount], [these.length, sum("net"), sum("amount")]);
+        assert.deepEqual(
+          [total.receipts, total.net, total.amount],
+          [these.length, sum("net"), sum("amount")],
+        );
       }
       assert.equal(
         totals.reduce((all, { net, amount }) => all + net + amount, 0),

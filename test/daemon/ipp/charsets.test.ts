@@ -9,7 +9,10 @@ import { readControl } from "../../../daemon/lpd/codec.ts";
 import { door, MemoryService, pdf, post } from "./exchange.ts";
 
 const latin1 = (text: string): Buffer => Buffer.from(text, "latin1");
-const rawName = (name: string, value: Uint8Array, tag: number = tags.name): Attribute => ({ name, values: [{ tag, value }] });
+const rawName = (name: string, value: Uint8Array, tag: number = tags.name): Attribute => ({
+  name,
+  values: [{ tag, value }],
+});
 
 async function startQueue(context: Parameters<typeof door>[2]) {
   const service = new MemoryService();
@@ -22,10 +25,20 @@ async function startQueue(context: Parameters<typeof door>[2]) {
       uri("printer-uri", "ipp://localhost/ipp/print"),
       ...more,
     ];
-    const request = encode({ version: [1, 1], code: operations.printJob, requestId: 1, groups: [{ tag: tags.operation, attributes }] });
+    const request = encode({
+      version: [1, 1],
+      code: operations.printJob,
+      requestId: 1,
+      groups: [{ tag: tags.operation, attributes }],
+    });
     const { message } = decode((await post(port, {}, [request, pdf])).body);
     const job = service.jobs.get(numberOf(groupOf(message, tags.job), "job-id") ?? 0)?.job;
-    return { status: message.code, charset: textOf(message.groups[0], "attributes-charset"), title: job?.title, user: job?.sender.named };
+    return {
+      status: message.code,
+      charset: textOf(message.groups[0], "attributes-charset"),
+      title: job?.title,
+      user: job?.sender.named,
+    };
   };
 }
 
@@ -42,7 +55,9 @@ test("an old program's title and user name read the same by IPP and by LPD", asy
     for (const user of [latin1("zo\xe9"), Buffer.from("zoé")]) {
       const job = await print("utf-8", rawName("requesting-user-name", user), rawName("job-name", bytes));
       assert.deepEqual([job.title, job.user], [title, "zoé"]);
-      const control = readControl(Buffer.concat([latin1("P"), user, latin1("\nJ"), bytes, latin1("\nldfA001host\n")]));
+      const control = readControl(
+        Buffer.concat([latin1("P"), user, latin1("\nJ"), bytes, latin1("\nldfA001host\n")]),
+      );
       assert.deepEqual([control.get("dfA001host")?.title, control.get("dfA001host")?.user], [title, "zoé"]);
     }
   }
@@ -51,7 +66,11 @@ test("an old program's title and user name read the same by IPP and by LPD", asy
 test("a document's name and a name with a language are read from Latin-1, too", async (context) => {
   const print = await startQueue(context);
   assert.equal((await print("us-ascii", rawName("document-name", latin1("\xe9t\xe9.pdf")))).title, "été.pdf");
-  assert.equal((await print("utf-8", rawName("job-name", latin1("\0\x02fr\0\x03\xe9t\xe9"), tags.nameWithLanguage))).title, "été");
+  assert.equal(
+    (await print("utf-8", rawName("job-name", latin1("\0\x02fr\0\x03\xe9t\xe9"), tags.nameWithLanguage)))
+      .title,
+    "été",
+  );
 });
 
 test("a request is read in the charset that it declares and answered in UTF-8, or refused", async (context) => {
@@ -61,5 +80,6 @@ test("a request is read in the charset that it declares and answered in UTF-8, o
     const job = await print(charset, rawName("job-name", latin1("\xbd\xb3")));
     assert.deepEqual([job.status, job.charset, job.title], [statuses.ok, "utf-8", title], charset);
   }
-  for (const charset of ["utf-16", "shift_jis", "iso-8859-99"]) assert.equal((await print(charset)).status, statuses.charsetNotSupported);
+  for (const charset of ["utf-16", "shift_jis", "iso-8859-99"])
+    assert.equal((await print(charset)).status, statuses.charsetNotSupported);
 });

@@ -2,7 +2,14 @@
 import { request as plainRequest } from "node:http";
 import { request as secureRequest } from "node:https";
 import { defined } from "../../../daemon/domain/defined.ts";
-import { attribute, groupsOf, languageOf, nameValue, numberOf, uri } from "../../../daemon/ipp/protocol/build.ts";
+import {
+  attribute,
+  groupsOf,
+  languageOf,
+  nameValue,
+  numberOf,
+  uri,
+} from "../../../daemon/ipp/protocol/build.ts";
 import { decode, encode } from "../../../daemon/ipp/protocol/codec.ts";
 import { type Attribute, type Group, type Message, tags } from "../../../daemon/ipp/protocol/message.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
@@ -63,11 +70,23 @@ export const requestOf = ({
 });
 
 export async function ask(port: number, asking: IppRequest): Promise<IppAnswer> {
-  const document = asking.document === undefined ? [] : asking.document instanceof Uint8Array ? [asking.document] : asking.document;
+  const document =
+    asking.document === undefined
+      ? []
+      : asking.document instanceof Uint8Array
+        ? [asking.document]
+        : asking.document;
   const chunks = [encode(requestOf(asking)), ...document];
   const { http, headers, body } = await post(port, asking, chunks);
   if (http !== 200)
-    return { http, headers, status: -1, message: { version: [0, 0], code: 0, requestId: 0, groups: [] }, jobs: [], unsupported: [] };
+    return {
+      http,
+      headers,
+      status: -1,
+      message: { version: [0, 0], code: 0, requestId: 0, groups: [] },
+      jobs: [],
+      unsupported: [],
+    };
   const { message } = decode(body);
   return {
     http,
@@ -75,7 +94,9 @@ export async function ask(port: number, asking: IppRequest): Promise<IppAnswer> 
     status: message.code,
     message,
     jobs: groupsOf(message, tags.job),
-    unsupported: groupsOf(message, tags.unsupported).flatMap((group) => group.attributes.map((each) => each.name)),
+    unsupported: groupsOf(message, tags.unsupported).flatMap((group) =>
+      group.attributes.map((each) => each.name),
+    ),
   };
 }
 
@@ -98,7 +119,9 @@ export function post(
     const request = (secure ? secureRequest : plainRequest)(options, (response) => {
       const parts: Uint8Array[] = [];
       response.on("data", (part: Uint8Array) => parts.push(part));
-      response.on("end", () => resolve({ http: response.statusCode ?? 0, headers: response.headers, body: Buffer.concat(parts) }));
+      response.on("end", () =>
+        resolve({ http: response.statusCode ?? 0, headers: response.headers, body: Buffer.concat(parts) }),
+      );
       response.on("error", reject);
     });
     request.on("error", reject);
@@ -127,7 +150,8 @@ export const quarrels: string[] = [];
 
 export const jobId = (heard: IppAnswer): number => numberOf(heard.jobs[0], "job-id") ?? 0;
 export const integerValue = (name: string, value: number): Attribute => attribute(name, tags.integer, value);
-export const names = (group: Group | undefined): readonly string[] => (group?.attributes ?? []).map((each) => each.name);
+export const names = (group: Group | undefined): readonly string[] =>
+  (group?.attributes ?? []).map((each) => each.name);
 export { MemoryService };
 
 export const pdf = Buffer.from("%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF\n");

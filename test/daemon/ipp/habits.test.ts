@@ -41,25 +41,36 @@ test("a client may ask about each format that the queue announces, however it wr
   };
   const announced = textsOf(groupOf((await about()).message, tags.printer), "document-format-supported");
   assert.ok(announced.includes("application/PCLm"));
-  for (const format of [...announced, "APPLICATION/pdf; charset=binary"]) assert.equal((await about(format)).status, statuses.ok, format);
+  for (const format of [...announced, "APPLICATION/pdf; charset=binary"])
+    assert.equal((await about(format)).status, statuses.ok, format);
   assert.equal((await about("application/x-other")).status, statuses.documentFormatNotSupported);
 });
 
 test("a queue announces as ready what lies in its printers, and as usual what they have as a rule", async (context) => {
-  const [a4, a3, letter] = ["iso_a4_210x297mm", "iso_a3_297x420mm", "na_letter_8.5x11in"];
+  const a4 = "iso_a4_210x297mm";
+  const a3 = "iso_a3_297x420mm";
+  const letter = "na_letter_8.5x11in";
   const service = new MemoryService();
   const port = await door(service, {}, context);
   const announced = async (name: string, more: Partial<Capabilities>) => {
     service.addQueue(name, {}, { ...ablePrinter, media: [a4, a3, letter], ...more });
-    const told = groupOf((await ask(port, { code: operations.getPrinterAttributes, printer: `/ipp/print/${name}` })).message, tags.printer);
+    const told = groupOf(
+      (await ask(port, { code: operations.getPrinterAttributes, printer: `/ipp/print/${name}` })).message,
+      tags.printer,
+    );
     const nameOf = (of: readonly Attribute[]): string | undefined => textOf(of, "media-size-name");
-    const columns = ["media-col-default", "media-col-ready"].map((each) => collectionsOf(told, each).map(nameOf));
+    const columns = ["media-col-default", "media-col-ready"].map((each) =>
+      collectionsOf(told, each).map(nameOf),
+    );
     assert.deepEqual(columns, [textsOf(told, "media-default"), textsOf(told, "media-ready")]);
     assert.deepEqual(textsOf(told, "media-supported"), [a4, a3, letter]);
     return [textOf(told, "media-default"), ...textsOf(told, "media-ready")];
   };
   assert.deepEqual(await announced("europe", { mediaReady: [a4, a3], mediaDefault: a4 }), [a4, a4, a3]);
-  assert.deepEqual(await announced("america", { mediaReady: [letter], mediaDefault: letter }), [letter, letter]);
+  assert.deepEqual(await announced("america", { mediaReady: [letter], mediaDefault: letter }), [
+    letter,
+    letter,
+  ]);
   assert.deepEqual(await announced("half-told", { mediaDefault: letter }), [letter, letter]);
   assert.deepEqual(await announced("silent", {}), [a4, a4]);
 });
@@ -67,19 +78,29 @@ test("a queue announces as ready what lies in its printers, and as usual what th
 test("paper is found by the name people give it, not only by PWG's", async (context) => {
   const { service, port } = await box(context);
   const papers = ["iso_a3_297x420mm", "A3", "iso-a3", "Letter", "na-letter", "A9"].map(async (name) => {
-    const heard = await ask(port, { code: operations.printJob, document: pdf, job: [keyword("media", name)] });
+    const heard = await ask(port, {
+      code: operations.printJob,
+      document: pdf,
+      job: [keyword("media", name)],
+    });
     return service.jobs.get(jobId(heard))?.job.ticket.media;
   });
-  const [a3, letter] = ["iso_a3_297x420mm", "na_letter_8.5x11in"];
+  const a3 = "iso_a3_297x420mm";
+  const letter = "na_letter_8.5x11in";
   assert.deepEqual(await Promise.all(papers), [a3, a3, a3, letter, letter, undefined]);
 });
 
 test("Android's paper: the tray in a collection of its own, and the name of the size where its dimensions should be", async (context) => {
   const { service, port } = await box(context);
   const size = collection("media-size", [keyword("media-size-name", "iso_a3_297x420mm")]);
-  const job = [collection("media-col", [keyword("media-source", "auto")], [keyword("media-type", "stationery"), size])];
+  const job = [
+    collection("media-col", [keyword("media-source", "auto")], [keyword("media-type", "stationery"), size]),
+  ];
   const heard = await ask(port, { code: operations.printJob, document: pdf, job });
-  assert.deepEqual([heard.status, service.jobs.get(jobId(heard))?.job.ticket.media], [statuses.ok, "iso_a3_297x420mm"]);
+  assert.deepEqual(
+    [heard.status, service.jobs.get(jobId(heard))?.job.ticket.media],
+    [statuses.ok, "iso_a3_297x420mm"],
+  );
 });
 
 test("a queue that waits for a card is never busy: Android sends nothing to a busy one", () => {
@@ -107,10 +128,18 @@ test("who stops a print on Android cancels the one just sent, not what has waite
 test("colour that every device asks for is no wish, unless it wants all of it or nothing", async (context) => {
   const { service, port } = await box(context);
   const colorOf = async (...operation: Attribute[]) => {
-    const heard = await ask(port, { code: operations.printJob, document: pdf, operation, job: [keyword("print-color-mode", "color")] });
+    const heard = await ask(port, {
+      code: operations.printJob,
+      document: pdf,
+      operation,
+      job: [keyword("print-color-mode", "color")],
+    });
     return service.jobs.get(jobId(heard))?.job.ticket.color;
   };
-  assert.deepEqual([await colorOf(), await colorOf(boolean("ipp-attribute-fidelity", true))], ["auto", "color"]);
+  assert.deepEqual(
+    [await colorOf(), await colorOf(boolean("ipp-attribute-fidelity", true))],
+    ["auto", "color"],
+  );
 });
 
 test("raster without greys is not announced: Windows would draw everything so", async (context) => {
@@ -132,30 +161,48 @@ test("why a printer stands still is said in words, too, in the client's language
   const [name] = service.addQueue("desk", { mode: "direct" }).printers;
   assert.ok(name);
   service.conditionOf.set(name, { name, state: "stopped", reasons: ["media-jam-error", "printer-stopped"] });
-  const { message } = await ask(port, { code: operations.getPrinterAttributes, printer: "/ipp/print/desk", language: "fr" });
+  const { message } = await ask(port, {
+    code: operations.getPrinterAttributes,
+    printer: "/ipp/print/desk",
+    language: "fr",
+  });
   assert.equal(textOf(groupOf(message, tags.printer), "printer-state-message"), "bourrage de papier");
 });
 
 test("a title longer than IPP allows is cut between two letters; the document is taken", async (context) => {
   const { service, port } = await box(context);
   const title = "Ω📄".repeat(200);
-  const heard = await ask(port, { code: operations.printJob, document: pdf, operation: [nameValue("job-name", title)] });
+  const heard = await ask(port, {
+    code: operations.printJob,
+    document: pdf,
+    operation: [nameValue("job-name", title)],
+  });
   assert.equal(heard.status, statuses.ok);
   assert.equal(service.jobs.get(jobId(heard))?.job.title, `${"Ω📄".repeat(42)}Ω`);
 });
 
 test("a resolution that the queue announced is nothing to complain about", async (context) => {
   const { port } = await box(context);
-  const at = (x: number): Attribute => attribute("printer-resolution", tags.resolution, { x, y: x, units: 3 });
-  const statusFor = async (x: number) => (await ask(port, { code: operations.validateJob, job: [at(x)] })).status;
-  assert.deepEqual([await statusFor(300), await statusFor(1234)], [statuses.ok, statuses.okIgnoredOrSubstituted]);
+  const at = (x: number): Attribute =>
+    attribute("printer-resolution", tags.resolution, { x, y: x, units: 3 });
+  const statusFor = async (x: number) =>
+    (await ask(port, { code: operations.validateJob, job: [at(x)] })).status;
+  assert.deepEqual(
+    [await statusFor(300), await statusFor(1234)],
+    [statuses.ok, statuses.okIgnoredOrSubstituted],
+  );
 });
 
 test("a list of jobs is read in pieces, by how many come before", async (context) => {
   const { port } = await box(context);
   for (let i = 0; i < 5; i++) await ask(port, { code: operations.printJob, document: pdf });
   const piece = async (first: number) =>
-    (await ask(port, { code: operations.getJobs, operation: [integer("limit", 2), integer("first-index", first)] })).jobs.length;
+    (
+      await ask(port, {
+        code: operations.getJobs,
+        operation: [integer("limit", 2), integer("first-index", first)],
+      })
+    ).jobs.length;
   assert.deepEqual([await piece(1), await piece(3), await piece(5), await piece(6)], [2, 2, 1, 0]);
 });
 

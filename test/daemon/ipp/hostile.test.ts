@@ -16,7 +16,11 @@ async function box(context: { after(end: () => Promise<void>): void }, limits: P
   const service = new MemoryService();
   service.addQueue("main");
   service.addUser("ann");
-  const port = await door(service, { limits: { drain: { withinMs: 500, quietMs: 100 }, ...limits } }, context);
+  const port = await door(
+    service,
+    { limits: { drain: { withinMs: 500, quietMs: 100 }, ...limits } },
+    context,
+  );
   const fine = async (): Promise<void> => {
     assert.equal((await ask(port, { code: operations.printJob, document: pdf })).status, statuses.ok);
     assert.deepEqual(quarrels, []);
@@ -91,7 +95,10 @@ test("a client that vanishes amid its document leaves no job behind; amid a Send
 
   const made = await ask(port, { code: operations.createJob });
   const send = encode(
-    requestOf({ code: operations.sendDocument, operation: [integer("job-id", jobId(made)), boolean("last-document", true)] }),
+    requestOf({
+      code: operations.sendDocument,
+      operation: [integer("job-id", jobId(made)), boolean("last-document", true)],
+    }),
   );
   const second = await raw(
     port,
@@ -105,16 +112,25 @@ test("a client that vanishes amid its document leaves no job behind; amid a Send
   second.resetAndDestroy();
   await until(() => service.incoming === 0);
   assert.equal(service.find(jobId(made))?.state, "aborted");
-  const asked = await ask(port, { code: operations.getJobAttributes, operation: [integerValue("job-id", jobId(made))] });
+  const asked = await ask(port, {
+    code: operations.getJobAttributes,
+    operation: [integerValue("job-id", jobId(made))],
+  });
   assert.deepEqual(textsOf(asked.jobs[0], "job-state-reasons"), ["submission-interrupted"]);
   await fine();
 });
 
 test("a client that stops sending, or drips, is given up; its document is no job", async (context) => {
-  const { service, port, fine } = await box(context, { idleMs: 150, attributesMs: 300, judgedAfterMs: 400, leastBytesPerSecond: 1000 });
+  const { service, port, fine } = await box(context, {
+    idleMs: 150,
+    attributesMs: 300,
+    judgedAfterMs: 400,
+    leastBytesPerSecond: 1000,
+  });
   const silent = await raw(port, head(1_000_000), print, pdf);
   const early = await raw(port, head(1_000), print.subarray(0, 30));
-  const [dripping, drip] = [await raw(port, head(1_000_000), print, pdf), Uint8Array.of(32)];
+  const dripping = await raw(port, head(1_000_000), print, pdf);
+  const drip = Uint8Array.of(32);
   let stopped = false;
   const dripped = (async () => {
     while (!stopped) {
@@ -152,7 +168,11 @@ test("one address gets its share of the connections, and no more", async (contex
   const sixth = await raw(port);
   await heard(sixth);
   assert.ok(sixth.destroyed || sixth.closed);
-  assert.equal((await ask(port, { code: operations.printJob, document: pdf, from: "127.0.0.2" })).status, statuses.ok, "others are served");
+  assert.equal(
+    (await ask(port, { code: operations.printJob, document: pdf, from: "127.0.0.2" })).status,
+    statuses.ok,
+    "others are served",
+  );
   for (const socket of sockets) socket.destroy();
 });
 
@@ -160,7 +180,14 @@ test("a refused document is read to its end, so that its connection serves the n
   const { port, fine } = await box(context);
   const refused = encode(requestOf({ code: operations.printJob, printer: "/ipp/print/nowhere" }));
   const asked = encode(requestOf({ code: operations.getPrinterAttributes }));
-  const socket = await raw(port, head(refused.length + 3_000_000), refused, Buffer.alloc(3_000_000, 1), head(asked.length), asked);
+  const socket = await raw(
+    port,
+    head(refused.length + 3_000_000),
+    refused,
+    Buffer.alloc(3_000_000, 1),
+    head(asked.length),
+    asked,
+  );
   let text = "";
   socket.on("data", (chunk) => (text += chunk.toString("latin1")));
   await until(() => text.split("HTTP/1.1 200 OK").length === 3 && text.includes("printer-uuid"));
@@ -175,7 +202,8 @@ test("requests one after another on one connection, each in single bytes", async
   let text = "";
   socket.on("data", (chunk) => (text += chunk.toString("latin1")));
   for (let i = 0; i < 3; i++) {
-    for (const byte of Buffer.concat([Buffer.from(head(print.length + pdf.length)), print, pdf])) socket.write(Uint8Array.of(byte));
+    for (const byte of Buffer.concat([Buffer.from(head(print.length + pdf.length)), print, pdf]))
+      socket.write(Uint8Array.of(byte));
   }
   await until(() => service.jobs.size === 3 && text.split("HTTP/1.1 200 OK").length === 4);
   socket.destroy();
@@ -185,10 +213,17 @@ test("a client that asks and never reads its answers is given up, and its place 
   const clock = new ManualClock();
   const service = new MemoryService();
   service.addQueue("main");
-  const port = await door(service, { clock, limits: { answerMs: 60_000, connectionsPerAddress: 8 } }, context);
+  const port = await door(
+    service,
+    { clock, limits: { answerMs: 60_000, connectionsPerAddress: 8 } },
+    context,
+  );
   const name = nameValue("job-name", "x".repeat(255));
-  for (let n = 0; n < 100; n++) await ask(port, { code: operations.printJob, operation: [name], document: pdf });
-  const list = encode(requestOf({ code: operations.getJobs, operation: [keyword("requested-attributes", "all")] }));
+  for (let n = 0; n < 100; n++)
+    await ask(port, { code: operations.printJob, operation: [name], document: pdf });
+  const list = encode(
+    requestOf({ code: operations.getJobs, operation: [keyword("requested-attributes", "all")] }),
+  );
   // 100 lists of 100 kB are more than the kernel keeps for a client.
   const asking = Array.from({ length: 100 }, () => Buffer.concat([Buffer.from(head(list.length)), list]));
   const greedy = await Promise.all(Array.from({ length: 8 }, () => raw(port, ...asking)));

@@ -17,7 +17,12 @@ test("a time to go out at is offered where jobs print by themselves, told, chang
   };
   assert.deepEqual(await offered("/ipp/print/main"), ["no-hold", "indefinite"]);
   assert.deepEqual((await offered("/ipp/print/desk")).slice(2), [
-    ...["day-time", "evening", "night", "second-shift", "third-shift", "weekend"],
+    "day-time",
+    "evening",
+    "night",
+    "second-shift",
+    "third-shift",
+    "weekend",
   ]);
   const sent = await ask(port, {
     code: operations.printJob,
@@ -26,11 +31,20 @@ test("a time to go out at is offered where jobs print by themselves, told, chang
     job: [keyword("job-hold-until", "night")],
   });
   const number = jobId(sent);
-  const [id, now] = [integerValue("job-id", number), () => service.jobs.get(number)];
+  const id = integerValue("job-id", number);
+  const now = () => service.jobs.get(number);
   const change = (code: number, until?: string) =>
-    ask(port, { code, printer: "/ipp/print/desk", operation: [id, ...(until ? [keyword("job-hold-until", until)] : [])] });
+    ask(port, {
+      code,
+      printer: "/ipp/print/desk",
+      operation: [id, ...(until ? [keyword("job-hold-until", until)] : [])],
+    });
   assert.deepEqual([sent.status, now()?.state, now()?.job.holdUntil], [statuses.ok, "pending-held", "night"]);
-  const told = await ask(port, { code: operations.getJobAttributes, printer: "/ipp/print/desk", operation: [id] });
+  const told = await ask(port, {
+    code: operations.getJobAttributes,
+    printer: "/ipp/print/desk",
+    operation: [id],
+  });
   assert.equal(textOf(told.jobs[0], "job-hold-until"), "night");
   await change(operations.holdJob, "weekend");
   assert.deepEqual([now()?.job.holdUntil, now()?.job.heldByClient], ["weekend", false]);

@@ -4,7 +4,11 @@ import type { Job } from "../../../daemon/domain/job.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";
 import type { Queue } from "../../../daemon/domain/printing.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
-import type { ServiceEvent, OperatorService, PrintService } from "../../../daemon/ipp/server/print-service.ts";
+import type {
+  ServiceEvent,
+  OperatorService,
+  PrintService,
+} from "../../../daemon/ipp/server/print-service.ts";
 
 interface MemoryOperators extends Pick<PrintService, "change"> {
   readonly queues: Queue[];
@@ -25,7 +29,8 @@ export const memoryOperators = (service: MemoryOperators): OperatorService => ({
   },
   askPrinters: (queue) => void service.identified.push(queue.name),
   forget: ({ name }) => {
-    for (const [number, { job, endedAt }] of service.jobs) if (job.queue === name && endedAt !== undefined) service.jobs.delete(number);
+    for (const [number, { job, endedAt }] of service.jobs)
+      if (job.queue === name && endedAt !== undefined) service.jobs.delete(number);
   },
   next: () => false,
   suspend: async () => refuse("job-not-possible"),

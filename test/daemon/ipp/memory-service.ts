@@ -14,7 +14,13 @@ import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
 import { ablePrinter, toner } from "./able-printer.ts";
 import type { PrinterCondition } from "../../../daemon/printing/printers/printer-monitor.ts";
 import type { User } from "../../../daemon/domain/user.ts";
-import type { IppSubmission, JobChange, JobView, PrintService, ServiceEvent } from "../../../daemon/ipp/server/print-service.ts";
+import type {
+  IppSubmission,
+  JobChange,
+  JobView,
+  PrintService,
+  ServiceEvent,
+} from "../../../daemon/ipp/server/print-service.ts";
 import { memoryOperators } from "./memory-operators.ts";
 
 interface MemoryJob {
@@ -27,7 +33,12 @@ interface MemoryJob {
 
 /** Reads the wall clock once: the service itself has no time. */
 export class MemoryService implements PrintService {
-  readonly reads: readonly DocumentFormat[] = ["application/pdf", "image/jpeg", "image/pwg-raster", "image/urf"];
+  readonly reads: readonly DocumentFormat[] = [
+    "application/pdf",
+    "image/jpeg",
+    "image/pwg-raster",
+    "image/urf",
+  ];
   readonly users: User[] = [];
   readonly passwords = new Map<string, string>();
   readonly tokens = new Map<string, User>();
@@ -69,7 +80,11 @@ export class MemoryService implements PrintService {
     return user;
   }
 
-  addQueue(name: string, settings: Partial<Queue> = {}, capabilities: Capabilities | undefined = ablePrinter): Queue {
+  addQueue(
+    name: string,
+    settings: Partial<Queue> = {},
+    capabilities: Capabilities | undefined = ablePrinter,
+  ): Queue {
     const printer = `${name}-printer` as PrinterName;
     this.printers.push({
       name: printer,
@@ -77,14 +92,22 @@ export class MemoryService implements PrintService {
       price: "standard" as PriceName,
       ...defined({ capabilities }),
     });
-    const queue: Queue = { name: name as QueueName, mode: "pull", printers: [printer], leastStrength: "named", tell: "held", ...settings };
+    const queue: Queue = {
+      name: name as QueueName,
+      mode: "pull",
+      printers: [printer],
+      leastStrength: "named",
+      tell: "held",
+      ...settings,
+    };
     this.queues.push(queue);
     return queue;
   }
 
   level = ownLevel;
 
-  ask = <N extends QueryName>(query: Query<N>): Answer<N> => (query.name === "engines" ? [] : this.#answer(query as Query)) as Answer<N>;
+  ask = <N extends QueryName>(query: Query<N>): Answer<N> =>
+    (query.name === "engines" ? [] : this.#answer(query as Query)) as Answer<N>;
 
   #answer(query: Query): unknown {
     switch (query.name) {
@@ -112,13 +135,18 @@ export class MemoryService implements PrintService {
     }
   }
 
-  propose = <N extends CommandName>(command: Command<N>): Promise<Outcome<N>> => Promise.reject(new Error(`not here: ${command.name}`));
+  propose = <N extends CommandName>(command: Command<N>): Promise<Outcome<N>> =>
+    Promise.reject(new Error(`not here: ${command.name}`));
 
   notTaken({ sender, title }: Pick<Job, "sender" | "title">, { refused }: Refusal): void {
     this.refusedTo.push({ named: sender.named, title, why: refused });
   }
 
-  async submit(submission: IppSubmission, format: string, document: AsyncIterable<Uint8Array>): Promise<Job | Refusal> {
+  async submit(
+    submission: IppSubmission,
+    format: string,
+    document: AsyncIterable<Uint8Array>,
+  ): Promise<Job | Refusal> {
     const fault = this.faults.shift();
     if (fault) throw fault;
     const bytes = await this.#read(document);
@@ -133,7 +161,12 @@ export class MemoryService implements PrintService {
     return job;
   }
 
-  async receive(id: JobId, format: string, document: AsyncIterable<Uint8Array>, last: boolean): Promise<Job | Refusal> {
+  async receive(
+    id: JobId,
+    format: string,
+    document: AsyncIterable<Uint8Array>,
+    last: boolean,
+  ): Promise<Job | Refusal> {
     const kept = this.#openJob(id);
     if (!kept) return refuse("job-not-possible");
     let bytes: Uint8Array;
@@ -146,7 +179,10 @@ export class MemoryService implements PrintService {
     if (bytes.length > 0 && kept.document) return refuse("job-not-possible");
     if (bytes.length > 0) {
       kept.document = bytes;
-      kept.job = { ...kept.job, document: { format: format as DocumentFormat, bytes: bytes.length, hash: "" } };
+      kept.job = {
+        ...kept.job,
+        document: { format: format as DocumentFormat, bytes: bytes.length, hash: "" },
+      };
     }
     return last ? this.closeJob(id) : kept.job;
   }
@@ -164,7 +200,9 @@ export class MemoryService implements PrintService {
   }
 
   list({ ended }: { ended: boolean }): readonly JobView[] {
-    const found = [...this.jobs.values()].filter((each) => isEnded(each.state) === ended).map((each) => ({ ...each }));
+    const found = [...this.jobs.values()]
+      .filter((each) => isEnded(each.state) === ended)
+      .map((each) => ({ ...each }));
     return ended ? found.reverse() : found;
   }
 
@@ -196,7 +234,9 @@ export class MemoryService implements PrintService {
   }
 
   conditions({ printers }: Queue): readonly PrinterCondition[] {
-    return printers.map((name) => this.conditionOf.get(name) ?? { name, state: "idle", reasons: [], supplies: [toner] });
+    return printers.map(
+      (name) => this.conditionOf.get(name) ?? { name, state: "idle", reasons: [], supplies: [toner] },
+    );
   }
 
   printed(job: JobId): AsyncIterable<Uint8Array> | undefined {
@@ -261,14 +301,16 @@ export class MemoryService implements PrintService {
     kept.document = bytes;
     kept.job = { ...kept.job, document: { format: format as DocumentFormat, bytes: bytes.length, hash: "" } };
     this.jobs.set(kept.job.number, kept);
-    if (this.forgets) for (const number of this.jobs.keys()) if (this.jobs.size > 200) this.jobs.delete(number);
+    if (this.forgets)
+      for (const number of this.jobs.keys()) if (this.jobs.size > 200) this.jobs.delete(number);
     return this.#settle(kept);
   }
 
   /** Printed where nothing holds it, else waiting. */
   #settle(kept: MemoryJob): Job {
     const queue = this.queues.find((each) => each.name === kept.job.queue);
-    if (queue?.mode !== "pull" && !kept.job.heldByClient && !kept.job.holdUntil && kept.job.pin === undefined) return this.#print(kept);
+    if (queue?.mode !== "pull" && !kept.job.heldByClient && !kept.job.holdUntil && kept.job.pin === undefined)
+      return this.#print(kept);
     kept.state = "pending-held";
     kept.reasons = [
       kept.job.sender.user ? "job-release-wait" : "account-info-needed",

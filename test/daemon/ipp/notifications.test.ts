@@ -45,7 +45,11 @@ async function stage(context: { after(end: () => Promise<void>): void }): Promis
 }
 
 /** A request with groups of subscription attributes. */
-async function send(port: number, asking: IppRequest, ...wishes: readonly (readonly Attribute[])[]): Promise<Message> {
+async function send(
+  port: number,
+  asking: IppRequest,
+  ...wishes: readonly (readonly Attribute[])[]
+): Promise<Message> {
   const message = requestOf(asking);
   const groups = [...message.groups, ...wishes.map((wish) => group(tags.subscription, wish))];
   const { body } = await post(port, asking, [
@@ -55,23 +59,45 @@ async function send(port: number, asking: IppRequest, ...wishes: readonly (reado
   return decode(body).message;
 }
 
-const subscriptionIn = (message: Message): number => numberOf(groupsOf(message, tags.subscription)[0], "notify-subscription-id") ?? 0;
-const subscribe = async ({ port }: Stage, events: readonly [string, ...string[]], more: Partial<IppRequest> = {}): Promise<number> =>
-  subscriptionIn(await send(port, { code: operations.createPrinterSubscriptions, ...more }, [ippget, keyword("notify-events", ...events)]));
+const subscriptionIn = (message: Message): number =>
+  numberOf(groupsOf(message, tags.subscription)[0], "notify-subscription-id") ?? 0;
+const subscribe = async (
+  { port }: Stage,
+  events: readonly [string, ...string[]],
+  more: Partial<IppRequest> = {},
+): Promise<number> =>
+  subscriptionIn(
+    await send(port, { code: operations.createPrinterSubscriptions, ...more }, [
+      ippget,
+      keyword("notify-events", ...events),
+    ]),
+  );
 
 const heard = async ({ port }: Stage, id: number, more: Partial<IppRequest> = {}, from = 1) => {
   const operation = [integer("notify-subscription-ids", id), integer("notify-sequence-numbers", from)];
   const { message, status } = await ask(port, { code: operations.getNotifications, operation, ...more });
   return { status, events: groupsOf(message, tags.eventNotification), operation: message.groups[0] };
 };
-const eventsOf = ({ events }: Awaited<ReturnType<typeof heard>>) => events.map((event) => textOf(event, "notify-subscribed-event"));
+const eventsOf = ({ events }: Awaited<ReturnType<typeof heard>>) =>
+  events.map((event) => textOf(event, "notify-subscribed-event"));
 
 test("a job's life is heard by whoever sent it, each event once under the name that says most", async (context) => {
   const here = await stage(context);
-  const all = await subscribe(here, ["job-created", "job-state-changed", "job-completed", "job-config-changed"]);
+  const all = await subscribe(here, [
+    "job-created",
+    "job-state-changed",
+    "job-completed",
+    "job-config-changed",
+  ]);
   const ends = await subscribe(here, ["job-completed"]);
   const strange = await subscribe(here, ["job-state-changed"], { from: "127.0.0.9" });
-  const id = jobId(await ask(here.port, { code: operations.printJob, document: pdf, operation: [nameValue("job-name", "Minutes")] }));
+  const id = jobId(
+    await ask(here.port, {
+      code: operations.printJob,
+      document: pdf,
+      operation: [nameValue("job-name", "Minutes")],
+    }),
+  );
   const target = [integer("job-id", id)];
   await ask(here.port, { code: operations.setJobAttributes, operation: target, job: [integer("copies", 2)] });
   await ask(here.port, { code: operations.cancelJob, operation: target });
@@ -79,7 +105,11 @@ test("a job's life is heard by whoever sent it, each event once under the name t
   const told = await heard(here, all);
   assert.deepEqual(eventsOf(told), ["job-created", "job-config-changed", "job-completed"]);
   assert.deepEqual(
-    told.events.map((event) => [numberOf(event, "notify-sequence-number"), numberOf(event, "notify-job-id"), numberOf(event, "job-state")]),
+    told.events.map((event) => [
+      numberOf(event, "notify-sequence-number"),
+      numberOf(event, "notify-job-id"),
+      numberOf(event, "job-state"),
+    ]),
     [
       [1, id, jobStates["pending-held"]],
       [2, id, jobStates["pending-held"]],
@@ -90,8 +120,16 @@ test("a job's life is heard by whoever sent it, each event once under the name t
   assert.ok((numberOf(told.operation, "notify-get-interval") ?? 0) > 0);
   assert.deepEqual(eventsOf(await heard(here, all, {}, 3)), ["job-completed"], "from a number on");
   assert.deepEqual(eventsOf(await heard(here, ends)), ["job-completed"]);
-  assert.deepEqual(eventsOf(await heard(here, strange, { from: "127.0.0.9" })), [], "nothing of others' jobs");
-  assert.equal((await heard(here, all, { from: "127.0.0.9" })).status, statuses.notFound, "nor of their subscriptions");
+  assert.deepEqual(
+    eventsOf(await heard(here, strange, { from: "127.0.0.9" })),
+    [],
+    "nothing of others' jobs",
+  );
+  assert.equal(
+    (await heard(here, all, { from: "127.0.0.9" })).status,
+    statuses.notFound,
+    "nor of their subscriptions",
+  );
 });
 
 test("a printer that stops and goes on is heard by all who asked, and dated", async (context) => {
@@ -112,7 +150,10 @@ test("a printer that stops and goes on is heard by all who asked, and dated", as
   service.tell({ kind: "printers" });
   const told = await heard(here, id);
   assert.deepEqual(eventsOf(told), ["printer-stopped", "printer-state-changed"]);
-  assert.deepEqual([textOf(told.events[0], "printer-state-reasons"), numberOf(told.events[0], "printer-state")], ["media-jam-error", 5]);
+  assert.deepEqual(
+    [textOf(told.events[0], "printer-state-reasons"), numberOf(told.events[0], "printer-state")],
+    ["media-jam-error", 5],
+  );
 });
 
 test("a job brings its own subscription along; after its end there is nothing more to come", async (context) => {
@@ -137,20 +178,33 @@ test("a subscription runs out unless it is renewed, is its maker's to look at an
   const id = subscriptionIn(made);
   const named = [integer("notify-subscription-id", id)];
   clock.advance(90_000);
-  assert.equal((await send(port, { code: operations.renewSubscription, operation: named }, [lease])).code, statuses.ok);
+  assert.equal(
+    (await send(port, { code: operations.renewSubscription, operation: named }, [lease])).code,
+    statuses.ok,
+  );
   clock.advance(90_000);
-  const told = groupsOf((await ask(port, { code: operations.getSubscriptionAttributes, operation: named })).message, tags.subscription)[0];
-  assert.deepEqual([textOf(told, "notify-events"), numberOf(told, "notify-lease-duration")], ["job-completed", 100]);
+  const told = groupsOf(
+    (await ask(port, { code: operations.getSubscriptionAttributes, operation: named })).message,
+    tags.subscription,
+  )[0];
+  assert.deepEqual(
+    [textOf(told, "notify-events"), numberOf(told, "notify-lease-duration")],
+    ["job-completed", 100],
+  );
   const listed = async (more: Partial<IppRequest> = {}) =>
-    groupsOf((await ask(port, { code: operations.getSubscriptions, ...more })).message, tags.subscription).flatMap((each) =>
-      numbersOf(each, "notify-subscription-id"),
-    );
+    groupsOf(
+      (await ask(port, { code: operations.getSubscriptions, ...more })).message,
+      tags.subscription,
+    ).flatMap((each) => numbersOf(each, "notify-subscription-id"));
   assert.deepEqual([await listed(), await listed({ user: "bob" })], [[id], []]);
   clock.advance(20_000);
   assert.deepEqual(await listed(), []);
 
   const again = await subscribe(here, ["job-completed"]);
-  const cancel = { code: operations.cancelSubscription, operation: [integer("notify-subscription-id", again)] };
+  const cancel = {
+    code: operations.cancelSubscription,
+    operation: [integer("notify-subscription-id", again)],
+  };
   assert.equal((await ask(port, { ...cancel, user: "bob" })).status, statuses.notFound);
   assert.equal((await ask(port, cancel)).status, statuses.ok);
   assert.deepEqual(await listed(), []);
@@ -167,7 +221,10 @@ test("one address has fifty subscriptions at most, and leaves room for others", 
   const here = await stage(context);
   for (let i = 0; i < 50; i++) assert.ok(await subscribe(here, ["job-completed"]));
   const more = await send(here.port, { code: operations.createPrinterSubscriptions }, [ippget]);
-  assert.equal(numberOf(groupsOf(more, tags.subscription)[0], "notify-status-code"), statuses.tooManySubscriptions);
+  assert.equal(
+    numberOf(groupsOf(more, tags.subscription)[0], "notify-status-code"),
+    statuses.tooManySubscriptions,
+  );
   assert.ok(await subscribe(here, ["job-completed"], { from: "127.0.0.9" }));
 });
 
@@ -190,7 +247,12 @@ test("a restart of the box ends no lease and hides nothing: whoever goes on aski
 
   const first = await life();
   const userData = attribute("notify-user-data", tags.octetString, Buffer.from([0, 255]));
-  const wish = [ippget, keyword("notify-events", "printer-state-changed", "job-created"), userData, integer("notify-lease-duration", 600)];
+  const wish = [
+    ippget,
+    keyword("notify-events", "printer-state-changed", "job-created"),
+    userData,
+    integer("notify-lease-duration", 600),
+  ];
   const id = subscriptionIn(await send(first.port, { code: operations.createPrinterSubscriptions }, wish));
   const short = [ippget, integer("notify-lease-duration", 60)];
   const gone = subscriptionIn(await send(first.port, { code: operations.createPrinterSubscriptions }, short));
@@ -206,7 +268,11 @@ test("a restart of the box ends no lease and hides nothing: whoever goes on aski
   assert.deepEqual(find(told.events[0], "notify-user-data")?.values[0]?.value, new Uint8Array([0, 255]));
   const restarted = await subscribe(second, ["printer-restarted"]);
   assert.equal((await heard(second, gone)).status, statuses.notFound, "its lease ran out meanwhile");
-  assert.equal((await heard(second, id, { from: "127.0.0.9" })).status, statuses.notFound, "still nobody else's");
+  assert.equal(
+    (await heard(second, id, { from: "127.0.0.9" })).status,
+    statuses.notFound,
+    "still nobody else's",
+  );
   const ofJob = subscriptionIn(sent);
   assert.equal((await heard(second, ofJob)).status, statuses.ok, "a job's lives as long as the job");
   await ask(second.port, {

@@ -1,7 +1,15 @@
 // Tests administration of a queue by IPP, which others are refused; and reprints of printed documents.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { booleanOf, groupOf, integer, numberOf, numbersOf, text, textOf } from "../../../daemon/ipp/protocol/build.ts";
+import {
+  booleanOf,
+  groupOf,
+  integer,
+  numberOf,
+  numbersOf,
+  text,
+  textOf,
+} from "../../../daemon/ipp/protocol/build.ts";
 import { encode, decode } from "../../../daemon/ipp/protocol/codec.ts";
 import { operations, statuses } from "../../../daemon/ipp/protocol/codes.ts";
 import { type Attribute, tags } from "../../../daemon/ipp/protocol/message.ts";
@@ -22,7 +30,8 @@ async function stage(context: { after(end: () => Promise<void>): void }) {
   const boss = service.addUser("boss");
   service.users[service.users.indexOf(boss)] = { ...boss, roles: ["administrator"] };
   const port = await door(service, { tls }, context);
-  const act = (code: number, more: Partial<IppRequest> = {}) => ask(port, { code, ...signedIn("boss"), ...more });
+  const act = (code: number, more: Partial<IppRequest> = {}) =>
+    ask(port, { code, ...signedIn("boss"), ...more });
   const told = async () => groupOf((await act(operations.getPrinterAttributes)).message, tags.printer);
   return { service, port, act, told };
 }
@@ -31,7 +40,11 @@ test("a queue is paused, held, closed and opened again by administrators, and sa
   const { act, told, service } = await stage(context);
   const standing = async () => {
     const now = await told();
-    return [numberOf(now, "printer-state"), textOf(now, "printer-state-reasons"), booleanOf(now, "printer-is-accepting-jobs")];
+    return [
+      numberOf(now, "printer-state"),
+      textOf(now, "printer-state-reasons"),
+      booleanOf(now, "printer-is-accepting-jobs"),
+    ];
   };
   assert.deepEqual(await standing(), [3, "none", true]);
   for (const [code, state] of [
@@ -57,11 +70,18 @@ test("Set-Printer-Attributes sets an administrator's own words, and names what i
   const set = async (...attributes: readonly Attribute[]) => {
     const asking = { code: operations.setPrinterAttributes, ...signedIn("boss") };
     const message = requestOf(asking);
-    const { body } = await post(port, asking, [encode({ ...message, groups: [...message.groups, { tag: tags.printer, attributes }] })]);
+    const { body } = await post(port, asking, [
+      encode({ ...message, groups: [...message.groups, { tag: tags.printer, attributes }] }),
+    ]);
     return decode(body).message;
   };
   assert.equal(
-    (await set(text("printer-location", "Hall, first floor"), text("printer-message-from-operator", "Closed on Friday"))).code,
+    (
+      await set(
+        text("printer-location", "Hall, first floor"),
+        text("printer-message-from-operator", "Closed on Friday"),
+      )
+    ).code,
     0,
   );
   const now = await told();
@@ -71,7 +91,10 @@ test("Set-Printer-Attributes sets an administrator's own words, and names what i
   );
   const refused = await set(text("printer-location", "Cellar"), text("printer-name", "mine"));
   assert.deepEqual(
-    [refused.code, groupOf(refused, tags.unsupported)?.attributes.map(({ name, values }) => [name, values[0]?.tag])],
+    [
+      refused.code,
+      groupOf(refused, tags.unsupported)?.attributes.map(({ name, values }) => [name, values[0]?.tag]),
+    ],
     [statuses.attributesNotSettable, [["printer-name", tags.notSettable]]],
   );
   assert.equal(textOf(await told(), "printer-location"), "Hall, first floor", "nothing of it was done");
@@ -81,7 +104,12 @@ test("a printed document is printed again as a new job, by whoever sent it, only
   const { service, act, told } = await stage(context);
   const first = jobId(await act(operations.printJob, { document: pdf, ...signedIn("ann") }));
   const again = (more: Partial<IppRequest> = {}) =>
-    act(operations.resubmitJob, { operation: [integer("job-id", first)], job: [integer("copies", 3)], ...signedIn("ann"), ...more });
+    act(operations.resubmitJob, {
+      operation: [integer("job-id", first)],
+      job: [integer("copies", 3)],
+      ...signedIn("ann"),
+      ...more,
+    });
   assert.ok(!numbersOf(await told(), "operations-supported").includes(operations.resubmitJob));
   assert.equal((await again()).status, statuses.operationNotSupported);
 
@@ -93,7 +121,10 @@ test("a printed document is printed again as a new job, by whoever sent it, only
   const second = await again();
   assert.deepEqual([second.status, jobId(second)], [statuses.ok, first + 1]);
   const kept = service.jobs.get(first + 1);
-  assert.deepEqual([kept?.job.ticket.copies, kept?.job.sender.user, Buffer.from(kept?.document ?? [])], [3, "user-ann", pdf]);
+  assert.deepEqual(
+    [kept?.job.ticket.copies, kept?.job.sender.user, Buffer.from(kept?.document ?? [])],
+    [3, "user-ann", pdf],
+  );
   assert.deepEqual([kept?.job.holdUntil, kept?.job.pin], [undefined, "hash"], "now, and as secret as it was");
   assert.equal((await again({ ...signedIn("boss"), from: "127.0.0.9" })).status, statuses.notAuthorized);
   assert.equal(
@@ -120,7 +151,12 @@ test("several documents of one job are several jobs, and its client hears of the
     assert.deepEqual([sent.status, jobId(sent)], [statuses.ok, first]);
   }
   assert.deepEqual(
-    [...service.jobs.values()].map(({ job, state, document }) => [job.title, job.ticket.copies, state, document?.length]),
+    [...service.jobs.values()].map(({ job, state, document }) => [
+      job.title,
+      job.ticket.copies,
+      state,
+      document?.length,
+    ]),
     [
       ["direct", 2, "pending-held", pdf.length],
       ["two.pdf", 2, "pending-held", pdf.length],
@@ -137,6 +173,8 @@ test("Purge-Jobs ends what waits, and what has ended is told of no more", async 
   });
   assert.equal(service.jobs.size, 2);
   assert.equal((await act(operations.purgeJobs)).status, statuses.ok);
-  const listed = await act(operations.getJobs, { operation: [{ name: "which-jobs", values: [{ tag: tags.keyword, value: "all" }] }] });
+  const listed = await act(operations.getJobs, {
+    operation: [{ name: "which-jobs", values: [{ tag: tags.keyword, value: "all" }] }],
+  });
   assert.deepEqual([listed.jobs, jobId(held)], [[], 2]);
 });

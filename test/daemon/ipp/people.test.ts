@@ -1,10 +1,30 @@
 // Tests senders: who sent a job, who may see and change it, and the state reported while it waits.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { boolean, groupsOf, integer, keyword, nameValue, numberOf, textOf, textsOf, uri } from "../../../daemon/ipp/protocol/build.ts";
+import {
+  boolean,
+  groupsOf,
+  integer,
+  keyword,
+  nameValue,
+  numberOf,
+  textOf,
+  textsOf,
+  uri,
+} from "../../../daemon/ipp/protocol/build.ts";
 import { jobStates, operations, statuses } from "../../../daemon/ipp/protocol/codes.ts";
 import { tags } from "../../../daemon/ipp/protocol/message.ts";
-import { type IppRequest, ask, door, type IppAnswer, integerValue, jobId, MemoryService, names, pdf } from "./exchange.ts";
+import {
+  type IppRequest,
+  ask,
+  door,
+  type IppAnswer,
+  integerValue,
+  jobId,
+  MemoryService,
+  names,
+  pdf,
+} from "./exchange.ts";
 import { ownCertificate } from "./own-certificate.ts";
 
 const tls = ownCertificate();
@@ -46,8 +66,16 @@ test("a name is believed only where the queue takes names; below its least a job
     named: "nobody",
     address: "127.0.0.1",
   });
-  assert.deepEqual(await sender(print("/ipp/print/named", { user: "" })), { strength: "none", named: "", address: "127.0.0.1" });
-  assert.deepEqual(await sender(print("/ipp/print/proven", { user: "ann" })), { strength: "named", named: "ann", address: "127.0.0.1" });
+  assert.deepEqual(await sender(print("/ipp/print/named", { user: "" })), {
+    strength: "none",
+    named: "",
+    address: "127.0.0.1",
+  });
+  assert.deepEqual(await sender(print("/ipp/print/proven", { user: "ann" })), {
+    strength: "named",
+    named: "ann",
+    address: "127.0.0.1",
+  });
   assert.deepEqual(await sender(print("/ipp/print/none", { user: "ann" })), {
     strength: "named",
     named: "ann",
@@ -67,13 +95,18 @@ test("who has a page open on the device sent what comes from it, unless it names
   assert.deepEqual(await sender("bound", "mobile"), ["bound", "user-amelie", "mobile"]);
   assert.deepEqual(await sender("named", "Amelie"), ["bound", "user-amelie", "Amelie"]);
   assert.deepEqual(await sender("named", "bob"), ["named", "user-bob", "bob"]);
-  assert.deepEqual(await sender("bound", "bob"), ["named", undefined, "bob"], "and is nobody's where a name is too little");
+  assert.deepEqual(
+    await sender("bound", "bob"),
+    ["named", undefined, "bob"],
+    "and is nobody's where a name is too little",
+  );
 });
 
 test("a trusted computer's user name is as good as a sign-in there, and a mere name from anywhere else", async (context) => {
   const { service, port, secure } = await box(context);
   const trustedComputers = ["127.0.0.2", "127.1.0.0/16"];
-  for (const least of ["named", "bound", "proven"] as const) service.addQueue(`room-${least}`, { leastStrength: least, trustedComputers });
+  for (const least of ["named", "bound", "proven"] as const)
+    service.addQueue(`room-${least}`, { leastStrength: least, trustedComputers });
   const sender = async (least: string, asking: Partial<IppRequest>) => {
     const heard = await ask(asking.secure ? secure : port, print(`/ipp/print/room-${least}`, asking));
     const job = service.jobs.get(jobId(heard))?.job;
@@ -87,13 +120,21 @@ test("a trusted computer's user name is as good as a sign-in there, and a mere n
     [200, "bound", "user-ann"],
     "no password is asked for",
   );
-  assert.deepEqual(await sender("proven", { user: "ann", from: "127.0.0.3", secure: true }), [401, undefined, undefined]);
+  assert.deepEqual(await sender("proven", { user: "ann", from: "127.0.0.3", secure: true }), [
+    401,
+    undefined,
+    undefined,
+  ]);
   assert.deepEqual(await sender("named", { user: "ann", from: "127.0.0.3" }), [200, "named", "user-ann"]);
   assert.deepEqual(await sender("bound", { user: "ann", from: "127.2.0.2" }), [200, "named", undefined]);
   assert.deepEqual(await sender("named", { user: "nobody", from: "127.0.0.2" }), [200, "named", undefined]);
   // People type this one themselves.
   const job = [nameValue("job-accounting-user-id", "bob")];
-  assert.deepEqual(await sender("named", { user: "ann", from: "127.0.0.2", job }), [200, "named", "user-bob"]);
+  assert.deepEqual(await sender("named", { user: "ann", from: "127.0.0.2", job }), [
+    200,
+    "named",
+    "user-bob",
+  ]);
 });
 
 test("at a trusted computer a page that somebody left open pays for nobody else", async (context) => {
@@ -101,7 +142,9 @@ test("at a trusted computer a page that somebody left open pays for nobody else"
   service.there.set("127.0.0.2", service.addUser("amelie"));
   service.addQueue("room", { leastStrength: "bound", trustedComputers: ["127.0.0.2"] });
   const sender = async (user: string) => {
-    const job = service.jobs.get(jobId(await ask(port, print("/ipp/print/room", { user, from: "127.0.0.2" }))))?.job;
+    const job = service.jobs.get(
+      jobId(await ask(port, print("/ipp/print/room", { user, from: "127.0.0.2" }))),
+    )?.job;
     return [job?.sender.strength, job?.sender.user];
   };
   assert.deepEqual(await sender("guest"), ["named", undefined]);
@@ -123,10 +166,18 @@ test("people who share a trusted computer neither see nor change each other's jo
     const id = jobId(await ask(port, print("/ipp/print/room", { user: owner, from })));
     const operation = [integer("job-id", id)];
     const seen = async (user: string) =>
-      textOf((await ask(port, { ...at, code: operations.getJobAttributes, user, operation })).jobs[0], "job-name") !== undefined;
+      textOf(
+        (await ask(port, { ...at, code: operations.getJobAttributes, user, operation })).jobs[0],
+        "job-name",
+      ) !== undefined;
     assert.deepEqual([await seen(owner), await seen(other)], [true, false], `${owner}, ${other}`);
-    const cancel = async (user: string) => (await ask(port, { ...at, code: operations.cancelJob, user, operation })).status;
-    assert.deepEqual([await cancel(other), await cancel(owner)], [statuses.notAuthorized, statuses.ok], `${owner}, ${other}`);
+    const cancel = async (user: string) =>
+      (await ask(port, { ...at, code: operations.cancelJob, user, operation })).status;
+    assert.deepEqual(
+      [await cancel(other), await cancel(owner)],
+      [statuses.notAuthorized, statuses.ok],
+      `${owner}, ${other}`,
+    );
   }
 });
 
@@ -134,10 +185,19 @@ test("a password in the clear is never taken; over TLS it proves who sent the jo
   const { service, port, secure } = await box(context);
   const plain = await ask(port, print("/ipp/print/named", { headers: basic("ann", "secret") }));
   assert.deepEqual([plain.http, plain.headers.upgrade], [426, "TLS/1.2, HTTP/1.1"]);
-  const wrong = await ask(secure, print("/ipp/print/named", { headers: basic("ann", "guess"), secure: true }));
-  assert.deepEqual([wrong.http, wrong.headers["www-authenticate"]], [401, 'Basic realm="Quoin", charset="UTF-8"']);
+  const wrong = await ask(
+    secure,
+    print("/ipp/print/named", { headers: basic("ann", "guess"), secure: true }),
+  );
+  assert.deepEqual(
+    [wrong.http, wrong.headers["www-authenticate"]],
+    [401, 'Basic realm="Quoin", charset="UTF-8"'],
+  );
   assert.equal(service.jobs.size, 0);
-  const right = await ask(secure, print("/ipp/print/proven", { headers: basic("ann", "secret"), secure: true, user: "somebody else" }));
+  const right = await ask(
+    secure,
+    print("/ipp/print/proven", { headers: basic("ann", "secret"), secure: true, user: "somebody else" }),
+  );
   assert.equal(right.status, statuses.ok);
   assert.deepEqual(service.jobs.get(jobId(right))?.job.sender, {
     strength: "proven",
@@ -154,7 +214,11 @@ test("where only proof counts, an encrypted client is asked for it by every oper
     assert.equal((await ask(secure, print("/ipp/print/named", { code, secure: true }))).http, 200);
     assert.equal((await ask(port, print("/ipp/print/proven", { code }))).http, 200);
   }
-  assert.equal((await ask(secure, { code: operations.getPrinterAttributes, printer: "/ipp/print/proven", secure: true })).http, 200);
+  assert.equal(
+    (await ask(secure, { code: operations.getPrinterAttributes, printer: "/ipp/print/proven", secure: true }))
+      .http,
+    200,
+  );
 });
 
 test("a personal queue URI proves its owner; a token nobody has finds nothing", async (context) => {
@@ -168,24 +232,37 @@ test("a personal queue URI proves its owner; a token nobody has finds nothing", 
   });
   const inPath = await ask(port, print("/ipp/print/proven", { path: `/ipp/print/proven/${token}` }));
   assert.equal(service.jobs.get(jobId(inPath))?.job.sender.strength, "proven");
-  assert.equal((await ask(port, print("/ipp/print/proven/personal-token-9876543210"))).status, statuses.notFound);
+  assert.equal(
+    (await ask(port, print("/ipp/print/proven/personal-token-9876543210"))).status,
+    statuses.notFound,
+  );
   const told = await ask(port, {
     code: operations.getPrinterAttributes,
     printer: `/ipp/print/proven/${token}`,
     operation: [keyword("requested-attributes", "printer-uri-supported")],
   });
-  assert.match(textOf(told.message.groups[1], "printer-uri-supported") ?? "", new RegExp(`/ipp/print/proven/${token}$`));
+  assert.match(
+    textOf(told.message.groups[1], "printer-uri-supported") ?? "",
+    new RegExp(`/ipp/print/proven/${token}$`),
+  );
   const [ann] = service.users;
   assert.ok(ann);
   service.tokens.set(token, { ...ann, closed: true });
-  assert.equal((await ask(port, print(`/ipp/print/proven/${token}`))).status, statuses.notFound, "a closed person's URI is dead");
+  assert.equal(
+    (await ask(port, print(`/ipp/print/proven/${token}`))).status,
+    statuses.notFound,
+    "a closed person's URI is dead",
+  );
 });
 
 test("a personal queue URI is a printer of its own, so that no device takes it for the one that is announced to everybody", async (context) => {
   const { service, port } = await box(context);
   service.tokens.set("personal-token-of-bob", service.addUser("robert"));
   const told = async (path: string) => {
-    const { message } = await ask(port, { code: operations.getPrinterAttributes, printer: `/ipp/print/named${path}` });
+    const { message } = await ask(port, {
+      code: operations.getPrinterAttributes,
+      printer: `/ipp/print/named${path}`,
+    });
     return ["printer-uuid", "printer-dns-sd-name"].map((name) => textOf(message.groups[1], name));
   };
   const all = [await told(""), await told(`/${token}`), await told("/personal-token-of-bob")];
@@ -204,13 +281,27 @@ test("a document joins a proven job with its sender's proof only, not from her a
   const operation = [integerValue("job-id", jobId(created)), boolean("last-document", true)];
   for (const code of [operations.sendDocument, operations.closeJob]) {
     const asking = print("/ipp/print/named", { code, operation });
-    assert.equal((await ask(port, asking)).status, statuses.notAuthenticated, "the same address and name, in the clear");
-    assert.equal((await ask(secure, { ...asking, secure: true })).http, 401, "over TLS it is asked for the password");
-    assert.equal((await ask(secure, { ...asking, secure: true, headers: basic("bob", "secret") })).status, statuses.notAuthenticated);
+    assert.equal(
+      (await ask(port, asking)).status,
+      statuses.notAuthenticated,
+      "the same address and name, in the clear",
+    );
+    assert.equal(
+      (await ask(secure, { ...asking, secure: true })).http,
+      401,
+      "over TLS it is asked for the password",
+    );
+    assert.equal(
+      (await ask(secure, { ...asking, secure: true, headers: basic("bob", "secret") })).status,
+      statuses.notAuthenticated,
+    );
     assert.equal((await ask(port, { ...asking, from: "127.0.0.3" })).status, statuses.notAuthorized);
   }
   assert.equal(service.jobs.get(jobId(created))?.document, undefined);
-  const sent = await ask(secure, print("/ipp/print/named", { code: operations.sendDocument, operation, ...signed }));
+  const sent = await ask(
+    secure,
+    print("/ipp/print/named", { code: operations.sendDocument, operation, ...signed }),
+  );
   assert.deepEqual([sent.status, service.jobs.get(jobId(created))?.state], [statuses.ok, "pending-held"]);
 
   const byUri = await ask(port, print(`/ipp/print/named/${token}`, { code: operations.createJob }));
@@ -220,7 +311,8 @@ test("a document joins a proven job with its sender's proof only, not from her a
     statuses.notAuthenticated,
   );
   assert.equal(
-    (await ask(port, print(`/ipp/print/named/${token}`, { code: operations.sendDocument, operation: last }))).status,
+    (await ask(port, print(`/ipp/print/named/${token}`, { code: operations.sendDocument, operation: last })))
+      .status,
     statuses.ok,
   );
 });
@@ -231,10 +323,20 @@ test("others see that a job exists and its state, and may do nothing with it", a
   const id = integerValue("job-id", jobId(made));
   const all = keyword("requested-attributes", "all");
   const look = (rest: Partial<IppRequest>) =>
-    ask(port, { code: operations.getJobAttributes, printer: "/ipp/print/named", operation: [id, all], ...rest });
+    ask(port, {
+      code: operations.getJobAttributes,
+      printer: "/ipp/print/named",
+      operation: [id, all],
+      ...rest,
+    });
   assert.deepEqual(names((await look({ from: "127.0.0.3" })).jobs[0]), ["job-id", "job-uri", "job-state"]);
   assert.ok(names((await look({ from: "127.0.0.2" })).jobs[0]).includes("job-name"));
-  const list = await ask(port, { code: operations.getJobs, printer: "/ipp/print/named", operation: [all], from: "127.0.0.3" });
+  const list = await ask(port, {
+    code: operations.getJobs,
+    printer: "/ipp/print/named",
+    operation: [all],
+    from: "127.0.0.3",
+  });
   assert.deepEqual(list.jobs.map(names), [["job-id", "job-uri", "job-state"]]);
   const byName = await ask(port, {
     code: operations.getJobs,
@@ -243,7 +345,13 @@ test("others see that a job exists and its state, and may do nothing with it", a
     from: "127.0.0.3",
   });
   assert.deepEqual(byName.jobs.map(names), [[]]);
-  for (const code of [operations.cancelJob, operations.holdJob, operations.releaseJob, operations.closeJob, operations.sendDocument]) {
+  for (const code of [
+    operations.cancelJob,
+    operations.holdJob,
+    operations.releaseJob,
+    operations.closeJob,
+    operations.sendDocument,
+  ]) {
     const heard = await ask(port, {
       code,
       printer: "/ipp/print/named",
@@ -252,10 +360,23 @@ test("others see that a job exists and its state, and may do nothing with it", a
     });
     assert.equal(heard.status, statuses.notAuthorized, `operation ${code}`);
   }
-  assert.equal((await ask(port, { code: operations.cancelMyJobs, printer: "/ipp/print/named", from: "127.0.0.3" })).status, statuses.ok);
-  assert.equal(service.find(jobId(made))?.state, "pending-held", "the same name from elsewhere cancels nothing");
+  assert.equal(
+    (await ask(port, { code: operations.cancelMyJobs, printer: "/ipp/print/named", from: "127.0.0.3" }))
+      .status,
+    statuses.ok,
+  );
+  assert.equal(
+    service.find(jobId(made))?.state,
+    "pending-held",
+    "the same name from elsewhere cancels nothing",
+  );
   const owner = { from: "127.0.0.9", secure: true, headers: basic("ann", "secret") };
-  const owned = await ask(secure, { code: operations.getJobAttributes, printer: "/ipp/print/named", operation: [id, all], ...owner });
+  const owned = await ask(secure, {
+    code: operations.getJobAttributes,
+    printer: "/ipp/print/named",
+    operation: [id, all],
+    ...owner,
+  });
   assert.equal(textOf(owned.jobs[0], "job-originating-user-name"), "ann");
   const stranger = await ask(secure, {
     code: operations.cancelJob,
@@ -266,7 +387,14 @@ test("others see that a job exists and its state, and may do nothing with it", a
   });
   assert.equal(stranger.status, statuses.notAuthorized);
   assert.equal(
-    (await ask(secure, { code: operations.cancelJob, printer: "/ipp/print/named", operation: [id], ...owner })).status,
+    (
+      await ask(secure, {
+        code: operations.cancelJob,
+        printer: "/ipp/print/named",
+        operation: [id],
+        ...owner,
+      })
+    ).status,
     statuses.ok,
   );
 });
@@ -274,10 +402,13 @@ test("others see that a job exists and its state, and may do nothing with it", a
 test("my-jobs, job-ids, first-job-id and limit choose among the jobs of one queue", async (context) => {
   const { service, port } = await box(context);
   const made: number[] = [];
-  for (const user of ["ann", "bob", "ann", "ann"]) made.push(jobId(await ask(port, print("/ipp/print/named", { user }))));
+  for (const user of ["ann", "bob", "ann", "ann"])
+    made.push(jobId(await ask(port, print("/ipp/print/named", { user }))));
   await ask(port, print("/ipp/print/none"));
   const list = async (...operation: NonNullable<IppRequest["operation"]>) =>
-    (await ask(port, { code: operations.getJobs, printer: "/ipp/print/named", operation })).jobs.map((job) => numberOf(job, "job-id"));
+    (await ask(port, { code: operations.getJobs, printer: "/ipp/print/named", operation })).jobs.map((job) =>
+      numberOf(job, "job-id"),
+    );
   const [first = 0, , third = 0, fourth = 0] = made;
   assert.deepEqual(await list(), made);
   assert.deepEqual(await list(boolean("my-jobs", true)), [fourth, third, first]);
@@ -285,16 +416,29 @@ test("my-jobs, job-ids, first-job-id and limit choose among the jobs of one queu
   assert.deepEqual(await list(integer("first-job-id", third)), [third, fourth]);
   assert.deepEqual(await list(integer("job-ids", third, 99)), [third]);
   const cancel = (...ids: [number, ...number[]]) =>
-    ask(port, { code: operations.cancelMyJobs, printer: "/ipp/print/named", operation: [integer("job-ids", ...ids)] });
+    ask(port, {
+      code: operations.cancelMyJobs,
+      printer: "/ipp/print/named",
+      operation: [integer("job-ids", ...ids)],
+    });
   const mixed = await cancel(third, made[1] ?? 0);
   assert.deepEqual([mixed.status, mixed.unsupported], [statuses.notPossible, ["job-ids"]]);
   assert.equal((await cancel(third)).status, statuses.ok);
   assert.deepEqual(await list(keyword("which-jobs", "completed")), [third]);
   assert.deepEqual(await list(keyword("which-jobs", "canceled")), [third]);
-  assert.equal((await ask(port, { code: operations.cancelMyJobs, printer: "/ipp/print/named" })).status, statuses.ok);
+  assert.equal(
+    (await ask(port, { code: operations.cancelMyJobs, printer: "/ipp/print/named" })).status,
+    statuses.ok,
+  );
   assert.deepEqual(await list(keyword("which-jobs", "not-completed")), [made[1]]);
-  const unknown = await ask(port, { code: operations.getJobs, operation: [keyword("which-jobs", "__proto__")] });
-  assert.deepEqual([unknown.status, unknown.unsupported], [statuses.attributesOrValuesNotSupported, ["which-jobs"]]);
+  const unknown = await ask(port, {
+    code: operations.getJobs,
+    operation: [keyword("which-jobs", "__proto__")],
+  });
+  assert.deepEqual(
+    [unknown.status, unknown.unsupported],
+    [statuses.attributesOrValuesNotSupported, ["which-jobs"]],
+  );
   assert.equal(service.did.length, 3);
 });
 
@@ -302,7 +446,11 @@ test("a job is found by its own URI, and at its own queue only", async (context)
   const { port } = await box(context);
   const made = await ask(port, print("/ipp/print/named"));
   const jobUri = textOf(made.jobs[0], "job-uri") ?? "";
-  const byUri = await ask(port, { code: operations.getJobAttributes, printer: "", operation: [uri("job-uri", jobUri)] });
+  const byUri = await ask(port, {
+    code: operations.getJobAttributes,
+    printer: "",
+    operation: [uri("job-uri", jobUri)],
+  });
   assert.equal(numberOf(byUri.jobs[0], "job-id"), jobId(made));
   const elsewhere = await ask(port, {
     code: operations.getJobAttributes,
@@ -334,18 +482,31 @@ test("a waiting job is told as it is to clients that go on, and as completed to 
     const made = await ask(port, print(rest.printer, rest));
     assert.equal(stateOf(made), jobStates[told], `${queue} ${agent}`);
     const operation = [integerValue("job-id", jobId(made))];
-    assert.equal(stateOf(await ask(port, { code: operations.getJobAttributes, operation, ...rest })), jobStates[told]);
+    assert.equal(
+      stateOf(await ask(port, { code: operations.getJobAttributes, operation, ...rest })),
+      jobStates[told],
+    );
     const which = told === "completed" ? "completed" : "not-completed";
-    const listed = await ask(port, { code: operations.getJobs, operation: [keyword("which-jobs", which)], ...rest });
+    const listed = await ask(port, {
+      code: operations.getJobs,
+      operation: [keyword("which-jobs", which)],
+      ...rest,
+    });
     assert.ok(listed.jobs.some((job) => numberOf(job, "job-id") === jobId(made)));
     assert.equal(
       (await ask(port, { code: operations.cancelJob, operation, ...rest })).status,
       told === "completed" ? statuses.notPossible : statuses.ok,
     );
   }
-  const held = await ask(port, print("/ipp/print/completed", { job: [keyword("job-hold-until", "indefinite")] }));
+  const held = await ask(
+    port,
+    print("/ipp/print/completed", { job: [keyword("job-hold-until", "indefinite")] }),
+  );
   assert.equal(stateOf(held), jobStates["pending-held"], "a client that asked to hold is told that it holds");
   const open = await ask(port, { code: operations.createJob, printer: "/ipp/print/completed" });
-  assert.deepEqual([stateOf(open), textsOf(open.jobs[0], "job-state-reasons")], [jobStates["pending-held"], ["job-incoming"]]);
+  assert.deepEqual(
+    [stateOf(open), textsOf(open.jobs[0], "job-state-reasons")],
+    [jobStates["pending-held"], ["job-incoming"]],
+  );
   assert.equal(groupsOf(open.message, tags.job).length, 1);
 });

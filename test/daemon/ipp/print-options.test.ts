@@ -48,16 +48,25 @@ async function startQueue(t: TestContext, queue: Partial<Queue> = {}) {
     const ignored = groupOf(response.message, tags.unsupported)?.attributes ?? [];
     return { id: jobId(response), ticket: ticketOf(jobId(response)), ignored };
   };
-  const describe = async () => groupOf((await ask(port, { code: operations.getPrinterAttributes })).message, tags.printer);
+  const describe = async () =>
+    groupOf((await ask(port, { code: operations.getPrinterAttributes })).message, tags.printer);
   return { service, port, print, describe, ticketOf };
 }
 
-const paperOf = (members: readonly Attribute[]) => [textOf(members, "media-source"), textOf(members, "media-type")];
+const paperOf = (members: readonly Attribute[]) => [
+  textOf(members, "media-source"),
+  textOf(members, "media-type"),
+];
 
 test("a queue announces its printers' options, and the special paper that is loaded", async (t) => {
   const printer = await (await startQueue(t)).describe();
   assert.deepEqual(textsOf(printer, "media-source-supported"), ["auto", "tray-1", "tray-2"]);
-  assert.deepEqual(textsOf(printer, "media-type-supported"), ["stationery", letterhead, "cardstock", "Papier crème"]);
+  assert.deepEqual(textsOf(printer, "media-type-supported"), [
+    "stationery",
+    letterhead,
+    "cardstock",
+    "Papier crème",
+  ]);
   assert.deepEqual(textsOf(printer, "output-bin-supported"), ["auto", "stacker-1"]);
   assert.deepEqual(numbersOf(printer, "finishings-supported"), [3, 4, 5, 20, 28, 74, 93]);
   assert.deepEqual(numbersOf(printer, "orientation-requested-supported"), [3, 4]);
@@ -78,38 +87,79 @@ test("a job keeps each option, reports it, and Set-Job-Attributes changes and de
     keyword("print-scaling", "none"),
     uncollated,
   );
-  const kept = { ...plainTicket, outputBin: "stacker-1", orientation: "landscape", scaling: "none", uncollated: true };
+  const kept = {
+    ...plainTicket,
+    outputBin: "stacker-1",
+    orientation: "landscape",
+    scaling: "none",
+    uncollated: true,
+  };
   const paper = { tray: "tray-2", paperType: "Papier crème" };
-  assert.deepEqual([ticket, ignored], [{ ...kept, ...paper, finishing: "punch", finishes: ["punch-dual-left", "fold-half"] }, []]);
+  assert.deepEqual(
+    [ticket, ignored],
+    [{ ...kept, ...paper, finishing: "punch", finishes: ["punch-dual-left", "fold-half"] }, []],
+  );
   const operation = [integer("job-id", id)];
   const job = groupOf((await ask(port, { code: operations.getJobAttributes, operation })).message, tags.job);
   assert.deepEqual(collectionsOf(job, "media-col").map(paperOf), [["tray-2", "Papier crème"]]);
   assert.deepEqual([numbersOf(job, "finishings"), textOf(job, "output-bin")], [[74, 93], "stacker-1"]);
 
   const deletion = { name: "media-col", values: [{ tag: tags.deleteAttribute, value: new Uint8Array(0) }] };
-  await ask(port, { code: operations.setJobAttributes, operation, job: [deletion, enumeration("finishings", 3)] });
+  await ask(port, {
+    code: operations.setJobAttributes,
+    operation,
+    job: [deletion, enumeration("finishings", 3)],
+  });
   assert.deepEqual(ticketOf(id), { ...kept, finishing: "none" });
-  const refused = await ask(port, { code: operations.setJobAttributes, operation, job: [keyword("output-bin", "mailbox-9")] });
-  assert.deepEqual([refused.status, refused.unsupported], [statuses.attributesOrValuesNotSupported, ["output-bin"]]);
+  const refused = await ask(port, {
+    code: operations.setJobAttributes,
+    operation,
+    job: [keyword("output-bin", "mailbox-9")],
+  });
+  assert.deepEqual(
+    [refused.status, refused.unsupported],
+    [statuses.attributesOrValuesNotSupported, ["output-bin"]],
+  );
 });
 
 test("exactly the values that no printer has are named, and the rest of the job holds", async (t) => {
   const { port, print } = await startQueue(t);
   const tray9 = keyword("media-source", "tray-9");
-  const { ticket, ignored } = await print(mediaCol(tray9, keyword("media-type", "cardstock")), enumeration("finishings", 20, 28, 100));
-  assert.deepEqual(ticket, { ...plainTicket, paperType: "cardstock", finishing: "staple", finishes: ["staple-top-left"] });
+  const { ticket, ignored } = await print(
+    mediaCol(tray9, keyword("media-type", "cardstock")),
+    enumeration("finishings", 20, 28, 100),
+  );
+  assert.deepEqual(ticket, {
+    ...plainTicket,
+    paperType: "cardstock",
+    finishing: "staple",
+    finishes: ["staple-top-left"],
+  });
   assert.deepEqual(ignored, [mediaCol(tray9), enumeration("finishings", 28, 100)]);
   const stapled = await print(uncollated, enumeration("finishings", 4));
-  assert.deepEqual([stapled.ticket, stapled.ignored], [{ ...plainTicket, finishing: "staple" }, [uncollated]]);
-  const strict = { code: operations.printJob, document: pdf, operation: [boolean("ipp-attribute-fidelity", true)], job: [mediaCol(tray9)] };
+  assert.deepEqual(
+    [stapled.ticket, stapled.ignored],
+    [{ ...plainTicket, finishing: "staple" }, [uncollated]],
+  );
+  const strict = {
+    code: operations.printJob,
+    document: pdf,
+    operation: [boolean("ipp-attribute-fidelity", true)],
+    job: [mediaCol(tray9)],
+  };
   assert.equal((await ask(port, strict)).status, statuses.attributesOrValuesNotSupported);
 });
 
 test("clients start from a queue's defaults, jobs that say nothing get them, and a client's own choice wins", async (t) => {
   const options = { tray: "tray-2", paperType: letterhead, staple: "staple-top-left" };
-  const { print, describe } = await startQueue(t, { defaults: { color: "monochrome", sides: "two-sided-long-edge", options } });
+  const { print, describe } = await startQueue(t, {
+    defaults: { color: "monochrome", sides: "two-sided-long-edge", options },
+  });
   const printer = await describe();
-  assert.deepEqual([textOf(printer, "print-color-mode-default"), textOf(printer, "sides-default")], ["monochrome", "two-sided-long-edge"]);
+  assert.deepEqual(
+    [textOf(printer, "print-color-mode-default"), textOf(printer, "sides-default")],
+    ["monochrome", "two-sided-long-edge"],
+  );
   assert.deepEqual(collectionsOf(printer, "media-col-default").map(paperOf), [["tray-2", letterhead]]);
   assert.deepEqual(numbersOf(printer, "finishings-default"), [20]);
   const { ticket } = await print();
@@ -123,7 +173,11 @@ test("clients start from a queue's defaults, jobs that say nothing get them, and
     mediaCol(keyword("media-type", "stationery")),
     enumeration("finishings", 3),
   );
-  assert.deepEqual(plain.ticket, { ...plainTicket, finishing: "none" }, "plain paper does not come from the tray with letterhead");
+  assert.deepEqual(
+    plain.ticket,
+    { ...plainTicket, finishing: "none" },
+    "plain paper does not come from the tray with letterhead",
+  );
 });
 
 test("while a box of an earlier release could print the job, only a bare staple and punch are offered", async (t) => {

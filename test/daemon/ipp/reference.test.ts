@@ -42,10 +42,13 @@ test("Print-URI and Send-URI fetch the document from whoever asks", async (t) =>
   const asked: string[] = [];
   const http = await open(
     t,
-    createHttpServer((request, response) => (request.url === "/a%20b.pdf?c" ? response.end(pdf) : response.writeHead(404).end())),
+    createHttpServer((request, response) =>
+      request.url === "/a%20b.pdf?c" ? response.end(pdf) : response.writeHead(404).end(),
+    ),
   );
   const ftp = await ftpServer(t, asked);
-  const print = (document: string) => ask(port, { code: operations.printUri, operation: [uri("document-uri", document)] });
+  const print = (document: string) =>
+    ask(port, { code: operations.printUri, operation: [uri("document-uri", document)] });
 
   const printed = await print(`http://localhost:${http}/a%20b.pdf?c`);
   assert.equal(printed.status, statuses.ok);
@@ -78,6 +81,9 @@ test("whatever an address names, it is looked for at the client, and commands do
   const asked: string[] = [];
   const ftp = await ftpServer(t, asked);
   const hidden = uri("document-uri", `ftp://localhost:${ftp}/a%0d%0aDELE%20b`);
-  assert.equal((await ask(port, { code: operations.printUri, operation: [hidden] })).status, statuses.documentAccessError);
+  assert.equal(
+    (await ask(port, { code: operations.printUri, operation: [hidden] })).status,
+    statuses.documentAccessError,
+  );
   assert.deepEqual(asked, []);
 });

@@ -32,7 +32,11 @@ async function box(context: { after(end: () => Promise<void>): void }) {
   return { service, port: await door(service, {}, context) };
 }
 
-const attributesOf = async (port: number, printer: string, ...requested: string[]): Promise<Group | undefined> => {
+const attributesOf = async (
+  port: number,
+  printer: string,
+  ...requested: string[]
+): Promise<Group | undefined> => {
   const [first, ...others] = requested;
   const operation = first === undefined ? [] : [keyword("requested-attributes", first, ...others)];
   return (await ask(port, { code: operations.getPrinterAttributes, printer, operation })).message.groups[1];
@@ -51,13 +55,27 @@ test("the printer-uri finds the queue, whatever the HTTP path", async (context) 
     ["/ipp/print/second,ipps://box:8632/ipp/print/second", "second"],
   ];
   for (const [path, queue] of cases) {
-    const operation = [uri("printer-uri", `ipp://box:1234${path}`), keyword("requested-attributes", "printer-name")];
+    const operation = [
+      uri("printer-uri", `ipp://box:1234${path}`),
+      keyword("requested-attributes", "printer-name"),
+    ];
     for (const http of ["/", "/ipp/print", "/printers/second", "/anything"]) {
-      const heard = await ask(port, { code: operations.getPrinterAttributes, printer: "", operation, path: http });
+      const heard = await ask(port, {
+        code: operations.getPrinterAttributes,
+        printer: "",
+        operation,
+        path: http,
+      });
       assert.equal(textOf(heard.message.groups[1], "printer-name"), queue, `${path} by ${http}`);
     }
   }
-  for (const path of ["/ipp/print/third", "/printers/..", "/printers/%E0%A4%A", "/admin", "/ipp/print/main/short"]) {
+  for (const path of [
+    "/ipp/print/third",
+    "/printers/..",
+    "/printers/%E0%A4%A",
+    "/admin",
+    "/ipp/print/main/short",
+  ]) {
     const heard = await ask(port, {
       code: operations.getPrinterAttributes,
       printer: "",
@@ -99,10 +117,26 @@ test("what every request must keep is checked in the RFC's order, and the answer
       statuses.badRequest,
     ],
     ["language first", message([language, charset, target]), statuses.badRequest],
-    ["charset as text", message([attribute("attributes-charset", tags.text, "utf-8"), language, target]), statuses.badRequest],
-    ["UTF-16", message([attribute("attributes-charset", tags.charset, "utf-16"), language, target]), statuses.charsetNotSupported],
-    ["UTF-8 in capitals", message([attribute("attributes-charset", tags.charset, "UTF-8"), language, target]), statuses.ok],
-    ["unknown operation", message([charset, language, target], { code: 0x4003 }), statuses.operationNotSupported],
+    [
+      "charset as text",
+      message([attribute("attributes-charset", tags.text, "utf-8"), language, target]),
+      statuses.badRequest,
+    ],
+    [
+      "UTF-16",
+      message([attribute("attributes-charset", tags.charset, "utf-16"), language, target]),
+      statuses.charsetNotSupported,
+    ],
+    [
+      "UTF-8 in capitals",
+      message([attribute("attributes-charset", tags.charset, "UTF-8"), language, target]),
+      statuses.ok,
+    ],
+    [
+      "unknown operation",
+      message([charset, language, target], { code: 0x4003 }),
+      statuses.operationNotSupported,
+    ],
     ["no target", message([charset, language]), statuses.badRequest],
     [
       "name of 256 bytes",
@@ -125,7 +159,11 @@ test("what every request must keep is checked in the RFC's order, and the answer
       }),
       statuses.badRequest,
     ],
-    ["a format not taken", message([charset, language, target, mime("document-format", "text/html")]), statuses.documentFormatNotSupported],
+    [
+      "a format not taken",
+      message([charset, language, target, mime("document-format", "text/html")]),
+      statuses.documentFormatNotSupported,
+    ],
   ];
   for (const [what, asked, status] of cases) {
     const { http, body } = await post(port, {}, [encode(asked)]);
@@ -142,13 +180,20 @@ test("what every request must keep is checked in the RFC's order, and the answer
 
 test("HTTP around it: a sentence for browsers, and a clear no for what is not IPP", async (context) => {
   const { port } = await box(context);
-  const get = (method: string, path: string, headers: Record<string, string> = {}): Promise<{ status: number; body: string }> =>
+  const get = (
+    method: string,
+    path: string,
+    headers: Record<string, string> = {},
+  ): Promise<{ status: number; body: string }> =>
     new Promise((resolve, reject) => {
-      const request = httpRequest({ host: "127.0.0.1", port, method, path, headers, agent: false }, (response) => {
-        let body = "";
-        response.on("data", (part) => (body += part));
-        response.on("end", () => resolve({ status: response.statusCode ?? 0, body }));
-      });
+      const request = httpRequest(
+        { host: "127.0.0.1", port, method, path, headers, agent: false },
+        (response) => {
+          let body = "";
+          response.on("data", (part) => (body += part));
+          response.on("end", () => resolve({ status: response.statusCode ?? 0, body }));
+        },
+      );
       request.on("error", reject);
       request.end();
     });
@@ -156,9 +201,17 @@ test("HTTP around it: a sentence for browsers, and a clear no for what is not IP
   assert.equal((await get("GET", "/admin")).status, 404);
   assert.equal((await get("OPTIONS", "/")).status, 405);
   assert.equal((await get("POST", "/ipp/print", { "content-type": "text/plain" })).status, 415);
-  assert.equal((await get("POST", "/ipp/print", { "content-type": "application/ipp" })).status, 400, "an empty body is no request");
   assert.equal(
-    (await post(port, { headers: { expect: "100-continue" } }, [encode(requestOf({ code: operations.getPrinterAttributes }))])).http,
+    (await get("POST", "/ipp/print", { "content-type": "application/ipp" })).status,
+    400,
+    "an empty body is no request",
+  );
+  assert.equal(
+    (
+      await post(port, { headers: { expect: "100-continue" } }, [
+        encode(requestOf({ code: operations.getPrinterAttributes })),
+      ])
+    ).http,
     200,
   );
 });
@@ -191,19 +244,37 @@ test("a queue announces the union of its printers, and only what is carried thro
   );
   service.addQueue("both", { printers: ["mono", "color"] as PrinterName[] });
   const both = await attributesOf(port, "/ipp/print/both");
-  assert.deepEqual(textsOf(both, "document-format-supported"), ["application/pdf", "image/jpeg", "application/octet-stream"]);
-  assert.deepEqual(textsOf(both, "media-supported"), ["iso_a4_210x297mm", "iso_a5_148x210mm", "iso_a3_297x420mm"]);
+  assert.deepEqual(textsOf(both, "document-format-supported"), [
+    "application/pdf",
+    "image/jpeg",
+    "application/octet-stream",
+  ]);
+  assert.deepEqual(textsOf(both, "media-supported"), [
+    "iso_a4_210x297mm",
+    "iso_a5_148x210mm",
+    "iso_a3_297x420mm",
+  ]);
   assert.deepEqual(textsOf(both, "print-color-mode-supported"), ["auto", "monochrome", "color"]);
   assert.deepEqual(numbersOf(both, "number-up-supported"), [1, 9]);
   assert.deepEqual(rangesOf(both, "copies-supported"), [{ from: 1, to: 999 }]);
-  assert.deepEqual([booleanOf(both, "page-ranges-supported"), booleanOf(both, "color-supported")], [true, true]);
+  assert.deepEqual(
+    [booleanOf(both, "page-ranges-supported"), booleanOf(both, "color-supported")],
+    [true, true],
+  );
   assert.equal(textsOf(both, "sides-supported").length, 3);
   assert.equal(textOf(both, "printer-make-and-model"), "Quoin");
   assert.equal(textOf(both, "urf-supported"), undefined);
   const fresh = service.addQueue("fresh", {}, undefined);
-  service.printers[service.printers.length - 1] = { name: fresh.printers[0] as PrinterName, uri: "ipp://x", price: "p" as PriceName };
+  service.printers[service.printers.length - 1] = {
+    name: fresh.printers[0] as PrinterName,
+    uri: "ipp://x",
+    price: "p" as PriceName,
+  };
   const unknown = await attributesOf(port, "/ipp/print/fresh");
-  assert.deepEqual(textsOf(unknown, "document-format-supported"), ["application/pdf", "application/octet-stream"]);
+  assert.deepEqual(textsOf(unknown, "document-format-supported"), [
+    "application/pdf",
+    "application/octet-stream",
+  ]);
   assert.deepEqual(textsOf(unknown, "media-ready"), ["iso_a4_210x297mm"]);
   assert.deepEqual(textsOf(unknown, "sides-supported"), ["one-sided"]);
 });
@@ -234,8 +305,14 @@ test("requested-attributes: groups, single names, media-col-database only by nam
     textsOf(told, "urf-supported").filter((each) => each === "DM1" || each === "SRGB24"),
     ["SRGB24", "DM1"],
   );
-  assert.match(textOf(told, "printer-uuid") ?? "", /^urn:uuid:[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/);
-  assert.notEqual(textOf(told, "printer-uuid"), textOf(await attributesOf(port, "/ipp/print/second"), "printer-uuid"));
+  assert.match(
+    textOf(told, "printer-uuid") ?? "",
+    /^urn:uuid:[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/,
+  );
+  assert.notEqual(
+    textOf(told, "printer-uuid"),
+    textOf(await attributesOf(port, "/ipp/print/second"), "printer-uuid"),
+  );
 });
 
 test("Windows' IPP Class Driver hears all it asks for", async (context) => {
@@ -253,9 +330,12 @@ test("Windows' IPP Class Driver hears all it asks for", async (context) => {
   assert.deepEqual(names(told).toSorted(), asked.toSorted());
   assert.match(textOf(told, "printer-device-id") ?? "", /^MFG:Quoin;MDL:main;CMD:PDF,/);
   assert.deepEqual(
-    ["printer-dns-sd-name", "printer-firmware-name", "printer-firmware-string-version", "document-format-preferred"].map((name) =>
-      textOf(told, name),
-    ),
+    [
+      "printer-dns-sd-name",
+      "printer-firmware-name",
+      "printer-firmware-string-version",
+      "document-format-preferred",
+    ].map((name) => textOf(told, name)),
     ["main", "Quoin", "0.0.0", "application/pdf"],
   );
 });
@@ -267,17 +347,27 @@ test("every operation that is announced is there, and Identify-Printer shows the
     assert.notEqual(heard.status, statuses.operationNotSupported, `operation ${code}`);
   }
   assert.deepEqual(service.identified, ["main"]);
-  const loud = await ask(port, { code: operations.identifyPrinter, operation: [keyword("identify-actions", "sound")] });
-  assert.deepEqual([loud.status, loud.unsupported], [statuses.attributesOrValuesNotSupported, ["identify-actions"]]);
+  const loud = await ask(port, {
+    code: operations.identifyPrinter,
+    operation: [keyword("identify-actions", "sound")],
+  });
+  assert.deepEqual(
+    [loud.status, loud.unsupported],
+    [statuses.attributesOrValuesNotSupported, ["identify-actions"]],
+  );
 });
 
 test("refusals are said in the client's language where it is ours", async (context) => {
   const { port } = await box(context);
   const said = async (language: string) => {
     const heard = await ask(port, { code: operations.printJob, document: new Uint8Array(0), language });
-    return [textOf(heard.message.groups[0], "attributes-natural-language"), textOf(heard.message.groups[0], "status-message")];
+    return [
+      textOf(heard.message.groups[0], "attributes-natural-language"),
+      textOf(heard.message.groups[0], "status-message"),
+    ];
   };
-  const [french, english] = [await said("fr-be"), await said("en-us")];
+  const french = await said("fr-be");
+  const english = await said("en-us");
   assert.deepEqual([french[0], english[0]], ["fr", "en"]);
   assert.notEqual(french[1], english[1]);
 });

@@ -27,7 +27,10 @@ const print = (document: IppRequest["document"], rest: Partial<IppRequest> = {})
   ...rest,
 });
 
-async function box(context: { after(end: () => Promise<void>): void }, parts: Parameters<typeof door>[1] = {}) {
+async function box(
+  context: { after(end: () => Promise<void>): void },
+  parts: Parameters<typeof door>[1] = {},
+) {
   const service = new MemoryService();
   service.addQueue("main");
   service.addUser("ann");
@@ -70,7 +73,12 @@ test("a document arrives byte for byte, in however many pieces, with its title, 
     ],
     media: "iso_a3_297x420mm",
   });
-  assert.deepEqual(kept?.job.sender, { strength: "named", named: "Ann", address: "127.0.0.1", user: "user-ann" });
+  assert.deepEqual(kept?.job.sender, {
+    strength: "named",
+    named: "Ann",
+    address: "127.0.0.1",
+    user: "user-ann",
+  });
   assert.deepEqual(textsOf(heard.jobs[0], "job-state-reasons"), ["job-release-wait"]);
 });
 
@@ -84,28 +92,57 @@ test("what the client does not declare is told by its first bytes, also in singl
   ];
   for (const [document, format] of starts) {
     for (const pieces of [[document], Array.from(document, (byte) => Uint8Array.of(byte))]) {
-      const heard = await ask(port, print(pieces, { operation: [mime("document-format", "application/octet-stream")] }));
+      const heard = await ask(
+        port,
+        print(pieces, { operation: [mime("document-format", "application/octet-stream")] }),
+      );
       assert.equal(heard.status, statuses.ok);
       assert.equal(service.jobs.get(jobId(heard))?.job.document?.format, format);
       assert.deepEqual(Buffer.from(service.jobs.get(jobId(heard))?.document ?? []), document);
     }
   }
   const before = service.jobs.size;
-  assert.equal((await ask(port, print(Buffer.from("hello, this is text\n")))).status, statuses.documentFormatNotSupported);
-  const declared = await ask(port, print(pdf, { operation: [mime("document-format", "application/postscript")] }));
-  assert.deepEqual([declared.status, declared.unsupported], [statuses.documentFormatNotSupported, ["document-format"]]);
+  assert.equal(
+    (await ask(port, print(Buffer.from("hello, this is text\n")))).status,
+    statuses.documentFormatNotSupported,
+  );
+  const declared = await ask(
+    port,
+    print(pdf, { operation: [mime("document-format", "application/postscript")] }),
+  );
+  assert.deepEqual(
+    [declared.status, declared.unsupported],
+    [statuses.documentFormatNotSupported, ["document-format"]],
+  );
   for (const language of ["fr", "fr_FR", "fr-fr", "en_GB"]) {
-    const told = (await ask(port, { ...print(pdf, { operation: [mime("document-format", "application/postscript")] }), language })).message;
-    const [words, said] = ["attributes-natural-language", "status-message"].map((name) => textOf(told.groups[0], name));
+    const told = (
+      await ask(port, {
+        ...print(pdf, { operation: [mime("document-format", "application/postscript")] }),
+        language,
+      })
+    ).message;
+    const [words, said] = ["attributes-natural-language", "status-message"].map((name) =>
+      textOf(told.groups[0], name),
+    );
     const french = language.startsWith("fr");
     assert.deepEqual(
       [words, /^(Cette imprimante|This printer)/.exec(said ?? "")?.[0]],
       french ? ["fr", "Cette imprimante"] : ["en", "This printer"],
     );
   }
-  const nowhere = (await ask(port, { ...print(pdf, { operation: [mime("compression", "lzma")] }), language: "fr" })).message;
-  assert.equal(textOf(nowhere.groups[0], "attributes-natural-language"), "en", "the language is the sentence's");
-  assert.equal((await ask(port, print(new Uint8Array(0)))).status, 0x041b, "an empty document is unprintable");
+  const nowhere = (
+    await ask(port, { ...print(pdf, { operation: [mime("compression", "lzma")] }), language: "fr" })
+  ).message;
+  assert.equal(
+    textOf(nowhere.groups[0], "attributes-natural-language"),
+    "en",
+    "the language is the sentence's",
+  );
+  assert.equal(
+    (await ask(port, print(new Uint8Array(0)))).status,
+    0x041b,
+    "an empty document is unprintable",
+  );
   assert.equal(service.jobs.size, before, "nothing is left of what was refused");
   assert.deepEqual(
     new Set(service.refusedTo.map(({ why }) => why)),
@@ -126,17 +163,30 @@ test("a web page and a mail are refused with the way to print them, said to be t
     [mail, "message/rfc822", /mail app/],
   ] as const;
   for (const [document, declared, way] of sent) {
-    const heard = await ask(port, { ...print(document, { operation: [mime("document-format", declared)] }), language: "en" });
+    const heard = await ask(port, {
+      ...print(document, { operation: [mime("document-format", declared)] }),
+      language: "en",
+    });
     assert.equal(heard.status, statuses.documentFormatNotSupported, declared);
     assert.match(textOf(heard.message.groups[0], "status-message") ?? "", way, declared);
   }
   const told = service.refusedTo.map(({ why }) => why);
-  assert.deepEqual(told, ["document-for-browser", "document-for-browser", "document-for-mail", "document-for-mail"]);
+  assert.deepEqual(told, [
+    "document-for-browser",
+    "document-for-browser",
+    "document-for-mail",
+    "document-for-mail",
+  ]);
 });
 
 test("gzip and both kinds of deflate are opened; unknown, broken, cut and bombs are refused with their own status", async (context) => {
-  const { service, port } = await box(context, { limits: { unpack: { ...unpackLimits, documentBytes: 8_000_000, freeBytes: 1_000_000 } } });
-  const document = Buffer.concat([pdf, Buffer.from(Array.from({ length: 50_000 }, (_, i) => (i * 7919) & 0xff))]);
+  const { service, port } = await box(context, {
+    limits: { unpack: { ...unpackLimits, documentBytes: 8_000_000, freeBytes: 1_000_000 } },
+  });
+  const document = Buffer.concat([
+    pdf,
+    Buffer.from(Array.from({ length: 50_000 }, (_, i) => (i * 7919) & 0xff)),
+  ]);
   for (const [name, packed] of [
     ["gzip", gzipSync(document)],
     ["deflate", deflateSync(document)],
@@ -158,7 +208,11 @@ test("gzip and both kinds of deflate are opened; unknown, broken, cut and bombs 
     ["none", Buffer.concat([pdf, Buffer.alloc(8_000_000)]), statuses.requestEntityTooLarge],
   ];
   for (const [name, packed, status] of cases)
-    assert.equal((await ask(port, print(packed, { operation: [keyword("compression", name)] }))).status, status, name);
+    assert.equal(
+      (await ask(port, print(packed, { operation: [keyword("compression", name)] }))).status,
+      status,
+      name,
+    );
   assert.equal(service.jobs.size, before);
   assert.equal(service.incoming, 0);
 });
@@ -168,7 +222,15 @@ test("what a queue cannot do is named and left out, unless the client wants all 
   service.addQueue(
     "plain",
     {},
-    { makeModel: "Old", formats: ["application/pdf"], color: false, duplex: false, copies: 1, media: [], askedAt: 1 },
+    {
+      makeModel: "Old",
+      formats: ["application/pdf"],
+      color: false,
+      duplex: false,
+      copies: 1,
+      media: [],
+      askedAt: 1,
+    },
   );
   const job = [
     integer("copies", 2),
@@ -196,7 +258,12 @@ test("what a queue cannot do is named and left out, unless the client wants all 
   const heard = await ask(port, print(pdf, { printer: "/ipp/print/plain", job }));
   assert.equal(heard.status, statuses.okIgnoredOrSubstituted);
   assert.deepEqual(heard.unsupported, left);
-  assert.deepEqual(service.jobs.get(jobId(heard))?.job.ticket, { copies: 2, sides: "one-sided", color: "auto", numberUp: 1 });
+  assert.deepEqual(service.jobs.get(jobId(heard))?.job.ticket, {
+    copies: 2,
+    sides: "one-sided",
+    color: "auto",
+    numberUp: 1,
+  });
   for (const code of [operations.printJob, operations.validateJob, operations.createJob]) {
     const strict = await ask(port, {
       code,
@@ -223,14 +290,19 @@ test("wrong syntax, ranges out of order and copies beyond 999 are no values", as
     [range("page-ranges", 3, 2)],
     [integer("number-up", 3)],
     [keyword("media", "custom_max_1000x1000mm")],
-    [collection("media-col", [collection("media-size", [integer("x-dimension", 5), integer("y-dimension", 5)])])],
+    [
+      collection("media-col", [
+        collection("media-size", [integer("x-dimension", 5), integer("y-dimension", 5)]),
+      ]),
+    ],
   ];
   for (const job of wrong) {
     const heard = await ask(port, { code: operations.validateJob, job });
     assert.deepEqual([heard.status, heard.unsupported], [statuses.okIgnoredOrSubstituted, [job[0]?.name]]);
   }
   assert.equal(
-    (await ask(port, { code: operations.validateJob, job: [integer("copies", 1), integer("copies", 2)] })).status,
+    (await ask(port, { code: operations.validateJob, job: [integer("copies", 1), integer("copies", 2)] }))
+      .status,
     statuses.badRequest,
   );
 });
@@ -241,32 +313,62 @@ test("media-col chooses by size; a member it cannot have is named without the re
   const heard = await ask(
     port,
     print(pdf, {
-      job: [collection("media-col", [size, keyword("media-source", "tray-9"), integer("media-top-margin", 0), keyword("__proto__", "x")])],
+      job: [
+        collection("media-col", [
+          size,
+          keyword("media-source", "tray-9"),
+          integer("media-top-margin", 0),
+          keyword("__proto__", "x"),
+        ]),
+      ],
     }),
   );
   assert.equal(heard.status, statuses.okIgnoredOrSubstituted);
   assert.equal(service.jobs.get(jobId(heard))?.job.ticket.media, "na_letter_8.5x11in");
-  const named = heard.message.groups.find((group) => group.tag === tags.unsupported)?.attributes[0]?.values[0]?.value;
-  assert.deepEqual(Array.isArray(named) ? named.map((member) => member.name) : [], ["media-source", "__proto__"]);
+  const named = heard.message.groups.find((group) => group.tag === tags.unsupported)?.attributes[0]?.values[0]
+    ?.value;
+  assert.deepEqual(Array.isArray(named) ? named.map((member) => member.name) : [], [
+    "media-source",
+    "__proto__",
+  ]);
 });
 
 test("Create-Job, Send-Document, Close-Job: the job waits for its document and then for its owner", async (context) => {
   const { service, port } = await box(context);
-  const made = await ask(port, { code: operations.createJob, operation: [nameValue("job-name", "three steps")] });
-  assert.deepEqual([made.status, textsOf(made.jobs[0], "job-state-reasons")], [statuses.ok, ["job-incoming"]]);
+  const made = await ask(port, {
+    code: operations.createJob,
+    operation: [nameValue("job-name", "three steps")],
+  });
+  assert.deepEqual(
+    [made.status, textsOf(made.jobs[0], "job-state-reasons")],
+    [statuses.ok, ["job-incoming"]],
+  );
   const id = integerValue("job-id", jobId(made));
   const send = (operation: IppRequest["operation"], document?: Uint8Array) =>
-    ask(port, { code: operations.sendDocument, operation: [id, ...(operation ?? [])], ...(document ? { document } : {}) });
+    ask(port, {
+      code: operations.sendDocument,
+      operation: [id, ...(operation ?? [])],
+      ...(document ? { document } : {}),
+    });
   assert.equal((await send([], pdf)).status, statuses.badRequest, "last-document is missing");
-  assert.equal((await send([boolean("last-document", false)], Buffer.from("?????"))).status, statuses.documentFormatNotSupported);
+  assert.equal(
+    (await send([boolean("last-document", false)], Buffer.from("?????"))).status,
+    statuses.documentFormatNotSupported,
+  );
   assert.equal(
     (await send([boolean("last-document", false)], gzipSync(pdf))).status,
     statuses.documentFormatNotSupported,
     "packed without saying so",
   );
-  assert.equal((await send([boolean("last-document", false), keyword("compression", "gzip")], gzipSync(pdf))).status, statuses.ok);
+  assert.equal(
+    (await send([boolean("last-document", false), keyword("compression", "gzip")], gzipSync(pdf))).status,
+    statuses.ok,
+  );
   const closed = await ask(port, { code: operations.closeJob, operation: [id] });
-  assert.deepEqual([closed.status, textsOf(closed.jobs[0], "job-state-reasons")], [statuses.ok, ["job-release-wait"]]);
+  assert.deepEqual(
+    [closed.status, textsOf(closed.jobs[0], "job-state-reasons")],
+    [statuses.ok, ["job-release-wait"]],
+  );
   assert.equal((await send([boolean("last-document", true)], pdf)).status, statuses.notPossible);
   assert.deepEqual(Buffer.from(service.jobs.get(jobId(made))?.document ?? []), pdf);
   assert.equal(
@@ -285,17 +387,31 @@ test("a client's own hold is lifted by Release-Job; what waits for a card is not
   const { service, port } = await box(context);
   const made = await ask(port, print(pdf, { job: [keyword("job-hold-until", "indefinite")] }));
   const id = integerValue("job-id", jobId(made));
-  assert.deepEqual(textsOf(made.jobs[0], "job-state-reasons"), ["job-release-wait", "job-hold-until-specified"]);
+  assert.deepEqual(textsOf(made.jobs[0], "job-state-reasons"), [
+    "job-release-wait",
+    "job-hold-until-specified",
+  ]);
   const released = await ask(port, { code: operations.releaseJob, operation: [id] });
-  assert.deepEqual([released.status, textsOf(released.jobs[0], "job-state-reasons")], [statuses.ok, ["job-release-wait"]]);
-  assert.equal((await ask(port, { code: operations.releaseJob, operation: [id] })).status, statuses.notPossible);
+  assert.deepEqual(
+    [released.status, textsOf(released.jobs[0], "job-state-reasons")],
+    [statuses.ok, ["job-release-wait"]],
+  );
+  assert.equal(
+    (await ask(port, { code: operations.releaseJob, operation: [id] })).status,
+    statuses.notPossible,
+  );
   assert.equal((await ask(port, { code: operations.holdJob, operation: [id] })).status, statuses.ok);
   assert.equal(service.jobs.get(jobId(made))?.job.heldByClient, true);
-  assert.deepEqual((await ask(port, { code: operations.holdJob, operation: [id, keyword("job-hold-until", "night")] })).unsupported, [
-    "job-hold-until",
-  ]);
+  assert.deepEqual(
+    (await ask(port, { code: operations.holdJob, operation: [id, keyword("job-hold-until", "night")] }))
+      .unsupported,
+    ["job-hold-until"],
+  );
   assert.equal((await ask(port, { code: operations.cancelJob, operation: [id] })).status, statuses.ok);
-  assert.equal((await ask(port, { code: operations.cancelJob, operation: [id] })).status, statuses.notPossible);
+  assert.equal(
+    (await ask(port, { code: operations.cancelJob, operation: [id] })).status,
+    statuses.notPossible,
+  );
   assert.deepEqual(
     service.did.map(({ act, by }) => `${act} by ${by.name}`),
     ["release by ann at 127.0.0.1", "hold by ann at 127.0.0.1", "cancel by ann at 127.0.0.1"],

@@ -10,7 +10,13 @@ import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
 import { noCupsd, startCupsd } from "../../fakes/cupsd.ts";
 import { fixture } from "../../fixtures/make.ts";
-import { mendedAttributesSuite, runSuite, type Score, type SuiteOptions, wrongTest } from "../../setup/ipptool.ts";
+import {
+  mendedAttributesSuite,
+  runSuite,
+  type Score,
+  type SuiteOptions,
+  wrongTest,
+} from "../../setup/ipptool.ts";
 import { needs } from "../../setup/tools.ts";
 import { door, MemoryService } from "./exchange.ts";
 
@@ -60,7 +66,9 @@ test("get-printer-attributes-suite: all of it, once its one wrong request asks w
   assert.deepEqual(await score(port, await mendedAttributesSuite()), { pass: 7, skip: 0, failed: [] });
 });
 
-test("the small suites: gzip, deflate, media-col, Create-Job, holds, lists, identify", { skip: noIpptool }, async (context) => {
+test("the small suites: gzip, deflate, media-col, Create-Job, holds, lists, identify", {
+  skip: noIpptool,
+}, async (context) => {
   const { service, port } = await box(context);
   for (const suite of [
     "print-job-gzip",
@@ -80,7 +88,9 @@ test("the small suites: gzip, deflate, media-col, Create-Job, holds, lists, iden
     assert.deepEqual(failed, [], suite);
     assert.ok(pass > 0, suite);
   }
-  const sent = await Promise.all(["document-a4.pdf", "document-letter.pdf"].map(async (name) => readFile((await fixture(name)).path)));
+  const sent = await Promise.all(
+    ["document-a4.pdf", "document-letter.pdf"].map(async (name) => readFile((await fixture(name)).path)),
+  );
   for (const { document } of service.jobs.values())
     if (document)
       assert.ok(
@@ -94,7 +104,19 @@ test("lp prints two jobs in a row on a queue that holds them", { skip: needs("lp
   for (const name of ["document-a4.pdf", "color.jpg"]) {
     const { stdout } = await run(
       "lp",
-      ["-h", `localhost:${port}`, "-d", "pull", "-n", "2", "-o", "sides=two-sided-long-edge", "-t", "Minutes", name],
+      [
+        "-h",
+        `localhost:${port}`,
+        "-d",
+        "pull",
+        "-n",
+        "2",
+        "-o",
+        "sides=two-sided-long-edge",
+        "-t",
+        "Minutes",
+        name,
+      ],
       { cwd: dirname((await fixture(name)).path), timeout: 30_000 },
     );
     assert.match(stdout, /request id is pull-\d+/);
@@ -125,7 +147,12 @@ test("lp and lpstat use the box as any print server: its queues are listed, the 
   service.addQueue("hall");
   const port = await door(service, { sibling: () => ({ scheme: "ipps", port: 8632 }) }, context);
   const at = async (command: string, ...args: string[]) =>
-    (await run(command, ["-h", `localhost:${port}`, ...args], { timeout: 30_000, env: { ...process.env, LC_ALL: "C" } })).stdout;
+    (
+      await run(command, ["-h", `localhost:${port}`, ...args], {
+        timeout: 30_000,
+        env: { ...process.env, LC_ALL: "C" },
+      })
+    ).stdout;
   assert.equal((await at("lpstat", "-e")).trim(), "hall\nmain");
   assert.match(await at("lpstat", "-t"), /default destination: main\n(.*\n)+printer hall is idle/);
   const { path } = await fixture("document-a4.pdf");
@@ -153,9 +180,16 @@ test("a print server goes on with the next job where the box refuses one, whatev
   const print = (title: string) => run("lp", ["-h", host, "-d", "queue", "-U", "amelie", "-t", title, path]);
   const receive = service.receive.bind(service);
   // Refusals: deleted while its document is on the way; impossible; too large; and a defect of the box.
-  for (const why of ["job-not-found", "job-not-possible", "document-too-large", "document-damaged", "bug"] as const) {
+  for (const why of [
+    "job-not-found",
+    "job-not-possible",
+    "document-too-large",
+    "document-damaged",
+    "bug",
+  ] as const) {
     service.receive = async (id, format, document, last) => {
-      if ([...service.jobs.values()].find(({ job }) => job.id === id)?.job.title !== "refused") return receive(id, format, document, last);
+      if ([...service.jobs.values()].find(({ job }) => job.id === id)?.job.title !== "refused")
+        return receive(id, format, document, last);
       for await (const _ of document);
       if (why === "bug") throw new Error("a planted mistake");
       return refuse(why);

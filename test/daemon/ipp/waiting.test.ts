@@ -1,7 +1,15 @@
 // Tests a job that waits: its attributes, changes, and the rights over others' jobs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { find, groupOf, integer, keyword, nameValue, numberOf, textOf } from "../../../daemon/ipp/protocol/build.ts";
+import {
+  find,
+  groupOf,
+  integer,
+  keyword,
+  nameValue,
+  numberOf,
+  textOf,
+} from "../../../daemon/ipp/protocol/build.ts";
 import { operations, statuses } from "../../../daemon/ipp/protocol/codes.ts";
 import { tags } from "../../../daemon/ipp/protocol/message.ts";
 import { ask, door, jobId, MemoryService, names, pdf } from "./exchange.ts";
@@ -14,7 +22,13 @@ async function printed(context: { after(end: () => Promise<void>): void }) {
   service.addQueue("pull");
   service.addUser("ann");
   const port = await door(service, {}, context);
-  const id = jobId(await ask(port, { code: operations.printJob, document: pdf, operation: [nameValue("job-name", "Minutes")] }));
+  const id = jobId(
+    await ask(port, {
+      code: operations.printJob,
+      document: pdf,
+      operation: [nameValue("job-name", "Minutes")],
+    }),
+  );
   return { service, port, id };
 }
 
@@ -23,36 +37,67 @@ test("Get-Documents and Get-Document-Attributes tell of a job's document, and st
   const jobOf = [integer("job-id", id)];
   const listed = await ask(port, { code: operations.getDocuments, operation: jobOf });
   assert.deepEqual(names(documentOf(listed.message)), ["document-number"]);
-  const asked = { code: operations.getDocumentAttributes, operation: [...jobOf, integer("document-number", 1)] };
+  const asked = {
+    code: operations.getDocumentAttributes,
+    operation: [...jobOf, integer("document-number", 1)],
+  };
   const document = documentOf((await ask(port, asked)).message);
-  assert.deepEqual([textOf(document, "document-format"), textOf(document, "document-name")], ["application/pdf", "Minutes"]);
+  assert.deepEqual(
+    [textOf(document, "document-format"), textOf(document, "document-name")],
+    ["application/pdf", "Minutes"],
+  );
   const strange = await ask(port, { ...asked, from: "127.0.0.9" });
   assert.deepEqual(names(documentOf(strange.message)), ["document-number", "document-state"]);
-  const second = { code: operations.getDocumentAttributes, operation: [...jobOf, integer("document-number", 2)] };
+  const second = {
+    code: operations.getDocumentAttributes,
+    operation: [...jobOf, integer("document-number", 2)],
+  };
   assert.equal((await ask(port, second)).status, statuses.notFound);
 });
 
 test("Set-Job-Attributes changes a waiting job, all of the request or nothing, for its sender only", async (context) => {
   const { service, port, id } = await printed(context);
   const set = (job: Parameters<typeof ask>[1]["job"], from?: string) =>
-    ask(port, { code: operations.setJobAttributes, operation: [integer("job-id", id)], job: job ?? [], ...(from ? { from } : {}) });
+    ask(port, {
+      code: operations.setJobAttributes,
+      operation: [integer("job-id", id)],
+      job: job ?? [],
+      ...(from ? { from } : {}),
+    });
   const ticket = () => service.jobs.get(id)?.job.ticket;
 
   assert.equal(
-    (await set([integer("copies", 3), keyword("sides", "two-sided-long-edge"), nameValue("job-name", "Agenda")])).status,
+    (
+      await set([
+        integer("copies", 3),
+        keyword("sides", "two-sided-long-edge"),
+        nameValue("job-name", "Agenda"),
+      ])
+    ).status,
     statuses.ok,
   );
-  assert.deepEqual([ticket()?.copies, ticket()?.sides, service.jobs.get(id)?.job.title], [3, "two-sided-long-edge", "Agenda"]);
+  assert.deepEqual(
+    [ticket()?.copies, ticket()?.sides, service.jobs.get(id)?.job.title],
+    [3, "two-sided-long-edge", "Agenda"],
+  );
 
   const impossible = await set([integer("copies", 2), keyword("sides", "three-sided")]);
-  assert.deepEqual([impossible.status, impossible.unsupported], [statuses.attributesOrValuesNotSupported, ["sides"]]);
+  assert.deepEqual(
+    [impossible.status, impossible.unsupported],
+    [statuses.attributesOrValuesNotSupported, ["sides"]],
+  );
   const fixed = await set([integer("copies", 2), nameValue("job-account-id", "P-2026")]);
   assert.deepEqual([fixed.status, fixed.unsupported], [statuses.attributesNotSettable, ["job-account-id"]]);
   assert.equal((await set([integer("copies", 2)], "127.0.0.9")).status, statuses.notAuthorized);
   assert.equal(ticket()?.copies, 3, "nothing of what was refused was done");
 
-  const deleted = await set([{ name: "copies", values: [{ tag: tags.deleteAttribute, value: new Uint8Array(0) }] }]);
-  assert.deepEqual([deleted.status, ticket()?.copies, ticket()?.sides], [statuses.ok, 1, "two-sided-long-edge"]);
+  const deleted = await set([
+    { name: "copies", values: [{ tag: tags.deleteAttribute, value: new Uint8Array(0) }] },
+  ]);
+  assert.deepEqual(
+    [deleted.status, ticket()?.copies, ticket()?.sides],
+    [statuses.ok, 1, "two-sided-long-edge"],
+  );
 });
 
 test("job-accounting-user-id says who prints where the user name says nothing; job-account-id is kept with the job", async (context) => {
@@ -61,8 +106,14 @@ test("job-accounting-user-id says who prints where the user name says nothing; j
   const sent = await ask(port, { code: operations.printJob, document: pdf, user: "mobile", job });
   assert.deepEqual([sent.status, sent.unsupported], [statuses.ok, []]);
   const kept = service.jobs.get(jobId(sent))?.job;
-  assert.deepEqual([kept?.sender.user, kept?.sender.strength, kept?.activity], ["user-ann", "named", "P-2026"]);
-  const told = await ask(port, { code: operations.getJobAttributes, operation: [integer("job-id", jobId(sent))] });
+  assert.deepEqual(
+    [kept?.sender.user, kept?.sender.strength, kept?.activity],
+    ["user-ann", "named", "P-2026"],
+  );
+  const told = await ask(port, {
+    code: operations.getJobAttributes,
+    operation: [integer("job-id", jobId(sent))],
+  });
   assert.equal(textOf(told.jobs[0], "job-account-id"), "P-2026");
 });
 
@@ -77,7 +128,9 @@ test("Cancel-Jobs is for administrators who sign in; a personal queue URI is non
     ask(port, {
       code: operations.cancelJobs,
       secure: true,
-      ...(login ? { headers: { authorization: `Basic ${Buffer.from(`${login}:secret`).toString("base64")}` } } : {}),
+      ...(login
+        ? { headers: { authorization: `Basic ${Buffer.from(`${login}:secret`).toString("base64")}` } }
+        : {}),
       ...more,
     });
   assert.equal((await ask(open, { code: operations.cancelJobs })).status, statuses.notAuthenticated);
@@ -106,7 +159,10 @@ test("a queue tells of its printer as it is, and of its supplies", async (contex
     supplies: [{ name: "Ink", some: true, colors: [] }],
   });
   const jammed = await told("/ipp/print/direct");
-  assert.deepEqual([numberOf(jammed, "printer-state"), textOf(jammed, "printer-state-reasons")], [5, "media-jam-error"]);
+  assert.deepEqual(
+    [numberOf(jammed, "printer-state"), textOf(jammed, "printer-state-reasons")],
+    [5, "media-jam-error"],
+  );
   assert.deepEqual([textOf(jammed, "marker-names"), numberOf(jammed, "marker-levels")], ["Ink", -3]);
   assert.equal(find(jammed, "printer-supply")?.values.length, 1);
   assert.equal(numberOf(await told("/ipp/print/pull"), "printer-state"), 3);

@@ -25,7 +25,11 @@ async function stage(t: TestContext, protocol: "lpd" | "raw", clock: Clock = sys
   const directory = mkdtempSync(join(tmpdir(), "quoin-old-"));
   const service = new MemoryService();
   const ann = service.addUser("ann");
-  service.addQueue("hall", {}, { ...ablePrinter, formats: [...ablePrinter.formats, "application/vnd.hp-PCL"] });
+  service.addQueue(
+    "hall",
+    {},
+    { ...ablePrinter, formats: [...ablePrinter.formats, "application/vnd.hp-PCL"] },
+  );
   service.addQueue("strict", { leastStrength: "bound" });
   const lines: string[] = [];
   const log = createLog({ level: "debug", sink: { write: (line: string) => void lines.push(line) } });
@@ -40,7 +44,15 @@ async function stage(t: TestContext, protocol: "lpd" | "raw", clock: Clock = sys
   const jobs = () =>
     [...service.jobs.values()].map(({ job, document }) => {
       const { queue, title, sender, ticket } = job;
-      return { queue, title, named: sender.named, strength: sender.strength, user: sender.user, copies: ticket.copies, document };
+      return {
+        queue,
+        title,
+        named: sender.named,
+        strength: sender.strength,
+        user: sender.user,
+        copies: ticket.copies,
+        document,
+      };
     });
   return { service, ann, jobs, lines, port: door.port };
 }
@@ -57,7 +69,8 @@ async function talk(port: number, ...things: readonly (string | Buffer)[]): Prom
     heard += (value as Buffer).toString("latin1");
   }
   socket.end();
-  for (let more = await answers.next(); !more.done; more = await answers.next()) heard += (more.value as Buffer).toString("latin1");
+  for (let more = await answers.next(); !more.done; more = await answers.next())
+    heard += (more.value as Buffer).toString("latin1");
   return heard;
 }
 
@@ -73,12 +86,24 @@ test("CUPS prints by LPD, with copies", { skip: needs("cupsd") }, async (t) => {
   const file = join(folder, "letter.pdf");
   writeFileSync(file, pdf);
   const env = { ...process.env, DEVICE_URI: `lpd://127.0.0.1:${port}/hall?reserve=none&manual_copies=no` };
-  await promisify(execFile)("/usr/lib/cups/backend/lpd", ["12", "ann", "Letter home", "2", "", file], { env });
-  const job = { queue: "hall", title: "Letter home", named: "ann", strength: "named", user: ann.id, copies: 2, document: pdf };
+  await promisify(execFile)("/usr/lib/cups/backend/lpd", ["12", "ann", "Letter home", "2", "", file], {
+    env,
+  });
+  const job = {
+    queue: "hall",
+    title: "Letter home",
+    named: "ann",
+    strength: "named",
+    user: ann.id,
+    copies: 2,
+    document: pdf,
+  };
   assert.deepEqual(jobs(), [job]);
 });
 
-test("a trusted computer that prints over LPD names its user for certain", { skip: needs("lp") }, async (t) => {
+test("a trusted computer that prints over LPD names its user for certain", {
+  skip: needs("lp"),
+}, async (t) => {
   const { service, ann, port, jobs } = await stage(t, "lpd");
   service.addQueue("room", { trustedComputers: ["127.0.0.0/8"] });
   service.addQueue("other-room", { trustedComputers: ["10.2.0.0/16"] });
@@ -88,7 +113,9 @@ test("a trusted computer that prints over LPD names its user for certain", { ski
   writeFileSync(file, pdf);
   for (const queue of ["room", "other-room"]) {
     const env = { ...process.env, DEVICE_URI: `lpd://127.0.0.1:${port}/${queue}?reserve=none` };
-    await promisify(execFile)("/usr/lib/cups/backend/lpd", ["12", "ann", "Letter home", "1", "", file], { env });
+    await promisify(execFile)("/usr/lib/cups/backend/lpd", ["12", "ann", "Letter home", "1", "", file], {
+      env,
+    });
   }
   assert.deepEqual(
     jobs().map(({ queue, strength, user }) => [queue, strength, user]),
@@ -102,9 +129,23 @@ test("a trusted computer that prints over LPD names its user for certain", { ski
 test("the documents may come before their control file, several on one connection", async (t) => {
   const { port, jobs } = await stage(t, "lpd");
   const both = `Hpc\nPann\nJletter\nfdfA001pc\nNone\nfdfB001pc\nNtwo\n`;
-  const said = ["\x02hall\n", `\x03${pdf.length} dfA001pc\n`, whole(pdf), `\x03${pcl.length} dfB001pc\n`, whole(pcl)];
-  const next = [`\x03${pdf.length} dfA002pc\n`, whole(pdf), `\x02${told("dfA002pc").length} cfA002pc\n`, whole(told("dfA002pc"))];
-  assert.equal(await talk(port, ...said, `\x02${both.length} cfA001pc\n`, whole(both), ...next), "\0".repeat(11));
+  const said = [
+    "\x02hall\n",
+    `\x03${pdf.length} dfA001pc\n`,
+    whole(pdf),
+    `\x03${pcl.length} dfB001pc\n`,
+    whole(pcl),
+  ];
+  const next = [
+    `\x03${pdf.length} dfA002pc\n`,
+    whole(pdf),
+    `\x02${told("dfA002pc").length} cfA002pc\n`,
+    whole(told("dfA002pc")),
+  ];
+  assert.equal(
+    await talk(port, ...said, `\x02${both.length} cfA001pc\n`, whole(both), ...next),
+    "\0".repeat(11),
+  );
   assert.deepEqual(
     jobs().map(({ title, document }) => [title, document]),
     [
@@ -115,12 +156,19 @@ test("the documents may come before their control file, several on one connectio
   );
 });
 
-const fileOf = (kind: "\x02" | "\x03", name: string, content: string | Buffer) => [`${kind}${content.length} ${name}\n`, whole(content)];
+const fileOf = (kind: "\x02" | "\x03", name: string, content: string | Buffer) => [
+  `${kind}${content.length} ${name}\n`,
+  whole(content),
+];
 
 test("equal files of one job are copies, before or after their control file and beyond the letters of the alphabet", async (t) => {
   const { port, jobs } = await stage(t, "lpd");
   const names = Array.from({ length: 60 }, (_, i) => `df${i}sap`);
-  const list = fileOf("\x02", "cfA001sap", `Hsap\nPann\nJinvoice\n${names.map((name) => `l${name}\n`).join("")}`);
+  const list = fileOf(
+    "\x02",
+    "cfA001sap",
+    `Hsap\nPann\nJinvoice\n${names.map((name) => `l${name}\n`).join("")}`,
+  );
   const files = names.flatMap((name) => fileOf("\x03", name, pcl));
   const oneFile = fileOf("\x03", "dfA", pcl);
   const thrice = fileOf("\x02", "cfA", "Pann\nldfA\nldfA\nldfA\n");
@@ -157,7 +205,12 @@ test("a document without a length ends with its client, who is answered all the 
   const { port, jobs } = await stage(t, "lpd");
   const socket = connect(port, "127.0.0.1");
   const answers = socket.iterator({ destroyOnReturn: false });
-  for (const thing of ["\x02hall\n", `\x02${control.length} cfA001pc\n`, whole(control), "\x03125899906843000 dfA001pc\n"]) {
+  for (const thing of [
+    "\x02hall\n",
+    `\x02${control.length} cfA001pc\n`,
+    whole(control),
+    "\x03125899906843000 dfA001pc\n",
+  ]) {
     socket.write(thing);
     assert.deepEqual((await answers.next()).value, zero);
   }
@@ -168,7 +221,12 @@ test("a document without a length ends with its client, who is answered all the 
 
 test("who is only named owns nothing where a queue wants more, and a page open at the same device is more", async (t) => {
   const { port, jobs, service, ann } = await stage(t, "lpd");
-  const job = [`\x02${control.length} cfA001pc\n`, whole(control), `\x03${pdf.length} dfA001pc\n`, whole(pdf)];
+  const job = [
+    `\x02${control.length} cfA001pc\n`,
+    whole(control),
+    `\x03${pdf.length} dfA001pc\n`,
+    whole(pdf),
+  ];
   await talk(port, "\x02strict\n", ...job);
   service.there.set("127.0.0.1", ann);
   await talk(port, "\x02strict\n", ...job);
@@ -184,10 +242,18 @@ test("who is only named owns nothing where a queue wants more, and a page open a
 test("what cannot be printed, an unknown queue and removing are refused; the sender is told why", async (t) => {
   const { port, jobs, service } = await stage(t, "lpd");
   const film = Buffer.alloc(200_000, "\0\x01\x02");
-  const sent = [`\x02${control.length} cfA001pc\n`, whole(control), `\x03${film.length} dfA001pc\n`, whole(film)];
+  const sent = [
+    `\x02${control.length} cfA001pc\n`,
+    whole(control),
+    `\x03${film.length} dfA001pc\n`,
+    whole(film),
+  ];
   assert.equal(await talk(port, "\x02hall\n", ...sent), "\0\0\0\0\x01");
   // Its printer takes no PCL.
-  assert.equal(await talk(port, "\x02strict\n", ...sent.slice(0, 2), `\x03${pcl.length} dfA001pc\n`, whole(pcl)), "\0\0\0\0\x01");
+  assert.equal(
+    await talk(port, "\x02strict\n", ...sent.slice(0, 2), `\x03${pcl.length} dfA001pc\n`, whole(pcl)),
+    "\0\0\0\0\x01",
+  );
   assert.equal(await talk(port, "\x02nowhere\n"), "\x01");
   assert.equal(await talk(port, "\x05hall ann 1\n"), "\x01");
   assert.equal(await talk(port, "\x02hall\n", "\x02999999 cfA001pc\n"), "\0\x01");
@@ -201,7 +267,14 @@ test("what cannot be printed, an unknown queue and removing are refused; the sen
 test("a queue tells its state, and titles only to the device they came from", async (t) => {
   const { port, service } = await stage(t, "lpd");
   assert.equal(await talk(port, "\x03hall\n"), "hall is ready\nno entries\n");
-  await talk(port, "\x02hall\n", `\x02${control.length} cfA001pc\n`, whole(control), `\x03${pcl.length} dfA001pc\n`, whole(pcl));
+  await talk(
+    port,
+    "\x02hall\n",
+    `\x02${control.length} cfA001pc\n`,
+    whole(control),
+    `\x03${pcl.length} dfA001pc\n`,
+    whole(pcl),
+  );
   assert.match(await talk(port, "\x03hall\n"), /\nwaiting +ann +1 +letter +15 bytes\n$/);
   assert.match(await talk(port, "\x04hall 1\n"), /ann: waiting \[job 1\]/);
   const kept = service.jobs.get(1);
@@ -228,7 +301,12 @@ test("a client that vanishes amid a document, or amid silence, leaves nothing", 
     }
     return socket;
   };
-  const first = await begin("\x02hall\n", `\x02${control.length} cfA001pc\n`, whole(control), `\x03${pdf.length} dfA001pc\n`);
+  const first = await begin(
+    "\x02hall\n",
+    `\x02${control.length} cfA001pc\n`,
+    whole(control),
+    `\x03${pdf.length} dfA001pc\n`,
+  );
   first.write(pdf.subarray(0, 100_000));
   await until(() => service.incoming === 1);
   first.end();

@@ -18,14 +18,20 @@ import { ManualClock } from "../../fakes/clock.ts";
 import { mailSettings } from "../../fakes/mail-settings.ts";
 import { startSmtpServer } from "../../fakes/smtp-server.ts";
 
-const letter: Mail = { to: "amelie@school.example", subject: "Reçu n° 7 — été", text: "Voici.\n.\nFin.", language: "fr" };
+const letter: Mail = {
+  to: "amelie@school.example",
+  subject: "Reçu n° 7 — été",
+  text: "Voici.\n.\nFin.",
+  language: "fr",
+};
 const secrets = sealingUnder(createSecretKey(randomBytes(32)), systemRandom);
 const quiet = createLog({ level: "error", sink: { write: () => undefined } });
 
 async function mailing(t: TestContext, mail: Config["mail"], clock = new ManualClock()) {
   const directory = await mkdtemp(join(tmpdir(), "quoin-mail-"));
   const config = { mail };
-  const open = (): Mailer => new Mailer({ directory, config, secrets, clock, random: systemRandom, log: quiet });
+  const open = (): Mailer =>
+    new Mailer({ directory, config, secrets, clock, random: systemRandom, log: quiet });
   t.after(() => rm(directory, { recursive: true, force: true }));
   return { directory, config, clock, open };
 }
@@ -39,7 +45,9 @@ test("a mail arrives as it was written, with its attachment, and leaves the disk
   await using server = await startSmtpServer();
   const { directory, open } = await mailing(t, mailSettings(server.port));
   const mailer = open();
-  const attachments = [{ name: "rapport.csv", type: "text/csv", data: Buffer.from("a;b").toString("base64") }];
+  const attachments = [
+    { name: "rapport.csv", type: "text/csv", data: Buffer.from("a;b").toString("base64") },
+  ];
   assert.equal(await mailer.send({ ...letter, html: "<p>Voici.</p>", attachments }), true);
   const { from, to, text } = await server.mail();
   assert.deepEqual([from, to], ["print@school.example", ["amelie@school.example"]]);
@@ -57,7 +65,10 @@ test("what the mail server cannot take now is tried again, also by the next life
   const first = open();
   await first.send(letter);
   await until(() => first.pending()[0]?.failure !== undefined);
-  assert.deepEqual([first.pending()[0]?.failure?.problem, first.pending()[0]?.failedAt], ["rejected", undefined]);
+  assert.deepEqual(
+    [first.pending()[0]?.failure?.problem, first.pending()[0]?.failedAt],
+    ["rejected", undefined],
+  );
   await first.close();
   server.refusesRecipients = "";
   const second = open();
@@ -117,12 +128,23 @@ test("one mail server after the other is tried, each with its own TLS and accoun
   t.after(() => setDefaultCACertificates(before));
   await using first = await startSmtpServer();
   await using second = await startSmtpServer({ account: "print:secret", tls: { key, chain } });
-  await using third = await startSmtpServer({ account: "quoin:other", tls: { key, chain }, isEncrypted: true });
+  await using third = await startSmtpServer({
+    account: "quoin:other",
+    tls: { key, chain },
+    isEncrypted: true,
+  });
   const { sender: _, ...local } = defaults.mail.second;
   const { config, clock, open } = await mailing(t, {
     ...mailSettings(first.port),
     second: { ...local, server: "127.0.0.1", port: second.port, user: "print", password: "secret" },
-    third: { server: "127.0.0.1", port: third.port, encryption: "tls", user: "quoin", password: "other", sender: "quoin@provider.example" },
+    third: {
+      server: "127.0.0.1",
+      port: third.port,
+      encryption: "tls",
+      user: "quoin",
+      password: "other",
+      sender: "quoin@provider.example",
+    },
   });
   const mailer = open();
   const sent = async (): Promise<void> => {
@@ -154,7 +176,8 @@ test("one mail server after the other is tried, each with its own TLS and accoun
   assert.deepEqual(counts(), [2, 1, 1]);
   assert.deepEqual([third.mails[0]?.encrypted, third.mails[0]?.from], [true, "quoin@provider.example"]);
   // The first has its turn again after a while.
-  [first.dropsAnswers, first.refusesRecipients] = [false, ""];
+  first.dropsAnswers = false;
+  first.refusesRecipients = "";
   clock.advance(5 * 60_000);
   await sent();
   assert.deepEqual(counts(), [3, 1, 1]);

@@ -39,15 +39,23 @@ async function listenWithTls(t: TestContext, name: string): Promise<{ port: numb
   const tools = { clock: systemClock, random: systemRandom };
   const authority = await makeAuthority("the school", tools);
   const { key, chain } = await issue(authority, { dns: [name], ip: [] }, tools);
-  return { port: await listen(t, createTlsServer({ key, cert: chain }, echoHost)), authority: authority.chain };
+  return {
+    port: await listen(t, createTlsServer({ key, cert: chain }, echoHost)),
+    authority: authority.chain,
+  };
 }
 
 /** Starts a proxy with these lines of settings. */
 async function startTinyproxy(t: TestContext, lines: readonly string[]): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "quoin-proxy-"));
   const port = await freePort();
-  await writeFile(join(folder, "conf"), [`Port ${port}`, "Listen 127.0.0.1", "LogLevel Info", ...lines, ""].join("\n"));
-  const child = spawn(toolPath("tinyproxy") ?? "", ["-d", "-c", join(folder, "conf")], { stdio: ["ignore", "pipe", "ignore"] });
+  await writeFile(
+    join(folder, "conf"),
+    [`Port ${port}`, "Listen 127.0.0.1", "LogLevel Info", ...lines, ""].join("\n"),
+  );
+  const child = spawn(toolPath("tinyproxy") ?? "", ["-d", "-c", join(folder, "conf")], {
+    stdio: ["ignore", "pipe", "ignore"],
+  });
   t.after(() => {
     child.kill("SIGKILL");
     return rm(folder, { recursive: true });
@@ -64,19 +72,29 @@ test("a server is asked by its name, and believed only with an authority that vo
   const address = `https://cloud.school.example:${port}/`;
   assert.equal((await http.send(address, { ...get, authority })).text, `cloud.school.example:${port}`);
   await assert.rejects(http.send(address, get), { code: /SELF_SIGNED|UNABLE_TO/ });
-  await assert.rejects(http.send(`https://other.example:${port}/`, { ...get, authority }), { code: "ERR_TLS_CERT_ALTNAME_INVALID" });
+  await assert.rejects(http.send(`https://other.example:${port}/`, { ...get, authority }), {
+    code: "ERR_TLS_CERT_ALTNAME_INVALID",
+  });
 });
 
-test("a real proxy tunnels TLS, forwards plain HTTP, and its refusal is named", { skip: needs("tinyproxy") }, async (t) => {
+test("a real proxy tunnels TLS, forwards plain HTTP, and its refusal is named", {
+  skip: needs("tinyproxy"),
+}, async (t) => {
   const { port, authority } = await listenWithTls(t, "api.example");
   const plainPort = await listen(t, createServer(echoHost));
   // Servers on loopback stand for the internet, whose names tinyproxy could not look up.
   const internet = await startProxy();
   t.after(() => internet.close());
-  const upstreams = [`Upstream http ${internet.at} "api.example"`, `Upstream http 127.0.0.1:${plainPort} "hooks.example"`];
+  const upstreams = [
+    `Upstream http ${internet.at} "api.example"`,
+    `Upstream http 127.0.0.1:${plainPort} "hooks.example"`,
+  ];
   const proxy = await startTinyproxy(t, [`ConnectPort ${port}`, ...upstreams]);
   const http = testHttpClient({ settings: () => ({ proxy, withoutProxy: [] }), resolve: unknownName });
-  assert.equal((await http.send(`https://api.example:${port}/`, { ...get, authority })).text, `api.example:${port}`);
+  assert.equal(
+    (await http.send(`https://api.example:${port}/`, { ...get, authority })).text,
+    `api.example:${port}`,
+  );
   assert.equal((await http.send("http://hooks.example/", get)).text, "hooks.example");
   await assert.rejects(http.send(`https://api.example:${port}/`, get), { code: /SELF_SIGNED|UNABLE_TO/ });
   await assert.rejects(http.send("https://api.example/", get), { code: "ERR_PROXY_REFUSED", message: /403/ });
@@ -92,21 +110,47 @@ test("the proxy is used for the internet, and never for the site's own addresses
     intranet: "203.0.113.12",
     "nas.local": "203.0.113.13",
   };
-  const resolve = async (host: string) => (names[host] ? [{ address: names[host], family: 4 }] : unknownName());
+  const resolve = async (host: string) =>
+    names[host] ? [{ address: names[host], family: 4 }] : unknownName();
   const settings = () => ({ proxy: "proxy:3128", withoutProxy: ["*.campus.example", "198.51.100.0/24"] });
-  const parts = { settings, resolve, closedAt: (port: number) => new Guard().atWeb(port), clock: systemClock };
-  const isProxied = async (host: string): Promise<boolean> => "proxy" in (await chooseRoute(parts, new URL(`https://${host}/`)));
-  for (const host of ["api.provider.example", "unknown.example", "notcampus.example", "203.0.113.9", "[2001:db8::1]"]) {
+  const parts = {
+    settings,
+    resolve,
+    closedAt: (port: number) => new Guard().atWeb(port),
+    clock: systemClock,
+  };
+  const isProxied = async (host: string): Promise<boolean> =>
+    "proxy" in (await chooseRoute(parts, new URL(`https://${host}/`)));
+  for (const host of [
+    "api.provider.example",
+    "unknown.example",
+    "notcampus.example",
+    "203.0.113.9",
+    "[2001:db8::1]",
+  ]) {
     assert.equal(await isProxied(host), true, host);
   }
-  const own = ["cas.school.example", "cas.university.example", "files.campus.example", "intranet", "nas.local"];
+  const own = [
+    "cas.school.example",
+    "cas.university.example",
+    "files.campus.example",
+    "intranet",
+    "nas.local",
+  ];
   for (const host of [...own, "127.0.0.1", "[::1]", "192.168.1.9", "[fd12::1]", "[::ffff:10.0.0.1]"]) {
     assert.equal(await isProxied(host), false, host);
   }
   const clock = new ManualClock(0);
-  const route = chooseRoute({ ...parts, clock, resolve: () => new Promise(() => undefined) }, new URL("https://api.provider.example/"));
+  const route = chooseRoute(
+    { ...parts, clock, resolve: () => new Promise(() => undefined) },
+    new URL("https://api.provider.example/"),
+  );
   clock.advance(2_000);
-  assert.deepEqual(await route, { proxy: "http://proxy:3128" }, "a silent name server leaves the name to the proxy");
+  assert.deepEqual(
+    await route,
+    { proxy: "http://proxy:3128" },
+    "a silent name server leaves the name to the proxy",
+  );
 });
 
 test("the box's own ports are refused by address, by name, after a redirect and with a proxy", async (t) => {
@@ -117,7 +161,9 @@ test("the box's own ports are refused by address, by name, after a redirect and 
   );
   const other = await listen(
     t,
-    createServer((_, response) => void response.writeHead(302, { location: `http://127.0.0.1:${own}/` }).end()),
+    createServer(
+      (_, response) => void response.writeHead(302, { location: `http://127.0.0.1:${own}/` }).end(),
+    ),
   );
   const guard = new Guard();
   guard.listens([own]);
@@ -127,7 +173,11 @@ test("the box's own ports are refused by address, by name, after a redirect and 
     await assert.rejects(http.send(`http://127.0.0.1:${own}/`, get), blocked);
     await assert.rejects(http.send(`http://innocent.example:${own}/`, get), blocked);
     await assert.rejects(http.send(`http://127.0.0.1:${other}/`, { ...get, maxRedirects: 1 }), blocked);
-    assert.equal((await http.send(`http://127.0.0.1:${other}/`, get)).status, 302, "redirects are followed only on request");
+    assert.equal(
+      (await http.send(`http://127.0.0.1:${other}/`, get)).status,
+      302,
+      "redirects are followed only on request",
+    );
   }
   assert.equal(reached, 0);
 });
@@ -144,7 +194,9 @@ test("an endless, a dripping and a silent answer end with an error", async (t) =
   const http = testHttpClient({ clock });
   await assert.rejects(http.send(`${origin}/endless`, get), { code: "ERR_TOO_LARGE" });
   assert.equal(await readText(await http.open(`${origin}/endless`, get), 1000), undefined);
-  const waiting = ["dripping", "silent"].map((path) => assert.rejects(http.send(`${origin}/${path}`, get), { code: "ETIMEDOUT" }));
+  const waiting = ["dripping", "silent"].map((path) =>
+    assert.rejects(http.send(`${origin}/${path}`, get), { code: "ETIMEDOUT" }),
+  );
   await heard.promise;
   clock.advance(10_000);
   await Promise.all(waiting);
@@ -153,11 +205,16 @@ test("an endless, a dripping and a silent answer end with an error", async (t) =
 test("libraries get a fetch that sends bodies; a password in the address becomes Basic authentication", async (t) => {
   const server = createServer(async (request, response) => {
     const body = Buffer.concat(await request.toArray()).toString();
-    response.writeHead(201, { "x-seen": request.headers.authorization ?? request.headers["content-type"] }).end(body);
+    response
+      .writeHead(201, { "x-seen": request.headers.authorization ?? request.headers["content-type"] })
+      .end(body);
   });
   const host = `127.0.0.1:${await listen(t, server)}`;
   const http = testHttpClient();
-  const response = await asFetch(http)(`http://${host}/`, { method: "POST", body: new URLSearchParams({ name: "é" }) });
+  const response = await asFetch(http)(`http://${host}/`, {
+    method: "POST",
+    body: new URLSearchParams({ name: "é" }),
+  });
   assert.deepEqual([response.status, await response.text()], [201, "name=%C3%A9"]);
   assert.match(response.headers.get("x-seen") ?? "", /^application\/x-www-form-urlencoded/);
   assert.equal((await http.send(`http://a:b%40c@${host}/`, get)).headers["x-seen"], `Basic ${btoa("a:b@c")}`);

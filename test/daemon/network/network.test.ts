@@ -30,9 +30,15 @@ async function appliance(t: TestContext) {
 }
 
 test("what systemd is told", () => {
-  assert.match(linkText(fixed), /\[Network\]\nAddress=192\.0\.2\.20\/24\nGateway=192\.0\.2\.1\nDNS=192\.0\.2\.1\n$/);
+  assert.match(
+    linkText(fixed),
+    /\[Network\]\nAddress=192\.0\.2\.20\/24\nGateway=192\.0\.2\.1\nDNS=192\.0\.2\.1\n$/,
+  );
   assert.match(linkText(automatic), /\[Network\]\nDHCP=yes\n$/);
-  assert.match(linkText({ ...automatic, nameServers: ["192.0.2.1"] }), /DNS=192\.0\.2\.1\n\n\[DHCPv4\]\nUseDNS=no\n$/);
+  assert.match(
+    linkText({ ...automatic, nameServers: ["192.0.2.1"] }),
+    /DNS=192\.0\.2\.1\n\n\[DHCPv4\]\nUseDNS=no\n$/,
+  );
   assert.match(linkText({ ...fixed, vlan: 20 }), /^# .*\n# VLAN=20\n\[Match\]\n/);
   assert.match(linkText({ ...automatic, vlan: 20 }), /^# VLAN=20$.*^DHCP=yes$/ms);
   assert.match(timeText(fixed), /\[Time\]\nNTP=ntp\.example 2001:db8::5\n$/);
@@ -40,7 +46,10 @@ test("what systemd is told", () => {
 
 test("what cannot be right is refused, and nothing that ends a line gets into a file", () => {
   assert.equal(refusesPlan(fixed), undefined);
-  const with_ = (more: object): NetworkPlan => ({ ...fixed, fixed: { address: "192.0.2.20", prefix: 24, ...more } });
+  const with_ = (more: object): NetworkPlan => ({
+    ...fixed,
+    fixed: { address: "192.0.2.20", prefix: 24, ...more },
+  });
   const wrong: [NetworkPlan, string][] = [
     [with_({ address: "192.0.2.300" }), "address"],
     [with_({ address: "127.0.0.1" }), "address"],
@@ -58,7 +67,8 @@ test("what cannot be right is refused, and nothing that ends a line gets into a 
     [{ ...fixed, timeServers: ["a\nb"] }, "timeServers"],
     [{ ...fixed, timeServers: ["a b"] }, "timeServers"],
   ];
-  for (const [plan, field] of wrong) assert.equal(refusesPlan(plan)?.with?.["field"], field, JSON.stringify(plan));
+  for (const [plan, field] of wrong)
+    assert.equal(refusesPlan(plan)?.with?.["field"], field, JSON.stringify(plan));
 });
 
 test("a fixed address nobody confirms goes back after a minute and a half; confirmed it stays", async (t) => {
@@ -81,7 +91,11 @@ test("a fixed address nobody confirms goes back after a minute and a half; confi
   clock.advance(confirmMs * 2);
   assert.match((await link()) ?? "", /192\.0\.2\.20/);
   assert.deepEqual((await readdir(directory)).sort(), ["quoin-timesyncd.conf", "quoin.network"]);
-  assert.deepEqual(await network.apply({ ...fixed, timeServers: [] }), {}, "what is as it was needs no confirming");
+  assert.deepEqual(
+    await network.apply({ ...fixed, timeServers: [] }),
+    {},
+    "what is as it was needs no confirming",
+  );
 });
 
 test("tried twice it goes back to what stood before the first; so does a box that was started anew meanwhile", async (t) => {
@@ -105,7 +119,11 @@ test("a saved plan is read back after a restart, and other servers need no confi
     await network.apply(plan);
     assert.equal(await network.confirm(network.pending() ?? ""), undefined);
     assert.deepEqual(await (await open()).plan(), plan);
-    const otherServers = { ...plan, nameServers: ["192.0.2.53", "2001:db8::53"], timeServers: ["time.example"] };
+    const otherServers = {
+      ...plan,
+      nameServers: ["192.0.2.53", "2001:db8::53"],
+      timeServers: ["time.example"],
+    };
     assert.deepEqual(await network.apply(otherServers), {});
     assert.deepEqual(await network.plan(), otherServers);
   }
@@ -124,7 +142,9 @@ test("an unconfirmed change to DHCP or to another VLAN goes back, also when it i
     await network.apply(from);
     await network.confirm(network.pending() ?? "");
     await network.apply(to);
-    assert.deepEqual(await network.apply(to), { confirm: { token: network.pending(), withinMs: confirmAutomaticMs } });
+    assert.deepEqual(await network.apply(to), {
+      confirm: { token: network.pending(), withinMs: confirmAutomaticMs },
+    });
     clock.advance(confirmAutomaticMs - 1);
     assert.equal(await link(), linkText(to));
     clock.advance(1);
@@ -134,7 +154,12 @@ test("an unconfirmed change to DHCP or to another VLAN goes back, also when it i
 });
 
 test("without the appliance's directory nothing is changed", async () => {
-  const network = await openNetwork({ directory: undefined, clock: new ManualClock(), random: systemRandom, log });
+  const network = await openNetwork({
+    directory: undefined,
+    clock: new ManualClock(),
+    random: systemRandom,
+    log,
+  });
   assert.equal(network.mayChange, false);
   assert.deepEqual(await network.apply(fixed), { refused: "network-fixed" });
 });

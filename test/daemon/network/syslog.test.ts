@@ -9,7 +9,13 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { defaults } from "../../../config/index.ts";
 import { forwardLog } from "../../../daemon/network/log-forwarding.ts";
-import { mostWaiting, openSyslog, retryMs, syslogMessage, trySyslog } from "../../../daemon/network/syslog.ts";
+import {
+  mostWaiting,
+  openSyslog,
+  retryMs,
+  syslogMessage,
+  trySyslog,
+} from "../../../daemon/network/syslog.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
 import { until } from "../../e2e/box-process.ts";
@@ -23,12 +29,19 @@ const tried = (address: string) => trySyslog({ address, boxName, clock: systemCl
 /** Starts an rsyslogd on loopback, which writes the fields that it understood. */
 async function rsyslog(t: TestContext) {
   const folder = await mkdtemp(join(tmpdir(), "quoin-syslog-"));
-  const [port, config, file] = [await freePort(), join(folder, "rsyslog.conf"), join(folder, "messages")];
-  const fields = "%inputname%|%protocol-version%|%syslogfacility-text%.%syslogseverity-text%|%hostname%|%app-name%|%msgid%|%msg%";
-  const inputs = ["imudp", "imtcp"].map((type) => `module(load="${type}") input(type="${type}" address="127.0.0.1" port="${port}")\n`);
+  const port = await freePort();
+  const config = join(folder, "rsyslog.conf");
+  const file = join(folder, "messages");
+  const fields =
+    "%inputname%|%protocol-version%|%syslogfacility-text%.%syslogseverity-text%|%hostname%|%app-name%|%msgid%|%msg%";
+  const inputs = ["imudp", "imtcp"].map(
+    (type) => `module(load="${type}") input(type="${type}" address="127.0.0.1" port="${port}")\n`,
+  );
   const output = `template(name="t" type="string" string="${fields}\\n") action(type="omfile" file="${file}" template="t")\n`;
   await writeFile(config, inputs.join("") + output);
-  const server = spawn(toolPath("rsyslogd") ?? "", ["-n", "-f", config, "-i", join(folder, "pid")], { stdio: "ignore" });
+  const server = spawn(toolPath("rsyslogd") ?? "", ["-n", "-f", config, "-i", join(folder, "pid")], {
+    stdio: "ignore",
+  });
   const ended = once(server, "exit");
   const stop = async (): Promise<void> => void (await Promise.all([server.kill("SIGKILL"), ended]));
   t.after(() => stop().then(() => rm(folder, { recursive: true })));
@@ -52,7 +65,11 @@ test("rsyslogd reads the log by UDP and by TCP, as the setting changes; the test
   const log = createLog({ level: "info", sink: forwarding }).child("release");
   for (const protocol of ["udp", "tcp"]) {
     config.log.syslog = `${protocol}://${at}`;
-    log.warn("a print stopped", { by: "Amélie\nBrunel", pin: "1234", uri: "ipp://admin:hidden@printer.example/" });
+    log.warn("a print stopped", {
+      by: "Amélie\nBrunel",
+      pin: "1234",
+      uri: "ipp://admin:hidden@printer.example/",
+    });
     const line = await lineWith(new RegExp(`^im${protocol}.*a print stopped`));
     const [head, json = ""] = line.split(/\|(?=\{)/);
     assert.equal(head, `im${protocol}|1|daemon.warning|salle-12|quoin|release`);
@@ -61,15 +78,25 @@ test("rsyslogd reads the log by UDP and by TCP, as the setting changes; the test
   }
   await stop();
   assert.equal((await tried(`tcp://${at}`)).said, "syslog-silent");
-  await until("the refusal of UDP", async () => (await tried(`udp://${at}`)).said === "syslog-silent" || undefined);
+  await until(
+    "the refusal of UDP",
+    async () => (await tried(`udp://${at}`)).said === "syslog-silent" || undefined,
+  );
 });
 
 test("while the server is away the newest lines wait, and it is told how many gave way", async (t) => {
-  const [sockets, clock] = [[] as Socket[], new ManualClock()];
+  const sockets = [] as Socket[];
+  const clock = new ManualClock();
   let heard = "";
-  const server = createServer((socket) => void sockets.push(socket.on("data", (chunk) => (heard += chunk)))).listen(0, "127.0.0.1");
+  const server = createServer(
+    (socket) => void sockets.push(socket.on("data", (chunk) => (heard += chunk))),
+  ).listen(0, "127.0.0.1");
   await once(server, "listening");
-  const syslog = openSyslog({ address: `tcp://127.0.0.1:${(server.address() as AddressInfo).port}`, boxName, clock });
+  const syslog = openSyslog({
+    address: `tcp://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    boxName,
+    clock,
+  });
   t.after(() => {
     syslog.close();
     server.close();

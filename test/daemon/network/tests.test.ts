@@ -40,7 +40,11 @@ test("a time server's answer says how far this clock is from it", async (t) => {
   assert.ok(Math.abs(Number(off.facts?.["offset"]) + 90_000) < 2_000, String(off.facts?.["offset"]));
   assert.equal((await answers(0, { stratum: 0 })).said, "time-refuses");
   assert.equal((await answers(0, { stratum: 16 })).said, "time-unsynchronised");
-  assert.equal((await answers(0, { origin: false })).said, "time-silent", "an answer to another's question is none");
+  assert.equal(
+    (await answers(0, { origin: false })).said,
+    "time-silent",
+    "an answer to another's question is none",
+  );
   assert.equal((await tryTime("no.such.host.invalid", systemClock)).said, "host-unknown");
 });
 
@@ -67,7 +71,8 @@ const listening = async (t: TestContext, status: number): Promise<string> => {
 };
 
 test("a proxy that answers, wants a password, is a web server, or is not there", async (t) => {
-  const said = async (status: number) => (await tryProxy(await listening(t, status), "example.org", systemClock)).said;
+  const said = async (status: number) =>
+    (await tryProxy(await listening(t, status), "example.org", systemClock)).said;
   assert.equal(await said(200), "proxy-answers");
   assert.equal(await said(502), "proxy-answers", "a page it cannot reach is no fault of the proxy's");
   assert.equal(await said(407), "proxy-password");
@@ -75,7 +80,10 @@ test("a proxy that answers, wants a password, is a web server, or is not there",
   const closed = createSocket("udp4").bind(0, "127.0.0.1");
   await once(closed, "listening");
   t.after(() => closed.close());
-  assert.equal((await tryProxy(`127.0.0.1:${closed.address().port}`, "example.org", systemClock)).said, "proxy-silent");
+  assert.equal(
+    (await tryProxy(`127.0.0.1:${closed.address().port}`, "example.org", systemClock)).said,
+    "proxy-silent",
+  );
 });
 
 test("hosts and ports as people write them", () => {

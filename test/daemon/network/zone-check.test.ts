@@ -14,7 +14,8 @@ const school = { ...service, mark: "1", txt: { txtvers: "1", rp: service.path, t
 
 /** The lines that people paste, as options of dnsmasq, which has no zone files. */
 function optionsOf(zone: string): string[] {
-  const full = (name: string): string => (name === "@" ? domain : name.endsWith(".") ? name.slice(0, -1) : `${name}.${domain}`);
+  const full = (name: string): string =>
+    name === "@" ? domain : name.endsWith(".") ? name.slice(0, -1) : `${name}.${domain}`;
   return zone.split("\n").flatMap((line) => {
     const [, name = "", type, value = ""] = /^(\S+) IN (\S+) (.*)$/.exec(line) ?? [];
     if (type === "PTR") return [`--ptr-record=${full(name)},${full(value)}`];
@@ -24,7 +25,8 @@ function optionsOf(zone: string): string[] {
   });
 }
 
-const problemsAt = async (server: string, wanted = service) => (await checkZone(domain, [wanted], [server])).map(({ problem }) => problem);
+const problemsAt = async (server: string, wanted = service) =>
+  (await checkZone(domain, [wanted], [server])).map(({ problem }) => problem);
 
 test("the lines as they are shown are found; what is missing or old is named", { skip }, async (t) => {
   const host = "--host-record=box.school.example,192.0.2.7";

@@ -5,7 +5,8 @@ import { money } from "../../../daemon/domain/money.ts";
 import { amelie, Cluster, operator, OfflineBox, creditAccount } from "./place.ts";
 
 const well = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
-const grants = (cluster: Cluster): number => cluster.heard.filter(({ command }) => command.name === "grant-allowance").length;
+const grants = (cluster: Cluster): number =>
+  cluster.heard.filter(({ command }) => command.name === "grant-allowance").length;
 
 test("somebody limited who is there has something set aside there, once", async (t) => {
   const cluster = await new Cluster().found();
@@ -62,13 +63,17 @@ test("after a restart half an hour begins anew; who became unlimited needs nothi
 
 test("who goes to another box finds their money there: it is fetched from the one they left", async (t) => {
   const cluster = await new Cluster().found(10_000);
-  const [north, south] = [await OfflineBox.open(t, cluster, "north"), await OfflineBox.open(t, cluster, "south")];
+  const north = await OfflineBox.open(t, cluster, "north");
+  const south = await OfflineBox.open(t, cluster, "south");
   await north.stands();
   assert.equal(cluster.free, 0);
   await south.accept("j1");
   const reserved = await south.reserve("j1");
   await south.settle(reserved, 3);
-  assert.deepEqual([cluster.account.balance, north.allowance?.returned, north.spendable], [8_500, 10_000, 8_500]);
+  assert.deepEqual(
+    [cluster.account.balance, north.allowance?.returned, north.spendable],
+    [8_500, 10_000, 8_500],
+  );
   north.offline.presence(amelie);
   await north.until(() => true);
   assert.equal(grants(cluster), 1, "and is not pulled back at once");
@@ -77,7 +82,8 @@ test("who goes to another box finds their money there: it is fetched from the on
 
 test("a box that is cut off gives nothing back, and nothing is spent twice", async (t) => {
   const cluster = await new Cluster().found(10_000);
-  const [north, south] = [await OfflineBox.open(t, cluster, "north"), await OfflineBox.open(t, cluster, "south")];
+  const north = await OfflineBox.open(t, cluster, "north");
+  const south = await OfflineBox.open(t, cluster, "south");
   await north.accept("j0", 20);
   await north.stands();
   await north.cut();
@@ -85,7 +91,10 @@ test("a box that is cut off gives nothing back, and nothing is spent twice", asy
   const released = south.release("j1");
   await south.until(() => true, 1_000);
   await south.until(() => true, 1_500);
-  assert.deepEqual(await released, { refused: "account-limit-reached", with: { missing: 1_500, account: creditAccount } });
+  assert.deepEqual(await released, {
+    refused: "account-limit-reached",
+    with: { missing: 1_500, account: creditAccount },
+  });
   await north.settle(await north.reserve("j0"), 20);
   await north.heal();
   assert.deepEqual([cluster.account.balance, north.allowance?.recalled], [0, undefined]);
@@ -113,7 +122,15 @@ test("what an epoch that is over left is freed by the box itself", async (t) => 
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.stands();
-  await cluster.must({ name: "declare-dead", by: operator, box: place.box, epoch: 1, reason: "lost", reservations: [], accounts: [] });
+  await cluster.must({
+    name: "declare-dead",
+    by: operator,
+    box: place.box,
+    epoch: 1,
+    reason: "lost",
+    reservations: [],
+    accounts: [],
+  });
   assert.equal(place.spendable, 40_000, "none of it is its own any more");
   await place.until(() => cluster.free === 50_000, 60_000);
   await place.stands();

@@ -64,14 +64,38 @@ export class Cluster {
   /** Amélie, five euros, a printer for 0.05 a side. */
   async found(credit = 50_000, limited = true): Promise<this> {
     const by = operator;
-    await this.must({ name: "init-box", by, box: "elsewhere" as BoxId, boxName: "e", incarnation: "i-1", currency: "EUR" });
-    await this.must({ name: "set-price", by, profile: { name: "default" as never, mono: money(500), color: money(2000), sizes: {} } });
+    await this.must({
+      name: "init-box",
+      by,
+      box: "elsewhere" as BoxId,
+      boxName: "e",
+      incarnation: "i-1",
+      currency: "EUR",
+    });
+    await this.must({
+      name: "set-price",
+      by,
+      profile: { name: "default" as never, mono: money(500), color: money(2000), sizes: {} },
+    });
     await this.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper/hall" });
-    const queue = { name: pages, mode: "pull", printers: [hall], leastStrength: "named", tell: "auto" } as const;
+    const queue = {
+      name: pages,
+      mode: "pull",
+      printers: [hall],
+      leastStrength: "named",
+      tell: "auto",
+    } as const;
     await this.must({ name: "set-queue", by, makeDefault: true, queue });
     await this.must({ name: "add-user", by, user: amelie, login: "amelie", displayName: "Amélie", limited });
     if (credit > 0)
-      await this.must({ name: "top-up", by, id: "c-first" as CommandId, user: amelie, amount: money(credit), reason: "cash" });
+      await this.must({
+        name: "top-up",
+        by,
+        id: "c-first" as CommandId,
+        user: amelie,
+        amount: money(credit),
+        reason: "cash",
+      });
     return this;
   }
 
@@ -84,7 +108,9 @@ export class Cluster {
   }
 
   get rows(): readonly Row[] {
-    return [...this.durable.keys].filter(([key]) => key.startsWith("/k/row/")).map(([, { value }]) => JSON.parse(value) as Row);
+    return [...this.durable.keys]
+      .filter(([key]) => key.startsWith("/k/row/"))
+      .map(([, { value }]) => JSON.parse(value) as Row);
   }
 
   breaches(): string[] {
@@ -109,7 +135,10 @@ export class Cluster {
   restore({ keys: saved, revision }: DurableKeys): void {
     const meta = JSON.parse(saved.get(keys.meta)?.value as string) as { incarnation: string };
     this.durable = { keys: new Map(saved), revision: revision + 1 };
-    this.durable.keys.set(keys.meta, { value: JSON.stringify({ ...meta, incarnation: "i-2" }), revision: revision + 1 });
+    this.durable.keys.set(keys.meta, {
+      value: JSON.stringify({ ...meta, incarnation: "i-2" }),
+      revision: revision + 1,
+    });
     this.#decide = this.#executor();
     for (const { copy } of this.boxes) copy.reread(this.durable);
   }
@@ -162,7 +191,10 @@ export class TestCopy implements Copy {
     this.own.keys.clear();
     for (const [key, entry] of state.keys) this.own.keys.set(key, entry);
     this.own.revision = state.revision;
-    const changes = [...changed.map(([key, { value }]) => ({ key, value })), ...gone.map((key) => ({ key, value: undefined }))];
+    const changes = [
+      ...changed.map(([key, { value }]) => ({ key, value })),
+      ...gone.map((key) => ({ key, value: undefined })),
+    ];
     for (const tell of this.#followers) tell({ revision: state.revision, changes });
   }
 }

@@ -27,17 +27,23 @@ test("a cluster restored from its backup is told again what it lacks", async (t)
   await place.pay("c-1", 3_000);
   await place.settle(await place.reserve("j2"), 3);
   await place.heal();
-  const [balance, drained] = [
-    cluster.account.balance,
-    (JSON.parse(cluster.durable.keys.get(keys.epoch(place.box))?.value as string) as { drained: number }).drained,
-  ];
+  const balance = cluster.account.balance;
+  const drained = (
+    JSON.parse(cluster.durable.keys.get(keys.epoch(place.box))?.value as string) as { drained: number }
+  ).drained;
   assert.equal(balance, 50_000 - 1_000 + 3_000 - 1_500);
 
   cluster.restore(backup);
   await place.until(() => cluster.account.balance === balance, 300);
   await place.heal();
-  assert.match(cluster.durable.keys.get(keys.epoch(place.box))?.value ?? "", new RegExp(`"drained":${drained}`));
-  assert.deepEqual([place.seen.balance, place.job("j2"), place.offline.status.cutOff], [balance, undefined, false]);
+  assert.match(
+    cluster.durable.keys.get(keys.epoch(place.box))?.value ?? "",
+    new RegExp(`"drained":${drained}`),
+  );
+  assert.deepEqual(
+    [place.seen.balance, place.job("j2"), place.offline.status.cutOff],
+    [balance, undefined, false],
+  );
   well(cluster);
 });
 
@@ -59,7 +65,14 @@ test("a box whose line is back, and whose copy is still old, says that it is cut
   const place = await OfflineBox.open(t, cluster);
   await place.cut();
   await place.pay("c-1", 3_000);
-  await cluster.must({ name: "top-up", by: operator, id: "c-2" as CommandId, user: amelie, amount: money(500), reason: "elsewhere" });
+  await cluster.must({
+    name: "top-up",
+    by: operator,
+    id: "c-2" as CommandId,
+    user: amelie,
+    amount: money(500),
+    reason: "elsewhere",
+  });
   place.link = "up";
   await place.until(() => place.offline.status.undrained === 0, 300);
   assert.deepEqual([place.seen.balance, place.offline.status.cutOff], [53_000, true]);
@@ -96,7 +109,8 @@ test("what a backup holds is forgotten; one that is older is known by that, and 
   const place = await OfflineBox.open(t, cluster);
   const old = cluster.backup();
   await place.cut();
-  for (let i = 0; i < 3_500; i += 50) await Promise.all(Array.from({ length: 50 }, (_, n) => place.pay(`c-${i + n}`, 1)));
+  for (let i = 0; i < 3_500; i += 50)
+    await Promise.all(Array.from({ length: 50 }, (_, n) => place.pay(`c-${i + n}`, 1)));
   await place.heal();
   const begins = join(place.directory, "000000000001.journal");
   const { box } = place;
@@ -184,8 +198,14 @@ test("declared dead while it was cut off: what it printed is in suspense, what w
   await place.pay("c-1", 2_000);
   await place.settle(await place.reserve("j1"), 3);
   const propose = async (command: Command) => (await cluster.decide("elsewhere" as never, command)).outcome;
-  const copy = { get: (key: string) => cluster.durable.keys.get(key), scan: place.copy.scan.bind(place.copy) };
-  assert.equal(await declareDead({ copy, propose }, { box: place.box, by: operator, reason: "stolen" }), undefined);
+  const copy = {
+    get: (key: string) => cluster.durable.keys.get(key),
+    scan: place.copy.scan.bind(place.copy),
+  };
+  assert.equal(
+    await declareDead({ copy, propose }, { box: place.box, by: operator, reason: "stolen" }),
+    undefined,
+  );
   assert.equal(cluster.free, 50_000, "what was set aside there is everybody's again");
   await place.heal();
   assert.deepEqual([cluster.account.balance, cluster.free], [52_000, 52_000]);

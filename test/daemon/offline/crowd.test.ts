@@ -20,8 +20,20 @@ const documents = 5;
 async function school(): Promise<Cluster> {
   const cluster = await new Cluster().found(500_000);
   for (const user of people)
-    await cluster.must({ name: "add-user", by, user, login: user, displayName: user, limited: false, department: owner.name });
-  await cluster.must({ name: "set-quota", by, quota: { owner, limits: { pages }, span: "year", zone: "UTC" } });
+    await cluster.must({
+      name: "add-user",
+      by,
+      user,
+      login: user,
+      displayName: user,
+      limited: false,
+      department: owner.name,
+    });
+  await cluster.must({
+    name: "set-quota",
+    by,
+    quota: { owner, limits: { pages }, span: "year", zone: "UTC" },
+  });
   return cluster;
 }
 
@@ -32,7 +44,13 @@ async function printAll(place: OfflineBox, user: UserId, round: string): Promise
     const id = `${round}-${user}-${n}`;
     await place.accept(id, 1, user);
     place.offline.presence(user);
-    const held = await place.ask({ name: "reserve", by, job: id as JobId, printer: hall, settler: place.box });
+    const held = await place.ask({
+      name: "reserve",
+      by,
+      job: id as JobId,
+      printer: hall,
+      settler: place.box,
+    });
     if (isRefusal(held)) continue;
     await place.settle(held, 1);
     printed++;
@@ -44,7 +62,9 @@ async function printAll(place: OfflineBox, user: UserId, round: string): Promise
 async function crowd(places: readonly OfflineBox[], round: string): Promise<number> {
   let sum: number | undefined;
   const first = places[0] as OfflineBox;
-  void Promise.all(people.map((user, i) => printAll(places[i % places.length] as OfflineBox, user, round))).then((all) => {
+  void Promise.all(
+    people.map((user, i) => printAll(places[i % places.length] as OfflineBox, user, round)),
+  ).then((all) => {
     sum = all.reduce((total, each) => total + each, 0);
   });
   await first.until(() => sum !== undefined, 100);
@@ -52,7 +72,9 @@ async function crowd(places: readonly OfflineBox[], round: string): Promise<numb
 }
 
 function counted(cluster: Cluster): number {
-  const [found] = [...cluster.durable.keys].filter(([key]) => key.startsWith(keys.account(quotaAccount(owner, "pages", ""))));
+  const [found] = [...cluster.durable.keys].filter(([key]) =>
+    key.startsWith(keys.account(quotaAccount(owner, "pages", ""))),
+  );
   const { balance } = JSON.parse(found?.[1].value ?? "{}") as QuotaAccount;
   return money(pages - balance);
 }

@@ -40,7 +40,14 @@ test("nor where a crash made the box forget that it asked", async (t) => {
   const place = await OfflineBox.open(t, cluster);
   place.copy.holds = true;
   place.link = "deaf";
-  void place.offline.propose({ name: "top-up", by: operator, id: "c-1" as CommandId, user: amelie, amount: money(2_000), reason: "cash" });
+  void place.offline.propose({
+    name: "top-up",
+    by: operator,
+    id: "c-1" as CommandId,
+    user: amelie,
+    amount: money(2_000),
+    reason: "cash",
+  });
   await place.until(() => cluster.account.balance === 2_000);
   place.link = "cut";
   await place.start(); // it died while the answer was on its way
@@ -81,7 +88,9 @@ test("nor does one come to be behind the back of whoever heard no", async (t) =>
   assert.equal(place.job("j1")?.state, "pending-held");
   well(cluster);
   const late = cluster.heard.find(({ command }) => command.name === "reserve");
-  assert.deepEqual((await cluster.decide(place.box, late?.command as never)).outcome, { refused: "job-not-possible" });
+  assert.deepEqual((await cluster.decide(place.box, late?.command as never)).outcome, {
+    refused: "job-not-possible",
+  });
   await place.settle(await place.reserve("j1"), 3);
   assert.equal(cluster.account.balance, 48_500);
 });
@@ -93,7 +102,8 @@ test("while its journal is being booked, a release that needs more than is here 
   await place.cut();
   for (let i = 0; i < 40; i++) await place.pay(`c-${i}`, 500);
   const gate = Promise.withResolvers<void>();
-  cluster.before = async (command) => void (command.name === "drain" && command.entries[0]?.sequence !== 1 && (await gate.promise));
+  cluster.before = async (command) =>
+    void (command.name === "drain" && command.entries[0]?.sequence !== 1 && (await gate.promise));
   place.link = "up";
   place.copy.goOn();
   await place.until(() => cluster.account.balance > 50_000, 300);

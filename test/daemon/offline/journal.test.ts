@@ -2,7 +2,16 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { type TestContext, test } from "node:test";
@@ -19,7 +28,9 @@ const parts = (directory: string): string[] =>
 const upTo = (n: number): number[] => Array.from({ length: n }, (_, i) => i + 1);
 
 /** A directory with entries 1 to 3 and 4 to 6 in two groups. */
-async function two(t: TestContext): Promise<{ directory: string; file: string; firstGroup: number; size: number }> {
+async function two(
+  t: TestContext,
+): Promise<{ directory: string; file: string; firstGroup: number; size: number }> {
   const directory = newDirectory(t);
   const journal = await openNumbers(directory);
   await journal.append(told(1, 2, 3));
@@ -90,7 +101,10 @@ test("damage before the last group is damage, also where no witness is left", as
       writeFileSync(file, bytes);
       const journal = await openNumbers(directory);
       const facts = await factsOf(journal);
-      assert.ok(journal.quarantine?.why === "damaged" || facts.length === 6, `${facts.length} entries at ${place}`);
+      assert.ok(
+        journal.quarantine?.why === "damaged" || facts.length === 6,
+        `${facts.length} entries at ${place}`,
+      );
       assert.deepEqual(facts, upTo(facts.length), "and nothing is made up");
       await journal.close();
     }),
@@ -134,7 +148,11 @@ test("whole files are forgotten once a backup holds them; what they come to, and
   await again.heard(last);
   assert.deepEqual(again.quarantine, undefined);
   await again.heard({ sequence: 1, hash: "x" });
-  assert.match(JSON.stringify(again.quarantine), /forgotten/, "a cluster restored from an older backup asks for what is gone");
+  assert.match(
+    JSON.stringify(again.quarantine),
+    /forgotten/,
+    "a cluster restored from an older backup asks for what is gone",
+  );
 });
 
 test("a crash amid forgetting loses neither entries nor what they come to", async (t) => {
@@ -158,7 +176,8 @@ test("told how far its cluster is, it knows whether it is the one the cluster kn
   const { directory } = await two(t);
   const marks = new Map<number, string>([[0, ""]]);
   const reader = await openNumbers(directory);
-  for await (const entries of reader.entries(0)) for (const { sequence, hash } of entries) marks.set(sequence, hash);
+  for await (const entries of reader.entries(0))
+    for (const { sequence, hash } of entries) marks.set(sequence, hash);
   for (const [sequence, hash] of marks) await reader.heard({ sequence, hash });
   assert.equal(reader.quarantine, undefined);
   await reader.close();
@@ -213,7 +232,10 @@ test("commands that wait share one flush, and none is answered before it", async
     },
   }));
   const answered = journal.append(told(1, 2, 3));
-  const first = await Promise.race([answered.then(() => "answered"), new Promise((resolve) => setImmediate(resolve, "waits"))]);
+  const first = await Promise.race([
+    answered.then(() => "answered"),
+    new Promise((resolve) => setImmediate(resolve, "waits")),
+  ]);
   assert.equal(first, "waits");
   assert.equal(journal.last.sequence, 0, "nor can it be read");
   held.resolve();
@@ -232,7 +254,8 @@ const small =
         const fits = Math.min(room.bytes, bytes.length);
         await file.write(bytes.subarray(0, fits));
         room.bytes -= fits;
-        if (fits < bytes.length) throw Object.assign(new Error("no space left on device"), { code: "ENOSPC" });
+        if (fits < bytes.length)
+          throw Object.assign(new Error("no space left on device"), { code: "ENOSPC" });
       };
       return { ...file, write };
     },
@@ -284,7 +307,8 @@ test("killed at any moment, all that was acknowledged is there", { timeout: 60_0
     const process_ = spawn(process.execPath, [child, directory], { stdio: ["ignore", "pipe", "inherit"] });
     const until = acknowledged + 1 + ((life * 37) % 90);
     for await (const line of createInterface({ input: process_.stdout })) {
-      if (line.startsWith("opened")) assert.ok(Number(line.slice(7)) >= acknowledged, `${line} of ${acknowledged}`);
+      if (line.startsWith("opened"))
+        assert.ok(Number(line.slice(7)) >= acknowledged, `${line} of ${acknowledged}`);
       else acknowledged = Number(line);
       if (acknowledged >= until) process_.kill("SIGKILL");
     }

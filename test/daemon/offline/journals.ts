@@ -7,7 +7,13 @@ import { Journal } from "../../../daemon/offline/journal.ts";
 import { journalDirectory, type JournalFiles } from "../../../daemon/offline/journal-files.ts";
 import type { Log } from "../../../daemon/runtime/log.ts";
 
-export const silent: Log = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {}, child: () => silent };
+export const silent: Log = {
+  debug: () => {},
+  info: () => {},
+  warn: () => {},
+  error: () => {},
+  child: () => silent,
+};
 
 export const newDirectory = (t: TestContext): string => {
   const directory = mkdtempSync(join(tmpdir(), "quoin-journal-"));
@@ -31,8 +37,15 @@ export class Total {
 
 export type Numbers = Journal<number, Total>;
 
-export const openNumbers = async (directory: string, files: (real: JournalFiles) => JournalFiles = (real) => real): Promise<Numbers> =>
-  Journal.open({ files: files(await journalDirectory(directory)), sum: (saved) => new Total(saved), log: silent });
+export const openNumbers = async (
+  directory: string,
+  files: (real: JournalFiles) => JournalFiles = (real) => real,
+): Promise<Numbers> =>
+  Journal.open({
+    files: files(await journalDirectory(directory)),
+    sum: (saved) => new Total(saved),
+    log: silent,
+  });
 
 export const told = (...facts: readonly number[]) => facts.map((fact) => ({ epoch: 1, at: 1_000, fact }));
 

@@ -12,7 +12,14 @@ const friend = "u-friend" as UserId;
 
 async function schoolWithFriend(): Promise<Cluster> {
   const cluster = await new Cluster().found(30_000);
-  await cluster.must({ name: "add-user", by, user: friend, login: "friend", displayName: "Friend", limited: true });
+  await cluster.must({
+    name: "add-user",
+    by,
+    user: friend,
+    login: "friend",
+    displayName: "Friend",
+    limited: true,
+  });
   await cluster.must({ name: "set-transfers", by, open: true });
   return cluster;
 }
@@ -44,14 +51,24 @@ test("credit that a cut-off box holds is neither given nor paid out, and the ref
   const south = await OfflineBox.open(t, cluster, "south");
   await north.stands();
   await north.cut();
-  const payOut = { name: "pay-out", by, id: "out" as CommandId, user: amelie, amount: money(30_000), reason: "SEPA 1" } as const;
+  const payOut = {
+    name: "pay-out",
+    by,
+    id: "out" as CommandId,
+    user: amelie,
+    amount: money(30_000),
+    reason: "SEPA 1",
+  } as const;
   for (const command of [transfer(30_000), payOut]) {
     const answer = south.ask(command);
     await south.until(() => true, 1_000);
     await south.until(() => true, 1_500);
     const refusal = await answer;
     assert.ok(isRefusal(refusal));
-    assert.equal(sentence("en", refusal, "EUR"), "€1.00 is set aside at a box that cannot be reached. Only €2.00 is available for now.");
+    assert.equal(
+      sentence("en", refusal, "EUR"),
+      "€1.00 is set aside at a box that cannot be reached. Only €2.00 is available for now.",
+    );
   }
   assert.deepEqual(await south.ask(transfer(20_000)), { balance: 10_000 });
   assert.deepEqual(cluster.breaches(), []);

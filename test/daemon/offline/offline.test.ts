@@ -73,7 +73,9 @@ test("whoever follows hears that a job ended, and how, when it did; and hears it
   );
   place.told.length = 0;
   await place.heal();
-  const booked = place.told.flatMap(({ changes }) => changes).filter(({ key }) => key.startsWith("/k/row/job.j1/"));
+  const booked = place.told
+    .flatMap(({ changes }) => changes)
+    .filter(({ key }) => key.startsWith("/k/row/job.j1/"));
   assert.equal(booked.length, 1);
   assert.equal(
     place.told.flatMap(({ changes }) => changes).some(({ key }) => key === "/q/job/j1"),
@@ -125,7 +127,8 @@ test("a restart in the middle of an outage forgets nothing", async (t) => {
   await place.pay("c-1", 500);
   await place.settle(await place.reserve("j1"), 2);
   const open = await place.reserve("j2");
-  const [spendable, balance] = [place.spendable, place.seen.balance];
+  const spendable = place.spendable;
+  const balance = place.seen.balance;
   await place.offline.close();
   await place.start();
   assert.deepEqual(
@@ -188,7 +191,12 @@ test("who is unlimited prints on, as far as the policy of the box goes", async (
 
 test("an overdraft is granted by the policy of the box alone, to each and to all together, and is owed", async (t) => {
   const cluster = await new Cluster().found(1_000);
-  const policy = { overdraftEach: money(1_000), overdraftAll: money(1_000), unlimitedEach: money(0), idleMs: 1 };
+  const policy = {
+    overdraftEach: money(1_000),
+    overdraftAll: money(1_000),
+    unlimitedEach: money(0),
+    idleMs: 1,
+  };
   const place = await OfflineBox.open(t, cluster, "box-1", { policy });
   for (const id of ["j1", "j2"]) await place.accept(id);
   await place.stands();
@@ -206,11 +214,17 @@ test("a job whose document is elsewhere, or was given to another box, is not rel
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster, "box-1", { isAway: (id) => id === "j1" });
   await place.accept("j1");
-  await cluster.must({ name: "accept-job", by: operator, job: { ...jobOf("j2", facts(1)), spoolBox: "elsewhere" as never } });
+  await cluster.must({
+    name: "accept-job",
+    by: operator,
+    job: { ...jobOf("j2", facts(1)), spoolBox: "elsewhere" as never },
+  });
   await place.stands();
   await place.cut();
   for (const id of ["j1", "j2"]) assert.deepEqual(await place.release(id), { refused: "job-not-here" });
-  assert.deepEqual(await place.ask({ name: "cancel-job", by: asAmelie, job: "j2" as JobId, reason: "r" }), { refused: "box-cut-off" });
+  assert.deepEqual(await place.ask({ name: "cancel-job", by: asAmelie, job: "j2" as JobId, reason: "r" }), {
+    refused: "box-cut-off",
+  });
 });
 
 test("what needs the others is refused with what to do, at once while nobody answers", async (t) => {
@@ -224,8 +238,24 @@ test("what needs the others is refused with what to do, at once while nobody ans
     { name: "assign-job", by: operator, job: "j1" as JobId, user: amelie, reason: "r" },
     { name: "change-user", by: operator, user: amelie, change: { name: "x" } },
     { name: "redeem-voucher", by: asAmelie, id: "c-10" as CommandId, user: amelie, voucher: "1.aa" },
-    { name: "transfer", by: asAmelie, id: "c-11" as CommandId, user: amelie, to: "u-hugo" as UserId, amount: money(1), reason: "r" },
-    { name: "sell-card", by: operator, id: "c-12" as CommandId, user: amelie, login: "card-1", displayName: "Card 1", index: "1.aa" },
+    {
+      name: "transfer",
+      by: asAmelie,
+      id: "c-11" as CommandId,
+      user: amelie,
+      to: "u-hugo" as UserId,
+      amount: money(1),
+      reason: "r",
+    },
+    {
+      name: "sell-card",
+      by: operator,
+      id: "c-12" as CommandId,
+      user: amelie,
+      login: "card-1",
+      displayName: "Card 1",
+      index: "1.aa",
+    },
   ] as const;
   for (const ask of asks) assert.deepEqual(await place.ask(ask), { refused: "box-cut-off" }, ask.name);
   const before = cluster.heard.length;
@@ -241,8 +271,19 @@ test("sign-ins, wrong tries and messages go on, and are booked", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.cut();
-  await place.must({ name: "open-session", by: operator, user: amelie, hash: "h", address: "192.0.2.1", agent: "a" });
-  await place.must({ name: "count-wrong-try", by: operator, subjects: [{ subject: "user.x", limit: { most: 5, withinMs: 60_000 } }] });
+  await place.must({
+    name: "open-session",
+    by: operator,
+    user: amelie,
+    hash: "h",
+    address: "192.0.2.1",
+    agent: "a",
+  });
+  await place.must({
+    name: "count-wrong-try",
+    by: operator,
+    subjects: [{ subject: "user.x", limit: { most: 5, withinMs: 60_000 } }],
+  });
   assert.ok(place.offline.replica.get(keys.session("h")));
   await place.heal();
   assert.ok(cluster.durable.keys.has(keys.session("h")) && cluster.durable.keys.has(keys.lock("user.x")));
@@ -252,7 +293,14 @@ test("sign-ins, wrong tries and messages go on, and are booked", async (t) => {
 test("a recovery code that was used while cut off is used up everywhere", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
-  await place.must({ name: "set-second-factor", by: asAmelie, user: amelie, secret: "s", recovery: ["first", "second"], period: 1 });
+  await place.must({
+    name: "set-second-factor",
+    by: asAmelie,
+    user: amelie,
+    secret: "s",
+    recovery: ["first", "second"],
+    period: 1,
+  });
   await place.cut();
   const spend = { name: "spend-second-factor", by: operator, user: amelie, recovery: "first" } as const;
   await place.must(spend);

@@ -11,7 +11,12 @@ import { type Money, money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
 import type { ProposalAnswer, Changes } from "../../../daemon/offline/copy.ts";
-import { type Offline, type OfflineOptions, offlinePolicy, openOffline } from "../../../daemon/offline/index.ts";
+import {
+  type Offline,
+  type OfflineOptions,
+  offlinePolicy,
+  openOffline,
+} from "../../../daemon/offline/index.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
 import type { Command, CommandName, Outcome, SettlementAnswer } from "../../../daemon/state/commands.ts";
 import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
@@ -54,10 +59,18 @@ export class OfflineBox {
     this.cluster.boxes.push(this);
   }
 
-  static async open(t: TestContext, cluster: Cluster, name = "box-1", more: Partial<OfflineOptions> = {}): Promise<OfflineBox> {
+  static async open(
+    t: TestContext,
+    cluster: Cluster,
+    name = "box-1",
+    more: Partial<OfflineOptions> = {},
+  ): Promise<OfflineBox> {
     const box = name as BoxId;
     if (!cluster.durable.keys.has(keys.epoch(box)))
-      await cluster.must({ name: "init-box", by: operator, box, boxName: name, incarnation: "i-1", currency: "EUR" }, box);
+      await cluster.must(
+        { name: "init-box", by: operator, box, boxName: name, incarnation: "i-1", currency: "EUR" },
+        box,
+      );
     const place = new OfflineBox({
       cluster,
       box,
@@ -159,7 +172,14 @@ export class OfflineBox {
   }
 
   pay(id: string, amount: number): Promise<{ balance: Money }> {
-    return this.must({ name: "top-up", by: operator, id: id as CommandId, user: amelie, amount: money(amount), reason: "cash" });
+    return this.must({
+      name: "top-up",
+      by: operator,
+      id: id as CommandId,
+      user: amelie,
+      amount: money(amount),
+      reason: "cash",
+    });
   }
 
   /** Account as users at this box see it. */
@@ -183,7 +203,8 @@ export class OfflineBox {
 
   /** Stands there for a while: what they may need is set aside. */
   async stands(): Promise<void> {
-    const asks = (): number => this.cluster.heard.filter(({ command }) => command.name === "grant-allowance").length;
+    const asks = (): number =>
+      this.cluster.heard.filter(({ command }) => command.name === "grant-allowance").length;
     const before = asks();
     this.offline.presence(amelie);
     await this.until(() => asks() > before);

@@ -16,13 +16,24 @@ const owner = { kind: "department", name: "physics" } as const;
 /** Amélie prints for physics, which has this many pages a year; her own credit is enough. */
 async function department(pages: number): Promise<Cluster> {
   const cluster = await new Cluster().found(500_000);
-  await cluster.must({ name: "change-user", by, user: amelie, change: { department: owner.name, limited: false } });
-  await cluster.must({ name: "set-quota", by, quota: { owner, limits: { pages }, span: "year", zone: "UTC" } });
+  await cluster.must({
+    name: "change-user",
+    by,
+    user: amelie,
+    change: { department: owner.name, limited: false },
+  });
+  await cluster.must({
+    name: "set-quota",
+    by,
+    quota: { owner, limits: { pages }, span: "year", zone: "UTC" },
+  });
   return cluster;
 }
 
 function counted(cluster: Cluster): QuotaAccount | undefined {
-  const [found] = [...cluster.durable.keys].filter(([key]) => key.startsWith(keys.account(quotaAccount(owner, "pages", ""))));
+  const [found] = [...cluster.durable.keys].filter(([key]) =>
+    key.startsWith(keys.account(quotaAccount(owner, "pages", ""))),
+  );
   return found && (JSON.parse(found[1].value) as QuotaAccount);
 }
 
@@ -55,7 +66,8 @@ async function printAll(place: OfflineBox, name: string, most: number): Promise<
 
 test("with the line cut two boxes print no more than the department has, and exactly that once it is back", async (t) => {
   const cluster = await department(40);
-  const [north, south] = [await OfflineBox.open(t, cluster, "north"), await OfflineBox.open(t, cluster, "south")];
+  const north = await OfflineBox.open(t, cluster, "north");
+  const south = await OfflineBox.open(t, cluster, "south");
   await south.stands();
   await south.cut();
   const there = await printAll(south, "s", 60);
@@ -90,7 +102,8 @@ test("a print that began while the line was cut is settled once it is back", asy
 
 test("pages that a box holds unused are fetched by the box that needs them", async (t) => {
   const cluster = await department(40);
-  const [north, south] = [await OfflineBox.open(t, cluster, "north"), await OfflineBox.open(t, cluster, "south")];
+  const north = await OfflineBox.open(t, cluster, "north");
+  const south = await OfflineBox.open(t, cluster, "south");
   await south.stands();
   assert.equal(counted(cluster)?.allowances, 10);
   assert.equal(await printAll(north, "n", 60), 40);
@@ -99,13 +112,25 @@ test("pages that a box holds unused are fetched by the box that needs them", asy
 
 test("the activity is asked at a box that is cut off, too; there it counts in what was lent, and it is offered first from then on", async (t) => {
   const cluster = await new Cluster().found(500_000, false);
-  for (const name of ["P-1", "P-2"]) await cluster.must({ name: "set-unit", by, unit: { kind: "activity", name } });
-  await cluster.must({ name: "change-user", by, user: amelie, change: { activities: ["*"], asksActivity: true } });
+  for (const name of ["P-1", "P-2"])
+    await cluster.must({ name: "set-unit", by, unit: { kind: "activity", name } });
+  await cluster.must({
+    name: "change-user",
+    by,
+    user: amelie,
+    change: { activities: ["*"], asksActivity: true },
+  });
   const south = await OfflineBox.open(t, cluster, "south");
   await south.cut();
   await south.accept("s1", 1);
-  assert.equal(((await answered(south, south.release("s1"))) as { refused?: string }).refused, "activity-needed");
-  await answered(south, south.must({ name: "change-job", by: asAmelie, job: "s1" as JobId, activity: "P-2" }));
+  assert.equal(
+    ((await answered(south, south.release("s1"))) as { refused?: string }).refused,
+    "activity-needed",
+  );
+  await answered(
+    south,
+    south.must({ name: "change-job", by: asAmelie, job: "s1" as JobId, activity: "P-2" }),
+  );
   await south.settle(await answered(south, south.reserve("s1")), 1);
   await south.heal();
   const user = JSON.parse(cluster.durable.keys.get(keys.user(amelie))?.value ?? "{}") as User;
@@ -120,9 +145,14 @@ test("after a change to a smaller group and another period, a cut-off box prints
     ["staff", 400, "year"],
     ["pupils", 3, "term"],
   ] as const)
-    await cluster.must({ name: "set-quota", by, quota: { owner: { kind: "group", name }, limits: { pages }, span, zone: "UTC" } });
+    await cluster.must({
+      name: "set-quota",
+      by,
+      quota: { owner: { kind: "group", name }, limits: { pages }, span, zone: "UTC" },
+    });
   await cluster.must({ name: "change-user", by, user: amelie, change: { groups: ["staff"] } });
-  const [north, south] = [await OfflineBox.open(t, cluster, "north"), await OfflineBox.open(t, cluster, "south")];
+  const north = await OfflineBox.open(t, cluster, "north");
+  const south = await OfflineBox.open(t, cluster, "south");
   assert.equal(await printAll(north, "n", 1), 1);
   await south.stands();
   await cluster.must({ name: "change-user", by, user: amelie, change: { groups: ["pupils"] } });
@@ -158,12 +188,27 @@ test("pages of a print that was made cut off go back to the quota once the line 
 
 test("a cut-off box asks again where a rule has changed the job since it was shown", async (t) => {
   const cluster = await new Cluster().found(500_000, false);
-  await cluster.must({ name: "set-rules", by, zone: "UTC", rules: [{ id: "r", when: {}, action: { do: "activity", activity: "P-1" } }] });
+  await cluster.must({
+    name: "set-rules",
+    by,
+    zone: "UTC",
+    rules: [{ id: "r", when: {}, action: { do: "activity", activity: "P-1" } }],
+  });
   const south = await OfflineBox.open(t, cluster, "south");
   await south.cut();
   await south.accept("s1", 1);
   const release = (effect: string) =>
-    south.ask({ name: "reserve", by: asAmelie, job: "s1" as JobId, printer: hall, settler: south.box, effect });
-  assert.partialDeepStrictEqual(await answered(south, release("none")), { refused: "price-changed", with: { effect: "none;P-1" } });
+    south.ask({
+      name: "reserve",
+      by: asAmelie,
+      job: "s1" as JobId,
+      printer: hall,
+      settler: south.box,
+      effect,
+    });
+  assert.partialDeepStrictEqual(await answered(south, release("none")), {
+    refused: "price-changed",
+    with: { effect: "none;P-1" },
+  });
   assert.ok(!isRefusal(await answered(south, release("none;P-1"))));
 });

@@ -13,9 +13,17 @@ interface Fact {
   readonly title: string;
 }
 
-const titles = (directory: string, texts?: EntryTexts): Promise<Journal<Fact, { add(): void; save(): number }>> =>
+const titles = (
+  directory: string,
+  texts?: EntryTexts,
+): Promise<Journal<Fact, { add(): void; save(): number }>> =>
   journalDirectory(join(directory, "journal")).then((files) =>
-    Journal.open({ files, ...(texts ? { texts } : {}), sum: () => ({ add: () => {}, save: () => 0 }), log: silent }),
+    Journal.open({
+      files,
+      ...(texts ? { texts } : {}),
+      sum: () => ({ add: () => {}, save: () => 0 }),
+      log: silent,
+    }),
   );
 
 test("a journal that was begun in clear goes on sealed, and is whole after a restart", async (t) => {
@@ -31,11 +39,16 @@ test("a journal that was begun in clear goes on sealed, and is whole after a res
   const journal = await titles(directory, texts);
   await journal.append(entry("Thesis"));
   await journal.close();
-  const written = readdirSync(join(directory, "journal")).map((name) => readFileSync(join(directory, "journal", name), "utf8"));
+  const written = readdirSync(join(directory, "journal")).map((name) =>
+    readFileSync(join(directory, "journal", name), "utf8"),
+  );
   assert.deepEqual([/Letter/.test(written.join()), /Thesis/.test(written.join())], [true, false]);
   const again = await titles(directory, texts);
   const facts: Fact[] = [];
   for await (const entries of again.entries(0)) facts.push(...entries.map(({ fact }) => fact));
-  assert.deepEqual([facts, again.quarantine, again.last], [[{ title: "Letter" }, { title: "Thesis" }], undefined, journal.last]);
+  assert.deepEqual(
+    [facts, again.quarantine, again.last],
+    [[{ title: "Letter" }, { title: "Thesis" }], undefined, journal.last],
+  );
   await again.close();
 });

@@ -43,7 +43,11 @@ test("a cashier opens, takes money and counts while the box is cut off, and one 
   const receipts = cluster.rows.filter(isPosted).flatMap(({ till: line }) => line?.receipt ?? []);
   assert.deepEqual(receipts, ["desk-1", "desk-2", "desk-3", "desk-4"]);
   assert.equal(cluster.account.balance, 40_000);
-  const { held, receipts: count, open } = JSON.parse(cluster.durable.keys.get(keys.tillState(till))?.value ?? "") as TillState;
+  const {
+    held,
+    receipts: count,
+    open,
+  } = JSON.parse(cluster.durable.keys.get(keys.tillState(till))?.value ?? "") as TillState;
   assert.deepEqual([held.cash, count, open?.by], [60_000, 4, operator.name]);
   assert.deepEqual(cluster.breaches(), []);
 });
@@ -52,7 +56,8 @@ const by = operator;
 const euro = 10_000;
 let acts = 0;
 const id = (): CommandId => `till-${++acts}` as CommandId;
-const opening = (float: number) => ({ name: "open-till", by, id: id(), till, float: money(float * euro) }) as const;
+const opening = (float: number) =>
+  ({ name: "open-till", by, id: id(), till, float: money(float * euro) }) as const;
 const payment = (amount: number) =>
   ({
     name: "top-up",
@@ -63,9 +68,25 @@ const payment = (amount: number) =>
     reason: "Desk",
     till: { name: till, form: "cash" },
   }) as const;
-const payOut = () => ({ name: "pay-out-cash", by, id: id(), till, user: amelie, amount: money(euro), reason: "Leaves" }) as const;
+const payOut = () =>
+  ({
+    name: "pay-out-cash",
+    by,
+    id: id(),
+    till,
+    user: amelie,
+    amount: money(euro),
+    reason: "Leaves",
+  }) as const;
 const count = (cash: number, left: number) =>
-  ({ name: "close-till", by, id: id(), till, counted: { ...noAmounts, cash: money(cash * euro) }, left: money(left * euro) }) as const;
+  ({
+    name: "close-till",
+    by,
+    id: id(),
+    till,
+    counted: { ...noAmounts, cash: money(cash * euro) },
+    left: money(left * euro),
+  }) as const;
 
 const linesOf = ({ rows }: Cluster): TillLine[] => rows.filter(isPosted).flatMap((row) => row.till ?? []);
 const receiptsOf = (cluster: Cluster): string[] =>
@@ -120,7 +141,10 @@ test("payments at once whose answers are lost, behind a copy that lags, have the
   const place = await openDesk(t);
   place.copy.holds = true;
   await place.must(payOut());
-  assert.equal(((await place.ask({ ...payOut(), amount: money(99 * euro) })) as { refused: string }).refused, "account-limit-reached");
+  assert.equal(
+    ((await place.ask({ ...payOut(), amount: money(99 * euro) })) as { refused: string }).refused,
+    "account-limit-reached",
+  );
   place.link = "mute";
   const paid = await Promise.all([place.must(payment(1)), place.must(payment(2))]);
   await place.heal();
@@ -168,7 +192,10 @@ test("a cheque of the former box is not missing because a float was counted at t
   await cluster.must({ name: "set-till", by, till: { ...desk, box: "elsewhere" as BoxId } });
   await cluster.must(opening(15));
   await place.heal();
-  await cluster.must({ ...count(15, 15), counted: { ...noAmounts, cash: money(15 * euro), cheque: money(2 * euro) } });
+  await cluster.must({
+    ...count(15, 15),
+    counted: { ...noAmounts, cash: money(15 * euro), cheque: money(2 * euro) },
+  });
   assert.deepEqual(
     linesOf(cluster).filter(({ act }) => act === "difference"),
     [],
@@ -182,7 +209,15 @@ test("a count is booked although its till was removed, and its box declared dead
   await place.must(opening(14));
   await place.must(count(14, 0));
   await place.cluster.must({ name: "remove-till", by, till });
-  await place.cluster.must({ name: "declare-dead", by, box: place.box, epoch: 1, reason: "gone", reservations: [], accounts: [] });
+  await place.cluster.must({
+    name: "declare-dead",
+    by,
+    box: place.box,
+    epoch: 1,
+    reason: "gone",
+    reservations: [],
+    accounts: [],
+  });
   await place.heal();
   assert.deepEqual([differencesOf(place.cluster), cashOf(place.cluster)], [[-1], [0, 0]]);
 });

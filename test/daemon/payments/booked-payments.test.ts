@@ -6,7 +6,14 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { Keeper } from "../../../daemon/books/index.ts";
 import { reversalRound } from "../../../daemon/domain/booked-payment.ts";
-import { type BoxId, type ContractName, creditOf, type PaymentId, paymentPrefixAt, reversalOf } from "../../../daemon/domain/ids.ts";
+import {
+  type BoxId,
+  type ContractName,
+  creditOf,
+  type PaymentId,
+  paymentPrefixAt,
+  reversalOf,
+} from "../../../daemon/domain/ids.ts";
 import { type Actor, isMoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
@@ -32,12 +39,35 @@ async function openSite(t: TestContext, count = 1) {
   t.after(() => place.close().then(() => rm(folder, { recursive: true })));
   const { accounting, books } = place;
   await accounting.propose({ name: "set-vat", by: operator, vat: { due: "payment", permille: 200 } });
-  await accounting.propose({ name: "set-payment-contract", by: operator, contract: { name: contract, provider: "stripe", mode: "live" } });
+  await accounting.propose({
+    name: "set-payment-contract",
+    by: operator,
+    contract: { name: contract, provider: "stripe", mode: "live" },
+  });
   for (let n = 0; n < count; n++) {
     const paid = { user: ann, amount: money(120_000) };
-    const payment = { ...paid, id: idOf(n), contract, box: "box" as BoxId, at: start + n, until: start, reference: `cs_${n}` };
-    await accounting.propose({ name: "begin-payment", by: byBox, payment: { ...payment, mode: "live", state: "open" } });
-    await accounting.propose({ name: "credit-payment", by: byBox, id: creditOf(idOf(n)), payment: idOf(n), ...paid, reason: "Stripe" });
+    const payment = {
+      ...paid,
+      id: idOf(n),
+      contract,
+      box: "box" as BoxId,
+      at: start + n,
+      until: start,
+      reference: `cs_${n}`,
+    };
+    await accounting.propose({
+      name: "begin-payment",
+      by: byBox,
+      payment: { ...payment, mode: "live", state: "open" },
+    });
+    await accounting.propose({
+      name: "credit-payment",
+      by: byBox,
+      id: creditOf(idOf(n)),
+      payment: idOf(n),
+      ...paid,
+      reason: "Stripe",
+    });
   }
   const records = new PaymentRecords(place);
   const trim = () => trimStore({ ...place, clock: { now: () => start + yearMs, sleep: async () => {} } });
@@ -48,7 +78,13 @@ async function openSite(t: TestContext, count = 1) {
     stored: () => accounting.ask({ name: "payments" }).length,
     balance: () => accounting.ask({ name: "user-credit", user: ann })?.balance,
     forget: async () => {
-      const keeper = new Keeper({ books: books.file, outbox: accounting, incarnation, clock: new ManualClock(), log });
+      const keeper = new Keeper({
+        books: books.file,
+        outbox: accounting,
+        incarnation,
+        clock: new ManualClock(),
+        log,
+      });
       await keeper.settled();
       await keeper.close();
       await trim();
@@ -87,7 +123,10 @@ test("forgotten payments are found by either id, by person and by time, and list
   assert.deepEqual([ids(page.payments), page.total], [[idOf(2), idOf(1)], 3]);
   assert.deepEqual(ids(records.list({ limit: 2, before: idOf(1) }).payments), [first]);
   assert.deepEqual(ids(records.listOf(ann, 1)), [idOf(2)]);
-  assert.deepEqual(ids([...records.credited(paymentPrefixAt(start + 1), paymentPrefixAt(start + 2))].flat()), [idOf(1)]);
+  assert.deepEqual(
+    ids([...records.credited(paymentPrefixAt(start + 1), paymentPrefixAt(start + 2))].flat()),
+    [idOf(1)],
+  );
 });
 
 test("reversals of a forgotten payment book only the difference, up and down, at the VAT of its row", async (t) => {
@@ -131,16 +170,32 @@ test("no report undoes a reversal by hand; an administrator can, by settling the
   await reverse(120_000, operator);
   await forget();
   assert.partialDeepStrictEqual(await reverse(0), { refused: "changed-meanwhile" });
-  const finding = { id: `${first}.reinstated`, kind: "reinstated", contract, payment: first, reversed: money(20_000) } as const;
+  const finding = {
+    id: `${first}.reinstated`,
+    kind: "reinstated",
+    contract,
+    payment: first,
+    reversed: money(20_000),
+  } as const;
   await accounting.propose({ name: "record-payment-finding", by: byBox, finding });
-  await accounting.propose({ name: "settle-payment-finding", by: operator, finding: finding.id, user: ann, reason: "dispute won" });
+  await accounting.propose({
+    name: "settle-payment-finding",
+    by: operator,
+    finding: finding.id,
+    user: ann,
+    reason: "dispute won",
+  });
   assert.equal(balance(), 100_000);
 });
 
 test("a box whose copy lags cannot call a credited payment unknown, and no finding credits it again", async (t) => {
   const { accounting, forget, balance } = await openSite(t);
   const finding = { id: "digest.unverified", kind: "unverified", contract, payment: first } as const;
-  const unknown = await accounting.propose({ name: "record-payment-finding", by: byBox, finding: { ...finding, kind: "unknown" } });
+  const unknown = await accounting.propose({
+    name: "record-payment-finding",
+    by: byBox,
+    finding: { ...finding, kind: "unknown" },
+  });
   assert.partialDeepStrictEqual(unknown, { refused: "changed-meanwhile" });
   await accounting.propose({ name: "record-payment-finding", by: byBox, finding });
   await forget();
@@ -161,7 +216,9 @@ test("a reversal that arrives after a later notification was found right is refu
   const reversal = { name: "reverse-payment", by: byBox, payment: first, user: ann, reason: "bank" } as const;
   const disputed = { ...reversal, id: reversalOf(first, money(120_000), 0), total: money(120_000) };
   await accounting.propose({ ...reversal, total: money(0) });
-  assert.partialDeepStrictEqual(await accounting.propose({ ...disputed, after: 0 }), { refused: "changed-meanwhile" });
+  assert.partialDeepStrictEqual(await accounting.propose({ ...disputed, after: 0 }), {
+    refused: "changed-meanwhile",
+  });
   assert.equal(balance(), 120_000);
   await accounting.propose({ ...disputed, after: 1 });
   assert.equal(balance(), 0);

@@ -34,7 +34,8 @@ async function openShop(t: TestContext): Promise<Shop> {
   t.after(() => stripe[Symbol.asyncDispose]());
   const stage = await stripeStage(t, stripe);
   const { world, deps } = stage.box;
-  const event: Shop["event"] = (payment, type) => stripe.event(payment, { at: stage.now(), ...(type ? { type } : {}) });
+  const event: Shop["event"] = (payment, type) =>
+    stripe.event(payment, { at: stage.now(), ...(type ? { type } : {}) });
   return {
     ...stage,
     stripe,
@@ -48,9 +49,13 @@ async function openShop(t: TestContext): Promise<Shop> {
       await stage.workedOff();
     },
     forget: () => {
-      for (const key of [...world.records.keys()]) if (/^\/(q\/paid|q\/payment|k\/receipt|k\/row)\//.test(key)) world.records.delete(key);
+      for (const key of [...world.records.keys()])
+        if (/^\/(q\/paid|q\/payment|k\/receipt|k\/row)\//.test(key)) world.records.delete(key);
     },
-    findings: () => deps.accounting.ask({ name: "payment-findings" }).map(({ kind, amount, reversed }) => [kind, amount, reversed]),
+    findings: () =>
+      deps.accounting
+        .ask({ name: "payment-findings" })
+        .map(({ kind, amount, reversed }) => [kind, amount, reversed]),
   };
 }
 
@@ -71,7 +76,11 @@ test("a dispute a year later is taken back once, given back when it is won, and 
   shop.wait(365 * dayMs);
   payment.disputes = [{ cents: 2_000, status: "needs_response" }];
   const withdrawn = { ...payment, disputes: [{ cents: 2_000, status: "needs_response" }] };
-  for (const type of ["charge.dispute.funds_withdrawn", "charge.dispute.funds_withdrawn", "checkout.session.completed"]) {
+  for (const type of [
+    "charge.dispute.funds_withdrawn",
+    "charge.dispute.funds_withdrawn",
+    "checkout.session.completed",
+  ]) {
     shop.forget();
     await shop.notify(payment, type);
     assert.equal(shop.balance(), 0, type);
@@ -93,7 +102,8 @@ test("a notification waits at a box whose old copy of the state shows its total 
   payment.disputes = [{ cents: 2_000, status: "needs_response" }];
   await shop.notify(payment, "charge.dispute.funds_withdrawn");
   let old = accounting.ask({ name: "payment", id: payment.order as PaymentId, user: amelie });
-  const ask: Accounting["ask"] = (query) => (query.name === "payment" && old ? (old as never) : accounting.ask(query));
+  const ask: Accounting["ask"] = (query) =>
+    query.name === "payment" && old ? (old as never) : accounting.ask(query);
   const answers: unknown[] = [];
   const propose: Accounting["propose"] = async (command) => {
     const outcome = await accounting.propose(command);
@@ -125,7 +135,10 @@ test("without any notification, a dispute on day 110 is found, also for a row wi
   await shop.notify(payment);
   await shop.boxes[0].review();
   shop.forget();
-  Reflect.deleteProperty(shop.box.world.rows.findLast(({ kind }) => kind === "top-up") as MoneyRow, "provider");
+  Reflect.deleteProperty(
+    shop.box.world.rows.findLast(({ kind }) => kind === "top-up") as MoneyRow,
+    "provider",
+  );
   payment.disputes = [{ cents: 2_000, status: "lost" }];
   shop.wait(110 * dayMs);
   const restarted = shop.open("box-1");
@@ -205,7 +218,10 @@ test("an open payment whose provider fails for a month becomes a finding, which 
   shop.stripe.away = true;
   shop.wait(31 * dayMs);
   await shop.boxes[0].askDue();
-  assert.deepEqual([shop.findings()[0]?.[0], shop.boxes[0].records.find(order as PaymentId)?.state], ["unconfirmed", "expired"]);
+  assert.deepEqual(
+    [shop.findings()[0]?.[0], shop.boxes[0].records.find(order as PaymentId)?.state],
+    ["unconfirmed", "expired"],
+  );
   shop.stripe.away = false;
   await shop.boxes[0].act("ask", { payment: order as PaymentId, user: amelie });
   assert.deepEqual([shop.findings(), shop.balance()], [[], 200_000]);
@@ -243,7 +259,8 @@ function openObserver(shop: Shop, skewMs = 0): { readonly observer: OnlinePaymen
     box: { role: "observer" },
     "payment-contract": accounting.ask({ name: "payment-contract", contract }),
   };
-  const ask = ((query: { name: string }) => answers[query.name] ?? accounting.ask(query as never)) as Accounting["ask"];
+  const ask = ((query: { name: string }) =>
+    answers[query.name] ?? accounting.ask(query as never)) as Accounting["ask"];
   const parts = { accounting: { ask, propose: () => assert.fail("only voters decide") }, skewMs };
   return {
     observer: shop.open("observer", parts),
@@ -261,15 +278,25 @@ test("an observer with a wrong clock keeps notifications sealed for weeks and ov
   const payment = await shop.pay(2_000);
   shop.forget();
   const { observer, link } = openObserver(shop, 3 * 60 * 60_000);
-  const forged = shop.stripe.event(payment, { at: shop.now(), cents: 9_900, secret: "whsec_guessed0by0somebody" });
-  for (const event of [shop.event(payment), forged]) assert.equal(await observer.receive(contract, received(event)), "heard");
+  const forged = shop.stripe.event(payment, {
+    at: shop.now(),
+    cents: 9_900,
+    secret: "whsec_guessed0by0somebody",
+  });
+  for (const event of [shop.event(payment), forged])
+    assert.equal(await observer.receive(contract, received(event)), "heard");
   const inbox = join(shop.folder, "observer", "payments");
-  for (const name of await readdir(inbox)) assert.doesNotMatch(await readFile(join(inbox, name), "utf8"), /checkout\.session/);
+  for (const name of await readdir(inbox))
+    assert.doesNotMatch(await readFile(join(inbox, name), "utf8"), /checkout\.session/);
   shop.wait(20 * dayMs);
   await observer.workOff();
   assert.deepEqual(observer.backlog(), { overdue: 2, isFull: false });
   await link();
-  assert.deepEqual(shop.findings(), [["unknown", 200_000, undefined]], "the signature was fresh when it arrived");
+  assert.deepEqual(
+    shop.findings(),
+    [["unknown", 200_000, undefined]],
+    "the signature was fresh when it arrived",
+  );
 });
 
 test("when the secret changes while an observer is cut off, a known payment is asked for and the rest is a finding", async (t) => {
@@ -280,15 +307,24 @@ test("when the secret changes while an observer is cut off, a known payment is a
   const { observer, link } = openObserver(shop);
   for (const payment of [lost, known]) await observer.receive(contract, received(shop.event(payment)));
   const secrets = { endpoint: shop.box.deps.secrets.seal("whsec_another0secret") };
-  shop.box.world.must({ name: "set-payment-contract", by, contract: { name: contract, provider: "stripe" }, secrets });
+  shop.box.world.must({
+    name: "set-payment-contract",
+    by,
+    contract: { name: contract, provider: "stripe" },
+    secrets,
+  });
   await link();
   assert.deepEqual([shop.balance(), shop.findings()], [200_000, [["unverified", undefined, undefined]]]);
 });
 
 test("a full inbox acknowledges nothing, and unsigned notifications leave room for signed ones", async (t) => {
   const { box, folder } = await openShop(t);
-  const inbox = new NotificationInbox({ ...box.deps, directory: join(folder, "small") }, { count: 2, bytes: 10_000 });
+  const inbox = new NotificationInbox(
+    { ...box.deps, directory: join(folder, "small") },
+    { count: 2, bytes: 10_000 },
+  );
   const kept: boolean[] = [];
-  for (const share of [0.5, 0.5, 1, 1]) kept.push(await inbox.keep({ contract }, { query: "", body: "{}", signature: "" }, share));
+  for (const share of [0.5, 0.5, 1, 1])
+    kept.push(await inbox.keep({ contract }, { query: "", body: "{}", signature: "" }, share));
   assert.deepEqual([kept, inbox.backlog().isFull], [[true, false, true, false], true]);
 });

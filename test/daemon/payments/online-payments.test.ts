@@ -25,7 +25,10 @@ test("a notification five times, two of them at once at two boxes, and one forge
   const forged = stripe.event(payment, { cents: 10_000, secret: "whsec_guessed0by0somebody" });
   assert.equal(await one.receive(contract, received(forged)), "forged");
   const event = received(stripe.event(payment));
-  assert.deepEqual(await Promise.all([one.receive(contract, event), two.receive(contract, event)]), ["heard", "heard"]);
+  assert.deepEqual(await Promise.all([one.receive(contract, event), two.receive(contract, event)]), [
+    "heard",
+    "heard",
+  ]);
   for (const again of [one, two, one]) assert.equal(await again.receive(contract, event), "heard");
   await it.workedOff();
   assert.equal(it.balance(), 100_000);
@@ -45,7 +48,10 @@ test("a signed notification with another amount gives nothing, and is listed; th
   payment.end = "paid";
   await hear(stripe.event(payment, { cents: 10_000 }));
   const [listed] = it.box.deps.accounting.ask({ name: "payments" });
-  assert.deepEqual([listed?.state, listed?.doubt, listed?.reported, it.balance()], ["doubt", "amount", 1_000_000, 0]);
+  assert.deepEqual(
+    [listed?.state, listed?.doubt, listed?.reported, it.balance()],
+    ["doubt", "amount", 1_000_000, 0],
+  );
   await hear(stripe.event(payment));
   assert.equal(it.balance(), 100_000, "the right amount counts, however late");
 });
@@ -118,7 +124,10 @@ test("whoever presses twice gets the same page, and pays once; too small an amou
     purpose: "credit",
     language: "fr",
   } as const;
-  assert.deepEqual(await it.boxes[0].act("begin", start), { refused: "payment-least", with: { total: 5_000 } });
+  assert.deepEqual(await it.boxes[0].act("begin", start), {
+    refused: "payment-least",
+    with: { total: 5_000 },
+  });
 });
 
 test("a provider's words about a wrong key do not repeat the key", async (t) => {
@@ -134,14 +143,25 @@ test("a provider's words about a wrong key do not repeat the key", async (t) => 
 
 test("PayZen: a link to pay, a signed notification, and the order itself when it is asked for", async (t) => {
   await using payzen = await startPayzen();
-  const it = await stage(t, "payzen", { shop: payzenShop, address: payzen.address }, { password: payzenPassword });
+  const it = await stage(
+    t,
+    "payzen",
+    { shop: payzenShop, address: payzen.address },
+    { password: payzenPassword },
+  );
   await it.begin(1_000);
   const payment = onlyPayment(payzen);
   it.wait(31_000);
   await it.boxes[0].askDue();
   assert.equal(it.balance(), 0, "no transaction yet");
   payment.end = "paid";
-  assert.equal(await it.boxes[0].receive(contract, received(payzen.notification(payment, { password: "testpassword_guess" }))), "forged");
+  assert.equal(
+    await it.boxes[0].receive(
+      contract,
+      received(payzen.notification(payment, { password: "testpassword_guess" })),
+    ),
+    "forged",
+  );
   assert.equal(await it.boxes[0].receive(contract, received(payzen.notification(payment))), "heard");
   await it.workedOff();
   assert.equal(it.balance(), 100_000);
@@ -155,7 +175,12 @@ test("PayZen: a link to pay, a signed notification, and the order itself when it
 
 test("PayZen: a notification in vads fields is only believed once asked for, and a debit canceled before its capture is taken back", async (t) => {
   await using payzen = await startPayzen();
-  const it = await stage(t, "payzen", { shop: payzenShop, address: payzen.address }, { password: payzenPassword });
+  const it = await stage(
+    t,
+    "payzen",
+    { shop: payzenShop, address: payzen.address },
+    { password: payzenPassword },
+  );
   await it.begin(1_000);
   const payment = onlyPayment(payzen);
   const balanceAfter = async (sent: SentNotification): Promise<number> => {
@@ -192,7 +217,12 @@ test("Stripe: a dispute takes the credit, and gives it back when it is won", asy
 
 test("PayFiP: anybody may name a payment, and only the service says that it is paid; a test never pays", async (t) => {
   await using payfip = await startPayfip();
-  const it = await stage(t, "payfip", { numcli: payfipClient, saisie: "W", mel: "regie@school.example", address: payfip.address });
+  const it = await stage(t, "payfip", {
+    numcli: payfipClient,
+    saisie: "W",
+    mel: "regie@school.example",
+    address: payfip.address,
+  });
   const page = await it.begin(1_000);
   const payment = onlyPayment(payfip);
   assert.equal(page, `${payfip.address}/tpa/paiementws.web?idop=${payment.reference}`);
@@ -214,7 +244,12 @@ test("PayFiP: anybody may name a payment, and only the service says that it is p
 
 test("a payment of somebody whose provider is away stays open, and is credited when it answers", async (t) => {
   await using payfip = await startPayfip();
-  const it = await stage(t, "payfip", { numcli: payfipClient, saisie: "W", mel: "regie@school.example", address: payfip.address });
+  const it = await stage(t, "payfip", {
+    numcli: payfipClient,
+    saisie: "W",
+    mel: "regie@school.example",
+    address: payfip.address,
+  });
   await it.begin(1_000);
   onlyPayment(payfip).end = "paid";
   payfip.away = true;
@@ -223,6 +258,8 @@ test("a payment of somebody whose provider is away stays open, and is credited w
   const [open] = it.box.deps.accounting.ask({ name: "payments" });
   assert.equal(open?.state, "open");
   payfip.away = false;
-  assert.deepEqual(await it.boxes[0].act("ask", { payment: open?.id as PaymentId, user: amelie }), { done: true });
+  assert.deepEqual(await it.boxes[0].act("ask", { payment: open?.id as PaymentId, user: amelie }), {
+    done: true,
+  });
   assert.equal(it.balance(), 100_000);
 });

@@ -29,7 +29,10 @@ export interface Stage {
   /** Holds the data directory of each box, by its name. */
   readonly folder: string;
   /** Starts a box on its data directory, also a second time. */
-  open(name: string, parts?: { readonly accounting?: Pick<Accounting, "ask" | "propose">; readonly skewMs?: number }): OnlinePayments;
+  open(
+    name: string,
+    parts?: { readonly accounting?: Pick<Accounting, "ask" | "propose">; readonly skewMs?: number },
+  ): OnlinePayments;
   now(): number;
   balance(): number;
   begin(cents: number): Promise<string>;
@@ -51,7 +54,14 @@ export async function stage(
   const { accounting, secrets: keys, random, log } = box.deps;
   const folder = await mkdtemp(join(tmpdir(), "quoin-payments-"));
   t.after(() => rm(folder, { recursive: true, force: true }));
-  box.world.must({ name: "add-user", by, user: amelie, login: "amelie", displayName: "Amélie", limited: true });
+  box.world.must({
+    name: "add-user",
+    by,
+    user: amelie,
+    login: "amelie",
+    displayName: "Amélie",
+    limited: true,
+  });
   const sealed = Object.fromEntries(Object.entries(secrets).map(([name, text]) => [name, keys.seal(text)]));
   const offered = { name: contract, provider, fields, mode: "live", offered: true } as const;
   box.world.must({ name: "set-payment-contract", by, contract: offered, secrets: sealed });
@@ -91,7 +101,9 @@ export async function stage(
     },
     workedOff: () =>
       until("all notifications to be worked off", async () => {
-        const names = ["box-1", "box-2"].map((name) => readdir(join(folder, name, "payments")).catch(() => []));
+        const names = ["box-1", "box-2"].map((name) =>
+          readdir(join(folder, name, "payments")).catch(() => []),
+        );
         return (await Promise.all(names)).flat().length === 0;
       }),
     wait: (ms) => {
@@ -104,7 +116,8 @@ export const stripeStage = (t: TestContext, { address }: ProviderServer): Promis
   stage(t, "stripe", { address }, { key: stripeKey, endpoint: stripeEndpoint });
 
 export const received = ({ query = "", headers, body = "" }: SentNotification): Notification => ({
-  ...{ query, body },
+  query,
+  body,
   signature: headers["stripe-signature"] ?? "",
 });
 

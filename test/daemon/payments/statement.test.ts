@@ -17,14 +17,25 @@ const paid = (n: number, euros: number, more: { at?: number; reversed?: number }
 
 /** `#3` in a line stands for the id of payment 3. */
 function compare(lines: readonly string[], credited: readonly ReturnType<typeof paid>[]) {
-  const rows = lines.map((line, i) => ({ row: i + 1, cells: line.replace(/#(\d)/, (_, n) => id(Number(n))).split(";") }));
-  const file = readStatement(rows, { currency: "EUR", amountHere: (payment) => credited.find((each) => each.id === payment)?.amount });
+  const rows = lines.map((line, i) => ({
+    row: i + 1,
+    cells: line.replace(/#(\d)/, (_, n) => id(Number(n))).split(";"),
+  }));
+  const file = readStatement(rows, {
+    currency: "EUR",
+    amountHere: (payment) => credited.find((each) => each.id === payment)?.amount,
+  });
   if (!file) return undefined;
   const differences = compareStatement(file.lines, credited, "Europe/Paris").map(
     ({ kind, payment, here, there }) =>
       `${Number(payment.slice(2))} ${kind} ${[here, there].map((amount) => (amount === undefined ? "-" : amount / 10_000)).join(" ")}`,
   );
-  return { differences, refused: file.refused.map(({ row, why }) => `${row} ${why}`), others: file.others, inCents: file.inCents };
+  return {
+    differences,
+    refused: file.refused.map(({ row, why }) => `${row} ${why}`),
+    others: file.others,
+    inCents: file.inCents,
+  };
 }
 
 test("a missing, a foreign, a doubled and another amount are differences; 500.00 is not 5.00", () => {
@@ -39,7 +50,14 @@ test("a missing, a foreign, a doubled and another amount are differences; 500.00
     "ch_7;;;5,00;;;Paid;#8",
     "ch_8;;;5,00;;;Paid;#8",
   ];
-  const credited = [paid(1, 10), paid(2, 5), paid(3, 5), paid(6, 5), paid(7, 5, { at: noon + 3 * 24 * 3_600_000 }), paid(8, 5)];
+  const credited = [
+    paid(1, 10),
+    paid(2, 5),
+    paid(3, 5),
+    paid(6, 5),
+    paid(7, 5, { at: noon + 3 * 24 * 3_600_000 }),
+    paid(8, 5),
+  ];
   assert.deepEqual(compare(lines, credited), {
     differences: ["2 amount 5 500", "3 amount 5 500", "5 not-here - 5", "8 amount 5 10", "6 not-there 5 -"],
     refused: [],
@@ -79,19 +97,30 @@ test("Lyra's report is in cents; money that went back there and not here is a di
   ];
   const earlier = { at: noon - 9 * 24 * 3_600_000 };
   const credited = [paid(1, 10), paid(2, 10, { ...earlier, reversed: 4 }), paid(3, 5), paid(4, 5, earlier)];
-  assert.deepEqual(compare(lines, credited), { differences: ["1 amount 10 6", "3 amount 5 0.05"], refused: [], others: 0, inCents: true });
+  assert.deepEqual(compare(lines, credited), {
+    differences: ["1 amount 10 6", "3 amount 5 0.05"],
+    refused: [],
+    others: 0,
+    inCents: true,
+  });
 });
 
 test("whole numbers are cents only where the payments prove it and no head says euros", () => {
   const credited = [paid(1, 10), paid(2, 5)];
   const read = (head: string, ...amounts: number[]) =>
     compare([`Ref;${head}`, ...amounts.map((amount, i) => `#${i + 1};${amount}`)], credited);
-  assert.deepEqual([read("Montant", 1000, 500)?.inCents, read("Montant", 1000, 500)?.differences], [true, []]);
+  assert.deepEqual(
+    [read("Montant", 1000, 500)?.inCents, read("Montant", 1000, 500)?.differences],
+    [true, []],
+  );
   assert.deepEqual(read("Montant", 10, 500)?.differences, ["2 amount 5 500"]);
   assert.equal(read("Montant (€)", 1000, 500)?.differences.length, 2);
 });
 
 test("a file without amounts is no statement", () => {
   assert.equal(compare(["name;login", "Amélie;amelie"], []), undefined);
-  assert.deepEqual(compare(["Montant total;10,00", "Référence;Montant;Résultat", "#1;10,00;A"], [])?.differences, []);
+  assert.deepEqual(
+    compare(["Montant total;10,00", "Référence;Montant;Résultat", "#1;10,00;A"], [])?.differences,
+    [],
+  );
 });

@@ -58,13 +58,21 @@ export class AccountingDouble {
       return { done: true };
     };
     const open = (): User[] => this.users.filter((user) => !user.closed);
-    const ask = (query: { name: string; id?: string; login?: string; typed?: string; indexes?: readonly string[]; subject?: string }) => {
+    const ask = (query: {
+      name: string;
+      id?: string;
+      login?: string;
+      typed?: string;
+      indexes?: readonly string[];
+      subject?: string;
+    }) => {
       switch (query.name) {
         case "user":
           return this.users.find((user) => user.id === query.id);
         case "user-by-name":
           return personNamed(query.typed ?? "", "any", {
-            byLogin: (login) => (this.namesakes.has(login) ? undefined : open().find((user) => user.login === login)),
+            byLogin: (login) =>
+              this.namesakes.has(login) ? undefined : open().find((user) => user.login === login),
             byEmail: () => undefined,
           });
         case "user-by-login":

@@ -20,7 +20,12 @@ function stage(outcome: object = { id: ann }) {
     return outcome;
   };
   const accounting = { propose } as never;
-  const binding = new CardBinding({ accounting, secrets: { cardIndex: (number) => `1.${number}` }, clock, claims });
+  const binding = new CardBinding({
+    accounting,
+    secrets: { cardIndex: (number) => `1.${number}` },
+    clock,
+    claims,
+  });
   return { clock, proposed, claims, binding };
 }
 

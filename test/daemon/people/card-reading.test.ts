@@ -4,8 +4,10 @@ import { test } from "node:test";
 import type { TerminalName, UserId } from "../../../daemon/domain/ids.ts";
 import { CardReading } from "../../../daemon/people/card-reading.ts";
 
-const [ann, ben] = ["ann" as UserId, "ben" as UserId];
-const [hall, door] = ["hall" as TerminalName, "door" as TerminalName];
+const ann = "ann" as UserId;
+const ben = "ben" as UserId;
+const hall = "hall" as TerminalName;
+const door = "door" as TerminalName;
 
 function reading() {
   const clock = { at: 0, monotonic: () => clock.at };

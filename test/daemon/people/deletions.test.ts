@@ -31,11 +31,18 @@ const settled = () => new Promise((resolve) => setImmediate(resolve));
 test("a deletion is done once its time is over, and not at all when it is undone", async () => {
   const { clock, deletions, done, begin } = begun();
   for (const job of [one, two, one]) begin(job);
-  assert.deepEqual([deletions.has(one), deletions.undo(two, owner), deletions.undo(two, owner)], [true, true, false]);
+  assert.deepEqual(
+    [deletions.has(one), deletions.undo(two, owner), deletions.undo(two, owner)],
+    [true, true, false],
+  );
   clock.advance(9_999);
   assert.deepEqual(done, []);
   clock.advance(1);
-  assert.deepEqual([done, deletions.has(one), deletions.undo(one, operator)], [["one by ann"], true, false], "it is being done");
+  assert.deepEqual(
+    [done, deletions.has(one), deletions.undo(one, operator)],
+    [["one by ann"], true, false],
+    "it is being done",
+  );
   await settled();
   assert.deepEqual([deletions.has(one), deletions.undo(one, operator)], [false, false]);
 });
@@ -46,7 +53,10 @@ test("an operator's deletion replaces the owner's, who cannot undo it; an owner'
   clock.advance(5_000);
   begin(one, operator);
   begin(one);
-  assert.deepEqual([deletions.canUndo(one, owner), deletions.undo(one, owner), deletions.has(one)], [false, false, true]);
+  assert.deepEqual(
+    [deletions.canUndo(one, owner), deletions.undo(one, owner), deletions.has(one)],
+    [false, false, true],
+  );
   clock.advance(9_999);
   assert.deepEqual(done, [], "the operator has ten seconds, too");
   clock.advance(1);

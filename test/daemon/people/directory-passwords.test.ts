@@ -51,9 +51,21 @@ async function stage(t: TestContext): Promise<Stage> {
     },
   } as const;
   const start = async () => {
-    const passwords = await DirectoryPasswords.open({ directories, secrets, clock, random: systemRandom, data });
+    const passwords = await DirectoryPasswords.open({
+      directories,
+      secrets,
+      clock,
+      random: systemRandom,
+      data,
+    });
     written.push(passwords);
-    const signIn = createSignIn({ accounting: state.accounting, secrets, clock, box: "box-1" as BoxId, directories: passwords });
+    const signIn = createSignIn({
+      accounting: state.accounting,
+      secrets,
+      clock,
+      box: "box-1" as BoxId,
+      directories: passwords,
+    });
     return { signIn, passwords };
   };
   return { clock, state, directory, data, start };
@@ -88,7 +100,8 @@ test("while the directory is away the last right password counts for a week, als
   directory.isAway = true;
   const { signIn } = await start();
   assert.equal(outcome(await signIn.byPassword("amelie", "right horse", "desk")), "amelie");
-  for (let tries = 0; tries < 6; tries++) assert.equal(outcome(await signIn.byPassword("bruno", "right horse", "desk")), "directory-away");
+  for (let tries = 0; tries < 6; tries++)
+    assert.equal(outcome(await signIn.byPassword("bruno", "right horse", "desk")), "directory-away");
   clock.advance(rememberedMs);
   assert.equal(outcome(await signIn.byPassword("amelie", "right horse", "desk")), "directory-away");
 });
@@ -118,10 +131,19 @@ test("a directory that does not answer is not asked again for half a minute", as
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   t.after(() => server.close());
   const { port } = server.address() as AddressInfo;
-  const options = { address: `ldaps://127.0.0.1:${port}`, base: "dc=school", account: "cn=reader", preset: "supann" };
+  const options = {
+    address: `ldaps://127.0.0.1:${port}`,
+    base: "dc=school",
+    account: "cn=reader",
+    preset: "supann",
+  };
   const directories = sourceDirectories({
-    ...{ clock, log: createLog({ level: "error" }), secrets: { unseal: (text) => text } },
-    accounting: { ask: () => ({ kind: "directory", options }) } as unknown as Parameters<typeof sourceDirectories>[0]["accounting"],
+    clock,
+    log: createLog({ level: "error" }),
+    secrets: { unseal: (text) => text },
+    accounting: { ask: () => ({ kind: "directory", options }) } as unknown as Parameters<
+      typeof sourceDirectories
+    >[0]["accounting"],
   });
   const user = { sources: [{ name: "school", id: "7", fields: [], digest: "" }] } as unknown as User;
   assert.equal(await directories.check(user, "right horse"), "away");

@@ -15,7 +15,8 @@ async function temporary(t: TestContext): Promise<string> {
   return join(path, "secrets");
 }
 
-const openAt = (directory: string): Promise<Secrets> => openSecrets({ directory, random: systemRandom, clock: systemClock });
+const openAt = (directory: string): Promise<Secrets> =>
+  openSecrets({ directory, random: systemRandom, clock: systemClock });
 
 test("keys are made at the first start, kept at the next, and readable by the daemon alone", async (t) => {
   const directory = await temporary(t);
@@ -42,7 +43,8 @@ test("what is sealed is opened by who has the same keys, and by nobody else", as
   assert.notEqual(secrets.seal("battery staple"), sealed);
   assert.equal((await openAt(directory)).unseal(sealed), "battery staple");
   assert.equal((await openAt(await temporary(t))).unseal(sealed), undefined);
-  for (const wrong of ["", "AAAA", `${sealed}AA`, sealed.slice(4)]) assert.equal(secrets.unseal(wrong), undefined, wrong);
+  for (const wrong of ["", "AAAA", `${sealed}AA`, sealed.slice(4)])
+    assert.equal(secrets.unseal(wrong), undefined, wrong);
 });
 
 test("a key that is not whole stops the start: it is never replaced in silence", async (t) => {
@@ -57,7 +59,8 @@ test("a key that is not whole stops the start: it is never replaced in silence",
 test("one card has one index however its reader writes it, and the index does not hold the number", async (t) => {
   const { cardIndex, codeIndex } = await openAt(await temporary(t));
   const index = cardIndex("04A1B2C3");
-  for (const written of ["04:a1:b2:c3", "04-A1-B2-C3", " 04a1b2c3\r", "04 A1 B2 C3"]) assert.equal(cardIndex(written), index);
+  for (const written of ["04:a1:b2:c3", "04-A1-B2-C3", " 04a1b2c3\r", "04 A1 B2 C3"])
+    assert.equal(cardIndex(written), index);
   assert.match(index, /^1\.[\w-]{43}$/);
   assert.notEqual(cardIndex("04A1B2C4"), index);
   assert.notEqual(codeIndex("04A1B2C3"), index, "cards and codes have keys of their own");
@@ -74,14 +77,19 @@ test("with a second key version new indexes use it, and old ones are still found
 
 test("hashes verify, differ each time, need the pepper, and a missing or foreign hash never matches", async (t) => {
   const secrets = await openAt(await temporary(t));
-  const [one, two] = [await secrets.hashSecret("pâté"), await secrets.hashSecret("pâté")];
+  const one = await secrets.hashSecret("pâté");
+  const two = await secrets.hashSecret("pâté");
   assert.match(one, /^\$scrypt\$ln=15,r=8,p=3\$/);
   assert.notEqual(one, two);
   assert.equal(await secrets.verifySecret("pâté".normalize("NFD"), one), true);
   assert.equal(await secrets.verifySecret("pate", one), false);
   assert.equal(await secrets.verifySecret("pâté", undefined), false);
   assert.equal(await secrets.verifySecret("pâté", "not a hash"), false);
-  assert.equal(await secrets.verifySecret("pâté", one.replace("ln=15", "ln=31")), false, "a hash cannot ask for the box's whole memory");
+  assert.equal(
+    await secrets.verifySecret("pâté", one.replace("ln=15", "ln=31")),
+    false,
+    "a hash cannot ask for the box's whole memory",
+  );
   const other = await openAt(await temporary(t));
   assert.equal(await other.verifySecret("pâté", one), false);
 });
@@ -89,7 +97,9 @@ test("hashes verify, differ each time, need the pepper, and a missing or foreign
 test("no more than two hashes at once, and a crowd is told so", async (t) => {
   const secrets = await openAt(await temporary(t));
   const outcomes = await Promise.allSettled(
-    Array.from({ length: 70 }, () => secrets.verifySecret("guess", "$scrypt$ln=1,r=1,p=1$" + "A".repeat(22) + "$" + "A".repeat(43))),
+    Array.from({ length: 70 }, () =>
+      secrets.verifySecret("guess", "$scrypt$ln=1,r=1,p=1$" + "A".repeat(22) + "$" + "A".repeat(43)),
+    ),
   );
   const refused = outcomes.filter((outcome) => outcome.status === "rejected");
   assert.equal(refused.length, 4, "two run, 64 wait");

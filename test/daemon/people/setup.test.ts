@@ -16,7 +16,8 @@ async function opened(t: TestContext) {
   const data = await mkdtemp(join(tmpdir(), "quoin-setup-"));
   t.after(() => rm(data, { recursive: true, force: true }));
   const { deps, world } = fakeBox();
-  const open = () => openSetup({ data, box, accounting: deps.accounting, clock: systemClock, random: systemRandom });
+  const open = () =>
+    openSetup({ data, box, accounting: deps.accounting, clock: systemClock, random: systemRandom });
   const claim = (login: string) =>
     world.propose({
       name: "claim-box",
@@ -45,8 +46,13 @@ test("the code is taken as people type it; a wrong one is told, and the twenty-f
   const setup = await open();
   const code = setup.code() ?? "";
   assert.equal(await setup.check(` ${code.toLowerCase().replace("-", " ")} `, "192.0.2.9"), undefined);
-  for (let i = 0; i < 20; i++) assert.deepEqual(await setup.check("AAAAA-AAAAA", "192.0.2.9"), { refused: "setup-code-wrong" });
-  assert.equal((await setup.check(code, "192.0.2.9"))?.refused, "locked", "even the right one, even after a restart");
+  for (let i = 0; i < 20; i++)
+    assert.deepEqual(await setup.check("AAAAA-AAAAA", "192.0.2.9"), { refused: "setup-code-wrong" });
+  assert.equal(
+    (await setup.check(code, "192.0.2.9"))?.refused,
+    "locked",
+    "even the right one, even after a restart",
+  );
   assert.equal((await (await open()).check(code, "192.0.2.10"))?.refused, "locked", "from anywhere");
 });
 
@@ -55,7 +61,14 @@ test("an administrator made by command is one, too: the code opens the box to no
   const setup = await open();
   const code = setup.code() ?? "";
   const by = { kind: "operator", name: "cli" } as const;
-  world.must({ name: "add-user", by, user: "u-ann" as UserId, login: "ann", displayName: "Ann", limited: true });
+  world.must({
+    name: "add-user",
+    by,
+    user: "u-ann" as UserId,
+    login: "ann",
+    displayName: "Ann",
+    limited: true,
+  });
   world.must({ name: "change-user", by, user: "u-ann" as UserId, change: { roles: ["administrator"] } });
   assert.equal(setup.isOpen(), false);
   assert.equal((await setup.check(code, "192.0.2.9"))?.refused, "setup-code-wrong");
@@ -74,6 +87,16 @@ test("claimed once: the second is refused, the code is gone, and stays gone", as
   assert.equal(setup.code(), undefined);
   assert.equal((await setup.check(code, "192.0.2.9"))?.refused, "setup-code-wrong");
   await assert.rejects(stat(file), { code: "ENOENT" });
-  world.must({ name: "close-user", by: { kind: "operator", name: "cli" }, user: "u-bernard" as UserId, jobs: [], reason: "left" });
-  assert.equal((await open()).code(), undefined, "an administrator who leaves does not open the box to the next passer-by");
+  world.must({
+    name: "close-user",
+    by: { kind: "operator", name: "cli" },
+    user: "u-bernard" as UserId,
+    jobs: [],
+    reason: "left",
+  });
+  assert.equal(
+    (await open()).code(),
+    undefined,
+    "an administrator who leaves does not open the box to the next passer-by",
+  );
 });

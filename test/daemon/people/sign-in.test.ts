@@ -24,7 +24,10 @@ let pinHash = "";
 before(async () => {
   directory = await mkdtemp(join(tmpdir(), "quoin-sign-in-"));
   secrets = await openSecrets({ directory, random: systemRandom, clock: systemClock });
-  [passwordHash, pinHash] = await Promise.all([secrets.hashSecret("right horse"), secrets.hashSecret("2580")]);
+  [passwordHash, pinHash] = await Promise.all([
+    secrets.hashSecret("right horse"),
+    secrets.hashSecret("2580"),
+  ]);
 });
 after(() => rm(directory, { recursive: true, force: true }));
 
@@ -45,7 +48,12 @@ function stage({ slow = false } = {}): Stage {
     await new Promise((resolve) => setImmediate(resolve));
     return (hash === passwordHash && text === "right horse") || (hash === pinHash && text === "2580");
   };
-  const parts = { accounting: state.accounting, secrets: slow ? secrets : { ...secrets, verifySecret }, clock, box: "box-1" as BoxId };
+  const parts = {
+    accounting: state.accounting,
+    secrets: slow ? secrets : { ...secrets, verifySecret },
+    clock,
+    box: "box-1" as BoxId,
+  };
   const ann = state.add({
     login: "ann",
     password: passwordHash,
@@ -56,7 +64,8 @@ function stage({ slow = false } = {}): Stage {
   return { clock, state, ann, signIn: createSignIn(parts), restarted: () => createSignIn(parts) };
 }
 
-const refusal = (outcome: User | Refusal): string => (isRefusal(outcome) ? outcome.refused : `signed in as ${outcome.login}`);
+const refusal = (outcome: User | Refusal): string =>
+  isRefusal(outcome) ? outcome.refused : `signed in as ${outcome.login}`;
 const failed: Refusal = { refused: "sign-in-failed" };
 
 test("each proof opens for its person, and says nothing about what was wrong", async () => {
@@ -94,7 +103,12 @@ test("an unknown login costs the same work as a known one", async () => {
     asked.push(hash);
     return false;
   };
-  const signIn = createSignIn({ accounting: state.accounting, secrets: { ...secrets, verifySecret }, clock, box: "box-1" as BoxId });
+  const signIn = createSignIn({
+    accounting: state.accounting,
+    secrets: { ...secrets, verifySecret },
+    clock,
+    box: "box-1" as BoxId,
+  });
   for (const login of ["ann", "nobody", "directory"]) await signIn.byPassword(login, "guess", "10.0.0.1");
   assert.deepEqual(asked, [passwordHash, undefined, undefined]);
 });
@@ -103,14 +117,19 @@ test("five wrong tries lock the account for 15 minutes, also after a restart, wh
   const { clock, state, signIn, ann, restarted } = stage();
   await signIn.checkPin(ann, "0001", "hall");
   clock.advance(minute);
-  for (const password of ["a", "b", "c"]) assert.deepEqual(await signIn.byPassword("ann", password, "10.0.0.1"), failed);
+  for (const password of ["a", "b", "c"])
+    assert.deepEqual(await signIn.byPassword("ann", password, "10.0.0.1"), failed);
   assert.deepEqual(await signIn.checkPin(ann, "0002", "hall"), failed);
   const until = clock.now() + 14 * minute;
   const locked: Refusal = { refused: "locked", with: { until } };
   assert.deepEqual(await signIn.checkPin(ann, "2580", "hall"), locked);
   assert.deepEqual(await restarted().byPassword("ann", "right horse", "10.0.0.9"), locked);
   assert.deepEqual(await signIn.byCard("04A1B2C3", "hall"), locked);
-  assert.deepEqual(await signIn.byCode("25469", "hall"), failed, "a locked person's code looks like nobody's");
+  assert.deepEqual(
+    await signIn.byCode("25469", "hall"),
+    failed,
+    "a locked person's code looks like nobody's",
+  );
   assert.equal(state.tries(`user.${ann.id}`), 5, "tries at a locked door are not counted");
   clock.advance(14 * minute - 1);
   assert.equal(refusal(await signIn.checkPin(ann, "2580", "hall")), "locked");
@@ -123,7 +142,8 @@ test("five wrong tries lock the account for 15 minutes, also after a restart, wh
 test("a login nobody has locks in the same way", async () => {
   const { signIn } = stage();
   const answers: string[] = [];
-  for (let tried = 0; tried < 6; tried++) answers.push(refusal(await signIn.byPassword("nobody", "x", "10.0.0.1")));
+  for (let tried = 0; tried < 6; tried++)
+    answers.push(refusal(await signIn.byPassword("nobody", "x", "10.0.0.1")));
   assert.deepEqual(answers, [...Array(5).fill("sign-in-failed"), "locked"]);
 });
 
@@ -140,10 +160,20 @@ test("20 wrong cards or codes lock the reader, 100 the box", async () => {
   const { signIn } = stage();
   const answers: string[] = [];
   for (let tried = 0; tried < 21; tried++) {
-    answers.push(refusal(await (tried % 2 === 0 ? signIn.byCard(`DEAD${tried}`, "hall") : signIn.byCode(String(70_000 + tried), "hall"))));
+    answers.push(
+      refusal(
+        await (tried % 2 === 0
+          ? signIn.byCard(`DEAD${tried}`, "hall")
+          : signIn.byCode(String(70_000 + tried), "hall")),
+      ),
+    );
   }
   assert.deepEqual(answers, [...Array(20).fill("sign-in-failed"), "locked"]);
-  assert.equal(refusal(await signIn.byCard("04A1B2C3", "hall")), "locked", "the right card too: or a guesser would hear it");
+  assert.equal(
+    refusal(await signIn.byCard("04A1B2C3", "hall")),
+    "locked",
+    "the right card too: or a guesser would hear it",
+  );
   assert.equal(refusal(await signIn.byCard("04A1B2C3", "library")), "signed in as ann");
   for (let tried = 20; tried < 100; tried++)
     assert.equal(refusal(await signIn.byCard(`DEAD${tried}`, `reader-${tried % 7}`)), "sign-in-failed");
@@ -161,7 +191,9 @@ test("a hundred guesses at once are no more than five", async () => {
 
 test("thirty right passwords at once are all right: waiting is not locking", async () => {
   const { state, signIn } = stage();
-  const answers = await Promise.all(Array.from({ length: 30 }, () => signIn.byPassword("ann", "right horse", "10.0.0.1").then(refusal)));
+  const answers = await Promise.all(
+    Array.from({ length: 30 }, () => signIn.byPassword("ann", "right horse", "10.0.0.1").then(refusal)),
+  );
   assert.deepEqual([...new Set(answers)], ["signed in as ann"]);
   assert.equal(state.locks.size, 0);
 });
@@ -170,7 +202,9 @@ test("while the store is away a wrong try is not told, and guessing is no freer"
   const { state, signIn, ann } = stage();
   state.away = true;
   for (let tried = 0; tried < 5; tried++)
-    await assert.rejects(signIn.checkPin(ann, `000${tried}`, "hall"), (error) => isFault(error, "store-unavailable"));
+    await assert.rejects(signIn.checkPin(ann, `000${tried}`, "hall"), (error) =>
+      isFault(error, "store-unavailable"),
+    );
   assert.equal(refusal(await signIn.checkPin(ann, "2580", "hall")), "locked");
   state.away = false;
   assert.equal(refusal(await signIn.checkPin(ann, "2580", "hall")), "locked");
@@ -188,7 +222,8 @@ test("at a screen a login goes with the password or the PIN, and five wrong ones
   for (const secret of ["right horse", "2580"])
     assert.equal(refusal(await signIn.byPasswordOrPin("Ann", secret, "hall")), "signed in as ann");
   assert.deepEqual(await signIn.byPasswordOrPin("ann", "", "hall"), failed);
-  for (let wrong = 1; wrong < 5; wrong++) assert.deepEqual(await signIn.byPasswordOrPin("ann", "0000", "hall"), failed);
+  for (let wrong = 1; wrong < 5; wrong++)
+    assert.deepEqual(await signIn.byPasswordOrPin("ann", "0000", "hall"), failed);
   assert.equal(refusal(await signIn.byPasswordOrPin("ann", "2580", "hall")), "locked");
   assert.equal(refusal(await signIn.byPassword("ann", "right horse", "elsewhere")), "locked");
 });
@@ -219,7 +254,8 @@ test("a person closed between their card and their PIN is told so, once the PIN 
 });
 
 test("a clock set back a day locks nobody for a day, a quarter of an hour counts as before", () => {
-  const [limit, now] = [{ most: 5, withinMs: 15 * minute }, Date.UTC(2026, 10, 22)];
+  const limit = { most: 5, withinMs: 15 * minute };
+  const now = Date.UTC(2026, 10, 22);
   let lock = { tries: [] as readonly number[] };
   for (let i = 0; i < 5; i++) lock = afterWrongTry(lock, limit, now + i);
   assert.equal(lockedUntil(lock, limit, now + minute), now + 15 * minute);

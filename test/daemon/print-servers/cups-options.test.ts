@@ -4,7 +4,8 @@ import { test } from "node:test";
 import { plainTicket } from "../../../daemon/domain/document.ts";
 import { withCupsOptions } from "../../../daemon/print-servers/cups-options.ts";
 
-const usual = "finishings=3 number-up=1 job-uuid=urn:uuid:1 job-originating-host-name=localhost date-time-at-creation= nomirror";
+const usual =
+  "finishings=3 number-up=1 job-uuid=urn:uuid:1 job-originating-host-name=localhost date-time-at-creation= nomirror";
 const ticketOf = (options: string) => withCupsOptions(plainTicket, `${usual} ${options}`);
 
 test("pages, grey, sides and paper are read by the names of IPP and of drivers", () => {

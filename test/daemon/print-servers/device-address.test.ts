@@ -21,9 +21,13 @@ test("devices on the network keep their printer, without the options of CUPS", (
 });
 
 test("what a driver writes stands in the address of a printer that may not report it", () => {
-  assert.deepEqual(addressOfDevice("socket://10.0.0.5/", "application/vnd.hp-PCL"), { uri: "socket://10.0.0.5?takes=PCL" });
+  assert.deepEqual(addressOfDevice("socket://10.0.0.5/", "application/vnd.hp-PCL"), {
+    uri: "socket://10.0.0.5?takes=PCL",
+  });
   assert.deepEqual(addressOfDevice("socket://10.0.0.5/", "application/pdf"), { uri: "socket://10.0.0.5" });
-  assert.deepEqual(addressOfDevice("ipp://10.0.0.5/ipp", "application/vnd.hp-PCL"), { uri: "ipp://10.0.0.5/ipp" });
+  assert.deepEqual(addressOfDevice("ipp://10.0.0.5/ipp", "application/vnd.hp-PCL"), {
+    uri: "ipp://10.0.0.5/ipp",
+  });
 });
 
 test("other devices are left alone, each with its reason", () => {

@@ -15,7 +15,17 @@ const event = (id: number, ...fields: readonly string[]): string =>
 
 test("event 307 names the document, its sender and its pages", () => {
   const log = [
-    event(307, "12", "Cours &amp; exercices", "LYCEE\\amelie", "\\\\PC-12", "HP DeskJet", "USB001", "48213", "14"),
+    event(
+      307,
+      "12",
+      "Cours &amp; exercices",
+      "LYCEE\\amelie",
+      "\\\\PC-12",
+      "HP DeskJet",
+      "USB001",
+      "48213",
+      "14",
+    ),
     event(805, "12", "1"),
     // Counted by the box already.
     event(307, "13", "Essai", "amelie", "\\\\PC-12", "Salle 2", "Quoin_salle-2", "100", "3"),
@@ -51,7 +61,13 @@ test("page_log: the last total of a job holds, whatever its tries; pages are add
     "not a line of it",
   ].join("\n");
   assert.deepEqual(
-    printsIn(log).map(({ user, title, impressions, twoSided, at }) => [user, title, impressions, twoSided, at]),
+    printsIn(log).map(({ user, title, impressions, twoSided, at }) => [
+      user,
+      title,
+      impressions,
+      twoSided,
+      at,
+    ]),
     [
       ["amelie", "Cours n° 1", 4, true, Date.UTC(2026, 11, 21, 2, 19, 15)],
       ["hugo", "Plan A4", 4, undefined, Date.UTC(2026, 11, 21, 2, 19, 16)],
@@ -69,7 +85,11 @@ test("page_log: lines of shorter formats, of a system log and of a quoted format
     [`salle - 7 ${time} 1 2 - pc-3`, "", ""],
     [`salle hugo 7 ${time} total 2 - pc-3 Plan de table`, "hugo", "Plan de table"],
     [`salle hugo 7 ${time} total 2 - - - - -`, "hugo", ""],
-    [`salle hugo 7 ${time} total 2 - [v1.fe80::1] <Event 1> 8 ${time} total 9 - -`, "hugo", `<Event 1> 8 ${time} total 9`],
+    [
+      `salle hugo 7 ${time} total 2 - [v1.fe80::1] <Event 1> 8 ${time} total 9 - -`,
+      "hugo",
+      `<Event 1> 8 ${time} total 9`,
+    ],
     [`"salle hugo 7 ${time} total 2 - pc-3 Plan A4 one-sided"\r`, "hugo", "Plan"],
     [`Dec 21 02:19:14 server cupsd[412]: salle hugo 7 ${time} total 2 - pc-3 Plan - -`, "hugo", "Plan"],
     [`salle hugo 7 ${time} total 2 - pc-3 Why cupsd: fails - -`, "hugo", "Why cupsd: fails"],
@@ -88,7 +108,12 @@ test("page_log: a job number that comes again is another job, and a title in Lat
     Buffer.from(`\0\0\0salle hugo 1 [22/Dec/2026:02:19:14 +0000] total 2 - localhost Noël - -\n`),
   ]);
   assert.deepEqual(
-    readPrintLog(log).prints.map(({ printer, user, title, impressions }) => [printer, user, title, impressions]),
+    readPrintLog(log).prints.map(({ printer, user, title, impressions }) => [
+      printer,
+      user,
+      title,
+      impressions,
+    ]),
     [
       ["salle", "zoé", "Été", 5],
       ["salle", "hugo", "Noël", 4],

@@ -14,7 +14,9 @@ const backend = `#!/bin/sh
 [ $# -eq 0 ] || [ "$3" = silent ] || printf 'PAGE: 1 1\\nPAGE: 2 2\\n' >&2
 `;
 
-test("every line that cupsd writes is counted, or named as a job without pages", { skip: noCupsd() }, async (t) => {
+test("every line that cupsd writes is counted, or named as a job without pages", {
+  skip: noCupsd(),
+}, async (t) => {
   const server = await startPrintServer([]);
   t.after(() => server.close());
   await writeFile(server.at("bin/backend/paper"), backend, { mode: 0o700 });
@@ -22,7 +24,8 @@ test("every line that cupsd writes is counted, or named as a job without pages",
   await appendFile(server.at("etc/cupsd.conf"), "LogTimeFormat usecs\n");
   await server.kill();
   await server.restart({ TZ: "NST3:30" });
-  const run = (program: string, ...args: string[]) => promisify(execFile)(program, ["-h", server.at("socket"), ...args]);
+  const run = (program: string, ...args: string[]) =>
+    promisify(execFile)(program, ["-h", server.at("socket"), ...args]);
   const print = (...args: string[]) => run("lp", "-d", "salle", "-U", "hugo", ...args, server.at("page.pdf"));
   const idle = () => untilRuns("lpstat", ["-h", server.at("socket"), "-o"], /^$/);
   await run("lpadmin", "-p", "salle", "-E", "-v", "paper:/");
@@ -30,7 +33,16 @@ test("every line that cupsd writes is counted, or named as a job without pages",
   await run("lpadmin", "-p", "etage", "-E");
 
   const began = Date.now();
-  await print("-U", "Jean de La Tour", "-t", "Cours n° 1", "-o", "sides=two-sided-short-edge", "-o", "media=A4");
+  await print(
+    "-U",
+    "Jean de La Tour",
+    "-t",
+    "Cours n° 1",
+    "-o",
+    "sides=two-sided-short-edge",
+    "-o",
+    "media=A4",
+  );
   await print("-d", "etage", "-U", "Salle 12", "-t", "a [b] - c");
   await print("-t", "Budget", "-o", "job-billing='Projet 7 B'");
   await print("-t", "Sans code", "-o", "job-billing=");
@@ -47,7 +59,13 @@ test("every line that cupsd writes is counted, or named as a job without pages",
   assert.deepEqual(
     prints
       .toSorted((a, b) => a.number - b.number)
-      .map(({ printer, user, title, impressions, twoSided }) => [printer, user, title, impressions, twoSided ?? false]),
+      .map(({ printer, user, title, impressions, twoSided }) => [
+        printer,
+        user,
+        title,
+        impressions,
+        twoSided ?? false,
+      ]),
     [
       ["salle", "Jean de La Tour", "Cours n° 1", 3, true],
       ["etage", "Salle 12", "a [b] - c", 3, false],

@@ -10,7 +10,12 @@ import { tags } from "../../../daemon/ipp/protocol/message.ts";
 import { cupsQueues } from "../../../daemon/print-servers/cups-queues.ts";
 import type { CupsCall } from "../../../daemon/print-servers/cups-socket.ts";
 import { RedirectRecord } from "../../../daemon/print-servers/redirect-record.ts";
-import { type BoxQueues, type RedirectDeps, redirectQueues, returnQueues } from "../../../daemon/print-servers/redirect.ts";
+import {
+  type BoxQueues,
+  type RedirectDeps,
+  redirectQueues,
+  returnQueues,
+} from "../../../daemon/print-servers/redirect.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
 
@@ -19,10 +24,14 @@ function printServer() {
   const devices = new Map(["a", "b", "c"].map((name) => [name, `ipp://printer.example/${name}`]));
   const call: CupsCall = async (_operation, attributes, changed) => {
     const [, name = ""] =
-      /\/printers\/(\w+)$/.exec(textOf({ tag: tags.operation, attributes: [...attributes] }, "printer-uri") ?? "") ?? [];
+      /\/printers\/(\w+)$/.exec(
+        textOf({ tag: tags.operation, attributes: [...attributes] }, "printer-uri") ?? "",
+      ) ?? [];
     const device = textOf(changed, "device-uri");
     if (device !== undefined) devices.set(name, device);
-    return [...devices].map(([queue, to]) => group(tags.printer, [nameValue("printer-name", queue), uri("device-uri", to)]));
+    return [...devices].map(([queue, to]) =>
+      group(tags.printer, [nameValue("printer-name", queue), uri("device-uri", to)]),
+    );
   };
   return { call, devices };
 }
@@ -54,7 +63,10 @@ test("a box that stops half-way: the others stay as they are, the next run goes 
     before.map(([name, device]) => `<Printer ${name}>\nDeviceURI ${device}\n</Printer>\n`).join(""),
   );
   const deps = async (): Promise<RedirectDeps> => ({
-    ...{ cups: call, directory, clock: systemClock, record: await RedirectRecord.open(directory) },
+    cups: call,
+    directory,
+    clock: systemClock,
+    record: await RedirectRecord.open(directory),
     driverChanges: { replace: async () => false, restore: async () => undefined },
     drivers: { tryOut: async () => ({ writes: "none" }), close: async () => undefined },
   });
@@ -66,7 +78,8 @@ test("a box that stops half-way: the others stay as they are, the next run goes 
   const first = await redirected(boxFor(4));
   const whys = first.map((queue) => ("why" in queue ? queue.why : "done"));
   assert.ok(whys.includes("box-silent"), String(whys));
-  for (const [i, [name, device]] of before.entries()) if (whys[i] !== "done") assert.equal(devices.get(name), device);
+  for (const [i, [name, device]] of before.entries())
+    if (whys[i] !== "done") assert.equal(devices.get(name), device);
 
   const again = await redirected(boxFor(100, ["a", "b", "c"]));
   assert.deepEqual(
@@ -74,8 +87,13 @@ test("a box that stops half-way: the others stay as they are, the next run goes 
     [true, true, true],
   );
   const silent = await returnQueues(await deps(), boxFor(0), ["a", "b", "c"], { now: true });
-  assert.deepEqual([silent.map((queue) => "emptied" in queue && queue.emptied), [...devices]], [[false, false, false], before]);
-  const cleaned = await returnQueues(await deps(), boxFor(100), [...(await deps()).record.queues.keys()], { now: true });
+  assert.deepEqual(
+    [silent.map((queue) => "emptied" in queue && queue.emptied), [...devices]],
+    [[false, false, false], before],
+  );
+  const cleaned = await returnQueues(await deps(), boxFor(100), [...(await deps()).record.queues.keys()], {
+    now: true,
+  });
   assert.deepEqual([cleaned.length, (await deps()).record.queues.size], [3, 0]);
 });
 
@@ -87,7 +105,9 @@ test("stopped while a driver is replaced, the queue keeps its jobs back until it
   await writeFile(join(directory, "printers.conf"), `<Printer a>\nDeviceURI ${before}\n</Printer>\n`);
   const steps: string[] = [];
   const deps = async (): Promise<RedirectDeps> => ({
-    ...{ directory, clock: systemClock, record: await RedirectRecord.open(directory) },
+    directory,
+    clock: systemClock,
+    record: await RedirectRecord.open(directory),
     cups: (operation, ...rest) => {
       if (operation === operations.pausePrinter) steps.push("pause");
       if (operation === operations.resumePrinter) steps.push(`resume at ${devices.get("a")}`);

@@ -16,7 +16,8 @@ async function queuesIn(bytes: Uint8Array) {
   return windowsQueues(rowsOfSheet(rows));
 }
 
-const short = ({ name, uri, why }: { readonly name: string; readonly uri?: string; readonly why?: string }) => `${name}: ${uri ?? why}`;
+const short = ({ name, uri, why }: { readonly name: string; readonly uri?: string; readonly why?: string }) =>
+  `${name}: ${uri ?? why}`;
 
 test("two exports after each other, with semicolons and #TYPE, in UTF-16", async () => {
   const list = [
@@ -45,13 +46,18 @@ test("two exports after each other, with semicolons and #TYPE, in UTF-16", async
 });
 
 test("one table with the addresses, and JSON with both lists", async () => {
-  const csv = '"Name","DriverName","PortName","Location","PrinterHostAddress"\n"Hall","Kyocera","Port 1","","10.0.0.7"\n';
+  const csv =
+    '"Name","DriverName","PortName","Location","PrinterHostAddress"\n"Hall","Kyocera","Port 1","","10.0.0.7"\n';
   assert.deepEqual((await queuesIn(Buffer.from(csv))).map(short), ["Hall: socket://10.0.0.7"]);
   const json = {
-    Printers: [{ Name: "Hall", DriverName: "Ricoh PCL5e", PortName: "p", CimClass: { CimClassName: "MSFT_Printer" } }],
+    Printers: [
+      { Name: "Hall", DriverName: "Ricoh PCL5e", PortName: "p", CimClass: { CimClassName: "MSFT_Printer" } },
+    ],
     Ports: [{ Name: "p", PrinterHostAddress: "fe80::1", PortNumber: 9101 }],
   };
-  assert.deepEqual((await queuesIn(utf16(JSON.stringify(json)))).map(short), ["Hall: socket://[fe80::1]:9101?takes=PCL"]);
+  assert.deepEqual((await queuesIn(utf16(JSON.stringify(json)))).map(short), [
+    "Hall: socket://[fe80::1]:9101?takes=PCL",
+  ]);
 });
 
 test("an LPR port keeps its queue and its driver's language, and never becomes a raw one", () => {
@@ -72,7 +78,10 @@ test("names of printers stay text in PowerShell", () => {
   const printers = [{ name: "L'atelier ’; Remove-Item C:\\", port: "IP_10.0.0.5", queue: "atelier" }];
   const script = redirectScript(printers, { host: "10.0.0.2", port: 515 });
   assert.match(script, /^\ufeff# Quoin/);
-  assert.ok(script.includes("Name = 'L''atelier ’’; Remove-Item C:\\'; Port = 'IP_10.0.0.5'; New = 'Quoin_atelier'"), script);
+  assert.ok(
+    script.includes("Name = 'L''atelier ’’; Remove-Item C:\\'; Port = 'IP_10.0.0.5'; New = 'Quoin_atelier'"),
+    script,
+  );
   assert.ok(script.includes("HostAddress = '10.0.0.2'; Protocol = [uint32]2; PortNumber = [uint32]515"));
   assert.match(undoScript(printers), /Set-Printer -Name \$printer\.Name -PortName \$printer\.Port\r\n/);
   assert.match(countingScript("http://box:8080"), /\[string\]\$Box = 'http:\/\/box:8080'/);

@@ -17,9 +17,16 @@ import { quiet } from "./spool-fixture.ts";
 
 export const operator = { kind: "operator", name: "test" } as const;
 export const byBox = { kind: "box", name: box } as const;
-export const [ann, hall, main] = ["u-ann" as UserId, "hall" as PrinterName, "main" as QueueName];
-export const [second, minute] = [1_000, 60_000];
-export const onePage: DocumentFacts = { pages: [{ color: false, size: "a4" }], copiesInside: 1, engine: "test" };
+export const ann = "u-ann" as UserId;
+export const hall = "hall" as PrinterName;
+export const main = "main" as QueueName;
+export const second = 1_000;
+export const minute = 60_000;
+export const onePage: DocumentFacts = {
+  pages: [{ color: false, size: "a4" }],
+  copiesInside: 1,
+  engine: "test",
+};
 export const out: Evidence = { source: "paper-log", final: "completed", impressions: 1, sent: true };
 export const unreadable: Refusal = { refused: "document-unreadable" };
 export const off = new Fault("printer-failed", "no answer", { retry: "later" });
@@ -34,12 +41,23 @@ export function stage(
   const clock = new ManualClock();
   const { deps, world } = fakeBox(clock);
   const { accounting } = deps;
-  world.must({ name: "set-price", by: operator, profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} } });
+  world.must({
+    name: "set-price",
+    by: operator,
+    profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} },
+  });
   world.must({ name: "set-printer", by: operator, printer: hall, uri: "folder:/paper" });
   const queue = { name: main, mode, printers: [hall], leastStrength: "named", tell: "auto" } as const;
   world.must({ name: "set-queue", by: operator, makeDefault: true, queue });
   world.must({ name: "add-user", by: operator, user: ann, login: "ann", displayName: "Ann", limited: true });
-  world.must({ name: "top-up", by: operator, id: "c-1" as CommandId, user: ann, amount: money(50_000), reason: "cash" });
+  world.must({
+    name: "top-up",
+    by: operator,
+    id: "c-1" as CommandId,
+    user: ann,
+    amount: money(50_000),
+    reason: "cash",
+  });
   const printer = { answers: true };
   const leaving = new Set<JobId>();
   const tried: number[] = [];

@@ -108,14 +108,19 @@ const set: readonly Line[] = [
   ["mixed-a3-a4.pdf", { media: "iso_a4_210x297mm" }, "3 a4, 1 colour a4", 4],
 ];
 
-const tools: Readonly<Record<string, string | false>> = { heic: needs("heif-convert"), ps: needs("gs"), tiff: needs("tiff2pdf") };
+const tools: Readonly<Record<string, string | false>> = {
+  heic: needs("heif-convert"),
+  ps: needs("gs"),
+  tiff: needs("tiff2pdf"),
+};
 const missing = (name: string): string | false => tools[name.slice(name.lastIndexOf(".") + 1)] ?? false;
 const inspection = createInspection({ clock: systemClock, log: quietLog });
 after(() => inspection.close());
 
 test(`${set.length} ways to print ${new Set(set.map(([name]) => name)).size} documents, each with its sides, colour, sizes and sheets`, async (t) => {
   const found = new Map<string, ReturnType<typeof inspectFixture>>();
-  for (const [name] of set) if (!missing(name) && !found.has(name)) found.set(name, inspectFixture(inspection, await fixture(name)));
+  for (const [name] of set)
+    if (!missing(name) && !found.has(name)) found.set(name, inspectFixture(inspection, await fixture(name)));
   for (const [name, asked, sides, sheets] of set) {
     const facts = await found.get(name);
     if (facts === undefined) {
@@ -124,7 +129,9 @@ test(`${set.length} ways to print ${new Set(set.map(([name]) => name)).size} doc
     }
     assert.ok(!isRefusal(facts), name);
     const { lines, sheets: counted } = quote(pack(facts), { ...plainTicket, ...asked }, profile);
-    const told = lines.map(({ impressions, color, size }) => `${impressions} ${color ? "colour " : ""}${size}`);
+    const told = lines.map(
+      ({ impressions, color, size }) => `${impressions} ${color ? "colour " : ""}${size}`,
+    );
     assert.deepEqual(
       { sides: told.toSorted(), sheets: counted },
       { sides: sides.split(", ").toSorted(), sheets },

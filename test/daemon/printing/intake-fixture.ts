@@ -33,11 +33,15 @@ export interface Stage {
   readonly directory: string;
 }
 
-export async function stage(t: TestContext, more: { directory?: string; clock?: ManualClock; limits?: SpoolLimits } = {}): Promise<Stage> {
+export async function stage(
+  t: TestContext,
+  more: { directory?: string; clock?: ManualClock; limits?: SpoolLimits } = {},
+): Promise<Stage> {
   const directory = more.directory ?? (await temporary(t));
   const clock = more.clock ?? new ManualClock();
   const spool = await openSpool(t, directory, { clock, limits: more.limits ?? wide });
-  const [accepted, found]: [Job[], Job[]] = [[], []];
+  const accepted: Job[] = [];
+  const found: Job[] = [];
   const intake = createIntake({
     spool,
     clock,
@@ -58,7 +62,10 @@ export async function* streamed(...chunks: Uint8Array[]): AsyncGenerator<Uint8Ar
 }
 
 /** Goes on when told to: a client on a slow line. */
-export function slowly(first: Uint8Array): { stream: AsyncGenerator<Uint8Array>; go: (next?: Uint8Array | Error) => void } {
+export function slowly(first: Uint8Array): {
+  stream: AsyncGenerator<Uint8Array>;
+  go: (next?: Uint8Array | Error) => void;
+} {
   let go: (next?: Uint8Array | Error) => void = () => {};
   const told = new Promise<Uint8Array | Error | undefined>((resolve) => {
     go = resolve;
@@ -72,4 +79,5 @@ export function slowly(first: Uint8Array): { stream: AsyncGenerator<Uint8Array>;
   return { stream: stream(), go };
 }
 
-export const jobFiles = async (directory: string): Promise<string[]> => (await readdir(directory)).filter((name) => name.endsWith(".job"));
+export const jobFiles = async (directory: string): Promise<string[]> =>
+  (await readdir(directory)).filter((name) => name.endsWith(".job"));

@@ -13,8 +13,11 @@ const seconds = 1000;
 
 test("after a restart: whole jobs the state has not heard of are accepted again, open ones stay open, ended and broken ones go", async (t) => {
   const before = await stage(t);
-  const submit = async (): Promise<Job> => taken(await before.intake.submit(asked(), pdf, streamed(aDocument(300_000))));
-  const [live, ended, unknown] = [await submit(), await submit(), await submit()];
+  const submit = async (): Promise<Job> =>
+    taken(await before.intake.submit(asked(), pdf, streamed(aDocument(300_000))));
+  const live = await submit();
+  const ended = await submit();
+  const unknown = await submit();
   const stale = taken(await before.intake.open(asked()));
   before.clock.advance(200 * seconds);
   const open = taken(await before.intake.open(asked()));
@@ -47,7 +50,10 @@ test("after a restart: whole jobs the state has not heard of are accepted again,
     after.intake.freshJobs().map((job) => job.id),
     [unknown.id, open.id, halfSent.id, closable.id],
   );
-  assert.deepEqual((await after.spool.ids()).sort(), [live.id, unknown.id, open.id, halfSent.id, closable.id].sort());
+  assert.deepEqual(
+    (await after.spool.ids()).sort(),
+    [live.id, unknown.id, open.id, halfSent.id, closable.id].sort(),
+  );
   assert.equal(after.intake.fresh(stale.id), undefined);
 
   const document = aDocument(800_000);

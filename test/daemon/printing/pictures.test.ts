@@ -10,7 +10,8 @@ const png = Buffer.from("PICTURE-77aa ".repeat(500));
 test("a picture is read back, tells nothing on the disk, and is destroyed with its document", async (t) => {
   const directory = await temporary(t);
   const spool = await openSpool(t, directory);
-  const [job, other] = [aJob(), aJob()];
+  const job = aJob();
+  const other = aJob();
   for (const each of [job, other]) await put(spool, each, aDocument(1_000));
   await spool.keepPicture(job.id, png);
   // An engine that gave up is asked again: the later picture holds.

@@ -15,7 +15,9 @@ import { fast } from "./printers/drivers/setting.ts";
 import { quiet } from "./spool-fixture.ts";
 
 const operator = { kind: "operator", name: "test" } as const;
-const [ann, hall, main] = ["u-ann" as UserId, "hall" as PrinterName, "main" as QueueName];
+const ann = "u-ann" as UserId;
+const hall = "hall" as PrinterName;
+const main = "main" as QueueName;
 
 /** Ann has 5.00; her letter of two pages costs 0.10. */
 async function school(t: TestContext, options: PjlPrinterOptions) {
@@ -25,7 +27,10 @@ async function school(t: TestContext, options: PjlPrinterOptions) {
   const { world, deps } = fake;
   const clock = fast(50);
   const uri = `socket://127.0.0.1:${printer.port}`;
-  const device = openPrinter(uri, { clock, trust: { accept: async () => true, forget: async () => undefined } });
+  const device = openPrinter(uri, {
+    clock,
+    trust: { accept: async () => true, forget: async () => undefined },
+  });
   assert.ok(!isRefusal(device));
   const profile = { name: "default" as never, mono: money(500), color: money(2000), sizes: {} };
   world.must({ name: "set-price", by: operator, profile });
@@ -35,11 +40,27 @@ async function school(t: TestContext, options: PjlPrinterOptions) {
   const queue = { name: main, mode: "pull", printers: [hall], leastStrength: "named", tell: "auto" } as const;
   world.must({ name: "set-queue", by: operator, makeDefault: true, queue });
   world.must({ name: "add-user", by: operator, user: ann, login: "ann", displayName: "Ann", limited: true });
-  world.must({ name: "top-up", by: operator, id: "c-1" as CommandId, user: ann, amount: money(50_000), reason: "cash" });
+  world.must({
+    name: "top-up",
+    by: operator,
+    id: "c-1" as CommandId,
+    user: ann,
+    amount: money(50_000),
+    reason: "cash",
+  });
 
   const handles = new Map<JobId, string>();
-  const record = { sending: async () => undefined, handle: async (job: JobId, handle: string) => void handles.set(job, handle) };
-  const delivery = createDelivery({ clock, log: quiet, addressOf: () => uri, deviceFor: () => device, record });
+  const record = {
+    sending: async () => undefined,
+    handle: async (job: JobId, handle: string) => void handles.set(job, handle),
+  };
+  const delivery = createDelivery({
+    clock,
+    log: quiet,
+    addressOf: () => uri,
+    deviceFor: () => device,
+    record,
+  });
   const spool = {
     read: async function* () {
       yield Buffer.from("%PDF-1.7");
@@ -47,13 +68,30 @@ async function school(t: TestContext, options: PjlPrinterOptions) {
     deliveryOf: async () => undefined,
     clearDelivery: async () => undefined,
   };
-  const releases = new Releases({ accounting: deps.accounting, spool, deliver: delivery.deliver, clock, log: quiet, box });
+  const releases = new Releases({
+    accounting: deps.accounting,
+    spool,
+    deliver: delivery.deliver,
+    clock,
+    log: quiet,
+    box,
+  });
   const release = async (): Promise<RunningRelease> => {
-    const running = await releases.release({ job: fake.hold("letter", ann).id, printer: hall, ticket: plainTicket, by: operator });
+    const running = await releases.release({
+      job: fake.hold("letter", ann).id,
+      printer: hall,
+      ticket: plainTicket,
+      by: operator,
+    });
     assert.ok(!isRefusal(running));
     return running;
   };
-  return { printer, handles, release, userCredit: () => deps.accounting.ask({ name: "user-credit", user: ann }) };
+  return {
+    printer,
+    handles,
+    release,
+    userCredit: () => deps.accounting.ask({ name: "user-credit", user: ann }),
+  };
 }
 
 test("a letter is charged by the pages the printer told of", async (t) => {
@@ -68,7 +106,9 @@ test("a jam whose owner has left: the one page that came out is charged, the res
   const { printer, release, userCredit } = await school(t, {});
   printer.jam(1);
   const running = await release();
-  const reasons = new Promise((resolve) => running.follow((now) => now.state === "stopped" && resolve(now.reasons)));
+  const reasons = new Promise((resolve) =>
+    running.follow((now) => now.state === "stopped" && resolve(now.reasons)),
+  );
   assert.deepEqual(await reasons, ["media-jam"]);
   running.leave();
   await running.done;

@@ -6,7 +6,14 @@ import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { aDocument, aJob, boxKey, put, quiet, wide } from "./spool-fixture.ts";
 
 const [directory = ""] = process.argv.slice(2);
-const spool = await Spool.open({ directory, boxKey, clock: systemClock, random: systemRandom, limits: wide, log: quiet });
+const spool = await Spool.open({
+  directory,
+  boxKey,
+  clock: systemClock,
+  random: systemRandom,
+  limits: wide,
+  log: quiet,
+});
 for (;;) {
   const job = aJob();
   const told = await put(spool, job, aDocument(3_000)).then(

@@ -18,7 +18,9 @@ import { box } from "../state/world.ts";
 import { quiet } from "./spool-fixture.ts";
 
 const operator = { kind: "operator", name: "test" } as const;
-const [ann, hall, main] = ["u-ann" as UserId, "hall" as PrinterName, "main" as QueueName];
+const ann = "u-ann" as UserId;
+const hall = "hall" as PrinterName;
+const main = "main" as QueueName;
 
 function school() {
   const fake = fakeBox(new ManualClock());
@@ -32,7 +34,14 @@ function school() {
   const queue = { name: main, mode: "pull", printers: [hall], leastStrength: "named", tell: "auto" } as const;
   world.must({ name: "set-queue", by: operator, makeDefault: true, queue });
   world.must({ name: "add-user", by: operator, user: ann, login: "ann", displayName: "Ann", limited: true });
-  world.must({ name: "top-up", by: operator, id: "c-1" as CommandId, user: ann, amount: money(50_000), reason: "cash" });
+  world.must({
+    name: "top-up",
+    by: operator,
+    id: "c-1" as CommandId,
+    user: ann,
+    amount: money(50_000),
+    reason: "cash",
+  });
   return { ...fake, job: fake.hold("letter", ann) };
 }
 
@@ -55,7 +64,9 @@ test("asked twice at once and again after the end and after a restart, a release
   assert.equal(accounting.ask({ name: "job", id: job.id }), undefined, "it printed and ended");
   assert.deepEqual(await releases.releaseOnce(request), one);
   assert.deepEqual(await started().releaseOnce(request), one);
-  assert.deepEqual(await releases.releaseOnce({ ...request, shown: money(1) }), { refused: "command-conflict" });
+  assert.deepEqual(await releases.releaseOnce({ ...request, shown: money(1) }), {
+    refused: "command-conflict",
+  });
   assert.equal(delivered, 1);
   assert.equal(accounting.ask({ name: "user-credit", user: ann })?.balance, 49_000);
 });
@@ -79,8 +90,14 @@ const nothingSent: Evidence = { source: "quote", final: "aborted", sent: false }
 const off = new Fault("printer-failed", "no answer", { retry: "later" });
 
 /** A spool that says when it begins to clear a delivery, and ends when it is let; the delivery after that waits in its lane. */
-function tail(accounting: Accounting, clock: ManualClock, first: (order: PrintOrder) => Promise<Evidence> = () => Promise.reject(off)) {
-  const [clearing, cleared, lane] = [Promise.withResolvers<void>(), Promise.withResolvers<void>(), Promise.withResolvers<Evidence>()];
+function tail(
+  accounting: Accounting,
+  clock: ManualClock,
+  first: (order: PrintOrder) => Promise<Evidence> = () => Promise.reject(off),
+) {
+  const clearing = Promise.withResolvers<void>();
+  const cleared = Promise.withResolvers<void>();
+  const lane = Promise.withResolvers<Evidence>();
   const log: string[] = [];
   const deliver: Deliver = (order, _job, { attempt }) => {
     log.push(`attempt ${attempt}`);
@@ -101,16 +118,30 @@ function tail(accounting: Accounting, clock: ManualClock, first: (order: PrintOr
   const releases = new Releases({ accounting, spool: slow, deliver, clock, log: quiet, box });
   const recall = async (): Promise<never> => assert.fail("nothing was sent");
   const recovery = new Recovery({ accounting, spool: slow, releases, recall, clock, log: quiet, box });
-  return { releases, recovery, clearing: clearing.promise, letClear: cleared.resolve, print: () => lane.resolve(printed), log };
+  return {
+    releases,
+    recovery,
+    clearing: clearing.promise,
+    letClear: cleared.resolve,
+    print: () => lane.resolve(printed),
+    log,
+  };
 }
 
 test("a release asked for while the attempt before clears up waits for that, is nobody else's to void, and is paid", async () => {
   const { deps, job } = school();
   const { accounting, clock } = deps;
   const { releases, recovery, clearing, letClear, print, log } = tail(accounting, clock as ManualClock);
-  assert.ok(!isRefusal(await releases.release({ job: job.id, printer: hall, ticket: plainTicket, by: operator })));
+  assert.ok(
+    !isRefusal(await releases.release({ job: job.id, printer: hall, ticket: plainTicket, by: operator })),
+  );
   await clearing;
-  const again = releases.releaseOnce({ id: "http.cli.desk-3-0009" as CommandId, job: job.id, printer: hall, by: operator });
+  const again = releases.releaseOnce({
+    id: "http.cli.desk-3-0009" as CommandId,
+    job: job.id,
+    printer: hall,
+    by: operator,
+  });
   await turns();
   assert.deepEqual(log, ["attempt 1"], "what is cleared may be the second attempt's");
   letClear();
@@ -118,7 +149,10 @@ test("a release asked for while the attempt before clears up waits for that, is 
   assert.ok(!isRefusal(reserved));
   await turns();
   await recovery.pass();
-  assert.deepEqual([accounting.ask({ name: "job", id: job.id })?.reservation, releases.knows(job.id)], [reserved.id, true]);
+  assert.deepEqual(
+    [accounting.ask({ name: "job", id: job.id })?.reservation, releases.knows(job.id)],
+    [reserved.id, true],
+  );
   print();
   await releases.idle();
   assert.deepEqual(log, ["attempt 1", "cleared", "attempt 2"]);
@@ -138,8 +172,14 @@ test("an attempt that ends while the next is being reserved keeps the printer's 
   };
   const key = "http.cli.desk-3-0010" as CommandId;
   const first = Promise.withResolvers<Evidence>();
-  const { releases, recovery, clearing, letClear, print, log } = tail(accounting, clock as ManualClock, () => first.promise);
-  assert.ok(!isRefusal(await releases.release({ job: job.id, printer: hall, ticket: plainTicket, by: operator })));
+  const { releases, recovery, clearing, letClear, print, log } = tail(
+    accounting,
+    clock as ManualClock,
+    () => first.promise,
+  );
+  assert.ok(
+    !isRefusal(await releases.release({ job: job.id, printer: hall, ticket: plainTicket, by: operator })),
+  );
   const again = releases.releaseOnce({ id: key, job: job.id, printer: hall, by: operator });
   await turns();
   first.resolve(nothingSent);
@@ -165,9 +205,16 @@ test("what the attempt before found its document to be is known before money is 
     return printed;
   };
   const { releases, clearing, letClear, log } = tail(accounting, clock as ManualClock, reads);
-  assert.ok(!isRefusal(await releases.release({ job: job.id, printer: hall, ticket: plainTicket, by: operator })));
+  assert.ok(
+    !isRefusal(await releases.release({ job: job.id, printer: hall, ticket: plainTicket, by: operator })),
+  );
   await clearing;
-  const again = releases.releaseOnce({ id: "http.cli.desk-3-0015" as CommandId, job: job.id, printer: hall, by: operator });
+  const again = releases.releaseOnce({
+    id: "http.cli.desk-3-0015" as CommandId,
+    job: job.id,
+    printer: hall,
+    by: operator,
+  });
   await turns();
   letClear();
   assert.deepEqual(await again, { refused: "document-damaged" });
@@ -178,11 +225,23 @@ test("what recovery ends is cleared up before the job is released again", async 
   const { deps, job } = school();
   const { accounting, clock } = deps;
   const { releases, clearing, letClear, print, log } = tail(accounting, clock as ManualClock);
-  const left = await accounting.propose({ name: "reserve", settler: box, job: job.id, printer: hall, ticket: plainTicket, by: operator });
+  const left = await accounting.propose({
+    name: "reserve",
+    settler: box,
+    job: job.id,
+    printer: hall,
+    ticket: plainTicket,
+    by: operator,
+  });
   assert.ok(!isRefusal(left));
   const ended = releases.settle(job.id, { id: left.id, by: operator }, nothingSent);
   await clearing;
-  const again = releases.releaseOnce({ id: "http.cli.desk-3-0011" as CommandId, job: job.id, printer: hall, by: operator });
+  const again = releases.releaseOnce({
+    id: "http.cli.desk-3-0011" as CommandId,
+    job: job.id,
+    printer: hall,
+    by: operator,
+  });
   await turns();
   assert.deepEqual(log, []);
   letClear();
@@ -195,7 +254,8 @@ test("what recovery ends is cleared up before the job is released again", async 
 test("a key of which nothing came is refused while the job lives: its client would wait for a print nobody makes", async () => {
   const { deps, job } = school();
   const { accounting, clock } = deps;
-  const started = (deliver: Deliver): Releases => new Releases({ accounting, spool, deliver, clock, log: quiet, box });
+  const started = (deliver: Deliver): Releases =>
+    new Releases({ accounting, spool, deliver, clock, log: quiet, box });
   const request = { id: "http.cli.desk-3-0012" as CommandId, job: job.id, printer: hall, by: operator };
   const left = await accounting.propose({ name: "reserve", settler: box, ...request });
   assert.ok(!isRefusal(left));
@@ -211,7 +271,10 @@ test("a key of which nothing came is refused while the job lives: its client wou
   const tried = await releases.releaseOnce(other);
   assert.ok(!isRefusal(tried));
   await releases.idle();
-  assert.deepEqual(await releases.releaseOnce(other), { refused: "job-not-possible", with: { reservation: tried.id } });
+  assert.deepEqual(await releases.releaseOnce(other), {
+    refused: "job-not-possible",
+    with: { reservation: tried.id },
+  });
 
   const last = started(async () => printed);
   assert.ok(!isRefusal(await last.releaseOnce({ ...request, id: "http.cli.desk-3-0014" as CommandId })));
@@ -222,7 +285,8 @@ test("a key of which nothing came is refused while the job lives: its client wou
 test("whoever asks while somebody else is just being refused is answered for themselves; of two who may print, one does", async () => {
   const { deps, job } = school();
   const { accounting, clock } = deps;
-  const deliver: Deliver = async () => ({ source: "job", final: "completed", impressions: 2, sent: true }) as never;
+  const deliver: Deliver = async () =>
+    ({ source: "job", final: "completed", impressions: 2, sent: true }) as never;
   const releases = new Releases({ accounting, spool, deliver, clock, log: quiet, box });
   const request = { job: job.id, printer: hall, ticket: plainTicket, by: operator };
   const answers = await Promise.all([
@@ -240,19 +304,44 @@ test("whoever asks while somebody else is just being refused is answered for the
 test("a job sent with a PIN is released by nobody while that is to be typed", async () => {
   const { deps, job } = school();
   const { accounting, clock } = deps;
-  await accounting.propose({ name: "cancel-job", by: operator, job: job.id, reason: "sent again with a PIN" });
-  const locked = { ...job, id: `${job.id.slice(0, -1)}${job.id.endsWith("0") ? "1" : "0"}` as typeof job.id, pin: "hash" };
+  await accounting.propose({
+    name: "cancel-job",
+    by: operator,
+    job: job.id,
+    reason: "sent again with a PIN",
+  });
+  const locked = {
+    ...job,
+    id: `${job.id.slice(0, -1)}${job.id.endsWith("0") ? "1" : "0"}` as typeof job.id,
+    pin: "hash",
+  };
   await accounting.propose({ name: "accept-job", by: operator, job: locked });
   let isTyped = false;
-  const deliver: Deliver = async () => ({ source: "job", final: "completed", impressions: 2, sent: true }) as never;
-  const releases = new Releases({ accounting, spool, deliver, clock, log: quiet, box, locked: () => !isTyped });
+  const deliver: Deliver = async () =>
+    ({ source: "job", final: "completed", impressions: 2, sent: true }) as never;
+  const releases = new Releases({
+    accounting,
+    spool,
+    deliver,
+    clock,
+    log: quiet,
+    box,
+    locked: () => !isTyped,
+  });
   const asked = { job: locked.id, printer: hall, by: operator };
   const once = (key: string) => releases.releaseOnce({ ...asked, id: `http.cli.${key}` as CommandId });
   const owner = { kind: "user", name: "ann" } as const;
-  assert.deepEqual(await releases.release({ ...asked, by: owner, ticket: plainTicket }), refuse("job-password-wait"));
+  assert.deepEqual(
+    await releases.release({ ...asked, by: owner, ticket: plainTicket }),
+    refuse("job-password-wait"),
+  );
   const told = await once("1");
   assert.ok(isRefusal(told));
-  assert.match(sentence("en", told, "EUR"), /only its owner can type/, "who releases it for them cannot know it");
+  assert.match(
+    sentence("en", told, "EUR"),
+    /only its owner can type/,
+    "who releases it for them cannot know it",
+  );
   isTyped = true;
   assert.ok(!isRefusal(await once("2")));
   isTyped = false;
@@ -265,9 +354,20 @@ test("a job that is about to be deleted is not released", async () => {
   const { accounting, clock } = deps;
   const deliver: Deliver = () => assert.fail("nothing is sent");
   const leaving = new Set([job.id]);
-  const releases = new Releases({ accounting, spool, deliver, clock, log: quiet, box, isLeaving: (id) => leaving.has(id) });
+  const releases = new Releases({
+    accounting,
+    spool,
+    deliver,
+    clock,
+    log: quiet,
+    box,
+    isLeaving: (id) => leaving.has(id),
+  });
   const request = { job: job.id, printer: hall, by: operator };
-  assert.deepEqual(await releases.releaseOnce({ ...request, id: "c-2" as CommandId }), refuse("job-not-found"));
+  assert.deepEqual(
+    await releases.releaseOnce({ ...request, id: "c-2" as CommandId }),
+    refuse("job-not-found"),
+  );
   assert.deepEqual(await releases.release({ ...request, ticket: plainTicket }), refuse("job-not-found"));
   assert.equal(accounting.ask({ name: "job", id: job.id })?.reservation, undefined);
 });

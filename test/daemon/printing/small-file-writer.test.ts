@@ -31,7 +31,9 @@ test("documents handed over together each become a file of their own; one that c
   const documents = [3_000, 70_000, 200_000, 5_000].map((bytes) => aDocument(bytes));
   const ends = await Promise.allSettled(jobs.map((job, i) => write(job, documents[i] as Buffer)));
   for (const [i, job] of jobs.slice(0, 3).entries()) {
-    const [end, path, document] = [ends[i], jobFile(directory, job.id), documents[i] as Buffer];
+    const end = ends[i];
+    const path = jobFile(directory, job.id);
+    const document = documents[i] as Buffer;
     assert.ok(end?.status === "fulfilled");
     assert.deepEqual([end.value.bytes, end.value.hash], [document.length, sha256(document)]);
     assert.equal((await stat(path)).size, end.value.fileBytes);
@@ -54,7 +56,8 @@ test("more than the buffer holds is written in turns, each document as it came",
   const scribe = new SmallFileWriter(directory, keys, systemClock);
   t.after(() => scribe.close());
   const write = async (i: number): Promise<void> => {
-    const [job, document] = [aJob({ id: `job-${i}` as JobId }), aDocument(bufferBytes / 3 - 100 * i)];
+    const job = aJob({ id: `job-${i}` as JobId });
+    const document = aDocument(bufferBytes / 3 - 100 * i);
     const { hash } = await scribe.write(pageOf(job), [document]);
     assert.equal(hash, sha256(document));
     assert.ok((await readAll(readDocument(jobFile(directory, job.id), job.id, keys))).equals(document));

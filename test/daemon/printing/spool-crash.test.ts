@@ -15,7 +15,17 @@ import { createIntake } from "../../../daemon/printing/jobs/intake.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
-import { aDocument, aJob, openSpool, put, quiet, readAll, sha256, taken, temporary } from "./spool-fixture.ts";
+import {
+  aDocument,
+  aJob,
+  openSpool,
+  put,
+  quiet,
+  readAll,
+  sha256,
+  taken,
+  temporary,
+} from "./spool-fixture.ts";
 import { isSweep } from "../../runner/sweeps.ts";
 
 const run = promisify(execFile);
@@ -44,7 +54,12 @@ async function listen(child: ChildProcess, told: Acknowledgements, enough: () =>
   }
 }
 
-const nothingTold = (): Acknowledgements => ({ acknowledged: new Map(), numbers: [], opened: new Set(), lines: [] });
+const nothingTold = (): Acknowledgements => ({
+  acknowledged: new Map(),
+  numbers: [],
+  opened: new Set(),
+  lines: [],
+});
 
 /** After the crash every acknowledged job is there, whole, and no number comes again. */
 async function examine(t: TestContext, directory: string, told: Acknowledgements): Promise<void> {
@@ -65,8 +80,13 @@ async function examine(t: TestContext, directory: string, told: Acknowledgements
     assert.equal(sha256(await readAll(spool.read(id))), hash);
   }
   for (const [id, job] of accepted)
-    assert.equal(sha256(await readAll(spool.read(id))), job.document?.hash, `job ${id}, told or not, is whole`);
-  for (const id of told.opened) assert.ok(accepted.has(id) || intake.fresh(id)?.state === "pending-held", `open job ${id} is still open`);
+    assert.equal(
+      sha256(await readAll(spool.read(id))),
+      job.document?.hash,
+      `job ${id}, told or not, is whole`,
+    );
+  for (const id of told.opened)
+    assert.ok(accepted.has(id) || intake.fresh(id)?.state === "pending-held", `open job ${id} is still open`);
   assert.ok(!told.numbers.includes(await spool.nextNumber()));
   const jobs = (await readdir(directory)).filter((name) => !["numbers", "write-ahead"].includes(name));
   assert.equal(jobs.length, (await spool.ids()).length);
@@ -101,7 +121,8 @@ test("power cut on a real file system: what was acknowledged survives what was n
     await rm(base, { recursive: true });
   });
   for (let cut = 1; cut <= (isSweep ? 3 : 1); cut++) {
-    const [image, after] = [join(base, `image-${cut}`), join(base, `after-${cut}`)];
+    const image = join(base, `image-${cut}`);
+    const after = join(base, `after-${cut}`);
     await run("truncate", ["-s", "256M", image]);
     await run("mkfs.ext4", ["-q", "-F", image]);
     await mounted(image);
@@ -142,7 +163,8 @@ test("a full disk: refused in one word, nothing acknowledged, nothing left, and 
   const kept = aJob();
   await put(spool, kept, aDocument(1_000_000));
   for (const size of [100_000, 3_500_000]) {
-    const [job, document] = [aJob(), aDocument(size)];
+    const job = aJob();
+    const document = aDocument(size);
     const filler = join(mount, "filler");
     const { bavail, bsize } = await statfs(mount);
     await writeFile(filler, Buffer.alloc(bavail * bsize - 40_960));
@@ -162,9 +184,18 @@ test("a full disk: refused in one word, nothing acknowledged, nothing left, and 
   assert.equal(spool.usage().files, 2);
 });
 
-test("keepFree is kept: refused before the disk is full, and the free space is asked again", { skip: !isRoot }, async (t) => {
+test("keepFree is kept: refused before the disk is full, and the free space is asked again", {
+  skip: !isRoot,
+}, async (t) => {
   const mount = await smallDisk(t);
-  const limits = { documentBytes: 1e9, personBytes: 1e9, totalBytes: 1e9, personJobs: 1e6, totalJobs: 1e6, keepFreeBytes: 2_000_000 };
+  const limits = {
+    documentBytes: 1e9,
+    personBytes: 1e9,
+    totalBytes: 1e9,
+    personJobs: 1e6,
+    totalJobs: 1e6,
+    keepFreeBytes: 2_000_000,
+  };
   const spool = await openSpool(t, join(mount, "spool"), { limits });
   await put(spool, aJob(), aDocument(1_500_000));
   const file = taken(await spool.create(aJob()));
@@ -173,16 +204,32 @@ test("keepFree is kept: refused before the disk is full, and the free space is a
   assert.equal(spool.usage().files, 1);
 });
 
-test("a sync fails with EIO: a fault, never an acknowledgement", { skip: !existsSync("/usr/bin/strace") }, async (t) => {
+test("a sync fails with EIO: a fault, never an acknowledgement", {
+  skip: !existsSync("/usr/bin/strace"),
+}, async (t) => {
   const directory = join(await temporary(t), "spool");
   const told = nothingTold();
-  const inject = ["-f", "-qq", "-o", "/dev/null", "-e", "trace=fdatasync", "-e", "inject=fdatasync:error=EIO:when=6+4"];
+  const inject = [
+    "-f",
+    "-qq",
+    "-o",
+    "/dev/null",
+    "-e",
+    "trace=fdatasync",
+    "-e",
+    "inject=fdatasync:error=EIO:when=6+4",
+  ];
   const child = spawn("strace", [...inject, process.execPath, childScript, directory], {
     stdio: ["ignore", "pipe", "inherit"],
     detached: true,
   });
   const exited = once(child, "exit");
-  await listen(child, told, () => told.acknowledged.size >= 20 && told.lines.filter((line) => line === "fault data-damaged").length >= 5);
+  await listen(
+    child,
+    told,
+    () =>
+      told.acknowledged.size >= 20 && told.lines.filter((line) => line === "fault data-damaged").length >= 5,
+  );
   assert.ok(child.pid);
   process.kill(-child.pid, "SIGKILL");
   await exited;
@@ -197,7 +244,16 @@ test("a document that was refused since a sync failed does not come back after a
 }, async (t) => {
   for (const first of [5, 6, 7]) {
     const directory = join(await temporary(t), "spool");
-    const inject = ["-f", "-qq", "-o", "/dev/null", "-e", "trace=fdatasync", "-e", `inject=fdatasync:error=EIO:when=${first}+7`];
+    const inject = [
+      "-f",
+      "-qq",
+      "-o",
+      "/dev/null",
+      "-e",
+      "trace=fdatasync",
+      "-e",
+      `inject=fdatasync:error=EIO:when=${first}+7`,
+    ];
     const script = join(import.meta.dirname, "refused-child.ts");
     const child = spawn("strace", [...inject, process.execPath, script, directory], {
       stdio: ["ignore", "pipe", "inherit"],

@@ -8,7 +8,12 @@ import { plainTicket } from "../../../daemon/domain/document.ts";
 import type { BoxId, JobId, QueueName, UserId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
 import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
-import { Spool, type SpoolFile, type SpoolLimits, type SpoolParts } from "../../../daemon/printing/spool/spool.ts";
+import {
+  Spool,
+  type SpoolFile,
+  type SpoolLimits,
+  type SpoolParts,
+} from "../../../daemon/printing/spool/spool.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { createLog, type Log } from "../../../daemon/runtime/log.ts";
 import { systemRandom, uuidv7 } from "../../../daemon/runtime/random.ts";
@@ -30,8 +35,20 @@ export async function temporary(t: TestContext): Promise<string> {
   return path;
 }
 
-export async function openSpool(t: TestContext, directory: string, more: Partial<SpoolParts> = {}): Promise<Spool> {
-  const spool = await Spool.open({ directory, boxKey, clock: systemClock, random: systemRandom, limits: wide, log: quiet, ...more });
+export async function openSpool(
+  t: TestContext,
+  directory: string,
+  more: Partial<SpoolParts> = {},
+): Promise<Spool> {
+  const spool = await Spool.open({
+    directory,
+    boxKey,
+    clock: systemClock,
+    random: systemRandom,
+    limits: wide,
+    log: quiet,
+    ...more,
+  });
   t.after(() => spool.close().catch(() => {}));
   return spool;
 }
@@ -76,7 +93,8 @@ export function taken<T>(value: T | Refusal): T {
 /** Puts a whole document into the spool in pieces of `step` bytes. */
 export async function put(spool: Spool, job: Job, document: Uint8Array, step = 16_384): Promise<SpoolFile> {
   const file = taken(await spool.create(job));
-  for (let at = 0; at < document.length; at += step) taken((await file.write(document.subarray(at, at + step))) ?? "taken");
+  for (let at = 0; at < document.length; at += step)
+    taken((await file.write(document.subarray(at, at + step))) ?? "taken");
   taken(await file.finish({ format: "application/pdf" }));
   return file;
 }

@@ -12,8 +12,22 @@ import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { aDocument, boxKey, quiet, wide } from "./spool-fixture.ts";
 
 const [directory = ""] = process.argv.slice(2);
-const spool = await Spool.open({ directory, boxKey, clock: systemClock, random: systemRandom, limits: wide, log: quiet });
-const intake = createIntake({ spool, clock: systemClock, random: systemRandom, box: "box-1" as BoxId, log: quiet, accepted: () => {} });
+const spool = await Spool.open({
+  directory,
+  boxKey,
+  clock: systemClock,
+  random: systemRandom,
+  limits: wide,
+  log: quiet,
+});
+const intake = createIntake({
+  spool,
+  clock: systemClock,
+  random: systemRandom,
+  box: "box-1" as BoxId,
+  log: quiet,
+  accepted: () => {},
+});
 const submission: Submission = {
   queue: { name: "hall" as QueueName, mode: "pull", printers: [], leastStrength: "named", tell: "auto" },
   sender: { strength: "proven", user: "u-ann" as UserId, named: "ann", address: "10.0.0.1" },

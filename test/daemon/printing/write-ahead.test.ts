@@ -22,7 +22,8 @@ const aFile = (name: string, bytes = 30_000): JobFile => ({
 
 /** A log in a directory of its own. `add` writes each file as the spool does, without a sync, before the log has it. */
 async function aLog(t: TestContext) {
-  const [directory, clock] = [await temporary(t), new ManualClock()];
+  const directory = await temporary(t);
+  const clock = new ManualClock();
   const log = await WriteAheadLog.open(directory, clock, systemRandom);
   const add = async (...files: JobFile[]): Promise<void> => {
     for (const { id, pieces } of files) writeFileSync(jobFile(directory, id), Buffer.concat(pieces));
@@ -32,20 +33,32 @@ async function aLog(t: TestContext) {
 }
 
 /** The disk after a power cut: of the jobs' files nothing but their log was synced. Answers what a start finds, as hashes. */
-async function afterCut(t: TestContext, directory: string, damage?: (log: string) => void): Promise<Map<string, string>> {
+async function afterCut(
+  t: TestContext,
+  directory: string,
+  damage?: (log: string) => void,
+): Promise<Map<string, string>> {
   const copy = await temporary(t);
   await copyFile(join(directory, "write-ahead"), join(copy, "write-ahead"));
   damage?.(join(copy, "write-ahead"));
   await WriteAheadLog.recover(copy, new ManualClock(), systemRandom);
   const names = (await readdir(copy)).filter((name) => name !== "write-ahead");
-  return new Map(await Promise.all(names.map(async (name) => [name.slice(0, -4), sha256(await readFile(join(copy, name)))] as const)));
+  return new Map(
+    await Promise.all(
+      names.map(async (name) => [name.slice(0, -4), sha256(await readFile(join(copy, name)))] as const),
+    ),
+  );
 }
 
-const whole = (...files: JobFile[]): Map<string, string> => new Map(files.map(({ id, pieces }) => [id, sha256(Buffer.concat(pieces))]));
+const whole = (...files: JobFile[]): Map<string, string> =>
+  new Map(files.map(({ id, pieces }) => [id, sha256(Buffer.concat(pieces))]));
 
 test("every file that was added comes back, those of a batch that was cut short do not", async (t) => {
   const { directory, add } = await aLog(t);
-  const [a, b, c, d] = [aFile("a"), aFile("b", 1), aFile("c", 200_000), aFile("d")];
+  const a = aFile("a");
+  const b = aFile("b", 1);
+  const c = aFile("c", 200_000);
+  const d = aFile("d");
   await add(a, b);
   await add(c);
   await add(d);
@@ -64,7 +77,8 @@ test("a spool opened after a power cut has every document that was acknowledged"
   const documents = new Map(Array.from({ length: 40 }, (_, i) => [aJob(), aDocument(100 + 700 * i)]));
   await Promise.all([...documents].map(([job, document]) => put(spool, job, document)));
   await mkdir(join(directory, "after"));
-  for (const name of ["numbers", "write-ahead"]) await copyFile(join(directory, "before", name), join(directory, "after", name));
+  for (const name of ["numbers", "write-ahead"])
+    await copyFile(join(directory, "before", name), join(directory, "after", name));
   const after = await openSpool(t, join(directory, "after"));
   assert.equal((await after.ids()).length, 40);
   for (const [job, document] of documents) assert.ok((await readAll(after.read(job.id))).equals(document));
@@ -72,7 +86,8 @@ test("a spool opened after a power cut has every document that was acknowledged"
 
 test("some seconds after a file came the log has nothing of it any more", async (t) => {
   const { directory, clock, log, add } = await aLog(t);
-  const [a, b] = [aFile("a"), aFile("b")];
+  const a = aFile("a");
+  const b = aFile("b");
   await add(a);
   await clock.advance(19_000);
   assert.deepEqual(await afterCut(t, directory), whole(a));
@@ -106,7 +121,8 @@ test("where the files of a half cannot be brought to the disk, the log says so a
 
 test("a log begun anew amid a box's life brings back nothing that was destroyed meanwhile", async (t) => {
   const { directory, add } = await aLog(t);
-  const [a, b] = [aFile("a"), aFile("b")];
+  const a = aFile("a");
+  const b = aFile("b");
   await add(a, b);
   rmSync(jobFile(directory, a.id));
   writeFileSync(jobFile(directory, b.id), ""); // a sync that failed may leave anything

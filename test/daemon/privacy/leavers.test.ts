@@ -51,7 +51,13 @@ async function opened(name: string) {
     return outcome as Answer<N>;
   };
   const keep = async (): Promise<void> => {
-    const keeper = new Keeper({ books: books.file, outbox: accounting, incarnation, clock: new ManualClock(), log });
+    const keeper = new Keeper({
+      books: books.file,
+      outbox: accounting,
+      incarnation,
+      clock: new ManualClock(),
+      log,
+    });
     await keeper.settled();
     await keeper.close();
   };
@@ -63,7 +69,16 @@ async function opened(name: string) {
     run += 1;
     await must({ name: "begin-run", by, source: school, run, box, full: true });
     const returning = userIdOf(school, "7", clock.now());
-    const person = { user: zoe, personId: "7", returning, digest: `${run}`, login, fields: {}, cards, adopts: true };
+    const person = {
+      user: zoe,
+      personId: "7",
+      returning,
+      digest: `${run}`,
+      login,
+      fields: {},
+      cards,
+      adopts: true,
+    };
     const { user } = await must({ name: "sync-person", by, source: school, run, ...person });
     return user.id;
   };
@@ -76,17 +91,33 @@ async function opened(name: string) {
     must({ name: "adjust", by, id: id as CommandId, user, amount: money(amount), reason: "cash" });
   await must({ name: "set-source", by, source: { name: school, kind: "directory" } });
   await read();
-  await must({ name: "set-quota", by, quota: { owner: { kind: "user", name: zoe }, limits: { pages: 10 }, span: "month", zone: "UTC" } });
+  await must({
+    name: "set-quota",
+    by,
+    quota: { owner: { kind: "user", name: zoe }, limits: { pages: 10 }, span: "month", zone: "UTC" },
+  });
   const printer = "hall" as PrinterName;
   await must({ name: "set-printer", by, printer, uri: "folder:/paper" });
-  await must({ name: "set-queue", by, makeDefault: true, queue: { name: "main" as QueueName, mode: "pull", printers: [printer] } });
+  await must({
+    name: "set-queue",
+    by,
+    makeDefault: true,
+    queue: { name: "main" as QueueName, mode: "pull", printers: [printer] },
+  });
   await must({ name: "add-queue-token", by, user: zoe, hash: "token", queue: "main" as QueueName });
   return {
-    ...{ accounting, books, must, keep, read, leave, pay },
+    accounting,
+    books,
+    must,
+    keep,
+    read,
+    leave,
+    pay,
     pass: (days: number) => void (passed += days * day),
     remove: () => removeLeavers({ accounting, books, box, clock }),
     /** Keys that name a person. */
-    keysOf: async (user: UserId) => (await store.range("/q/")).items.filter(({ key, value }) => `${key} ${value}`.includes(user)),
+    keysOf: async (user: UserId) =>
+      (await store.range("/q/")).items.filter(({ key, value }) => `${key} ${value}`.includes(user)),
     sound: async () => {
       assert.deepEqual([...breaches(recordsOf(store.projection))], []);
       const verified = await new Verifier(books, accounting, new ManualClock()).run();
@@ -117,7 +148,9 @@ test("who left without money is removed with all that is theirs after a year, an
   await here.pay(back, "three", 200);
   await here.keep();
   const numbers = (user: UserId) =>
-    here.books.statement(userAccount(user), { limit: 9 }).map(({ legs }) => legs.find(({ account }) => account === userAccount(user))?.n);
+    here.books
+      .statement(userAccount(user), { limit: 9 })
+      .map(({ legs }) => legs.find(({ account }) => account === userAccount(user))?.n);
   assert.deepEqual([numbers(zoe), numbers(back)], [[2, 1], [1]]);
   await here.sound();
 
@@ -139,7 +172,14 @@ test("people with money, with a late movement, or whom their directory still has
   await here.leave(zoe);
   here.pass(800);
   assert.equal(await here.remove(), 0, "money");
-  await here.must({ name: "pay-out", by, id: "out" as CommandId, user: zoe, amount: money(500), reason: "transfer" });
+  await here.must({
+    name: "pay-out",
+    by,
+    id: "out" as CommandId,
+    user: zoe,
+    amount: money(500),
+    reason: "transfer",
+  });
   assert.equal(await here.remove(), 0, "a row that is not in the ledger");
   await here.keep();
   assert.equal(await here.remove(), 0, "paid out a moment ago");
@@ -160,7 +200,14 @@ test("people with money, with a late movement, or whom their directory still has
 test("nobody goes who was closed since a box was heard last: it may still tell of their prints", async () => {
   const here = await opened("away");
   await here.must({ name: "add-join-token", by, hash: "h" });
-  const facts = { boxName: "annex", fingerprint: "f", serial: "1", addresses: [], version: "1", level: ownLevel };
+  const facts = {
+    boxName: "annex",
+    fingerprint: "f",
+    serial: "1",
+    addresses: [],
+    version: "1",
+    level: ownLevel,
+  };
   const annex = "annex" as BoxId;
   await here.must({ name: "join-box", by, hash: "h", box: annex, ...facts });
   await here.leave(zoe);

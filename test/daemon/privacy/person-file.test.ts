@@ -8,12 +8,36 @@ import type { Scan } from "../../../daemon/scans/scan-store.ts";
 
 const at = Date.UTC(2026, 0, 5, 8);
 const user = { id: "u-1", login: "amelie", name: "Amélie", password: "a hash" } as unknown as User;
-const row = { kind: "job", at, by: { kind: "box", name: "b" }, title: "Copies", printer: "library", charged: 2800, impressions: 7 };
+const row = {
+  kind: "job",
+  at,
+  by: { kind: "box", name: "b" },
+  title: "Copies",
+  printer: "library",
+  charged: 2800,
+  impressions: 7,
+};
 const copies = { ...row, ended: "completed", service: "copy" } as unknown as JobRow;
-const scan = { id: "s-1", at, scanner: "copier", name: "Contract <1>.pdf", pages: 3, owner: "u-1" } as unknown as Scan;
+const scan = {
+  id: "s-1",
+  at,
+  scanner: "copier",
+  name: "Contract <1>.pdf",
+  pages: 3,
+  owner: "u-1",
+} as unknown as Scan;
 
 test("copies and scans stand in the tables and in the data for programs, without a secret", () => {
-  const none = { cards: [], devices: [], browsers: [], clouds: [], messages: [], waiting: [], refunds: [], payments: [] };
+  const none = {
+    cards: [],
+    devices: [],
+    browsers: [],
+    clouds: [],
+    messages: [],
+    waiting: [],
+    refunds: [],
+    payments: [],
+  };
   const data: PersonData = { ...none, user, scans: [scan], rows: [copies] };
   const file = personFile(data, { language: "en", currency: "EUR", zone: "UTC", now: at });
   assert.match(file, /<td>copied<\/td><td>Copies<\/td><td>library<\/td><td>7<\/td><td>€0\.28<\/td>/);

@@ -1,6 +1,15 @@
 // Tests the deletion of personal data at one box, on a real store, ledger and log: by age, and of people who were erased.
 import assert from "node:assert/strict";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
@@ -36,9 +45,13 @@ const holding = (directory: string, text: string): string[] =>
     .map((entry) => join(entry.parentPath, entry.name))
     .filter((path) => readFileSync(path).includes(text));
 
-async function withZoe(
-  name: string,
-): Promise<BooksFixture & { readonly data: string; keep(): Promise<void>; upkeepAt(now: number, isClockRight?: boolean): Promise<void> }> {
+async function withZoe(name: string): Promise<
+  BooksFixture & {
+    readonly data: string;
+    keep(): Promise<void>;
+    upkeepAt(now: number, isClockRight?: boolean): Promise<void>;
+  }
+> {
   const data = join(root, name);
   mkdirSync(data);
   const place = await openPlace(data);
@@ -55,22 +68,51 @@ async function withZoe(
     limited: true,
     email: "zoe@school.example",
   });
-  await must({ name: "top-up", by, id: "http.zoe.one" as CommandId, user: zoe, amount: money(500), reason: "Paid by Zoé" });
-  await must({ name: "adjust", by, id: "http.zoe.two" as CommandId, user: zoe, amount: money(-500), reason: "Paid out" });
+  await must({
+    name: "top-up",
+    by,
+    id: "http.zoe.one" as CommandId,
+    user: zoe,
+    amount: money(500),
+    reason: "Paid by Zoé",
+  });
+  await must({
+    name: "adjust",
+    by,
+    id: "http.zoe.two" as CommandId,
+    user: zoe,
+    amount: money(-500),
+    reason: "Paid out",
+  });
   const kept = await keepLog(data);
-  kept.write(`${JSON.stringify({ level: 30, time: new Date(start).toISOString(), msg: "signed in", by: "zoe.quartz" })}\n`);
+  kept.write(
+    `${JSON.stringify({ level: 30, time: new Date(start).toISOString(), msg: "signed in", by: "zoe.quartz" })}\n`,
+  );
   return {
     ...place,
     data,
     keep: async () => {
-      const keeper = new Keeper({ books: place.books.file, outbox: place.accounting, incarnation, clock: new ManualClock(), log });
+      const keeper = new Keeper({
+        books: place.books.file,
+        outbox: place.accounting,
+        incarnation,
+        clock: new ManualClock(),
+        log,
+      });
       await keeper.settled();
       await keeper.close();
     },
     upkeepAt: (now, isClockRight = true) =>
       new PrivacyUpkeep({
-        ...{ data, accounting: place.accounting, books: place.books, kept, log, mayTrim: () => true },
-        ...{ box: "box" as BoxId, repeatErasures: async () => undefined, forgetPasswords: () => undefined },
+        data,
+        accounting: place.accounting,
+        books: place.books,
+        kept,
+        log,
+        mayTrim: () => true,
+        box: "box" as BoxId,
+        repeatErasures: async () => undefined,
+        forgetPasswords: () => undefined,
         isClockRight: () => isClockRight,
         forgetJournal: async () => undefined,
         rewriteState: () => place.store.rewrite(),
@@ -87,7 +129,9 @@ test("an erased person's names leave the state, the ledger and the log; sums and
   assert.ok(user);
   const end = books.hashOf(books.rows);
   assert.ok(holding(data, "zoe.quartz").length >= 3, "store, ledger and log");
-  assert.deepEqual(await erasePerson(accounting, { user, by, formerLogins: [], salt: "box", now: 0 }), { done: true });
+  assert.deepEqual(await erasePerson(accounting, { user, by, formerLogins: [], salt: "box", now: 0 }), {
+    done: true,
+  });
   await place.keep();
   await place.upkeepAt(start + 60_000);
   assert.deepEqual(holding(data, "Quartz"), []);
@@ -95,12 +139,22 @@ test("an erased person's names leave the state, the ledger and the log; sums and
   const clock = { now: () => start + 25 * 60 * 60_000, sleep: async () => undefined };
   await trimStore({ accounting, books, clock });
   await place.upkeepAt(start + 3 * day);
-  for (const word of ["zoe.quartz", "Zoé", "Quartz", "zoe@school.example"]) assert.deepEqual(holding(data, word), [], word);
+  for (const word of ["zoe.quartz", "Zoé", "Quartz", "zoe@school.example"])
+    assert.deepEqual(holding(data, word), [], word);
   assert.equal(books.verify().ok, true);
   assert.equal(books.hashOf(books.rows - 2), end, "the chain is the same");
   assert.equal(books.balances().find(({ account }) => account.includes(zoe))?.balance, 0);
-  assert.deepEqual(await readErased(data), [{ user: zoe, at: accounting.ask({ name: "user", id: zoe })?.erasedAt }]);
-  const next = { name: "add-user", by, user: "u-2" as UserId, login: "zoe.quartz", displayName: "Another", limited: true } as const;
+  assert.deepEqual(await readErased(data), [
+    { user: zoe, at: accounting.ask({ name: "user", id: zoe })?.erasedAt },
+  ]);
+  const next = {
+    name: "add-user",
+    by,
+    user: "u-2" as UserId,
+    login: "zoe.quartz",
+    displayName: "Another",
+    limited: true,
+  } as const;
   assert.ok(!isRefusal(await accounting.propose(next)));
   await place.keep();
   await place.upkeepAt(start + 4 * day);
@@ -129,7 +183,14 @@ test("a box whose copy of the state lags behind the closing erases nobody: it ma
 
 test("nobody with credit is erased", async () => {
   const place = await withZoe("credit");
-  await place.accounting.propose({ name: "top-up", by, id: "http.zoe.more" as CommandId, user: zoe, amount: money(70), reason: "cash" });
+  await place.accounting.propose({
+    name: "top-up",
+    by,
+    id: "http.zoe.more" as CommandId,
+    user: zoe,
+    amount: money(70),
+    reason: "cash",
+  });
   const user = place.accounting.ask({ name: "user", id: zoe });
   assert.ok(user);
   const refused = await erasePerson(place.accounting, { user, by, formerLogins: [], salt: "box", now: 0 });
@@ -140,12 +201,22 @@ test("nobody with credit is erased", async () => {
 
 test("after a restore, whoever was erased since the backup is erased again, with the credit that was paid out", async () => {
   const place = await withZoe("restored");
-  await place.accounting.propose({ name: "top-up", by, id: "http.zoe.more" as CommandId, user: zoe, amount: money(70), reason: "cash" });
+  await place.accounting.propose({
+    name: "top-up",
+    by,
+    id: "http.zoe.more" as CommandId,
+    user: zoe,
+    amount: money(70),
+    reason: "cash",
+  });
   writeFileSync(join(place.data, "erased.json"), JSON.stringify([{ user: zoe, at: start + day }]));
   const parts = { data: place.data, box: "box", accounting: place.accounting, log };
   await repeatErasures(parts);
   const gone = place.accounting.ask({ name: "user", id: zoe });
-  assert.deepEqual([gone?.name, gone?.login, place.accounting.ask({ name: "user-credit", user: zoe })?.balance], ["", "", 0]);
+  assert.deepEqual(
+    [gone?.name, gone?.login, place.accounting.ask({ name: "user-credit", user: zoe })?.balance],
+    ["", "", 0],
+  );
   const { revision } = place.accounting;
   await repeatErasures(parts);
   assert.equal(place.accounting.revision, revision, "once");
@@ -156,9 +227,13 @@ test("names go by their age: of acts after a year, of money after ten, and a sho
   const place = await withZoe("old");
   const { accounting, books } = place;
   await place.keep();
-  const names = (kind: string): string[] => [...books.rowsAfter(0)].filter((row) => row.kind === kind).map((row) => row.by.name);
+  const names = (kind: string): string[] =>
+    [...books.rowsAfter(0)].filter((row) => row.kind === kind).map((row) => row.by.name);
   await place.upkeepAt(start + 360 * day);
-  assert.deepEqual([new Set(names("audit")), new Set(names("top-up"))], [new Set(["test", "odile"]), new Set(["odile"])]);
+  assert.deepEqual(
+    [new Set(names("audit")), new Set(names("top-up"))],
+    [new Set(["test", "odile"]), new Set(["odile"])],
+  );
   await place.upkeepAt(start + 370 * day);
   assert.deepEqual([new Set(names("audit")), new Set(names("top-up"))], [new Set([""]), new Set(["odile"])]);
   assert.deepEqual(holding(join(place.data, "log"), "zoe"), []);
@@ -175,7 +250,9 @@ test("former data of a restore, and imported lists, are deleted with their time;
   for (const name of ["replaced-1", "quarantine-2", "imports"]) mkdirSync(join(place.data, name));
   writeFileSync(join(place.data, "imports/1.json"), "{}");
   const left = (): string[] =>
-    ["replaced-1", "quarantine-2", "imports/1.json", "store", "books.sqlite"].filter((name) => existsSync(join(place.data, name)));
+    ["replaced-1", "quarantine-2", "imports/1.json", "store", "books.sqlite"].filter((name) =>
+      existsSync(join(place.data, name)),
+    );
   utimesSync(join(place.data, "imports/1.json"), 0, 0);
   const made = Date.now();
   await place.upkeepAt(made + 31 * day);
@@ -186,25 +263,50 @@ test("former data of a restore, and imported lists, are deleted with their time;
 });
 
 test("marks say nothing of a name without it", () => {
-  const { hashes } = marksOf("salt", { user: zoe, logins: [], names: ["Zoé Quartz", undefined, "", "zoe quartz"] });
+  const { hashes } = marksOf("salt", {
+    user: zoe,
+    logins: [],
+    names: ["Zoé Quartz", undefined, "", "zoe quartz"],
+  });
   assert.equal(new Set(hashes).size, 1, "accents and capitals do not matter");
   assert.ok(!hashes.some((each) => /zo/i.test(each) && each.length < 10));
 });
 
 test("an erasure takes no words from others who have, or had, the same name", () => {
-  const [first, second] = ["0197a000-0000-7000-8000-000000000001", "0197b000-0000-7000-8000-000000000002"] as UserId[];
+  const [first, second] = [
+    "0197a000-0000-7000-8000-000000000001",
+    "0197b000-0000-7000-8000-000000000002",
+  ] as UserId[];
   assert.ok(first !== undefined && second !== undefined);
   const later = madeAt(second);
   const marks = marksOf("box", { user: second, logins: ["amelie"], names: ["odile"] });
   const erased = new ErasedPeople([{ user: second, at: later + 10 * day, marks }]);
   const due = (row: object, at: number): readonly string[] =>
-    dueWords({ at, by: { kind: "operator", name: "paul" }, ...row } as unknown as Row, { retention: defaultRetention, erased, now: later });
+    dueWords({ at, by: { kind: "operator", name: "paul" }, ...row } as unknown as Row, {
+      retention: defaultRetention,
+      erased,
+      now: later,
+    });
   const added = { kind: "audit", subject: "amelie", detail: "" };
   assert.deepEqual(due(added, later + day), ["subject", "detail", "reason"]);
   assert.deepEqual(due(added, later - day), [], "of whoever had the login before");
-  assert.deepEqual(due({ ...added, subject: "hall", by: { kind: "operator", name: "odile" } }, later + day), [], "a name is no login");
-  assert.deepEqual(due({ ...added, subject: "12 to amelie", by: { kind: "user", name: "amelie at 10.0.0.5" } }, later + day).length, 4);
-  const payment = { kind: "top-up", user: first, login: "amelie", reason: "cash", by: { kind: "user", name: "amelie" } };
+  assert.deepEqual(
+    due({ ...added, subject: "hall", by: { kind: "operator", name: "odile" } }, later + day),
+    [],
+    "a name is no login",
+  );
+  assert.deepEqual(
+    due({ ...added, subject: "12 to amelie", by: { kind: "user", name: "amelie at 10.0.0.5" } }, later + day)
+      .length,
+    4,
+  );
+  const payment = {
+    kind: "top-up",
+    user: first,
+    login: "amelie",
+    reason: "cash",
+    by: { kind: "user", name: "amelie" },
+  };
   assert.deepEqual(due(payment, later + day), [], "the id says that it is another");
 });
 
@@ -222,9 +324,21 @@ test("an erased person leaves the records of imports at once, and their marks st
   const imports = join(data, "imports");
   mkdirSync(imports);
   const change = (user: string, name: string) => ({ user, before: { name }, after: { name: "Other" } });
-  const record = { added: [zoe], changed: [change(zoe, "Zoé Quartz"), change("u-2", "Ines")], cards: [], ended: true };
+  const record = {
+    added: [zoe],
+    changed: [change(zoe, "Zoé Quartz"), change("u-2", "Ines")],
+    cards: [],
+    ended: true,
+  };
   writeFileSync(join(imports, "1.json"), JSON.stringify(record));
-  const other = { name: "init-box", by, box: "other" as BoxId, boxName: "other", incarnation: "i-1", currency: "EUR" } as const;
+  const other = {
+    name: "init-box",
+    by,
+    box: "other" as BoxId,
+    boxName: "other",
+    incarnation: "i-1",
+    currency: "EUR",
+  } as const;
   await accounting.propose(other);
   const user = accounting.ask({ name: "user", id: zoe });
   assert.ok(user);
@@ -232,7 +346,10 @@ test("an erased person leaves the records of imports at once, and their marks st
   await place.keep();
   await place.upkeepAt(start + 60_000);
   const left = JSON.parse(readFileSync(join(imports, "1.json"), "utf8")) as typeof record;
-  assert.deepEqual([left.added, left.changed.map(({ before }) => before.name), left.ended], [[], ["Ines"], true]);
+  assert.deepEqual(
+    [left.added, left.changed.map(({ before }) => before.name), left.ended],
+    [[], ["Ines"], true],
+  );
   const marks = (): number => accounting.ask({ name: "erasures" }).length;
   await place.upkeepAt(start + 400 * day);
   assert.equal(marks(), 1, "the other box was off all the time");

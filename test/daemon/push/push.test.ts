@@ -13,7 +13,18 @@ import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { encrypted } from "../../../daemon/push/encryption.ts";
 import { fakeBox } from "../../fakes/api-box.ts";
-import { amelie, arrive, asAmelie, byBox, facts, hall, jobOf, operator, printed, school } from "../state/school.ts";
+import {
+  amelie,
+  arrive,
+  asAmelie,
+  byBox,
+  facts,
+  hall,
+  jobOf,
+  operator,
+  printed,
+  school,
+} from "../state/school.ts";
 import { box } from "../state/world.ts";
 
 const bytes = (text: string): Buffer => Buffer.from(text, "base64url");
@@ -24,7 +35,10 @@ test("a message is encrypted as in the example of RFC 8291, to the byte", () => 
     key: "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4",
     auth: "BTBZMqHH6r4Tts7J_aSIgg",
   };
-  const given = { secret: bytes("yfWPiYE-n46HLnH0KqZOF1fJJU3MYrct3AELtAQ-oRw"), salt: bytes("DGv6ra1nlYgDCS1FRnbzlw") };
+  const given = {
+    secret: bytes("yfWPiYE-n46HLnH0KqZOF1fJJU3MYrct3AELtAQ-oRw"),
+    salt: bytes("DGv6ra1nlYgDCS1FRnbzlw"),
+  };
   assert.equal(
     encrypted("When I grow up, I want to be a watermelon", to, given).toString("base64url"),
     "DGv6ra1nlYgDCS1FRnbzlwAAEABBBP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27mlmlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl7A_yl95bQpu6cVPTpK4Mqgkf1CXztLVBSt2Ks3oZwbuwXPXLWyouBWLVWGNWQexSgSxsj_Qulcy4a-fN",
@@ -65,13 +79,21 @@ async function pushService(t: TestContext) {
   t.after(() => server.close());
   const { port } = server.address() as AddressInfo;
   const send: PushSender = async (endpoint, headers, body) =>
-    (await fetch(`http://127.0.0.1:${port}${new URL(endpoint).pathname}`, { method: "POST", headers, body: Buffer.from(body) })).status;
+    (
+      await fetch(`http://127.0.0.1:${port}${new URL(endpoint).pathname}`, {
+        method: "POST",
+        headers,
+        body: Buffer.from(body),
+      })
+    ).status;
   return { received, send };
 }
 
 /** Reads a message as its browser does. */
 function read(body: Buffer, browser: ReturnType<typeof createECDH>, auth: Buffer): string {
-  const [salt, sender, sealed] = [body.subarray(0, 16), body.subarray(21, 86), body.subarray(86)];
+  const salt = body.subarray(0, 16);
+  const sender = body.subarray(21, 86);
+  const sealed = body.subarray(86);
   const derived = (from: Uint8Array, salted: Uint8Array, info: Uint8Array | string, length: number): Buffer =>
     Buffer.from(hkdfSync("sha256", from, salted, info, length));
   const info = Buffer.concat([Buffer.from("WebPush: info\0"), browser.getPublicKey(), sender]);
@@ -100,9 +122,20 @@ async function printedWith(t: TestContext, notices: NoticeDefaults) {
   const auth = Buffer.alloc(16, 7);
   const keys = { key: phone.getPublicKey().toString("base64url"), auth: auth.toString("base64url") };
   for (const path of ["phone", "gone"])
-    world.must({ name: "add-push", by: asAmelie, user: amelie, push: { endpoint: `https://fcm.googleapis.com/${path}`, ...keys } });
+    world.must({
+      name: "add-push",
+      by: asAmelie,
+      user: amelie,
+      push: { endpoint: `https://fcm.googleapis.com/${path}`, ...keys },
+    });
   arrive(world, jobOf("j1", facts(2)));
-  const reserved = world.must({ name: "reserve", by: asAmelie, job: "j1" as never, printer: hall, settler: box });
+  const reserved = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as never,
+    printer: hall,
+    settler: box,
+  });
   assert.ok(!isRefusal(reserved));
   world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printed(2) });
   await sendOrdered(deps, send);
@@ -112,7 +145,10 @@ async function printedWith(t: TestContext, notices: NoticeDefaults) {
 }
 
 test("low credit reaches the phone with the page where credit is added", async (t) => {
-  const { received, messageIn } = await printedWith(t, { events: { "credit-low": "info" }, lowCredit: money(49_500) });
+  const { received, messageIn } = await printedWith(t, {
+    events: { "credit-low": "info" },
+    lowCredit: money(49_500),
+  });
   const messages = received.filter(({ path }) => path === "/phone").map(({ body }) => messageIn(body));
   assert.deepEqual(
     messages.map(({ title, page }) => [title, page]),
@@ -121,15 +157,24 @@ test("low credit reaches the phone with the page where credit is added", async (
 });
 
 test("after a print the price reaches the person's phone, and a browser that is gone is forgotten", async (t) => {
-  const { deps, received, messageIn } = await printedWith(t, { events: { printed: "info" }, lowCredit: money(0) });
+  const { deps, received, messageIn } = await printedWith(t, {
+    events: { printed: "info" },
+    lowCredit: money(0),
+  });
   assert.deepEqual(received.map(({ path }) => path).toSorted(), ["/gone", "/phone"]);
   const [{ headers, body } = assert.fail()] = received.filter(({ path }) => path === "/phone");
   const message = messageIn(body);
   assert.match(message.text, /was printed at hall: 2 pages, €0\.10\.$/);
   assert.equal(message.page, "/");
-  const [, signed = "", signature = "", key = ""] = /^vapid t=(\S+)\.([^.,]+), k=(\S+)$/.exec(headers.authorization ?? "") ?? [];
+  const [, signed = "", signature = "", key = ""] =
+    /^vapid t=(\S+)\.([^.,]+), k=(\S+)$/.exec(headers.authorization ?? "") ?? [];
   const point = bytes(key);
-  const jwk = { kty: "EC", crv: "P-256", x: point.subarray(1, 33).toString("base64url"), y: point.subarray(33).toString("base64url") };
+  const jwk = {
+    kty: "EC",
+    crv: "P-256",
+    x: point.subarray(1, 33).toString("base64url"),
+    y: point.subarray(33).toString("base64url"),
+  };
   const isSigned = verify(
     "sha256",
     Buffer.from(signed),

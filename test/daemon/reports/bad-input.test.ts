@@ -12,19 +12,42 @@ import { buffer } from "node:stream/consumers";
 import { ask, served } from "../api/asking.ts";
 import { isSweep } from "../../runner/sweeps.ts";
 
-const odd = ["=cmd|' /C calc'!A0", "<script>alert(1)</script>", "a\r\nBcc: x@y.example", '"; DROP', "\u202eevil", "+33 1", "@SUM(A1)"];
+const odd = [
+  "=cmd|' /C calc'!A0",
+  "<script>alert(1)</script>",
+  "a\r\nBcc: x@y.example",
+  '"; DROP',
+  "\u202eevil",
+  "+33 1",
+  "@SUM(A1)",
+];
 /** More than a PDF takes, and more than one page of a file. */
 const count = isSweep ? 10_000 : 2_500;
 const lines: readonly ReportLine[] = Array.from({ length: count }, (_, n) => ({
-  ...{ ...noSums, key: n < odd.length ? (odd[n] ?? "") : `d${n}`, jobs: 1, mono: n + 1, charged: 100 * n },
+  ...noSums,
+  key: n < odd.length ? (odd[n] ?? "") : `d${n}`,
+  jobs: 1,
+  mono: n + 1,
+  charged: 100 * n,
 }));
 const sum = (count * (count + 1)) / 2;
 
 const tableWith = (some: readonly ReportLine[]) =>
   tableOf({
-    ...{ name: "departments", definition: reports.departments, by: "department", dayOf: (at) => at, nameOf: (key) => key },
-    result: { lines: some, total: { ...noSums, mono: some.reduce((all, { mono }) => all + mono, 0) }, unknown: noSums, upTo: 1 },
-    ...{ language: "fr", currency: "EUR", period: { from: "2026-02-01", to: "2026-02-28" } },
+    name: "departments",
+    definition: reports.departments,
+    by: "department",
+    dayOf: (at) => at,
+    nameOf: (key) => key,
+    result: {
+      lines: some,
+      total: { ...noSums, mono: some.reduce((all, { mono }) => all + mono, 0) },
+      unknown: noSums,
+      upTo: 1,
+    },
+    language: "fr",
+    currency: "EUR",
+    period: { from: "2026-02-01", to: "2026-02-28" },
     paper: { sheetsPerTree: 8_333, source: "Conservatree" },
   });
 
@@ -36,8 +59,16 @@ test("thousands of departments with odd names are text in every file and in the 
   assert.match(csv, /\r\n"a\r\nBcc: x@y\.example";/);
   assert.match(csv, /\r\n'@SUM\(A1\);/);
   const streamed = await buffer(await reportStream({ table, as: "xlsx", language: "fr", site: "" }));
-  assert.deepEqual(streamed, Buffer.from(await reportFile({ table, as: "xlsx", language: "fr", site: "" })), "in pieces or whole");
-  const { subject, html } = reportTexts(tableWith(lines.slice(0, odd.length)), "fr", "Lycée\r\nBcc: x@y.example");
+  assert.deepEqual(
+    streamed,
+    Buffer.from(await reportFile({ table, as: "xlsx", language: "fr", site: "" })),
+    "in pieces or whole",
+  );
+  const { subject, html } = reportTexts(
+    tableWith(lines.slice(0, odd.length)),
+    "fr",
+    "Lycée\r\nBcc: x@y.example",
+  );
   assert.doesNotMatch(html, /<script>/);
   assert.match(html, /&lt;script&gt;/);
   assert.match(subject, /Volume par département/);
@@ -46,7 +77,8 @@ test("thousands of departments with odd names are text in every file and in the 
 test("an empty month is a table with a total of nothing, in each format", async () => {
   const table = tableWith([]);
   assert.deepEqual([table.rows, table.total.values[2]], [[], 0]);
-  for (const as of ["csv", "xlsx", "pdf"] as const) assert.ok((await reportFile({ table, as, language: "en", site: "" })).length > 100, as);
+  for (const as of ["csv", "xlsx", "pdf"] as const)
+    assert.ok((await reportFile({ table, as, language: "en", site: "" })).length > 100, as);
 });
 
 test("a PDF that nobody could read is refused with what to take instead, and a long file is made while its reader goes on", async () => {
@@ -55,13 +87,21 @@ test("a PDF that nobody could read is refused with what to take instead, and a l
   const report = async ({ most = count, skip = 0 }: SumsQuery): Promise<ReportResult> => {
     const n = Math.max(0, count - skip - most);
     const others = n > 0 ? { others: { n, sums: noSums } } : {};
-    return { lines: sorted.slice(skip, skip + most), ...others, total: { ...noSums, mono: sum }, unknown: noSums, upTo: 1 };
+    return {
+      lines: sorted.slice(skip, skip + most),
+      ...others,
+      total: { ...noSums, mono: sum },
+      unknown: noSums,
+      upTo: 1,
+    };
   };
   Object.assign(it.box.deps.books, { report });
   const pdf = await ask(it.socket, "GET", "/api/v1/reports/departments/file?as=pdf");
   assert.equal(pdf.status, 400);
   assert.match(pdf.text, /Excel/);
-  const begun = await ask(it.socket, "POST", "/api/v1/report-files", { body: { report: "departments", as: "csv" } });
+  const begun = await ask(it.socket, "POST", "/api/v1/report-files", {
+    body: { report: "departments", as: "csv" },
+  });
   assert.equal(begun.json.isReady, false);
   const file = async () => (await ask(it.socket, "GET", "/api/v1/report-files")).json.files[0];
   while (!(await file()).isReady) await systemClock.sleep(50);

@@ -19,8 +19,19 @@ const paper = { sheetsPerTree: 8_333, source: "Conservatree" };
 const dayMs = 24 * 60 * 60_000;
 
 const line = (key: string, n: number): ReportLine => ({
-  ...{ ...noSums, key, jobs: n, mono: 11 * n, color: 3 * n, a4: 12 * n, twoSided: 4 * n, sheets: 12 * n, charged: 12_345 * n },
-  ...{ unprinted: n, savedBlack: 700 * n, savedSheets: 2 * n, last: 20_000 * dayMs },
+  ...noSums,
+  key,
+  jobs: n,
+  mono: 11 * n,
+  color: 3 * n,
+  a4: 12 * n,
+  twoSided: 4 * n,
+  sheets: 12 * n,
+  charged: 12_345 * n,
+  unprinted: n,
+  savedBlack: 700 * n,
+  savedSheets: 2 * n,
+  last: 20_000 * dayMs,
 });
 const lines = [line("one", 1), line("=SUM(A1)", 2), line("trois", 4)];
 
@@ -29,8 +40,18 @@ const tables: readonly ReportTable[] = jobReports.map((name) => {
   const { key: _key, last: _last, ...total } = line("", 7);
   const result = { lines, total, unknown: noSums, upTo: 9 };
   return tableOf({
-    ...{ name, definition, by: definition.by, result, before: result, complete: lines, paper, dayOf: (at) => at, nameOf: (key) => key },
-    ...{ language: "en", currency: "EUR", period: { from: "2026-01-01", to: "2026-12-31" } },
+    name,
+    definition,
+    by: definition.by,
+    result,
+    before: result,
+    complete: lines,
+    paper,
+    dayOf: (at) => at,
+    nameOf: (key) => key,
+    language: "en",
+    currency: "EUR",
+    period: { from: "2026-01-01", to: "2026-12-31" },
   });
 });
 
@@ -42,7 +63,9 @@ async function fileOf(table: ReportTable, as: "xlsx" | "pdf"): Promise<Uint8Arra
 
 const isAdded = (kind: string): boolean => kind === "count" || kind === "money" || kind === "decimal";
 
-test("LibreOffice adds up each column of each report to its last line", { skip: needs("soffice", "localc") }, async (t) => {
+test("LibreOffice adds up each column of each report to its last line", {
+  skip: needs("soffice", "localc"),
+}, async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-xlsx-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
   const files = await Promise.all(
@@ -63,12 +86,17 @@ test("LibreOffice adds up each column of each report to its last line", { skip: 
     ...files,
   ]);
   for (const [i, { columns, rows, title }] of tables.entries()) {
-    const read = (await readFile(join(directory, `${i}.csv`), "utf8")).split("\n").map((text) => text.split(";"));
+    const read = (await readFile(join(directory, `${i}.csv`), "utf8"))
+      .split("\n")
+      .map((text) => text.split(";"));
     for (const [at, { kind, head }] of columns.entries()) {
       if (!isAdded(kind)) continue;
       const numbers = read.slice(1, rows.length + 2).map((cells) => Number(cells[at]));
       const sum = numbers.slice(0, -1).reduce((a, b) => a + b, 0);
-      assert.ok(Math.abs(sum - (numbers.at(-1) ?? Number.NaN)) < 0.02, `${title}, ${head}: ${numbers.join(" ")}`);
+      assert.ok(
+        Math.abs(sum - (numbers.at(-1) ?? Number.NaN)) < 0.02,
+        `${title}, ${head}: ${numbers.join(" ")}`,
+      );
     }
     assert.ok(
       read.some(([name]) => name === "=SUM(A1)"),
@@ -77,7 +105,9 @@ test("LibreOffice adds up each column of each report to its last line", { skip: 
   }
 });
 
-test("poppler reads the title, the columns and the names of each report", { skip: needs("pdftoppm") }, async (t) => {
+test("poppler reads the title, the columns and the names of each report", {
+  skip: needs("pdftoppm"),
+}, async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-pdf-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
   for (const [i, table] of tables.entries()) {

@@ -10,7 +10,12 @@ import { World } from "../state/world.ts";
 import { ownLevel } from "../../../daemon/state/levels.ts";
 
 const by = { kind: "operator", name: "odile" } as const;
-const [first, second, third, fresh] = ["box-1", "box-2", "box-3", "box-new"] as BoxId[] as [BoxId, BoxId, BoxId, BoxId];
+const [first, second, third, fresh] = ["box-1", "box-2", "box-3", "box-new"] as BoxId[] as [
+  BoxId,
+  BoxId,
+  BoxId,
+  BoxId,
+];
 
 const joining = (box: BoxId, hash: string, returns = false) =>
   ({
@@ -31,7 +36,13 @@ const joining = (box: BoxId, hash: string, returns = false) =>
 function cluster(): World {
   const world = new World();
   world.must({ name: "init-box", by, box: first, boxName: "hall", incarnation: "i", currency: "EUR" });
-  world.must({ name: "report-box", by, box: first, role: "voter", renewed: { fingerprint: "f", serial: "01" } });
+  world.must({
+    name: "report-box",
+    by,
+    box: first,
+    role: "voter",
+    renewed: { fingerprint: "f", serial: "01" },
+  });
   for (const box of [second, third]) {
     world.must({ name: "add-join-token", by, hash: box });
     world.must(joining(box, box));
@@ -44,12 +55,15 @@ function cluster(): World {
 const storeOf = (world: World): RestoredStore => ({
   projection: {
     *scan(prefix) {
-      for (const [key, { value }] of [...world.records]) if (key.startsWith(prefix)) yield { key, value: JSON.stringify(value) };
+      for (const [key, { value }] of [...world.records])
+        if (key.startsWith(prefix)) yield { key, value: JSON.stringify(value) };
     },
   },
   get: async (key) => ({ value: JSON.stringify(world.get(key)) }),
   commit: async ({ writes }) =>
-    world.apply(new Map(writes.map(({ key, value }) => [key, value === undefined ? undefined : JSON.parse(value)]))),
+    world.apply(
+      new Map(writes.map(({ key, value }) => [key, value === undefined ? undefined : JSON.parse(value)])),
+    ),
   close: async () => undefined,
 });
 
@@ -58,7 +72,13 @@ const boxesIn = (world: World): BoxRecord[] => [...world.scan("/q/box/" as Prefi
 test("on a new box: it is a new one that works alone; the others are awaited, without a voice; what was removed stays so", async () => {
   const world = cluster();
   assert.equal(await beginAfresh(storeOf(world), boxesIn(world), { box: undefined, newId: fresh }), fresh);
-  const told = boxesIn(world).map(({ id, role, awaited, fingerprint, removed }) => [id, role, awaited, fingerprint, removed !== undefined]);
+  const told = boxesIn(world).map(({ id, role, awaited, fingerprint, removed }) => [
+    id,
+    role,
+    awaited,
+    fingerprint,
+    removed !== undefined,
+  ]);
   assert.deepEqual(told, [
     [first, "observer", true, undefined, false],
     [second, "observer", true, undefined, false],
@@ -76,7 +96,10 @@ test("on a box that the backup knows: it is who it was; of a box that worked alo
   assert.equal(world.get(`/q/box/${fresh}`), undefined);
   const alone = new World();
   alone.must({ name: "init-box", by, box: first, boxName: "hall", incarnation: "i", currency: "EUR" });
-  assert.equal(await beginAfresh(storeOf(alone), boxesIn(alone), { box: undefined, newId: fresh }), undefined);
+  assert.equal(
+    await beginAfresh(storeOf(alone), boxesIn(alone), { box: undefined, newId: fresh }),
+    undefined,
+  );
 });
 
 test("one that is awaited comes back by a token as who it was, once; a box of another cluster does not", async () => {
@@ -88,7 +111,11 @@ test("one that is awaited comes back by a token as who it was, once; a box of an
   assert.deepEqual(world.propose(joining("box-other" as BoxId, "t", true)), { refused: "box-not-awaited" });
   const back = world.must(joining(second, "t", true));
   assert.deepEqual([back.awaited, back.revoked, back.fingerprint], [undefined, [second], `f-${second}`]);
-  assert.deepEqual(world.get(`/q/epoch/${second}`), { epoch: 2, drained: 7, head: "seven" }, "its journal goes on where the backup has it");
+  assert.deepEqual(
+    world.get(`/q/epoch/${second}`),
+    { epoch: 2, drained: 7, head: "seven" },
+    "its journal goes on where the backup has it",
+  );
   world.must({ name: "add-join-token", by, hash: "u" });
   assert.deepEqual(world.propose(joining(second, "u", true)), { refused: "box-not-awaited" });
   assert.deepEqual(world.breaches(), []);

@@ -6,7 +6,10 @@ import { type BoundedQueue, createBoundedQueue } from "../../../daemon/runtime/b
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 
-const queueOf = (clock: ManualClock, more: { mostRunning?: number; mostWaiting?: number; mostWeight?: number } = {}): BoundedQueue =>
+const queueOf = (
+  clock: ManualClock,
+  more: { mostRunning?: number; mostWaiting?: number; mostWeight?: number } = {},
+): BoundedQueue =>
   createBoundedQueue({ name: "test", clock, mostRunning: 1, mostWaiting: 10, patienceMs: 5_000, ...more });
 
 /** Work that ends when told to. */
@@ -49,7 +52,8 @@ test("what waits starts in the order it came, no more at a time than allowed", a
 
 test("the one too many is refused as overloaded, and may come again when there is room", async () => {
   const queue = queueOf(new ManualClock(), { mostWaiting: 1 });
-  const [first, second] = [work("a"), work("b")];
+  const first = work("a");
+  const second = work("b");
   const running = queue.run(first.run);
   const waiting = queue.run(second.run);
   await assert.rejects(
@@ -65,8 +69,14 @@ test("the one too many is refused as overloaded, and may come again when there i
 
 test("heavy work waits for room, and what is heavier than all of it runs alone", async () => {
   const queue = queueOf(new ManualClock(), { mostRunning: 3, mostWeight: 100 });
-  const [light, heavy, giant] = [work("light"), work("heavy"), work("giant")];
-  const results = [queue.run(light.run, { weight: 30 }), queue.run(heavy.run, { weight: 80 }), queue.run(giant.run, { weight: 500 })];
+  const light = work("light");
+  const heavy = work("heavy");
+  const giant = work("giant");
+  const results = [
+    queue.run(light.run, { weight: 30 }),
+    queue.run(heavy.run, { weight: 80 }),
+    queue.run(giant.run, { weight: 500 }),
+  ];
   await light.started;
   await turnOfEvents();
   assert.equal(queue.running, 1);
@@ -103,7 +113,8 @@ test("while paused nothing starts, until patience ends: then one at a time", asy
 
 test("pauses nest", async () => {
   const queue = queueOf(new ManualClock());
-  const [one, two] = [queue.pause(), queue.pause()];
+  const one = queue.pause();
+  const two = queue.pause();
   const waiting = queue.run(async () => "done");
   one();
   await turnOfEvents();
@@ -160,7 +171,11 @@ test("closing refuses what waits and waits for what runs", async () => {
 
 test("whatever comes and goes, the bounds hold and the line runs dry", async () => {
   const step = fc.oneof(
-    fc.record({ kind: fc.constant("come" as const), weight: fc.integer({ min: 0, max: 60 }), fails: fc.boolean() }),
+    fc.record({
+      kind: fc.constant("come" as const),
+      weight: fc.integer({ min: 0, max: 60 }),
+      fails: fc.boolean(),
+    }),
     fc.record({ kind: fc.constant("end" as const) }),
     fc.record({ kind: fc.constant("pause" as const) }),
     fc.record({ kind: fc.constant("resume" as const) }),
@@ -196,7 +211,8 @@ test("whatever comes and goes, the bounds hold and the line runs dry", async () 
         assert.ok(queue.running <= 3 && queue.waiting <= 5 && weight <= 100);
       }
       for (const resume of resumes) resume();
-      for (await turnOfEvents(); queue.running > 0; await turnOfEvents()) for (const end of ends.splice(0)) end();
+      for (await turnOfEvents(); queue.running > 0; await turnOfEvents())
+        for (const end of ends.splice(0)) end();
       await queue.idle();
       await Promise.all(settled);
     }),

@@ -16,7 +16,10 @@ test("a directory is made with those above it, for its owner alone, and may be t
   assert.equal((await stat(join(root, "a"))).mode & 0o777, 0o700);
   await writeFile(join(root, "file"), "");
   for (const taken of [join(root, "file"), join(root, "file", "below")])
-    await assert.rejects(makeDirectory(taken), (error) => isFault(error, "config-invalid") && error.message.includes(taken));
+    await assert.rejects(
+      makeDirectory(taken),
+      (error) => isFault(error, "config-invalid") && error.message.includes(taken),
+    );
 });
 
 for (const data of ["/proc/nix", "/proc/nix/below", "/proc"]) {
@@ -27,6 +30,9 @@ for (const data of ["/proc/nix", "/proc/nix/below", "/proc"]) {
       /The directory \/proc\S+ cannot be made \(.*\)\. Name another with --data/,
       /Nothing can be written in \/proc: name another directory/,
     ];
-    assert.match(ran.stderr, new RegExp(`^quoin: (${sentences.map(({ source }) => source).join("|")})$`, "m"));
+    assert.match(
+      ran.stderr,
+      new RegExp(`^quoin: (${sentences.map(({ source }) => source).join("|")})$`, "m"),
+    );
   });
 }

@@ -8,7 +8,9 @@ import { ManualClock } from "../../fakes/clock.ts";
 test("the longest of them and the number of those that are noticed, without starting and without waiting for the processor", () => {
   const clock = new ManualClock();
   const due = clock.monotonic.bind(clock);
-  let [late, waited, closed] = [0, 0, 0];
+  let late = 0;
+  let waited = 0;
+  let closed = 0;
   clock.monotonic = () => due() + late;
   const loop = watchLoop(clock, () => (late += 500), { ms: () => waited, close: () => closed++ });
   /** A timer that is due after 20 ms is looked at so much later. */

@@ -27,7 +27,10 @@ const found = await machineSandbox();
 const { bubblewrap, ...plain } = found;
 
 /** With the files hidden, where this machine can, and without. */
-const variants: readonly (readonly [string, Sandbox])[] = [["wrappers", plain], ...(bubblewrap ? [["bubblewrap", found] as const] : [])];
+const variants: readonly (readonly [string, Sandbox])[] = [
+  ["wrappers", plain],
+  ...(bubblewrap ? [["bubblewrap", found] as const] : []),
+];
 
 async function run(
   sandbox: Sandbox,
@@ -35,7 +38,11 @@ async function run(
   more: { seen?: string } = {},
 ): Promise<{ ended: number | string | null; out: string }> {
   const sees = more.seen === undefined ? [] : [more.seen];
-  const child = startConfined(sandbox, "/bin/sh", ["-c", script], { limits, stdio: ["ignore", "pipe", "ignore"], sees });
+  const child = startConfined(sandbox, "/bin/sh", ["-c", script], {
+    limits,
+    stdio: ["ignore", "pipe", "ignore"],
+    sees,
+  });
   const out = child.stdout ? text(child.stdout) : Promise.resolve("");
   const [code, signal] = await once(child, "exit");
   return { ended: signal ?? code, out: await out };
@@ -63,11 +70,17 @@ for (const [name, sandbox] of variants) {
     assert.notEqual(memory.out.trim(), "0", "tail holds 300 MB in 200 MB of addresses");
     const processor = await run(sandbox, "while :; do :; done");
     // bubblewrap tells a signal as a shell does: 128 + SIGXCPU or SIGKILL.
-    assert.ok(["SIGKILL", "SIGXCPU", 152, 137].includes(processor.ended ?? ""), `ended by ${processor.ended}`);
+    assert.ok(
+      ["SIGKILL", "SIGXCPU", 152, 137].includes(processor.ended ?? ""),
+      `ended by ${processor.ended}`,
+    );
   });
 
   test(`${name}: the files it writes are limited`, { skip: sandbox.prlimit === undefined }, async () => {
-    const { out } = await run(sandbox, "cd /dev/shm && f=quoin-sandbox-$$ && (head -c 5000 /dev/zero > $f; wc -c < $f; rm $f)");
+    const { out } = await run(
+      sandbox,
+      "cd /dev/shm && f=quoin-sandbox-$$ && (head -c 5000 /dev/zero > $f; wc -c < $f; rm $f)",
+    );
     assert.equal(out.trim(), "1000");
   });
 
@@ -75,7 +88,9 @@ for (const [name, sandbox] of variants) {
     const { out } = await run(sandbox, "env");
     const names = out.split("\n").map((line) => line.split("=")[0]);
     assert.deepEqual(
-      names.filter((one) => one && !["PATH", "LANG", "HOME", "TMPDIR", "PWD", "OLDPWD", "SHLVL", "_"].includes(one)),
+      names.filter(
+        (one) => one && !["PATH", "LANG", "HOME", "TMPDIR", "PWD", "OLDPWD", "SHLVL", "_"].includes(one),
+      ),
       [],
     );
   });
@@ -93,7 +108,9 @@ for (const [name, sandbox] of variants) {
     const directory = mkdtempSync(join(tmpdir(), "quoin-sandbox-"));
     try {
       for (const file of ["given", "kept"]) writeFileSync(join(directory, file), file);
-      const { out } = await run(sandbox, `cd ${directory}; cat given kept; echo x >> given`, { seen: join(directory, "given") });
+      const { out } = await run(sandbox, `cd ${directory}; cat given kept; echo x >> given`, {
+        seen: join(directory, "given"),
+      });
       assert.equal(out, sandbox.bubblewrap ? "given" : "givenkept");
       if (sandbox.bubblewrap) assert.equal(readFileSync(join(directory, "given"), "utf8"), "given");
     } finally {
@@ -101,11 +118,20 @@ for (const [name, sandbox] of variants) {
     }
   });
 
-  test(`${name}: its files are in a folder of its own that ends with it, and is full one day`, { skip: !hasScratch(sandbox) }, async () => {
+  test(`${name}: its files are in a folder of its own that ends with it, and is full one day`, {
+    skip: !hasScratch(sandbox),
+  }, async () => {
     const before = scratchFiles();
     const script = `ls -A ${scratchFolder}; cd ${scratchFolder}; for i in 1 2 3 4 5 6 7 8 9; do head -c 9000 /dev/zero > $i || exit 7; done`;
-    const options = { limits: { ...limits, fileBytes: 10_000 }, stdio: ["ignore", "pipe", "ignore"] as const, scratchBytes: 40_960 };
-    const child = startConfined(sandbox, "/bin/sh", ["-c", script], { ...options, stdio: [...options.stdio] });
+    const options = {
+      limits: { ...limits, fileBytes: 10_000 },
+      stdio: ["ignore", "pipe", "ignore"] as const,
+      scratchBytes: 40_960,
+    };
+    const child = startConfined(sandbox, "/bin/sh", ["-c", script], {
+      ...options,
+      stdio: [...options.stdio],
+    });
     const [[code], out] = await Promise.all([once(child, "exit"), child.stdout ? text(child.stdout) : ""]);
     assert.deepEqual({ code, out }, { code: 7, out: "" });
     assert.deepEqual(scratchFiles(), before);
@@ -114,26 +140,36 @@ for (const [name, sandbox] of variants) {
   test(`${name}: /tmp takes a program's sockets, as LibreOffice needs, and nothing else takes a byte`, {
     skip: !sandbox.bubblewrap,
   }, async () => {
-    const { out } = await run(sandbox, "for at in /tmp / /var /nonexistent; do (: > $at/file) 2>/dev/null && echo $at; done");
+    const { out } = await run(
+      sandbox,
+      "for at in /tmp / /var /nonexistent; do (: > $at/file) 2>/dev/null && echo $at; done",
+    );
     assert.equal(out.trim(), "/tmp");
   });
 
   test(`${name}: killing takes what it started with it`, async () => {
     const word = unique();
-    const child = startConfined(sandbox, "/bin/sh", ["-c", `sleep ${word} & wait`], { limits, stdio: "ignore" });
+    const child = startConfined(sandbox, "/bin/sh", ["-c", `sleep ${word} & wait`], {
+      limits,
+      stdio: "ignore",
+    });
     await eventually(() => running(`sleep ${word}`).length > 0);
     killGroup(child);
     await once(child, "exit");
     await eventually(() => running(word).length === 0);
   });
 
-  test(`${name}: it ends when the one who started it is killed`, { skip: sandbox.setpriv === undefined }, async () => {
+  test(`${name}: it ends when the one who started it is killed`, {
+    skip: sandbox.setpriv === undefined,
+  }, async () => {
     const word = unique();
     const starter = `
       import { startConfined } from ${JSON.stringify(new URL("../../../daemon/runtime/sandbox.ts", import.meta.url).href)};
       startConfined(${JSON.stringify(sandbox)}, "/bin/sleep", ["${word}"], { limits: ${JSON.stringify(limits)}, stdio: "ignore" });
     `;
-    const parent = spawn(process.execPath, ["--input-type=module-typescript", "-e", starter], { stdio: "ignore" });
+    const parent = spawn(process.execPath, ["--input-type=module-typescript", "-e", starter], {
+      stdio: "ignore",
+    });
     await eventually(() => running(`/bin/sleep ${word}`, "starts").length > 0);
     parent.kill("SIGKILL");
     await eventually(() => running(word).length === 0);

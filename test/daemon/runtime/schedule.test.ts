@@ -97,7 +97,9 @@ test("SIGTERM stops the process in order and exits 0; with a step that fails it 
     ["", 0],
     ["fails", 3],
   ] as const) {
-    const child = spawn(process.execPath, [join(import.meta.dirname, "stopping-child.ts"), fails], { stdio: ["ignore", "pipe", "ignore"] });
+    const child = spawn(process.execPath, [join(import.meta.dirname, "stopping-child.ts"), fails], {
+      stdio: ["ignore", "pipe", "ignore"],
+    });
     const exited = once(child, "exit");
     const [ready] = await once(child.stdout, "data");
     assert.equal(String(ready), "ready\n");

@@ -10,7 +10,8 @@ test("the same text comes out of each encoding, without its mark", () => {
     Buffer.from(each, "utf16le"),
     Buffer.from(each, "utf16le").swap16(),
   ]);
-  for (const bytes of [...saved, Buffer.from(text, "latin1")]) assert.equal(decodeText(bytes), text, bytes.toString("hex"));
+  for (const bytes of [...saved, Buffer.from(text, "latin1")])
+    assert.equal(decodeText(bytes), text, bytes.toString("hex"));
   assert.equal(decodeText(Buffer.alloc(0)), "");
   assert.equal(decodeText(Buffer.from("5 \x80", "latin1")), "5 €");
 });

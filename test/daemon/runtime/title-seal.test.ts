@@ -16,9 +16,22 @@ function boxWith(name: string, secret: string): TitleSeal {
 }
 
 test("another box of the site opens each title to the byte, whatever its author wrote", () => {
-  const [here, there] = [boxWith("here", "site"), boxWith("there", "site")];
-  for (const title of ["Thèse", 'a "b" \\', '","title":"x', '"sealedTitle":"AAAA"', "\u2028\n\u0001", "🎓".repeat(60)]) {
-    const json = JSON.stringify({ id: 1, title, message: [{ title, printer: "hall" }, { title: "" }], reason: title.slice(0, 1) });
+  const here = boxWith("here", "site");
+  const there = boxWith("there", "site");
+  for (const title of [
+    "Thèse",
+    'a "b" \\',
+    '","title":"x',
+    '"sealedTitle":"AAAA"',
+    "\u2028\n\u0001",
+    "🎓".repeat(60),
+  ]) {
+    const json = JSON.stringify({
+      id: 1,
+      title,
+      message: [{ title, printer: "hall" }, { title: "" }],
+      reason: title.slice(0, 1),
+    });
     const sealed = here.sealIn(json);
     assert.ok(!sealed.includes(JSON.stringify(title)), title);
     assert.equal(there.openIn(sealed), json);
@@ -30,7 +43,11 @@ test("a box of another site, or without the secret, shows no title", () => {
   const sealed = boxWith("one", "site").sealIn(json);
   for (const stranger of [boxWith("other", "another"), new TitleSeal(join(root, "nowhere"))])
     assert.equal(stranger.openIn(sealed), '{"title":""}');
-  assert.equal(new TitleSeal(join(root, "nowhere")).sealIn(json), json, "without a secret nothing could be opened again");
+  assert.equal(
+    new TitleSeal(join(root, "nowhere")).sealIn(json),
+    json,
+    "without a secret nothing could be opened again",
+  );
 });
 
 test("a title from before stays readable", () => {

@@ -19,7 +19,9 @@ test("names may have accents and other scripts; prefixes are dropped", () => {
 });
 
 test("text is joined across comments and CDATA, decoded once, and never turned into a number", () => {
-  const root = readXml("<a><user>admin<!-- -->.guest<![CDATA[ <&amp;> ]]>&amp;lt;&#x1F600;</user><id>007</id></a>");
+  const root = readXml(
+    "<a><user>admin<!-- -->.guest<![CDATA[ <&amp;> ]]>&amp;lt;&#x1F600;</user><id>007</id></a>",
+  );
   assert.ok(root);
   assert.equal(childNamed(root, "user")?.text, "admin.guest <&amp;> &lt;😀");
   assert.equal(childNamed(root, "id")?.text, "007");
@@ -28,12 +30,26 @@ test("text is joined across comments and CDATA, decoded once, and never turned i
 test("documents that are not well-formed, have a type or are too deep are refused", () => {
   const deep = `${"<a>".repeat(200)}${"</a>".repeat(200)}`;
   const typed = '<!DOCTYPE a [<!ENTITY x "y">]><a>&x;</a>';
-  for (const text of ["", "text", "<a>", "<a></b>", "<a/><b/>", "<a>&nbsp;</a>", "<a>&constructor;</a>", "<a>R & D</a>", typed, deep]) {
+  for (const text of [
+    "",
+    "text",
+    "<a>",
+    "<a></b>",
+    "<a/><b/>",
+    "<a>&nbsp;</a>",
+    "<a>&constructor;</a>",
+    "<a>R & D</a>",
+    typed,
+    deep,
+  ]) {
     assert.equal(readXml(text), undefined, text);
   }
   assert.equal(readXml(typed, { lenient: true }), undefined);
 });
 
 test("careless XML of a device is read on request", () => {
-  assert.equal(readXml("<a><model>R & D&nbsp;1</model></a>\0\0", { lenient: true })?.children[0]?.text, "R & D&nbsp;1");
+  assert.equal(
+    readXml("<a><model>R & D&nbsp;1</model></a>\0\0", { lenient: true })?.children[0]?.text,
+    "R & D&nbsp;1",
+  );
 });

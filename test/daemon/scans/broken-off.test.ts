@@ -25,7 +25,11 @@ const scanner = "copier" as ScannerName;
 test("a scan is stopped between two pages, too", async () => {
   await using device = await startEsclScanner(() => Buffer.from("page"));
   device.sheets = 5;
-  const client = new EsclScanner(device.address, { clock: systemClock, closed: () => new BlockList(), accept: async () => true });
+  const client = new EsclScanner(device.address, {
+    clock: systemClock,
+    closed: () => new BlockList(),
+    accept: async () => true,
+  });
   const stop = new AbortController();
   const pages = await client.scan({ color: "grey", duplex: false }, stop.signal);
   assert.ok(!("refused" in pages));
@@ -49,7 +53,11 @@ test("a document that the disk refuses at its end gives its room back", async ()
     abort: async () => void dropped++,
   };
   const scans = new Scans({
-    ...{ log, clock: new ManualClock(), zone: "UTC", language: () => "en", keepDays: () => 14 },
+    log,
+    clock: new ManualClock(),
+    zone: "UTC",
+    language: () => "en",
+    keepDays: () => 14,
     store: { begin: async () => arriving, list: () => [] },
     visits: { lately: () => [], follow: () => () => undefined },
     accounting: { ask: ({ name }: { name: string }) => (name === "scanning" ? noScanning : []) },
@@ -65,14 +73,23 @@ test("a document that the disk refuses at its end gives its room back", async ()
 test("a scan that the state cannot book now is booked later, also when its owner has deleted it meanwhile", async () => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-scans-"));
   const limits = { documentBytes: 1e6, totalBytes: 2e6, keepFreeBytes: 0 };
-  const opened = () => ScanStore.open({ directory, boxKey: new Uint8Array(32), limits, clock: systemClock, random: systemRandom, log });
+  const opened = () =>
+    ScanStore.open({
+      directory,
+      boxKey: new Uint8Array(32),
+      limits,
+      clock: systemClock,
+      random: systemRandom,
+      log,
+    });
   let store = await opened();
   const take = async (name: string): Promise<Scan> => {
     const arriving = await store.begin();
     await arriving.write(Buffer.from("%PDF-1.4"));
     return arriving.end("application/pdf", { scanner, name, owner: "u-ann" as UserId, pages: 2 });
   };
-  const [kept, deleted] = [await take("kept.pdf"), await take("deleted.pdf")];
+  const kept = await take("kept.pdf");
+  const deleted = await take("deleted.pdf");
   await store.remove(deleted.id);
   // The box was switched off before the document was gone, and starts again before it reaches the others.
   await writeFile(join(directory, `${deleted.id}.scan`), "sealed");
@@ -85,7 +102,12 @@ test("a scan that the state cannot book now is booked later, also when its owner
   const clock = new ManualClock();
   const booked: string[] = [];
   const bookings = new ScanBookings({
-    ...{ clock, log, store, box: "box", nextNumber: async () => 1, title: () => "Scan" },
+    clock,
+    log,
+    store,
+    box: "box",
+    nextNumber: async () => 1,
+    title: () => "Scan",
     scans: { follow: () => () => undefined },
     accounting: {
       ask: () => [],
@@ -97,7 +119,10 @@ test("a scan that the state cannot book now is booked later, also when its owner
   } as unknown as ScanBookingsParts);
   for (const waiting of [2, 0, 0]) {
     clock.advance(30_000);
-    await until("the bookings", async () => (booked.length >= 4 - waiting && store.unbooked().length === waiting) || undefined);
+    await until(
+      "the bookings",
+      async () => (booked.length >= 4 - waiting && store.unbooked().length === waiting) || undefined,
+    );
   }
   assert.deepEqual(booked.toSorted(), [kept.id, deleted.id, kept.id, deleted.id].toSorted());
   assert.deepEqual(await readdir(directory), [`${kept.id}.about`, `${kept.id}.scan`]);

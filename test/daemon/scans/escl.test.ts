@@ -33,7 +33,10 @@ test("sane-airscan, as on any Linux computer, gets all pages of the simulated sc
   const folder = await mkdtemp(join(tmpdir(), "quoin-sane-"));
   try {
     await writeFile(join(folder, "dll.conf"), "airscan\n");
-    await writeFile(join(folder, "airscan.conf"), `[devices]\nhall = ${device.address}, eSCL\n[options]\ndiscovery = disable\n`);
+    await writeFile(
+      join(folder, "airscan.conf"),
+      `[devices]\nhall = ${device.address}, eSCL\n[options]\ndiscovery = disable\n`,
+    );
     await mkdir(join(folder, "out"));
     const run = promisify(execFile);
     const env = { ...process.env, SANE_CONFIG_DIR: folder, HOME: folder };
@@ -54,7 +57,10 @@ test("sane-airscan, as on any Linux computer, gets all pages of the simulated sc
   }
 });
 
-async function scanned(device: EsclScanner, order: ScanWish = wish): Promise<{ pages: number; pdf: Buffer; broken: unknown }> {
+async function scanned(
+  device: EsclScanner,
+  order: ScanWish = wish,
+): Promise<{ pages: number; pdf: Buffer; broken: unknown }> {
   const found = await device.scan(order, never);
   assert(!isRefusal(found), JSON.stringify(found));
   const told = { pages: 0, broken: undefined as unknown };
@@ -92,17 +98,30 @@ test("why no scan begins is told apart: busy, stuck paper, no answer", async () 
   const device = await startEsclScanner((number) => scannedPage(number));
   const scanner = new EsclScanner(device.address, parts);
   device.trouble = "busy";
-  assert.deepEqual(await scanner.scan(wish, never), { refused: "scan-not-made", with: { detail: "scan-busy" } });
+  assert.deepEqual(await scanner.scan(wish, never), {
+    refused: "scan-not-made",
+    with: { detail: "scan-busy" },
+  });
   device.trouble = "jam";
-  assert.deepEqual(await scanner.scan(wish, never), { refused: "scan-not-made", with: { detail: "scan-jam" } });
+  assert.deepEqual(await scanner.scan(wish, never), {
+    refused: "scan-not-made",
+    with: { detail: "scan-jam" },
+  });
   await device[Symbol.asyncDispose]();
-  assert.deepEqual(await scanner.scan(wish, never), { refused: "scan-not-made", with: { detail: "scan-silent" } });
+  assert.deepEqual(await scanner.scan(wish, never), {
+    refused: "scan-not-made",
+    with: { detail: "scan-silent" },
+  });
 });
 
 const page = scannedPage(1, 50);
 
 /** Scans five sheets. Answers the number of pages, and why the scan was cut off. */
-async function scanFive(model: ScannerModel, habits: Partial<EsclScannerFake>, maxPages = 100): Promise<[number, unknown]> {
+async function scanFive(
+  model: ScannerModel,
+  habits: Partial<EsclScannerFake>,
+  maxPages = 100,
+): Promise<[number, unknown]> {
   await using device = await startEsclScanner(() => page, model);
   Object.assign(device, { sheets: 5 }, habits);
   const { pages, broken } = await scanned(new EsclScanner(device.address, { ...parts, maxPages }));
@@ -114,11 +133,24 @@ const times = (count: number, status: number): number[] => Array<number>(count).
 test("a feeder's late pages are waited for, whatever it answers meanwhile", async () => {
   const whole = [5, undefined];
   assert.deepEqual(await scanFive({}, { latePages: { 1: [404], 3: [404, 410, 503, 404] } }), whole);
-  assert.deepEqual(await scanFive({}, { latePages: { 5: times(20, 410) } }), whole, "the last sheet has left the tray");
-  assert.deepEqual(await scanFive({ listsJobs: true }, { latePages: { 2: times(40, 503) } }), whole);
-  assert.deepEqual(await scanFive({ name: "Brother MFC-L2710DW", hidesLatePages: true }, { latePages: { 2: [404], 4: [404] } }), whole);
   assert.deepEqual(
-    await scanFive({ name: "B215", origin: "http://[fe80", hidesLatePages: true }, { latePages: { 3: times(6, 410) } }),
+    await scanFive({}, { latePages: { 5: times(20, 410) } }),
+    whole,
+    "the last sheet has left the tray",
+  );
+  assert.deepEqual(await scanFive({ listsJobs: true }, { latePages: { 2: times(40, 503) } }), whole);
+  assert.deepEqual(
+    await scanFive(
+      { name: "Brother MFC-L2710DW", hidesLatePages: true },
+      { latePages: { 2: [404], 4: [404] } },
+    ),
+    whole,
+  );
+  assert.deepEqual(
+    await scanFive(
+      { name: "B215", origin: "http://[fe80", hidesLatePages: true },
+      { latePages: { 3: times(6, 410) } },
+    ),
     whole,
   );
 });
@@ -140,7 +172,10 @@ test("scanners with habits of their own scan whole, one job after another", asyn
 
 test("a scan that ends early says why", async () => {
   assert.deepEqual(await scanFive({}, { stopsAfter: { pages: 2, cause: "jam" } }), [2, "jam"]);
-  assert.deepEqual(await scanFive({ listsJobs: true }, { stopsAfter: { pages: 3, cause: "cancel" } }), [3, "scanner"]);
+  assert.deepEqual(await scanFive({ listsJobs: true }, { stopsAfter: { pages: 3, cause: "cancel" } }), [
+    3,
+    "scanner",
+  ]);
   assert.deepEqual(await scanFive({}, { latePages: { 3: times(200, 404) } }), [2, "scanner"]);
   assert.deepEqual(await scanFive({}, { latePages: { 5: times(200, 500) } }), [4, "scanner"]);
   assert.deepEqual(await scanFive({}, {}, 4), [4, "limit"]);
@@ -169,7 +204,9 @@ async function orderedArea(model: ScannerModel, sheets: number, size?: ScanWish[
   device.sheets = sheets;
   const found = await new EsclScanner(device.address, parts).scan({ ...wish, size }, never);
   if (isRefusal(found)) return found.with?.detail;
-  return ["XOffset", "Width", "Height"].map((name) => Number(new RegExp(`<pwg:${name}>(\\d+)`).exec(device.orders[0] ?? "")?.[1]));
+  return ["XOffset", "Width", "Height"].map((name) =>
+    Number(new RegExp(`<pwg:${name}>(\\d+)`).exec(device.orders[0] ?? "")?.[1]),
+  );
 }
 
 test("without a size all of the glass or feeder is scanned, up to A3; a size that does not fit is refused", async () => {
@@ -182,5 +219,8 @@ test("without a size all of the glass or feeder is scanned, up to A3; a size tha
   assert.deepEqual(await orderedArea(large, 1, "a4"), [514, 2480, 3508], "in the middle of the feeder");
   assert.deepEqual(await orderedArea({ glass: [2550, 3507] }, 0, "a4"), [0, 2480, 3507]);
   assert.deepEqual(await orderedArea({}, 1, "legal"), [0, 2550, 4200]);
-  assert.deepEqual([await orderedArea({}, 0, "legal"), await orderedArea({}, 1, "a3")], ["scan-size", "scan-size"]);
+  assert.deepEqual(
+    [await orderedArea({}, 0, "legal"), await orderedArea({}, 1, "a3")],
+    ["scan-size", "scan-size"],
+  );
 });

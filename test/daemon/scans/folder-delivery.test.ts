@@ -12,16 +12,25 @@ import { needs } from "../../setup/tools.ts";
 const skip = needs("smbd", "smbclient", "root");
 const document = Buffer.alloc(1_500_000, "scan");
 
-function deliver({ share, user }: FileServer, folder: string, { name = "Scan.pdf", password = "secret" } = {}): Promise<FolderOutcome> {
+function deliver(
+  { share, user }: FileServer,
+  folder: string,
+  { name = "Scan.pdf", password = "secret" } = {},
+): Promise<FolderOutcome> {
   const place = folderOf({ path: `${share}${folder}` }, "amelie");
   assert(place);
   const open = async function* () {
     for (let at = 0; at < document.length; at += 65_536) yield document.subarray(at, at + 65_536);
   };
-  return deliverToFolder({ ...place, user, password }, { name: fileName(name), id: "0001", bytes: document.length, open }, systemClock);
+  return deliverToFolder(
+    { ...place, user, password },
+    { name: fileName(name), id: "0001", bytes: document.length, open },
+    systemClock,
+  );
 }
 
-const problemOf = (outcome: FolderOutcome): string => ("problem" in outcome ? outcome.problem : `saved as ${outcome.name}`);
+const problemOf = (outcome: FolderOutcome): string =>
+  "problem" in outcome ? outcome.problem : `saved as ${outcome.name}`;
 
 test("a scan is saved in the person's folder, and never replaces a file of its name", { skip }, async () => {
   await using server = await startFileServer({ password: "secret" });

@@ -54,28 +54,51 @@ async function startSite(t: TestContext, more: Partial<FtpListenerParts> = {}) {
   );
   t.after(() => listener.close());
   const python = async (script: string): Promise<unknown> => {
-    const { stdout } = await promisify(execFile)("python3", ["-c", prelude + script, String(listener.port), pdf.toString()]);
+    const { stdout } = await promisify(execFile)("python3", [
+      "-c",
+      prelude + script,
+      String(listener.port),
+      pdf.toString(),
+    ]);
     return JSON.parse(stdout || "[]");
   };
   /** Lets time pass, and answers the names of the files in the first `count` mails. */
   const mailedAfter = async (ms: number, count: number): Promise<unknown> => {
     clock.advance(ms);
-    await until(() => made.mails.length >= count && made.scans.all().filter(({ arrived }) => arrived).length >= count);
+    await until(
+      () => made.mails.length >= count && made.scans.all().filter(({ arrived }) => arrived).length >= count,
+    );
     return made.mails.map(({ attachments }) => attachments?.[0]?.name).toSorted();
   };
-  return { made, clock, leave, python, mailedAfter, port: listener.port, url: `ftp://127.0.0.1:${listener.port}` };
+  return {
+    made,
+    clock,
+    leave,
+    python,
+    mailedAfter,
+    port: listener.port,
+    url: `ftp://127.0.0.1:${listener.port}`,
+  };
 }
 
 /** Answers curl's exit code. */
-async function curl(args: readonly string[], input: Uint8Array = pdf, account = "copier:secret"): Promise<number> {
-  const child = spawn("curl", ["--silent", "--max-time", "20", "--user", account, ...args], { stdio: ["pipe", "ignore", "ignore"] });
+async function curl(
+  args: readonly string[],
+  input: Uint8Array = pdf,
+  account = "copier:secret",
+): Promise<number> {
+  const child = spawn("curl", ["--silent", "--max-time", "20", "--user", account, ...args], {
+    stdio: ["pipe", "ignore", "ignore"],
+  });
   child.stdin.on("error", () => undefined);
   child.stdin.end(input);
   const [code] = (await once(child, "exit")) as [number];
   return code;
 }
 
-test("curl sends by EPSV, PASV, EPRT and PORT, into folders of its own wish, and reads no scan back", { skip }, async (t) => {
+test("curl sends by EPSV, PASV, EPRT and PORT, into folders of its own wish, and reads no scan back", {
+  skip,
+}, async (t) => {
   const { url, mailedAfter } = await startSite(t);
   assert.equal(await curl(["--ftp-create-dirs", "-T", "-", `${url}/scans/2026/epsv.pdf`]), 0);
   assert.equal(await curl(["--disable-epsv", "-T", "-", `${url}/pasv.pdf`]), 0);
@@ -98,7 +121,8 @@ test("active mode goes to the client's own address only, and to no system port",
     refusal(lambda: ftp.sendcmd("EPRT |1|127.0.0.2|${port}|")), refusal(lambda: ftp.sendcmd("LIST")),
     refusal(lambda: ftp.sendcmd("PORT nonsense")))`);
   assert.deepEqual([refusals, connections], [["504", "425", "504", "425", "501"], 0]);
-  const allows = (address: ReturnType<typeof parsePort>, client: string): boolean => address !== undefined && isClientsOwn(address, client);
+  const allows = (address: ReturnType<typeof parsePort>, client: string): boolean =>
+    address !== undefined && isClientsOwn(address, client);
   assert.equal(allows(parsePort("192,0,2,9,4,0"), "192.0.2.9"), true);
   assert.equal(allows(parsePort("192,0,2,9,3,255"), "192.0.2.9"), false);
   assert.equal(allows(parsePort("192,0,2,9,256,25"), "192.0.2.9"), false);
@@ -107,7 +131,9 @@ test("active mode goes to the client's own address only, and to no system port",
   assert.equal(allows(parseExtendedPort("|1|192.0.2.9|25|"), "192.0.2.9"), false);
 });
 
-test("a copier checks its file by SIZE, MDTM, NLST and LIST, also in its next connection and in Latin-1", { skip }, async (t) => {
+test("a copier checks its file by SIZE, MDTM, NLST and LIST, also in its next connection and in Latin-1", {
+  skip,
+}, async (t) => {
   const { python, mailedAfter, clock } = await startSite(t);
   const seen = await python(`
 ftp = sign_in("latin-1")
@@ -130,7 +156,9 @@ answer(*seen)`);
   assert.deepEqual(await python(`answer(ftp.nlst("scans"))`), [[]]);
 });
 
-test("test files, locks and job logs are neither delivered nor booked; the scan between them is", { skip }, async (t) => {
+test("test files, locks and job logs are neither delivered nor booked; the scan between them is", {
+  skip,
+}, async (t) => {
   const { python, mailedAfter, made } = await startSite(t);
   const seen = await python(`
 put("empty.pdf", b"")
@@ -159,16 +187,22 @@ answer(sizes, unlocked, lock, refusal(lambda: ftp.cwd("DOC.LCK")), refusal(lambd
   assert.deepEqual([made.scans.all().length, made.store.unbooked().length], [2, 2]);
 });
 
-test("a scan under a temporary name waits for its last name; two scans of one name are both kept", { skip }, async (t) => {
+test("a scan under a temporary name waits for its last name; two scans of one name are both kept", {
+  skip,
+}, async (t) => {
   const { python, mailedAfter } = await startSite(t);
   await python(`put("a1.tmp", pdf); put("Left.pdf.part", pdf); put("Same.pdf", pdf); put("Same.pdf", pdf)`);
   assert.deepEqual(await mailedAfter(30_000, 2), ["Same.pdf", "Same.pdf"]);
-  const seen = await python(`ftp.rename("a1.tmp", "Report.pdf"); answer(ftp.size("Report.pdf"), refusal(lambda: ftp.size("a1.tmp")))`);
+  const seen = await python(
+    `ftp.rename("a1.tmp", "Report.pdf"); answer(ftp.size("Report.pdf"), refusal(lambda: ftp.size("a1.tmp")))`,
+  );
   assert.deepEqual(seen, [pdf.length, "550"]);
   assert.deepEqual(await mailedAfter(30_000, 4), ["Left.pdf", "Report.pdf", "Same.pdf", "Same.pdf"]);
 });
 
-test("a scan in pieces, by APPE or REST, is one scan of the person at whose visit it began", { skip }, async (t) => {
+test("a scan in pieces, by APPE or REST, is one scan of the person at whose visit it began", {
+  skip,
+}, async (t) => {
   const { python, mailedAfter, made, clock, leave } = await startSite(t);
   await python(`put("a.pdf", b""); put("a.pdf", pdf[:10], "APPE"); put("b.pdf", pdf[:12])`);
   leave();
@@ -189,7 +223,9 @@ answer(wrong, ftp.size("a.pdf"))`);
   assert.deepEqual(await python(`answer(refusal(lambda: put("a.pdf", b"more", "APPE")))`), ["550"]);
 });
 
-test("a transfer that breaks is kept with a warning, free, until the copier sends it again", { skip }, async (t) => {
+test("a transfer that breaks is kept with a warning, free, until the copier sends it again", {
+  skip,
+}, async (t) => {
   const { python, mailedAfter, made } = await startSite(t);
   const reset = (name: string): string => `
 data = ftp.transfercmd("STOR ${name}")
@@ -213,7 +249,9 @@ answer(ftp.abort()[:3], ftp.getresp()[:3])`);
   assert.deepEqual(aborted, ["426", "226"]);
 });
 
-test("a scan that was provisional when the box stopped is booked and delivered after the start", { skip }, async (t) => {
+test("a scan that was provisional when the box stopped is booked and delivered after the start", {
+  skip,
+}, async (t) => {
   const { python, made } = await startSite(t);
   await python(`put("Scan.pdf", pdf)`);
   await made.scans.close();
@@ -233,7 +271,12 @@ test("another password, an unknown address and a file that is too large are refu
 
 test("a data connection for which no document comes ends with its session", { skip }, async (t) => {
   const { python } = await startSite(t);
-  assert.deepEqual(await python("data = socket.create_connection(ftp.makepasv(), 20); ftp.close(); answer(len(data.recv(1)))"), [0]);
+  assert.deepEqual(
+    await python(
+      "data = socket.create_connection(ftp.makepasv(), 20); ftp.close(); answer(len(data.recv(1)))",
+    ),
+    [0],
+  );
 });
 
 test("a line without end closes the connection", async (t) => {

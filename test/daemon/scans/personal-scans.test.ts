@@ -10,7 +10,8 @@ import { PersonalScans, type PersonalScansParts } from "../../../daemon/scans/pe
 import type { Scan } from "../../../daemon/scans/scan-store.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 
-const [office, branch] = ["office" as BoxId, "branch" as BoxId];
+const office = "office" as BoxId;
+const branch = "branch" as BoxId;
 const ann = "u-ann" as UserId;
 const letter = { id: "s-1" as ScanId, at: 1, name: "Letter.pdf", owner: ann } as Scan;
 const clock = new ManualClock();
@@ -26,7 +27,9 @@ function site(session: object) {
     if (name === "boxes") return [{ id: office }, { id: branch, role: "observer" }];
     if (name === "box") return { id, ...(id === branch ? { role: "observer" } : {}) };
     if (name === "session")
-      return id === tokenHash("token") ? { user: ann, createdAt: clock.now(), seenAt: clock.now(), ...session } : undefined;
+      return id === tokenHash("token")
+        ? { user: ann, createdAt: clock.now(), seenAt: clock.now(), ...session }
+        : undefined;
     return name === "user" && id === ann ? { id: ann, closed: false } : undefined;
   };
   const open = (box: BoxId): PersonalScans => {
@@ -43,7 +46,12 @@ function site(session: object) {
         const answer = await served.get(`${to} ${path}`)?.(call);
         if (!answer || answer.status === 404) throw new Error("no");
         const { body: given = {} } = answer;
-        return { body: Symbol.asyncIterator in given ? (given as AsyncIterable<Uint8Array>) : bytes(JSON.stringify(given)) };
+        return {
+          body:
+            Symbol.asyncIterator in given
+              ? (given as AsyncIterable<Uint8Array>)
+              : bytes(JSON.stringify(given)),
+        };
       },
     };
     const scans = {
@@ -76,5 +84,9 @@ test("an observer has a person's scans from other boxes with their browser alone
     assert.ok(isRefusal(await there.read(ann, letter.id, shown)));
     assert.ok(isRefusal(await there.act(ann, letter.id, { act: "remove" }, shown)));
   }
-  assert.equal((await site({ onlyAt: branch }).list(ann, "token")).scans.length, 0, "a session that it opened itself proves nothing");
+  assert.equal(
+    (await site({ onlyAt: branch }).list(ann, "token")).scans.length,
+    0,
+    "a session that it opened itself proves nothing",
+  );
 });

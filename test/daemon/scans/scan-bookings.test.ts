@@ -9,11 +9,19 @@ import type { Command } from "../../../daemon/state/commands.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 
 /** Commands that are proposed for one scan from the scanner of this copier. */
-async function proposedFor(copier: Partial<Copier>, scan: Partial<Scan> = {}): Promise<readonly Command<"book-copies">[]> {
-  const [proposed, done]: [Command<"book-copies">[], string[]] = [[], []];
+async function proposedFor(
+  copier: Partial<Copier>,
+  scan: Partial<Scan> = {},
+): Promise<readonly Command<"book-copies">[]> {
+  const proposed: Command<"book-copies">[] = [];
+  const done: string[] = [];
   const clock = new ManualClock();
   const bookings = new ScanBookings({
-    ...{ clock, log: createLog({ level: "error" }), box: "box", nextNumber: async () => 1, title: () => "Scan" },
+    clock,
+    log: createLog({ level: "error" }),
+    box: "box",
+    nextNumber: async () => 1,
+    title: () => "Scan",
     store: {
       unbooked: () => [{ id: "scan", scanner: "library", owner: "u-ann", pages: 5, ...scan }],
       booked: async (id: string) => void done.push(id),
@@ -39,12 +47,22 @@ test("a scan that the copier's counters or codes count is not booked a second ti
 });
 
 test("a scan that a terminal started at a copier with codes is booked: the copier knows no code for it", async () => {
-  assert.equal((await proposedFor({ interface: "codes", profile: "ricoh" }, { isFromTerminal: true })).length, 1);
-  assert.deepEqual(await proposedFor({ interface: "counters", profile: "kyocera" }, { isFromTerminal: true }), []);
+  assert.equal(
+    (await proposedFor({ interface: "codes", profile: "ricoh" }, { isFromTerminal: true })).length,
+    1,
+  );
+  assert.deepEqual(
+    await proposedFor({ interface: "counters", profile: "kyocera" }, { isFromTerminal: true }),
+    [],
+  );
 });
 
 test("where the copier counts no scans, their pages are booked when they are taken in", async () => {
-  for (const copier of [{ interface: "counters", profile: "standard" }, { interface: "coin-box" }, { interface: "none" }] as const)
+  for (const copier of [
+    { interface: "counters", profile: "standard" },
+    { interface: "coin-box" },
+    { interface: "none" },
+  ] as const)
     assert.deepEqual(
       (await proposedFor(copier)).map(({ service, sides, review }) => [service, sides[0]?.count, review]),
       [["scan", 5, undefined]],

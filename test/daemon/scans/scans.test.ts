@@ -70,23 +70,38 @@ test("a scan at the terminal is held until its owner sends or discards it; leavi
   const made = await site(t);
   const { scans, visits, mails } = made;
   const terminal = new TerminalScans({
-    ...{ scans, visits, clock: systemClock, log: createLog({ level: "error" }) },
-    ...{ closed: () => new BlockList(), accept: async () => true, stay: () => undefined },
+    scans,
+    visits,
+    clock: systemClock,
+    log: createLog({ level: "error" }),
+    closed: () => new BlockList(),
+    accept: async () => true,
+    stay: () => undefined,
   });
   const start = (sheets: number): void => {
     device.sheets = sheets;
-    terminal.start(hall, { user: amelie, scanner: { name: scanner, escl: device.address }, to: "mail", color: "grey", duplex: false });
+    terminal.start(hall, {
+      user: amelie,
+      scanner: { name: scanner, escl: device.address },
+      to: "mail",
+      color: "grey",
+      duplex: false,
+    });
   };
   const ready = async (sheets: number): Promise<void> => {
     start(sheets);
     await until(() => terminal.of(hall, amelie)?.state === "ready");
   };
-  const sent = (count: number) => until(() => made.store.list().filter(({ arrived }) => arrived).length === count);
+  const sent = (count: number) =>
+    until(() => made.store.list().filter(({ arrived }) => arrived).length === count);
 
   let leave = visits.begin(hall, amelie);
   await ready(1);
   await terminal.answer(hall, hugo, "send");
-  assert.deepEqual([scans.all().map(({ nextAt }) => nextAt), scans.of(amelie), made.store.unbooked()], [[undefined], [], []]);
+  assert.deepEqual(
+    [scans.all().map(({ nextAt }) => nextAt), scans.of(amelie), made.store.unbooked()],
+    [[undefined], [], []],
+  );
   await terminal.answer(hall, amelie, "discard");
   assert.deepEqual(await readdir(made.directory), []);
 
@@ -165,7 +180,9 @@ test("a scan is mailed; one that is too large stays on its owner's page, and say
   await assert.rejects(documentOf(made.scans, scan));
   assert.equal(made.scans.of(amelie)[0]?.nextAt, undefined, "no further try is planned");
   const large = await take(made.scans, Buffer.concat([pdf, Buffer.alloc(100, 32), Buffer.from("%%EOF")]));
-  await until(() => made.scans.of(amelie).find(({ id, problem }) => id === large.id && problem === "mail-large"));
+  await until(() =>
+    made.scans.of(amelie).find(({ id, problem }) => id === large.id && problem === "mail-large"),
+  );
   assert.equal((await documentOf(made.scans, large)).length, large.bytes);
 });
 
@@ -190,7 +207,10 @@ test("a scan that was cut off is kept with a warning, and goes nowhere by itself
   // Its owner has it mailed all the same.
   await made.scans.send(scan.id, "mail");
   const mail = await until(() => made.mails[0]);
-  assert.deepEqual([mail.subject, mail.attachments?.[0]?.name], ["Scan (incomplete).pdf", "Scan (incomplete).pdf"]);
+  assert.deepEqual(
+    [mail.subject, mail.attachments?.[0]?.name],
+    ["Scan (incomplete).pdf", "Scan (incomplete).pdf"],
+  );
   assert.match(mail.text, /Only part of this scan arrived/);
 });
 
@@ -200,11 +220,25 @@ test("a scan at the terminal that outgrows the limit keeps the pages that fit, a
   const { scans, visits } = await site(t, systemClock, page.length * 3.5);
   const log = createLog({ level: "error" });
   const closed = () => new BlockList();
-  const terminal = new TerminalScans({ scans, visits, clock: systemClock, log, closed, accept: async () => true, stay: () => undefined });
+  const terminal = new TerminalScans({
+    scans,
+    visits,
+    clock: systemClock,
+    log,
+    closed,
+    accept: async () => true,
+    stay: () => undefined,
+  });
   t.after(() => terminal.close());
   visits.begin(hall, amelie);
   device.sheets = 6;
-  terminal.start(hall, { user: amelie, scanner: { name: scanner, escl: device.address }, to: "portal", color: "grey", duplex: false });
+  terminal.start(hall, {
+    user: amelie,
+    scanner: { name: scanner, escl: device.address },
+    to: "portal",
+    color: "grey",
+    duplex: false,
+  });
   await until(() => terminal.of(hall, amelie)?.state !== "scanning");
   const { state, pages, cutReason } = terminal.of(hall, amelie) ?? {};
   assert.deepEqual([state, pages, cutReason, device.canceled], ["ready", 3, "limit", 1]);
@@ -224,7 +258,11 @@ test("while the file server is away scans wait sealed; each arrives once when it
   await using server: FileServer = await startFileServer({ password: "secret" });
   await mkdir(join(server.folder, "amelie"));
   const made = await site(t);
-  made.scanning = { ...made.scanning, to: "folder", folder: { path: `${server.share}/{login}`, user: server.user, secret: "secret" } };
+  made.scanning = {
+    ...made.scanning,
+    to: "folder",
+    folder: { path: `${server.share}/{login}`, user: server.user, secret: "secret" },
+  };
   made.visits.begin(hall, amelie);
   await server.stop();
   await take(made.scans);

@@ -25,7 +25,13 @@ export const pdf = Buffer.from(`%PDF-1.4\n${marker}\n%%EOF\n`);
 export const people = new Map(
   [amelie, hugo].map((id) => [
     id,
-    { id, login: id.slice(2), name: id, groups: id === hugo ? ["guests"] : [], email: `${id}@school.example` },
+    {
+      id,
+      login: id.slice(2),
+      name: id,
+      groups: id === hugo ? ["guests"] : [],
+      email: `${id}@school.example`,
+    },
   ]),
 );
 
@@ -52,14 +58,30 @@ export async function site(t: TestContext, clock: Clock = systemClock, documentB
   const open: Scans[] = [];
   const start = async (): Promise<Scans> => {
     const store = await ScanStore.open({
-      ...{ directory, boxKey: new Uint8Array(32).fill(7), clock, random: systemRandom, log },
+      directory,
+      boxKey: new Uint8Array(32).fill(7),
+      clock,
+      random: systemRandom,
+      log,
       limits: { documentBytes, totalBytes: 2e6, keepFreeBytes: 0 },
     });
     made.store = store;
     const ask = ({ name, id }: { readonly name: string; readonly id?: UserId }): unknown =>
-      name === "scanning" ? made.scanning : name === "copiers" ? [] : name === "rights" ? made.rights : id && people.get(id);
+      name === "scanning"
+        ? made.scanning
+        : name === "copiers"
+          ? []
+          : name === "rights"
+            ? made.rights
+            : id && people.get(id);
     const scans = new Scans({
-      ...{ store, visits, clock, log, zone: "Europe/Paris", language: () => "en", keepDays: () => 14 },
+      store,
+      visits,
+      clock,
+      log,
+      zone: "Europe/Paris",
+      language: () => "en",
+      keepDays: () => 14,
       accounting: { ask } as unknown as ScansParts["accounting"],
       secrets: { unseal: (text) => text },
       mailer: { isSetUp: true, attempt: async (mail) => made.mailFails ?? void made.mails.push(mail) },
@@ -74,7 +96,12 @@ export async function site(t: TestContext, clock: Clock = systemClock, documentB
     return scans;
   };
   const made = {
-    ...{ directory, visits, mails: [] as Mail[], rights: {} as Rights, mailFails: undefined as MailFailure | undefined, again: start },
+    directory,
+    visits,
+    mails: [] as Mail[],
+    rights: {} as Rights,
+    mailFails: undefined as MailFailure | undefined,
+    again: start,
     scanning: { ...noScanning, scanners: [{ name: scanner, terminal: hall }] } as Scanning,
     scans: undefined as unknown as Scans,
     store: undefined as unknown as ScanStore,

@@ -10,21 +10,35 @@ import { amelie, arrive, asAmelie, facts, hall, jobOf, operator as by, school } 
 import { box, type World } from "./world.ts";
 
 const found = (world: World, asked: Partial<Query<"activities-of">> = {}): readonly string[] =>
-  activitiesOf(world as unknown as StateReader, { name: "activities-of", user: amelie, limit: 9, ...asked }).activities.map(
-    ({ name }) => name,
-  );
+  activitiesOf(world as unknown as StateReader, {
+    name: "activities-of",
+    user: amelie,
+    limit: 9,
+    ...asked,
+  }).activities.map(({ name }) => name);
 
 const choose = (world: World, job: string, activity: string): void =>
   void world.must({ name: "change-job", by: asAmelie, job: job as JobId, activity });
 
 function release(world: World, job: string): string {
-  const held = world.propose({ name: "reserve", by: asAmelie, job: job as JobId, printer: hall, settler: box });
+  const held = world.propose({
+    name: "reserve",
+    by: asAmelie,
+    job: job as JobId,
+    printer: hall,
+    settler: box,
+  });
   return isRefusal(held) ? held.refused : "printed";
 }
 
 test("a person's own activities, the one chosen last first", () => {
   const world = school();
-  world.must({ name: "change-user", by, user: amelie, change: { activities: ["P-1", "P-2", "P-3"], asksActivity: true } });
+  world.must({
+    name: "change-user",
+    by,
+    user: amelie,
+    change: { activities: ["P-1", "P-2", "P-3"], asksActivity: true },
+  });
   assert.deepEqual(found(world), ["P-1", "P-2", "P-3"]);
   arrive(world, jobOf("j1", facts(1)));
   assert.equal(release(world, "j1"), "activity-needed");
@@ -37,11 +51,18 @@ test("five thousand activities of the place are found by code or by name, closed
   const world = school();
   for (let n = 0; n < 5_000; n++) {
     const name = `P-${String(n).padStart(4, "0")}`;
-    world.must({ name: "set-unit", by, unit: { kind: "activity", name, ...(n === 4_711 ? { title: "Étude des Alpes" } : {}) } });
+    world.must({
+      name: "set-unit",
+      by,
+      unit: { kind: "activity", name, ...(n === 4_711 ? { title: "Étude des Alpes" } : {}) },
+    });
   }
   world.must({ name: "set-unit", by, unit: { kind: "activity", name: "P-0001", closed: true } });
   world.must({ name: "change-user", by, user: amelie, change: { activities: ["*"], asksActivity: true } });
-  assert.equal(activitiesOf(world as unknown as StateReader, { name: "activities-of", user: amelie, limit: 9 }).total, 4_999);
+  assert.equal(
+    activitiesOf(world as unknown as StateReader, { name: "activities-of", user: amelie, limit: 9 }).total,
+    4_999,
+  );
   assert.deepEqual(found(world, { search: "4711" }), ["P-4711"]);
   assert.deepEqual(found(world, { search: "alpes etude" }), ["P-4711"]);
   assert.deepEqual(found(world, { search: "P-0001" }), []);

@@ -23,7 +23,13 @@ const allowance = (world: World, box = away): Allowance | undefined =>
 function grant(world: World, wanted = 0, box = away): number {
   world.from = box;
   try {
-    return world.must({ name: "grant-allowance", by: byBox, box, account: creditAccount, wanted: money(wanted) }).granted;
+    return world.must({
+      name: "grant-allowance",
+      by: byBox,
+      box,
+      account: creditAccount,
+      wanted: money(wanted),
+    }).granted;
   } finally {
     world.from = "box-1" as BoxId;
   }
@@ -31,7 +37,14 @@ function grant(world: World, wanted = 0, box = away): number {
 
 function town(credit = 50_000, limited = true): World {
   const world = school(money(credit), "pull", limited);
-  world.must({ name: "init-box", by: byBox, box: away, boxName: "away", incarnation: "i-1", currency: "EUR" });
+  world.must({
+    name: "init-box",
+    by: byBox,
+    box: away,
+    boxName: "away",
+    incarnation: "i-1",
+    currency: "EUR",
+  });
   return world;
 }
 
@@ -57,14 +70,23 @@ test("a grant never exceeds what is free, and a quarter counts what is there alr
     fc.property(amount, amount, amount, (free, there, wanted) => {
       const granted = grantOf({ free, there, wanted });
       assert.ok(granted >= 0 && granted <= free);
-      const most = Math.max(allowancePolicy.least, Math.min(allowancePolicy.most, Math.round((free + there) / 4)));
+      const most = Math.max(
+        allowancePolicy.least,
+        Math.min(allowancePolicy.most, Math.round((free + there) / 4)),
+      );
       assert.ok(granted === 0 || granted + there <= most);
     }),
   );
 });
 
 test("no box asks for another", () => {
-  const answer = town().propose({ name: "grant-allowance", by: byBox, box: away, account: creditAccount, wanted: money(0) });
+  const answer = town().propose({
+    name: "grant-allowance",
+    by: byBox,
+    box: away,
+    account: creditAccount,
+    wanted: money(0),
+  });
   assert.deepEqual(answer, { refused: "account-authorization-failed" });
 });
 
@@ -72,9 +94,25 @@ test("what is set aside is spent nowhere else, and a correction leaves it", () =
   const world = town(10_000);
   grant(world);
   world.must({ name: "accept-job", by: byBox, job: jobOf("j1", facts(3)) });
-  const answer = world.propose({ name: "reserve", by: asAmelie, job: "j1" as JobId, printer: hall, settler: "box-1" as BoxId });
-  assert.deepEqual(answer, { refused: "account-limit-reached", with: { missing: 1_500, account: creditAccount } });
-  const less = world.propose({ name: "adjust", by: operator, id: "c-9" as never, user: amelie, amount: money(-1), reason: "r" });
+  const answer = world.propose({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as JobId,
+    printer: hall,
+    settler: "box-1" as BoxId,
+  });
+  assert.deepEqual(answer, {
+    refused: "account-limit-reached",
+    with: { missing: 1_500, account: creditAccount },
+  });
+  const less = world.propose({
+    name: "adjust",
+    by: operator,
+    id: "c-9" as never,
+    user: amelie,
+    amount: money(-1),
+    reason: "r",
+  });
   assert.equal("refused" in less && less.refused, "account-limit-reached");
 });
 
@@ -111,8 +149,15 @@ test("declared dead: what it holds is free, its job waits again, and what it pri
   grant(world);
   const chain = new Chain(world, away);
   world.from = away;
-  for (const id of ["j1", "j2", "j3"]) world.must({ name: "accept-job", by: byBox, job: { ...jobOf(id, facts(3)), spoolBox: away } });
-  const online = world.must({ name: "reserve", by: asAmelie, job: "j1" as JobId, printer: hall, settler: away }) as ReservationAnswer;
+  for (const id of ["j1", "j2", "j3"])
+    world.must({ name: "accept-job", by: byBox, job: { ...jobOf(id, facts(3)), spoolBox: away } });
+  const online = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as JobId,
+    printer: hall,
+    settler: away,
+  }) as ReservationAnswer;
   world.from = "box-1" as BoxId;
   const cut = chain.reserve("j2");
   chain.drain();
@@ -122,7 +167,10 @@ test("declared dead: what it holds is free, its job waits again, and what it pri
   const dead = { name: "declare-dead", by: operator, box: away, epoch: 1, reason: "stolen" } as const;
   world.must({ ...dead, reservations: [online.id], accounts: [] });
   world.must({ ...dead, reservations: [cut.id], accounts: [creditAccount] });
-  assert.deepEqual([left(account(world)), account(world).reserved, account(world).allowances], [20_000, 0, 0]);
+  assert.deepEqual(
+    [left(account(world)), account(world).reserved, account(world).allowances],
+    [20_000, 0, 0],
+  );
   assert.deepEqual(world.breaches(), []);
 
   assert.deepEqual(chain.drain(), { epoch: 2, drained: 5, head: "box-2-4".replace("4", "5") });
@@ -137,7 +185,15 @@ test("declared dead: what it holds is free, its job waits again, and what it pri
 test("in its next life a box begins at nothing: what an earlier one left is the account's again", () => {
   const world = town(20_000);
   grant(world);
-  world.must({ name: "declare-dead", by: operator, box: away, epoch: 1, reason: "lost", reservations: [], accounts: [] });
+  world.must({
+    name: "declare-dead",
+    by: operator,
+    box: away,
+    epoch: 1,
+    reason: "lost",
+    reservations: [],
+    accounts: [],
+  });
   assert.equal(account(world).allowances, 10_000, "nobody listed it");
   assert.equal(grant(world), 10_000);
   assert.deepEqual([allowance(world)?.epoch, account(world).allowances], [2, 10_000]);

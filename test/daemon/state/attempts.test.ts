@@ -11,13 +11,22 @@ import { box, type World } from "./world.ts";
 const attempts = (world: World): AttemptRow[] => world.rows.filter((row) => row.kind === "attempt");
 const lacks = refuse("account-limit-reached", { missing: 1_500 });
 const jobBound = jobOf("j1", facts(2), "bound");
-const refused = { name: "record-refusal", by: asAmelie, job: "j1" as never, printer: hall, refusal: lacks } as const;
+const refused = {
+  name: "record-refusal",
+  by: asAmelie,
+  job: "j1" as never,
+  printer: hall,
+  refusal: lacks,
+} as const;
 
 test("a refused release is kept with what was missing, once however often it is tried at once", () => {
   const world = arrive(school(money(0)));
   for (let tries = 0; tries < 3; tries += 1) world.must(refused);
   const [row, ...more] = attempts(world);
-  assert.deepEqual([row?.user, row?.printer, row?.queue, row?.refusal, more], [amelie, hall, pages, lacks, []]);
+  assert.deepEqual(
+    [row?.user, row?.printer, row?.queue, row?.refusal, more],
+    [amelie, hall, pages, lacks, []],
+  );
   world.now += 60 * 60_000;
   world.must(refused);
   assert.equal(attempts(world).length, 2);
@@ -45,7 +54,8 @@ test("one job leaves ten rows a day at most, however many printers and hours are
   const day = 24 * 60 * 60_000;
   world.now = Math.ceil(world.now / day) * day;
   const printers = Array.from({ length: 12 }, (_, nth) => `hall-${nth}` as typeof hall);
-  for (const printer of printers) world.must({ name: "set-printer", by: operator, printer, uri: "folder:/paper/hall" });
+  for (const printer of printers)
+    world.must({ name: "set-printer", by: operator, printer, uri: "folder:/paper/hall" });
   for (const printer of [...printers, ...printers]) world.must({ ...refused, printer });
   assert.equal(attempts(world).length, 10);
   world.now += day;
@@ -74,7 +84,13 @@ test("a document that was not taken leaves a row only where its sender is sure",
 
 test("a jam before the first page is kept with who stopped it, and the job waits again", () => {
   const world = arrive(school());
-  const reserved = world.must({ name: "reserve", by: asAmelie, job: "j1" as never, printer: hall, settler: box });
+  const reserved = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as never,
+    printer: hall,
+    settler: box,
+  });
   const evidence = {
     source: "paper-log",
     final: "canceled",
@@ -94,8 +110,19 @@ test("the box's own tries at a silent printer leave one row", () => {
   const world = school(money(50_000), "direct");
   arrive(world, jobBound);
   for (let tries = 0; tries < 3; tries += 1) {
-    const reserved = world.must({ name: "reserve", by: byBox, job: jobBound.id, printer: hall, settler: box });
-    const evidence = { source: "quote", final: "aborted", sent: false, reasons: ["printer-unreachable"] } as const;
+    const reserved = world.must({
+      name: "reserve",
+      by: byBox,
+      job: jobBound.id,
+      printer: hall,
+      settler: box,
+    });
+    const evidence = {
+      source: "quote",
+      final: "aborted",
+      sent: false,
+      reasons: ["printer-unreachable"],
+    } as const;
     world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence });
   }
   assert.equal(attempts(world).length, 1);
@@ -106,7 +133,13 @@ test("nothing is kept while a box of the first level could not read it", () => {
   const meta = world.records.get("/q/meta") as { value: Meta; revision: number };
   world.records.set("/q/meta", { ...meta, value: { ...meta.value, level: 1 } });
   assert.deepEqual(world.propose(refused), refuse("upgrade-under-way"));
-  world.must({ name: "tell-refusal", by: byBox, user: amelie, title: "Essay", refusal: refuse("queue-closed", { name: pages }) });
+  world.must({
+    name: "tell-refusal",
+    by: byBox,
+    user: amelie,
+    title: "Essay",
+    refusal: refuse("queue-closed", { name: pages }),
+  });
   world.must({ name: "cancel-job", by: operator, job: "j1" as never, reason: "a double" });
   assert.deepEqual([attempts(world), world.get(`/q/message/${amelie}`)], [[], undefined]);
 });

@@ -23,7 +23,21 @@ import { noAmounts } from "../../../daemon/domain/till.ts";
 import { mostTakenADay } from "../../../daemon/domain/takings.ts";
 import type { CommandTypes, Command, CommandName, DrainPosition } from "../../../daemon/state/commands.ts";
 import { Chain } from "./chain.ts";
-import { amelie, byBox, facts, hall, jobOf, pages, printed, school, desk, directory, nextcloud, owner, reportMail } from "./school.ts";
+import {
+  amelie,
+  byBox,
+  facts,
+  hall,
+  jobOf,
+  pages,
+  printed,
+  school,
+  desk,
+  directory,
+  nextcloud,
+  owner,
+  reportMail,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 import { ownLevel } from "../../../daemon/state/levels.ts";
 
@@ -45,7 +59,16 @@ const samples: { readonly [N in CommandName]: readonly [AllowedBy, CommandTypes[
   "end-join-token": ["nobody there", { hash: "h" }],
   "join-box": [
     "nobody there",
-    { hash: "h", box: "x" as BoxId, boxName: "x", fingerprint: "f", serial: "1", addresses: [], version: "1", level: ownLevel },
+    {
+      hash: "h",
+      box: "x" as BoxId,
+      boxName: "x",
+      fingerprint: "f",
+      serial: "1",
+      addresses: [],
+      version: "1",
+      level: ownLevel,
+    },
   ],
   "report-box": ["the box", { box: away, version: "2" }],
   "promote-box": ["nobody there", { box: away }],
@@ -55,13 +78,21 @@ const samples: { readonly [N in CommandName]: readonly [AllowedBy, CommandTypes[
   "pass-over-box": ["nobody there", { box: away }],
   "raise-level": ["nobody there", {}],
   "claim-box": ["nobody there", { user: "u-new" as UserId, login: "new", displayName: "New", password: "x" }],
-  "add-user": ["an administrator", { user: "u-new" as UserId, login: "new", displayName: "New", limited: true }],
+  "add-user": [
+    "an administrator",
+    { user: "u-new" as UserId, login: "new", displayName: "New", limited: true },
+  ],
   "change-user": ["the person", { ...person, change: { password: "hash" } }],
   "close-user": ["an administrator", { ...person, jobs: [], reason: "left" }],
   "begin-visit": [
     "the box",
     {
-      ...{ user: "u-visit" as UserId, login: "visit-1", displayName: "Guest", language: "en", index: "c", digits: 6 },
+      user: "u-visit" as UserId,
+      login: "visit-1",
+      displayName: "Guest",
+      language: "en",
+      index: "c",
+      digits: 6,
       session: { hash: "s", address: "", agent: "" },
     },
   ],
@@ -81,7 +112,10 @@ const samples: { readonly [N in CommandName]: readonly [AllowedBy, CommandTypes[
   "add-api-key": ["an administrator", { key: { name: "k", hash: "h", scopes: ["read"] } }],
   "end-api-key": ["an administrator", { key: "k" }],
   "see-api-key": ["the box", { key: "k" }],
-  "set-webhook": ["an administrator", { hook: { id: "w", url: "https://school.example", topics: ["jobs"], secret: "s", upTo: 0 } }],
+  "set-webhook": [
+    "an administrator",
+    { hook: { id: "w", url: "https://school.example", topics: ["jobs"], secret: "s", upTo: 0 } },
+  ],
   "remove-webhook": ["an administrator", { hook: "w" }],
   "report-webhook": ["nobody there", { hook: "w", box: away }],
   "set-job-fields": ["an administrator", { fields: [] }],
@@ -90,8 +124,14 @@ const samples: { readonly [N in CommandName]: readonly [AllowedBy, CommandTypes[
   "judge-act": ["an administrator", { act: "a", approved: false }],
   "end-act": ["the box", { act: "a", box: away }],
   "report-incident": ["the box", { box: away, incident: "i" }],
-  "report-alert": ["the box", { id: "al-1" as CommandId, box: away, device: { kind: "box", name: away }, cause: "offline", since: 1 }],
-  "add-push": ["the person", { ...person, push: { endpoint: "https://push.example/1", key: "k", auth: "a" } }],
+  "report-alert": [
+    "the box",
+    { id: "al-1" as CommandId, box: away, device: { kind: "box", name: away }, cause: "offline", since: 1 },
+  ],
+  "add-push": [
+    "the person",
+    { ...person, push: { endpoint: "https://push.example/1", key: "k", auth: "a" } },
+  ],
   "remove-push": ["the person", { ...person, endpoint: "https://push.example/1" }],
   "claim-mail-orders": ["nobody there", { ids: [] }],
   "claim-received-mail": ["nobody there", { mail: "m" }],
@@ -103,7 +143,10 @@ const samples: { readonly [N in CommandName]: readonly [AllowedBy, CommandTypes[
   "set-source": ["an administrator", { source: { name: directory, kind: "directory" } }],
   "remove-source": ["an administrator", { source: directory }],
   "begin-run": ["nobody there", { source: directory, run: 1, box, full: true }],
-  "end-run": ["nobody there", { source: directory, run: 1, counts: { read: 0, added: 0, changed: 0, left: 0, refused: 0 } }],
+  "end-run": [
+    "nobody there",
+    { source: directory, run: 1, counts: { read: 0, added: 0, changed: 0, left: 0, refused: 0 } },
+  ],
   "sync-person": [
     "nobody there",
     {
@@ -119,16 +162,25 @@ const samples: { readonly [N in CommandName]: readonly [AllowedBy, CommandTypes[
     },
   ],
   "leave-source": ["nobody there", { source: directory, run: 1, user: amelie }],
-  "set-provider": ["an administrator", { provider: { name: "cas" as ProviderName, kind: "cas", address: "https://cas.example" } }],
+  "set-provider": [
+    "an administrator",
+    { provider: { name: "cas" as ProviderName, kind: "cas", address: "https://cas.example" } },
+  ],
   "remove-provider": ["an administrator", { provider: "cas" as ProviderName }],
-  "record-sign-in": ["nobody there", { signIn: { id: "s", proof: "p", provider: "cas" as ProviderName, named: "amelie" }, over: [] }],
+  "record-sign-in": [
+    "nobody there",
+    { signIn: { id: "s", proof: "p", provider: "cas" as ProviderName, named: "amelie" }, over: [] },
+  ],
   "set-cloud-access": ["the person", { ...person, access: nextcloud }],
   "remove-cloud-access": ["the person", { ...person, kind: "nextcloud" }],
   "set-second-factor": ["the person", { ...person, secret: "s", recovery: [], period: 1 }],
   "remove-second-factor": ["the person", person],
   "spend-second-factor": ["nobody there", { ...person, period: 2 }],
   "set-retention": ["an administrator", { retention: { titles: 7 } }],
-  "erase-user": ["an administrator", { ...person, marks: { salt: "s", hashes: [] }, tokens: [], sessions: [] }],
+  "erase-user": [
+    "an administrator",
+    { ...person, marks: { salt: "s", hashes: [] }, tokens: [], sessions: [] },
+  ],
   "remove-user": ["nobody there", { ...person, linked: [] }],
   "add-card": ["the person", { ...person, index: "1.card" }],
   "remove-card": ["the person", { ...person, index: "1.card" }],
@@ -153,7 +205,10 @@ const samples: { readonly [N in CommandName]: readonly [AllowedBy, CommandTypes[
   "set-notices": ["nobody there", { notices: {} as never }],
   "choose-notice": ["the person", { ...person, event: "credit-low" as never }],
   "tell-refusal": ["the box", { ...person, title: "t", refusal: { refused: "spool-full" } }],
-  "record-refusal": ["the box", { job: "j1" as never, printer: "hall" as never, refusal: { refused: "account-closed" } }],
+  "record-refusal": [
+    "the box",
+    { job: "j1" as never, printer: "hall" as never, refusal: { refused: "account-closed" } },
+  ],
   "confirm-message": ["the box", { ...person, message: "m" }],
   "set-till": ["an administrator", { till: { ...desk, title: "Library" } }],
   "remove-till": ["an administrator", { till: desk.name }],
@@ -172,12 +227,24 @@ const samples: { readonly [N in CommandName]: readonly [AllowedBy, CommandTypes[
   "give-voucher": ["the person", { ...person, batch: { id: "b", title: "B" }, voucher: "v" }],
   "redeem-voucher": ["the person", { ...person, voucher: "v" }],
   "top-up": ["an administrator", { ...person, amount: money(100), reason: "cash" }],
-  "take-back-grant": ["an administrator", { ...person, amount: money(100), next: "2099-01-01", zone: "UTC", reason: "undone" }],
-  "grant-credit": ["an administrator", { ...person, amount: money(100), next: "2099-01-01", zone: "UTC", reason: "new term" }],
+  "take-back-grant": [
+    "an administrator",
+    { ...person, amount: money(100), next: "2099-01-01", zone: "UTC", reason: "undone" },
+  ],
+  "grant-credit": [
+    "an administrator",
+    { ...person, amount: money(100), next: "2099-01-01", zone: "UTC", reason: "new term" },
+  ],
   "book-grants": ["nobody there", { users: [amelie] }],
-  "set-grant-plan": ["an administrator", { group: "staff", plan: { amount: money(100), span: "month", zone: "UTC" } }],
+  "set-grant-plan": [
+    "an administrator",
+    { group: "staff", plan: { amount: money(100), span: "month", zone: "UTC" } },
+  ],
   adjust: ["an administrator", { ...person, amount: money(100), reason: "error" }],
-  refund: ["an administrator", { ...person, reservation: "r" as never, amount: money(100), reason: "a stain" }],
+  refund: [
+    "an administrator",
+    { ...person, reservation: "r" as never, amount: money(100), reason: "a stain" },
+  ],
   "set-payment-contract": ["an administrator", { contract: { name: contract, provider: "stripe" } }],
   "remove-payment-contract": ["an administrator", { contract }],
   "begin-payment": [
@@ -187,14 +254,23 @@ const samples: { readonly [N in CommandName]: readonly [AllowedBy, CommandTypes[
   "change-payment": ["nobody there", { payment, change: { state: "expired" } }],
   "credit-payment": ["nobody there", { payment, ...paid, reason: "Stripe" }],
   "reverse-payment": ["an administrator", { payment, ...person, total: money(100), reason: "Stripe" }],
-  "record-payment-finding": ["nobody there", { finding: { id: "QN2.unknown", kind: "unknown", contract, payment: "QN2" as PaymentId } }],
+  "record-payment-finding": [
+    "nobody there",
+    { finding: { id: "QN2.unknown", kind: "unknown", contract, payment: "QN2" as PaymentId } },
+  ],
   "withdraw-payment-finding": ["nobody there", { finding: "QN2.unknown" }],
   "settle-payment-finding": ["an administrator", { finding: "QN2.unknown", reason: "paid back" }],
   "request-refund": [
     "the person",
-    { ...person, request: { reservation: "r", job: "j1", pages: 1, printed: 1, amount: money(100), reason: "a stain" } },
+    {
+      ...person,
+      request: { reservation: "r", job: "j1", pages: 1, printed: 1, amount: money(100), reason: "a stain" },
+    },
   ],
-  "decide-refund": ["an administrator", { ...person, reservation: "r" as never, amount: money(100), reason: "yes" }],
+  "decide-refund": [
+    "an administrator",
+    { ...person, reservation: "r" as never, amount: money(100), reason: "yes" },
+  ],
   "pay-out": ["an administrator", { ...paid, reason: "transfer 12" }],
   "settle-debt": ["an administrator", { ...paid, how: "written-off", reason: "gone" }],
   transfer: ["the person", { ...paid, to: ann, reason: "a gift" }],
@@ -202,7 +278,10 @@ const samples: { readonly [N in CommandName]: readonly [AllowedBy, CommandTypes[
   "set-printer": ["an administrator", { printer: hall, uri: "folder:/x" }],
   "report-printer": ["the box", { printer: hall }],
   "remove-printer": ["an administrator", { printer: hall, usedBy: [pages] }],
-  "set-queue": ["an administrator", { queue: { name: pages, mode: "pull", printers: [hall] }, makeDefault: true }],
+  "set-queue": [
+    "an administrator",
+    { queue: { name: pages, mode: "pull", printers: [hall] }, makeDefault: true },
+  ],
   "remove-queue": ["an administrator", { queue: pages }],
   "set-price": ["an administrator", { profile: { name: "default" as never, mono: money(1), sizes: {} } }],
   "remove-price": ["an administrator", { price: "default" as never, usedBy: [] }],
@@ -226,7 +305,11 @@ const samples: { readonly [N in CommandName]: readonly [AllowedBy, CommandTypes[
   "book-copies": [
     "the box",
     {
-      ...{ copier: "c" as CopierName, job: "c1" as JobId, number: 1, service: "copy", title: "Copies" },
+      copier: "c" as CopierName,
+      job: "c1" as JobId,
+      number: 1,
+      service: "copy",
+      title: "Copies",
       sides: [{ color: false, size: "a4", count: 1 }],
     },
   ],
@@ -256,7 +339,14 @@ function founded(): World {
   ] as const)
     world.must({ name: "open-session", by, user, hash, address: "", agent: "" });
   world.must({ name: "add-join-token", by, hash: "secret" });
-  const facts = { boxName: "away", fingerprint: "f", serial: "2", addresses: [], version: "1", level: ownLevel };
+  const facts = {
+    boxName: "away",
+    fingerprint: "f",
+    serial: "2",
+    addresses: [],
+    version: "1",
+    level: ownLevel,
+  };
   world.must({ name: "join-box", by, hash: "secret", box: away, ...facts });
   return world;
 }
@@ -286,7 +376,11 @@ test("of each command: a box that decides is believed; an observer where it saw 
       amelie: isHeard(name, { from: away, session: "of-amelie", login: "amelie" }),
       ann: isHeard(name, { from: away, session: "of-ann" }),
     };
-    const told = { alone: may === "the box", amelie: may === "the box" || may === "the person", ann: may !== "nobody there" };
+    const told = {
+      alone: may === "the box",
+      amelie: may === "the box" || may === "the person",
+      ann: may !== "nobody there",
+    };
     assert.deepEqual(there, told, `${name} is for ${may}`);
   }
 });
@@ -297,22 +391,39 @@ test("a session proves whose it is, and no more: not another's name, not another
   const world = founded();
   world.from = away;
   const asAnn = { kind: "operator", name: "ann" } as const;
-  const topUp = { name: "top-up", by: asAnn, id: "c-1" as CommandId, user: amelie, amount: money(100), reason: "cash" } as const;
+  const topUp = {
+    name: "top-up",
+    by: asAnn,
+    id: "c-1" as CommandId,
+    user: amelie,
+    amount: money(100),
+    reason: "cash",
+  } as const;
   world.must({ name: "open-session", by: asAnn, user: ann, hash: "forged", address: "", agent: "" });
   world.session = "forged";
   assert.deepEqual(world.propose(topUp), { refused: "browser-needed" });
   world.session = "of-amelie";
   const asAmelie = { kind: "user", name: "amelie" } as const;
-  assert.deepEqual(world.propose({ name: "change-user", by: asAmelie, user: ann, change: { password: "x" } }), {
-    refused: "browser-needed",
-  });
-  assert.deepEqual(world.propose({ name: "change-user", by: asAmelie, user: amelie, change: { roles: ["administrator"] } }), {
-    refused: "browser-needed",
-  });
+  assert.deepEqual(
+    world.propose({ name: "change-user", by: asAmelie, user: ann, change: { password: "x" } }),
+    {
+      refused: "browser-needed",
+    },
+  );
+  assert.deepEqual(
+    world.propose({ name: "change-user", by: asAmelie, user: amelie, change: { roles: ["administrator"] } }),
+    {
+      refused: "browser-needed",
+    },
+  );
   world.session = "of-ann";
   world.must(topUp);
   world.now += 13 * 60 * 60_000;
-  assert.deepEqual(world.propose({ ...topUp, id: "c-2" as CommandId }), { refused: "browser-needed" }, "a browser left alone");
+  assert.deepEqual(
+    world.propose({ ...topUp, id: "c-2" as CommandId }),
+    { refused: "browser-needed" },
+    "a browser left alone",
+  );
 });
 
 test("a cashier adds credit at an observer, in their own browser, and does nothing else there", () => {
@@ -325,10 +436,14 @@ test("a cashier adds credit at an observer, in their own browser, and does nothi
   world.from = away;
   const asCarl = { kind: "operator", name: "carl" } as const;
   const credit = { by: asCarl, user: amelie, amount: money(100), reason: "cash" } as const;
-  assert.deepEqual(world.propose({ name: "top-up", id: "c-1" as CommandId, ...credit }), { refused: "browser-needed" });
+  assert.deepEqual(world.propose({ name: "top-up", id: "c-1" as CommandId, ...credit }), {
+    refused: "browser-needed",
+  });
   world.session = "of-carl";
   world.must({ name: "top-up", id: "c-2" as CommandId, ...credit });
-  assert.deepEqual(world.propose({ name: "adjust", id: "c-3" as CommandId, ...credit }), { refused: "account-authorization-failed" });
+  assert.deepEqual(world.propose({ name: "adjust", id: "c-3" as CommandId, ...credit }), {
+    refused: "account-authorization-failed",
+  });
 });
 
 test("an observer takes so much money a day; what another box takes is not counted", () => {
@@ -336,16 +451,33 @@ test("an observer takes so much money a day; what another box takes is not count
   const by = { kind: "operator", name: "ann" } as const;
   let n = 0;
   const pay = (amount: number) =>
-    world.propose({ name: "top-up", by, id: `c-${n++}` as CommandId, user: amelie, amount: money(amount), reason: "cash" });
+    world.propose({
+      name: "top-up",
+      by,
+      id: `c-${n++}` as CommandId,
+      user: amelie,
+      amount: money(amount),
+      reason: "cash",
+    });
   assert.ok(!isRefusal(pay(2 * mostTakenADay)), "the first box decides");
   world.from = away;
   world.session = "of-ann";
   assert.ok(!isRefusal(pay(mostTakenADay - 100)));
   assert.deepEqual(pay(101), { refused: "box-takes-no-more", with: { most: mostTakenADay, left: 100 } });
   assert.ok(!isRefusal(pay(100)));
-  const gift = { name: "adjust", by, id: "c-gift" as CommandId, user: amelie, amount: money(1), reason: "error" } as const;
+  const gift = {
+    name: "adjust",
+    by,
+    id: "c-gift" as CommandId,
+    user: amelie,
+    amount: money(1),
+    reason: "error",
+  } as const;
   assert.equal((world.propose(gift) as { refused?: string }).refused, "box-takes-no-more");
-  assert.ok(!isRefusal(world.propose({ ...gift, amount: money(-1) })), "what goes out is bounded by what is there");
+  assert.ok(
+    !isRefusal(world.propose({ ...gift, amount: money(-1) })),
+    "what goes out is bounded by what is there",
+  );
   world.now += 6 * 60 * 60_000;
   assert.ok(!isRefusal(pay(mostTakenADay / 4)), "a quarter of a day later");
   assert.ok(isRefusal(pay(1)));
@@ -372,7 +504,13 @@ test("a journal that somebody made up makes no money: an amount below nothing is
   const world = founded();
   const account = (): unknown => world.get(`/q/account/user.${amelie}`);
   world.from = away;
-  world.must({ name: "grant-allowance", by: byBox, box: away, account: userAccount(amelie), wanted: money(10_000) });
+  world.must({
+    name: "grant-allowance",
+    by: byBox,
+    box: away,
+    account: userAccount(amelie),
+    wanted: money(10_000),
+  });
   world.must({ name: "accept-job", by: byBox, job: { ...jobOf("j1", facts(3)), spoolBox: away } });
   world.from = box;
   const chain = new Chain(world, away);
@@ -382,7 +520,11 @@ test("a journal that somebody made up makes no money: an amount below nothing is
   const less = money(-1_000_000);
   chain.pay("c-1", less);
   chain.giveBack(less);
-  const forged = { evidence: printed(3), lines: [], charges: [{ account: userAccount(amelie), amount: less }] } as never;
+  const forged = {
+    evidence: printed(3),
+    lines: [],
+    charges: [{ account: userAccount(amelie), amount: less }],
+  } as never;
   const command = { name: "settle", by: byBox, reservation: reservation.id, evidence: printed(3) } as const;
   chain.write({ kind: "settled", command, settlement: forged, of: { job: reservation.job, by: byBox } });
   const [hold] = reservation.holds;

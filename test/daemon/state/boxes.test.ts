@@ -14,7 +14,14 @@ const second = "box-2" as BoxId;
 function founded(): World {
   const world = new World();
   world.must({ name: "init-box", by, box, boxName: "hall", incarnation: "i", currency: "EUR" });
-  world.must({ name: "report-box", by, box, role: "voter", renewed: { fingerprint: "f1", serial: "01" }, addresses: ["10.0.0.1:7443"] });
+  world.must({
+    name: "report-box",
+    by,
+    box,
+    role: "voter",
+    renewed: { fingerprint: "f1", serial: "01" },
+    addresses: ["10.0.0.1:7443"],
+  });
   world.must({ name: "add-join-token", by, hash: "h" });
   return world;
 }
@@ -63,7 +70,10 @@ test("a box that is there is not admitted again under its name", () => {
   const world = founded();
   world.must(joining());
   world.must({ name: "add-join-token", by, hash: "h" });
-  assert.deepEqual(world.propose(joining()), { refused: "already-exists", with: { kind: "box", name: "library" } });
+  assert.deepEqual(world.propose(joining()), {
+    refused: "already-exists",
+    with: { kind: "box", name: "library" },
+  });
   assert.ok(world.get("/q/join/h"), "and the token is still good for another");
 });
 
@@ -84,7 +94,10 @@ test("a box says who issues its receipts in a few lines, and what it says again 
   says("School");
   says("School");
   assert.deepEqual(world.get("/q/issuer/box-1"), [{ name: "School", since: world.now }]);
-  assert.deepEqual(says("S".repeat(301)), { refused: "bad-input", with: { field: "issuer", detail: "too-long", n: 300 } });
+  assert.deepEqual(says("S".repeat(301)), {
+    refused: "bad-input",
+    with: { field: "issuer", detail: "too-long", n: 300 },
+  });
 });
 
 test("a removed box is asked nothing more, and reports nothing", () => {
@@ -106,7 +119,8 @@ test("a certificate stays good until its box says that it holds the next one, ho
     const { fingerprint, nextFingerprint, serials } = world.get("/q/box/box-2") as Record<string, unknown>;
     return [fingerprint, nextFingerprint, serials];
   };
-  const renew = (n: number) => world.must({ name: "report-box", by, box: second, renewed: { fingerprint: `n${n}`, serial: `1${n}` } });
+  const renew = (n: number) =>
+    world.must({ name: "report-box", by, box: second, renewed: { fingerprint: `n${n}`, serial: `1${n}` } });
   assert.deepEqual(certificates(), ["f2", undefined, ["02"]]);
   renew(1);
   renew(2);
@@ -142,7 +156,13 @@ test("a box that goes on alone begins another life of the ledger, in which the o
   world.must(joining());
   world.must({ name: "promote-box", by, box: second });
   world.must({ name: "report-box", by, box: second, role: "voter" });
-  const recover = { name: "recover-cluster", by, box, others: [second, "box-3" as BoxId], incarnation: "next" } as const;
+  const recover = {
+    name: "recover-cluster",
+    by,
+    box,
+    others: [second, "box-3" as BoxId],
+    incarnation: "next",
+  } as const;
   world.from = second;
   assert.deepEqual(world.propose(recover), { refused: "box-observes" }, "no other box says so for it");
   world.from = box;
@@ -150,11 +170,18 @@ test("a box that goes on alone begins another life of the ledger, in which the o
   const { revision } = world;
   world.must(recover);
   assert.equal(world.revision, revision, "done once, however often it is begun");
-  assert.deepEqual(world.get("/q/meta"), { level: ownLevel, incarnation: "next", former: ["i"], currency: "EUR" });
+  assert.deepEqual(world.get("/q/meta"), {
+    level: ownLevel,
+    incarnation: "next",
+    former: ["i"],
+    currency: "EUR",
+  });
   const { role, promoted, revoked } = world.get("/q/box/box-2") as Record<string, unknown>;
   assert.deepEqual([role, promoted, revoked], ["observer", undefined, ["02"]]);
   assert.deepEqual(
-    world.rows.filter((row) => row.kind === "audit" && row.act === "box goes on alone").map((row) => "detail" in row && row.detail),
+    world.rows
+      .filter((row) => row.kind === "audit" && row.act === "box goes on alone")
+      .map((row) => "detail" in row && row.detail),
     ["library"],
   );
 });
@@ -172,7 +199,10 @@ test("the first fingerprint of a key that a box tells of stays: another one late
   const tell = (keys: Record<string, string>) => world.must({ name: "report-box", by, box, keys });
   tell({ "pepper.key": "a" });
   tell({ "pepper.key": "b", "card-index-2.key": "c" });
-  assert.deepEqual((world.get(`/q/box/${box}`) as BoxRecord).keys, { "pepper.key": "a", "card-index-2.key": "c" });
+  assert.deepEqual((world.get(`/q/box/${box}`) as BoxRecord).keys, {
+    "pepper.key": "a",
+    "card-index-2.key": "c",
+  });
   const long = world.propose({ name: "report-box", by, box, keys: { "pepper.key": "x".repeat(3_000) } });
   assert.deepEqual(long, { refused: "bad-input", with: { field: "keys", detail: "too-long", n: 2_000 } });
 });

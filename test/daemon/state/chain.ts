@@ -27,14 +27,27 @@ export class Chain {
   write(fact: JournalFact): JournalEntry {
     const after = this.entries.at(-1)?.hash ?? "";
     const sequence = this.entries.length + 1;
-    const entry = { epoch: this.epoch, sequence, after, at: this.#world.now, fact, hash: `${this.box}-${sequence}` };
+    const entry = {
+      epoch: this.epoch,
+      sequence,
+      after,
+      at: this.#world.now,
+      fact,
+      hash: `${this.box}-${sequence}`,
+    };
     this.entries.push(entry);
     return entry;
   }
 
   /** Reservation of the box for the job: priced by the current state, taken out of its allowance. */
   reserve(job: string, more: { readonly allowance?: boolean; readonly owed?: Money } = {}): Reservation {
-    const command = { name: "reserve", by: asAmelie, job: job as JobId, printer: hall, settler: this.box } as const;
+    const command = {
+      name: "reserve",
+      by: asAmelie,
+      job: job as JobId,
+      printer: hall,
+      settler: this.box,
+    } as const;
     const stamp = { at: this.#world.now, box: this.box, order: 0, journal: this.entries.length + 1 };
     const account = keys.account(userAccount(amelie));
     const view = new View((key) => {
@@ -59,18 +72,42 @@ export class Chain {
   }
 
   settle(reservation: Reservation, impressions = reservation.quote.impressions): void {
-    const command = { name: "settle", by: byBox, reservation: reservation.id, evidence: printed(impressions) } as const;
+    const command = {
+      name: "settle",
+      by: byBox,
+      reservation: reservation.id,
+      evidence: printed(impressions),
+    } as const;
     const settlement = settlementOf(reservation, command.evidence, undefined);
-    this.write({ kind: "settled", command, settlement, of: { job: reservation.job, by: asAmelie, user: amelie, login: "amelie" } });
+    this.write({
+      kind: "settled",
+      command,
+      settlement,
+      of: { job: reservation.job, by: asAmelie, user: amelie, login: "amelie" },
+    });
   }
 
   void(reservation: { readonly id: ReservationId; readonly job: JobId }): void {
     const { id, job } = reservation;
-    this.write({ kind: "voided", command: { name: "void", by: byBox, reservation: id, job, reason: "nothing was sent" } });
+    this.write({
+      kind: "voided",
+      command: { name: "void", by: byBox, reservation: id, job, reason: "nothing was sent" },
+    });
   }
 
-  pay(id: string, amount: number, { here = true, user = amelie }: { readonly here?: boolean; readonly user?: UserId } = {}): void {
-    const command = { name: "top-up", by: operator, id: id as CommandId, user, amount: money(amount), reason: "cash" } as const;
+  pay(
+    id: string,
+    amount: number,
+    { here = true, user = amelie }: { readonly here?: boolean; readonly user?: UserId } = {},
+  ): void {
+    const command = {
+      name: "top-up",
+      by: operator,
+      id: id as CommandId,
+      user,
+      amount: money(amount),
+      reason: "cash",
+    } as const;
     this.write({ kind: "paid-in", command, here });
   }
 

@@ -6,7 +6,17 @@ import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { RuleAction } from "../../../daemon/domain/rule.ts";
 import { sentence } from "../../../daemon/words/refusals.ts";
-import { changeAmelie, countingSchool, print, project, sendJob, setQuota, settle, tryRelease, usedOf } from "./counted-jobs.ts";
+import {
+  changeAmelie,
+  countingSchool,
+  print,
+  project,
+  sendJob,
+  setQuota,
+  settle,
+  tryRelease,
+  usedOf,
+} from "./counted-jobs.ts";
 import { asAmelie, byBox, hall, operator, school } from "./school.ts";
 import type { World } from "./world.ts";
 
@@ -16,18 +26,31 @@ function lastActivities(world: World): readonly (string | undefined)[] {
 }
 
 const setRule = (world: World, ...actions: readonly RuleAction[]): void =>
-  void world.must({ name: "set-rules", by: operator, zone: "UTC", rules: actions.map((action, i) => ({ id: `r${i}`, when: {}, action })) });
+  void world.must({
+    name: "set-rules",
+    by: operator,
+    zone: "UTC",
+    rules: actions.map((action, i) => ({ id: `r${i}`, when: {}, action })),
+  });
 
 test("an activity that its sender does not have is in no row as the activity: printed, deleted, or only recorded", () => {
   const world = school();
   setQuota(world, project, { pages: 10 });
   print(world, 2, 0, { activity: "P-1" });
-  assert.deepEqual([lastActivities(world), usedOf(world, project)], [[undefined, "P-1"], "0/10 pages a month"]);
+  assert.deepEqual(
+    [lastActivities(world), usedOf(world, project)],
+    [[undefined, "P-1"], "0/10 pages a month"],
+  );
   changeAmelie(world, { activities: ["P-2", "P-3"] });
   print(world, 2, 0, { activity: "P-1" });
   assert.deepEqual(lastActivities(world), [undefined, "P-1"]);
   for (const activity of ["P-1", "P-2"]) {
-    world.must({ name: "cancel-job", by: asAmelie, job: sendJob(world, 1, 0, { activity }), reason: "wrong file" });
+    world.must({
+      name: "cancel-job",
+      by: asAmelie,
+      job: sendJob(world, 1, 0, { activity }),
+      reason: "wrong file",
+    });
     assert.deepEqual(lastActivities(world), activity === "P-1" ? [undefined, "P-1"] : ["P-2", undefined]);
   }
   const tracked = school(money(50_000), "tracked");
@@ -43,7 +66,10 @@ test("the activity of a rule is charged as the row says, also for a person who c
   setQuota(world, project, { pages: 10 });
   setRule(world, { do: "activity", activity: "P-1" });
   print(world, 2);
-  assert.deepEqual([lastActivities(world), usedOf(world, project)], [["P-1", undefined], "2/10 pages a month"]);
+  assert.deepEqual(
+    [lastActivities(world), usedOf(world, project)],
+    [["P-1", undefined], "2/10 pages a month"],
+  );
 });
 
 for (const [action, told] of [
@@ -53,14 +79,24 @@ for (const [action, told] of [
 ] as const)
   test(`a rule (${action.do}) that came after the job was shown asks again at the same price`, () => {
     const world = countingSchool();
-    const capabilities = { makeModel: "x", formats: ["application/pdf"], color: true, duplex: true, copies: 99, media: [], askedAt: 0 };
+    const capabilities = {
+      makeModel: "x",
+      formats: ["application/pdf"],
+      color: true,
+      duplex: true,
+      copies: 99,
+      media: [],
+      askedAt: 0,
+    };
     world.must({
       name: "report-printer",
       by: operator,
       printer: hall,
       capabilities: { ...capabilities, colorModes: ["color", "monochrome"] },
     });
-    const [job, other, third] = [sendJob(world, 2), sendJob(world, 2), sendJob(world, 2)];
+    const job = sendJob(world, 2);
+    const other = sendJob(world, 2);
+    const third = sendJob(world, 2);
     const shown = money(1_000);
     setRule(world, action);
     const refused = tryRelease(world, job, { shown, effect: "none" });

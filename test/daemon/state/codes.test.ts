@@ -15,7 +15,14 @@ const setCode = (world: World, user: UserId, code: string) =>
 
 function grow(world: World, to: number): void {
   for (let n = Number(world.get("/q/count/user")); n < to; n++)
-    world.must({ name: "add-user", by: operator, user: `u-${n}` as UserId, login: `user${n}`, displayName: "", limited: true });
+    world.must({
+      name: "add-user",
+      by: operator,
+      user: `u-${n}` as UserId,
+      login: `user${n}`,
+      displayName: "",
+      limited: true,
+    });
 }
 
 const tooShort = (world: World): string[] =>
@@ -33,7 +40,11 @@ const tooShort = (world: World): string[] =>
 test("a code is asked for with a digit to spare, so that ten times as many people shut nobody out", () => {
   const world = school();
   grow(world, 10);
-  assert.deepEqual(setCode(world, amelie, "48291"), { refused: "code-refused", with: { digits: 6 } }, "5 would do today");
+  assert.deepEqual(
+    setCode(world, amelie, "48291"),
+    { refused: "code-refused", with: { digits: 6 } },
+    "5 would do today",
+  );
   assert.ok("login" in setCode(world, amelie, "482913"));
   grow(world, 100);
   assert.equal(codeDigits(100), 6);
@@ -41,7 +52,11 @@ test("a code is asked for with a digit to spare, so that ten times as many peopl
   assert.ok("login" in setCode(world, amelie, "482913"), "given again, it stays");
   grow(world, 101);
   assert.deepEqual(tooShort(world), ["amelie"]);
-  assert.deepEqual(setCode(world, amelie, "482913"), { refused: "code-refused", with: { digits: 8 } }, "it would not sign in");
+  assert.deepEqual(
+    setCode(world, amelie, "482913"),
+    { refused: "code-refused", with: { digits: 8 } },
+    "it would not sign in",
+  );
   assert.ok("login" in setCode(world, amelie, "48291357"));
   assert.deepEqual(tooShort(world), []);
 });
@@ -50,7 +65,10 @@ test("a taken code is refused like a short one: more digits are asked for than w
   const world = school();
   grow(world, 3);
   assert.ok("login" in setCode(world, amelie, "48291357"));
-  assert.deepEqual(setCode(world, "u-1" as UserId, "48291357"), { refused: "code-refused", with: { digits: 9 } });
+  assert.deepEqual(setCode(world, "u-1" as UserId, "48291357"), {
+    refused: "code-refused",
+    with: { digits: 9 },
+  });
 });
 
 test("who left has no code that could be too short", () => {

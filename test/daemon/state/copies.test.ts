@@ -2,7 +2,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CopierReview, CopierService } from "../../../daemon/domain/copier.ts";
-import { type CopierName, copyingOf, type JobId, type PriceName, refundOf } from "../../../daemon/domain/ids.ts";
+import {
+  type CopierName,
+  copyingOf,
+  type JobId,
+  type PriceName,
+  refundOf,
+} from "../../../daemon/domain/ids.ts";
 import type { JobRow, MoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Rule } from "../../../daemon/domain/rule.ts";
@@ -23,13 +29,24 @@ interface CopiedPages {
   readonly review?: CopierReview;
 }
 
-function copied(world: World, job: string, { mono = 0, color = 0, service = "copy", nobody, review }: CopiedPages): CopiesAnswer {
+function copied(
+  world: World,
+  job: string,
+  { mono = 0, color = 0, service = "copy", nobody, review }: CopiedPages,
+): CopiesAnswer {
   const sides = [
     { color: false, size: "a4" as const, count: mono },
     { color: true, size: "a4" as const, count: color },
   ].filter(({ count }) => count > 0);
   return world.must({
-    ...{ name: "book-copies", by: byBox, copier, job: job as JobId, number: 7, service, title: "Copies", sides },
+    name: "book-copies",
+    by: byBox,
+    copier,
+    job: job as JobId,
+    number: 7,
+    service,
+    title: "Copies",
+    sides,
     ...(nobody ? {} : { user: amelie }),
     ...(review ? { review } : {}),
   });
@@ -40,20 +57,29 @@ function withCopier(...of: Parameters<typeof school>): World {
   const world = school(...of);
   const prices = { mono: money(400), color: money(1500), scan: money(100), fax: money(1000) };
   world.must({ name: "set-price", by: operator, profile: { name: "default" as PriceName, copier: prices } });
-  world.must({ name: "set-copier", by: operator, copier: { name: copier, address: "192.0.2.30", printer: hall, interface: "counters" } });
+  world.must({
+    name: "set-copier",
+    by: operator,
+    copier: { name: copier, address: "192.0.2.30", printer: hall, interface: "counters" },
+  });
   return world;
 }
 
 const jobs = (world: World): JobRow[] => world.rows.filter((row): row is JobRow => row.kind === "job");
-const charges = (world: World): MoneyRow[] => world.rows.filter((row): row is MoneyRow => row.kind === "charge");
-const balance = (world: World): number => (world.get(`/q/account/user.${amelie}`) as { balance: number }).balance;
+const charges = (world: World): MoneyRow[] =>
+  world.rows.filter((row): row is MoneyRow => row.kind === "charge");
+const balance = (world: World): number =>
+  (world.get(`/q/account/user.${amelie}`) as { balance: number }).balance;
 
 test("seven copies cost seven times the copy price, and stand in the ledger as copies", () => {
   const world = withCopier();
   assert.deepEqual(copied(world, "c1", { mono: 7 }), { impressions: 7, charged: 2800 });
   assert.equal(balance(world), 50_000 - 2800);
   const [row] = jobs(world);
-  assert.deepEqual([row?.service, row?.impressions, row?.charged, row?.login, row?.printer], ["copy", 7, 2800, "amelie", hall]);
+  assert.deepEqual(
+    [row?.service, row?.impressions, row?.charged, row?.login, row?.printer],
+    ["copy", 7, 2800, "amelie", hall],
+  );
   assert.deepEqual(row?.report?.sides, { a4: [7, 0] });
   assert.deepEqual(world.breaches(), []);
 });
@@ -77,17 +103,27 @@ test("told twice, pages are booked once", () => {
 
 test("what the credit does not cover is listed, and nobody falls below their limit", () => {
   const world = withCopier(money(1000));
-  assert.deepEqual(copied(world, "c1", { mono: 7 }), { impressions: 7, charged: 800, review: "copied-beyond-credit" });
+  assert.deepEqual(copied(world, "c1", { mono: 7 }), {
+    impressions: 7,
+    charged: 800,
+    review: "copied-beyond-credit",
+  });
   assert.equal(balance(world), 200);
   const [row] = jobs(world);
-  assert.deepEqual([row?.impressions, row?.charged, row?.price, row?.review], [7, 800, 2800, "copied-beyond-credit"]);
+  assert.deepEqual(
+    [row?.impressions, row?.charged, row?.price, row?.review],
+    [7, 800, 2800, "copied-beyond-credit"],
+  );
   assert.deepEqual(world.breaches(), []);
 });
 
 test("copies that nobody or two people made are charged to nobody and listed", () => {
   const world = withCopier();
   assert.equal(copied(world, "c1", { mono: 3, nobody: true }).review, "copied-by-nobody");
-  assert.equal(copied(world, "c2", { mono: 2, nobody: true, review: "copied-by-two" }).review, "copied-by-two");
+  assert.equal(
+    copied(world, "c2", { mono: 2, nobody: true, review: "copied-by-two" }).review,
+    "copied-by-two",
+  );
   assert.equal(balance(world), 50_000);
   assert.deepEqual(
     jobs(world).map(({ user, charged, price, review }) => [user, charged, price, review]),
@@ -101,7 +137,12 @@ test("copies that nobody or two people made are charged to nobody and listed", (
 
 test("copies count in quotas, scans do not, and a refund gives both back", () => {
   const world = withCopier();
-  const quota = { owner: { kind: "user", name: amelie }, limits: { pages: 10 }, span: "month", zone: "UTC" } as const;
+  const quota = {
+    owner: { kind: "user", name: amelie },
+    limits: { pages: 10 },
+    span: "month",
+    zone: "UTC",
+  } as const;
   world.must({ name: "set-quota", by: operator, quota });
   const left = () => [...world.scan("/q/account/")].find(({ id }) => id.startsWith("quota."))?.balance;
   copied(world, "c1", { mono: 7 });
@@ -110,7 +151,14 @@ test("copies count in quotas, scans do not, and a refund gives both back", () =>
   const [row] = charges(world);
   const reservation = copyingOf("c1" as JobId);
   assert.equal(row?.reservation, reservation);
-  const refund = { name: "refund", by: operator, id: refundOf(reservation), user: amelie, reservation, amount: money(2800) } as const;
+  const refund = {
+    name: "refund",
+    by: operator,
+    id: refundOf(reservation),
+    user: amelie,
+    reservation,
+    amount: money(2800),
+  } as const;
   world.must({ ...refund, reason: "streaks" });
   assert.deepEqual([balance(world), left()], [50_000 - 500, 10]);
   assert.deepEqual(world.breaches(), []);
@@ -125,18 +173,37 @@ test("a person without the right who copied all the same pays, and it is listed"
 
 test("scans are listed where all three destinations are ticked away, and the copier is closed for them just then", () => {
   const world = withCopier();
-  world.must({ name: "set-right", by: operator, group: "*", ticks: { "scan-mail": false, "scan-file": false } });
+  world.must({
+    name: "set-right",
+    by: operator,
+    group: "*",
+    ticks: { "scan-mail": false, "scan-file": false },
+  });
   assert.equal(copied(world, "c1", { mono: 1, service: "scan" }).review, undefined);
   assert.equal(terms(world)?.functions.includes("scan"), true);
   world.must({ name: "set-right", by: operator, group: "*", ticks: { "scan-efile": false } });
-  assert.deepEqual(copied(world, "c2", { mono: 1, service: "scan" }), { impressions: 1, charged: 100, review: "copied-without-right" });
+  assert.deepEqual(copied(world, "c2", { mono: 1, service: "scan" }), {
+    impressions: 1,
+    charged: 100,
+    review: "copied-without-right",
+  });
   assert.equal(terms(world)?.functions.includes("scan"), false);
 });
 
 const rules = (world: World, ...all: readonly Omit<Rule, "id">[]): void =>
-  void world.must({ name: "set-rules", by: operator, zone: "UTC", rules: all.map((rule, i) => ({ id: `r${i}`, ...rule })) });
+  void world.must({
+    name: "set-rules",
+    by: operator,
+    zone: "UTC",
+    rules: all.map((rule, i) => ({ id: `r${i}`, ...rule })),
+  });
 const terms = (world: World, asked: Partial<Query<"copier-terms">> = {}) =>
-  termsAt({ get: (key) => world.get(key), at: world.now } as StateReader, { name: "copier-terms", copier, user: amelie, ...asked });
+  termsAt({ get: (key) => world.get(key), at: world.now } as StateReader, {
+    name: "copier-terms",
+    copier,
+    user: amelie,
+    ...asked,
+  });
 
 test("rules close a copier: colours refused, a limit of pages for a visit, and what came out all the same is listed", () => {
   const world = withCopier();
@@ -148,8 +215,15 @@ test("rules close a copier: colours refused, a limit of pages for a visit, and w
     { when: { title: "*" }, action: { do: "refuse" } },
   );
   assert.deepEqual(terms(world)?.functions, ["copy", "scan", "fax"]);
-  assert.deepEqual(terms(world, { made: [{ color: false, size: "a4", count: 19 }] })?.functions, ["copy", "scan", "fax"]);
-  assert.deepEqual(terms(world, { made: [{ color: false, size: "a4", count: 20 }] })?.functions, ["scan", "fax"]);
+  assert.deepEqual(terms(world, { made: [{ color: false, size: "a4", count: 19 }] })?.functions, [
+    "copy",
+    "scan",
+    "fax",
+  ]);
+  assert.deepEqual(terms(world, { made: [{ color: false, size: "a4", count: 20 }] })?.functions, [
+    "scan",
+    "fax",
+  ]);
   assert.equal(copied(world, "c1", { mono: 20 }).review, undefined);
   assert.equal(copied(world, "c2", { mono: 21 }).review, "copied-without-right");
   assert.equal(copied(world, "c3", { color: 1 }).review, "copied-without-right");
@@ -160,10 +234,19 @@ test("outside its hours a copier is closed, and copies count by the time at whic
   const world = withCopier();
   const night = { from: "00:00", to: "00:01" };
   rules(world, { when: { hours: { from: "08:00", to: "18:00" } }, action: { do: "refuse" } });
-  const [noon, evening] = [Date.UTC(2026, 0, 5, 12), Date.UTC(2026, 0, 5, 20)];
+  const noon = Date.UTC(2026, 0, 5, 12);
+  const evening = Date.UTC(2026, 0, 5, 20);
   const at = (job: string, madeAt: number) =>
     world.must({
-      ...{ name: "book-copies", by: byBox, copier, job: job as JobId, number: 7, service: "copy", title: "Copies", user: amelie, madeAt },
+      name: "book-copies",
+      by: byBox,
+      copier,
+      job: job as JobId,
+      number: 7,
+      service: "copy",
+      title: "Copies",
+      user: amelie,
+      madeAt,
       sides: [{ color: false, size: "a4", count: 1 }],
     }).review;
   assert.equal(at("c1", noon), "copied-without-right");
@@ -178,7 +261,12 @@ test("outside its hours a copier is closed, and copies count by the time at whic
 test("who has to choose an activity is asked for it at the copier; a rule that names one asks nobody", () => {
   const world = withCopier();
   assert.equal(terms(world)?.asksActivity, undefined);
-  world.must({ name: "change-user", by: operator, user: amelie, change: { activities: ["P-12", "P-13"], asksActivity: true } });
+  world.must({
+    name: "change-user",
+    by: operator,
+    user: amelie,
+    change: { activities: ["P-12", "P-13"], asksActivity: true },
+  });
   assert.equal(terms(world)?.asksActivity, true);
   assert.equal(terms(world, { activity: "P-99" })?.asksActivity, true);
   assert.equal(terms(world, { activity: "P-13" })?.asksActivity, undefined);

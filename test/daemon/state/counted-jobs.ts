@@ -28,13 +28,26 @@ export function countingSchool(): World {
   return world;
 }
 
-export function setQuota(world: World, owner: QuotaOwner, limits: Quota["limits"], more: Partial<Quota> = {}): void {
-  world.must({ name: "set-quota", by: operator, quota: { owner, limits, span: "month", zone: "UTC", ...more } });
+export function setQuota(
+  world: World,
+  owner: QuotaOwner,
+  limits: Quota["limits"],
+  more: Partial<Quota> = {},
+): void {
+  world.must({
+    name: "set-quota",
+    by: operator,
+    quota: { owner, limits, span: "month", zone: "UTC", ...more },
+  });
 }
 
 /** The owner's own lines, such as `3/10 pages a month`. */
 export function usedOf(world: World, owner: QuotaOwner): string {
-  const state = { at: world.now, get: world.get.bind(world), scan: world.scan.bind(world) } as unknown as StateReader;
+  const state = {
+    at: world.now,
+    get: world.get.bind(world),
+    scan: world.scan.bind(world),
+  } as unknown as StateReader;
   return (limitQuestion({ name: "quota-lines", owner }, state) as Answer<"quota-lines">)
     .filter((line) => line.owner.kind === owner.kind)
     .map(({ used, limit, unit, span }) => `${used}/${limit} ${unit} a ${span}`)
@@ -65,7 +78,8 @@ export function print(world: World, mono: number, color = 0, more: Partial<Job> 
   return reservation;
 }
 
-export const isRefused = (world: World, pages: number): boolean => isRefusal(tryRelease(world, sendJob(world, pages)));
+export const isRefused = (world: World, pages: number): boolean =>
+  isRefusal(tryRelease(world, sendJob(world, pages)));
 
 type RefundSize = Pick<Command<"refund">, "pages" | "colorPages" | "order">;
 

@@ -53,8 +53,19 @@ test("a print of last week is booked for last week, with its price and without a
 
 test("too many at once and an unknown printer are refused", () => {
   const world = school();
-  const print: CountedPrint = { job: "log-1" as never, number: 1, at: world.now, named: "", title: "", impressions: 1 };
+  const print: CountedPrint = {
+    job: "log-1" as never,
+    number: 1,
+    at: world.now,
+    named: "",
+    title: "",
+    impressions: 1,
+  };
   const prints = Array.from({ length: mostCountedAtOnce + 1 }, () => print);
   assert.ok(isRefusal(world.propose({ name: "count-prints", by: operator, printer: hall, prints })));
-  assert.ok(isRefusal(world.propose({ name: "count-prints", by: operator, printer: "nowhere" as never, prints: [print] })));
+  assert.ok(
+    isRefusal(
+      world.propose({ name: "count-prints", by: operator, printer: "nowhere" as never, prints: [print] }),
+    ),
+  );
 });

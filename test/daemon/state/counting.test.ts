@@ -10,7 +10,8 @@ import { box, type World } from "./world.ts";
 const counting = (world: World) => countingOf(world.get(keys.printer(hall)) as Printer);
 const evidence = { perCopy: true, countsBlankBacks: false, calibratedAt: 1 };
 const able = { formats: ["application/pdf"], color: true, duplex: true, copies: 99, media: [], askedAt: 1 };
-const report = (world: World, told: object) => world.must({ name: "report-printer", by: byBox, printer: hall, ...told });
+const report = (world: World, told: object) =>
+  world.must({ name: "report-printer", by: byBox, printer: hall, ...told });
 
 test("a whole job without a count is charged as sent; nobody is asked to look where its printer is known to count nothing", () => {
   for (const [told, review] of [
@@ -20,7 +21,13 @@ test("a whole job without a count is charged as sent; nobody is asked to look wh
   ] as const) {
     const world = arrive(school());
     report(world, told);
-    const { id } = world.must({ name: "reserve", by: asAmelie, job: "j1" as JobId, printer: hall, settler: box });
+    const { id } = world.must({
+      name: "reserve",
+      by: asAmelie,
+      job: "j1" as JobId,
+      printer: hall,
+      settler: box,
+    });
     const settled = world.must({ name: "settle", by: byBox, reservation: id, evidence: printed(0) });
     assert.deepEqual([settled.charged, settled.verified, settled.review], [1500, false, review]);
   }

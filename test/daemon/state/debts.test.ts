@@ -8,11 +8,28 @@ import { amelie, operator, school } from "./school.ts";
 
 test("who owes is not made limited before the debt is paid", () => {
   const world = school(money(0), "pull", false);
-  world.must({ name: "adjust", by: operator, id: "c-debt" as CommandId, user: amelie, amount: money(-5000), reason: "a lost book" });
+  world.must({
+    name: "adjust",
+    by: operator,
+    id: "c-debt" as CommandId,
+    user: amelie,
+    amount: money(-5000),
+    reason: "a lost book",
+  });
   const limit = { name: "change-user", by: operator, user: amelie, change: { limited: true } } as const;
-  assert.deepEqual(world.propose(limit), { refused: "account-limit-reached", with: { missing: 5000, account: userAccount(amelie) } });
+  assert.deepEqual(world.propose(limit), {
+    refused: "account-limit-reached",
+    with: { missing: 5000, account: userAccount(amelie) },
+  });
   assert.deepEqual(world.breaches(), []);
-  world.must({ name: "top-up", by: operator, id: "c-paid" as CommandId, user: amelie, amount: money(5000), reason: "cash" });
+  world.must({
+    name: "top-up",
+    by: operator,
+    id: "c-paid" as CommandId,
+    user: amelie,
+    amount: money(5000),
+    reason: "cash",
+  });
   assert.equal(world.must(limit).limited, true);
   assert.deepEqual(world.breaches(), []);
 });

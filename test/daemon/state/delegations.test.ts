@@ -15,7 +15,14 @@ const hourMs = 60 * 60_000;
 
 function office(): World {
   const world = arrive(school());
-  world.must({ name: "add-user", by: operator, user: odile, login: "odile", displayName: "Odile", limited: true });
+  world.must({
+    name: "add-user",
+    by: operator,
+    user: odile,
+    login: "odile",
+    displayName: "Odile",
+    limited: true,
+  });
   return world;
 }
 
@@ -55,7 +62,10 @@ test("a document with a PIN, or one that its owner keeps to themselves, is left 
   world.must({ name: "accept-job", by: byBox, job: { ...jobOf("j2", facts(1)), pin: "hash" } });
   assert.equal(refused(release(world, "j2")), "account-authorization-failed");
   const { ticket } = jobOf("j1", facts(3));
-  assert.equal(refused(release(world, "j1", { ticket: { ...ticket, copies: 50 } })), "account-authorization-failed");
+  assert.equal(
+    refused(release(world, "j1", { ticket: { ...ticket, copies: 50 } })),
+    "account-authorization-failed",
+  );
   world.must({ name: "change-job", by: asAmelie, job: "j1" as JobId, confidential: true });
   assert.equal(refused(release(world)), "account-authorization-failed");
   world.must({ name: "change-job", by: asAmelie, job: "j1" as JobId, confidential: false });
@@ -66,7 +76,12 @@ test("an operator of the owner's site releases there, one of another site does n
   const world = office();
   world.must({ name: "change-user", by: operator, user: amelie, change: { site: "lyon" } });
   const role = (site: string): unknown =>
-    world.must({ name: "change-user", by: operator, user: odile, change: { roles: ["operator"], scope: { sites: [site] } } });
+    world.must({
+      name: "change-user",
+      by: operator,
+      user: odile,
+      change: { roles: ["operator"], scope: { sites: [site] } },
+    });
   role("paris");
   assert.equal(refused(release(world)), "account-authorization-failed");
   role("lyon");

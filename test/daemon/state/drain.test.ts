@@ -24,9 +24,23 @@ const allowance = (world: World): Allowance => world.get(keys.allowance(away, cr
 /** Five euros at the school, a box that is about to be cut off with `wanted` of them, and a job of three pages there. */
 function leaving(wanted = 10_000): { world: World; chain: Chain } {
   const world = school();
-  world.must({ name: "init-box", by: byBox, box: away, boxName: "away", incarnation: "i-1", currency: "EUR" });
+  world.must({
+    name: "init-box",
+    by: byBox,
+    box: away,
+    boxName: "away",
+    incarnation: "i-1",
+    currency: "EUR",
+  });
   world.from = away;
-  if (wanted > 0) world.must({ name: "grant-allowance", by: byBox, box: away, account: creditAccount, wanted: money(wanted) });
+  if (wanted > 0)
+    world.must({
+      name: "grant-allowance",
+      by: byBox,
+      box: away,
+      account: creditAccount,
+      wanted: money(wanted),
+    });
   world.must({ name: "accept-job", by: byBox, job: { ...jobOf("j1", facts(3)), spoolBox: away } });
   world.from = "box-1" as BoxId;
   return { world, chain: new Chain(world, away) };
@@ -42,7 +56,11 @@ test("a print of a box that was cut off is charged as it was decided there, out 
   chain.settle(reservation);
   const before = left(account(world));
   // The current price list does not matter for what was agreed.
-  world.must({ name: "set-price", by: operator, profile: { name: "default" as never, mono: money(9999), sizes: {} } });
+  world.must({
+    name: "set-price",
+    by: operator,
+    profile: { name: "default" as never, mono: money(9999), sizes: {} },
+  });
   assert.deepEqual(chain.drain(), { epoch: 1, drained: 2, head: "box-2-2" });
   assert.equal(account(world).balance, 48_500);
   assert.equal(left(account(world)), before, "what is free elsewhere never moved");
@@ -54,7 +72,12 @@ test("a print of a box that was cut off is charged as it was decided there, out 
 test("a print of somebody who was removed meanwhile goes into suspense", () => {
   const { world, chain } = leaving(0);
   chain.settle(chain.reserve("j1", { allowance: false }));
-  for (const key of [keys.user(amelie), keys.login("local", "amelie"), keys.account(creditAccount), keys.job("j1" as JobId)])
+  for (const key of [
+    keys.user(amelie),
+    keys.login("local", "amelie"),
+    keys.account(creditAccount),
+    keys.job("j1" as JobId),
+  ])
     world.records.delete(key);
   assert.deepEqual(chain.drain(), { epoch: 1, drained: 2, head: "box-2-2" });
   assert.deepEqual(
@@ -67,7 +90,11 @@ test("a print of somebody who was removed meanwhile goes into suspense", () => {
 test("group and VAT of such a print are those of its moment, and it counts in the month in which it came out", () => {
   const { world, chain } = leaving();
   const price = (permille: number, vat: number) =>
-    world.must({ name: "set-price", by: operator, profile: { name: "default" as never, groups: { staff: permille }, vat } });
+    world.must({
+      name: "set-price",
+      by: operator,
+      profile: { name: "default" as never, groups: { staff: permille }, vat },
+    });
   price(500, 200);
   world.must({ name: "change-user", by: operator, user: amelie, change: { groups: ["staff"] } });
   chain.settle(chain.reserve("j1"));
@@ -76,7 +103,10 @@ test("group and VAT of such a print are those of its moment, and it counts in th
   world.now += 40 * 24 * 3_600_000;
   chain.drain();
   const [charge] = moneyRows(world);
-  assert.deepEqual([charge?.legs[0]?.amount, charge?.vat, (charge?.at ?? 0) <= at], [-750, { permille: 200, net: 625, amount: 125 }, true]);
+  assert.deepEqual(
+    [charge?.legs[0]?.amount, charge?.vat, (charge?.at ?? 0) <= at],
+    [-750, { permille: 200, net: 625, amount: 125 }, true],
+  );
 });
 
 test("what comes twice, late or with a part missing is booked once", () => {
@@ -85,7 +115,11 @@ test("what comes twice, late or with a part missing is booked once", () => {
   chain.pay("c-1", 2_000);
   chain.giveBack(500);
   const [first, second, third, fourth] = chain.entries;
-  assert.deepEqual(chain.drain([first, third] as never), { epoch: 1, drained: 1, head: "box-2-1" }, "one between was lost");
+  assert.deepEqual(
+    chain.drain([first, third] as never),
+    { epoch: 1, drained: 1, head: "box-2-1" },
+    "one between was lost",
+  );
   chain.drain([first, second] as never);
   chain.drain([second, third] as never);
   chain.drain([first, second] as never);
@@ -109,7 +143,11 @@ test("another history in its place is refused, and nothing of it is booked", () 
   const copy = new Chain(world, away);
   copy.pay("c-2", 3_000);
   copy.pay("c-3", 3_000);
-  const forked = copy.entries.map((entry) => ({ ...entry, hash: `copy-${entry.sequence}`, after: entry.sequence === 1 ? "" : "copy-1" }));
+  const forked = copy.entries.map((entry) => ({
+    ...entry,
+    hash: `copy-${entry.sequence}`,
+    after: entry.sequence === 1 ? "" : "copy-1",
+  }));
   assert.deepEqual(copy.drain(forked), { refused: "journal-forked" });
   assert.deepEqual(copy.drain(forked.slice(1)), { refused: "journal-forked" });
   assert.equal(account(world).balance, 52_000);
@@ -130,19 +168,31 @@ test("what was paid in there can be spent there alone, until it is given back", 
   chain.settle(chain.reserve("j1"));
   chain.giveBack(500);
   chain.drain();
-  assert.deepEqual([account(world).balance, left(account(world)), outstanding(allowance(world))], [50_500, 50_500, 0]);
+  assert.deepEqual(
+    [account(world).balance, left(account(world)), outstanding(allowance(world))],
+    [50_500, 50_500, 0],
+  );
   well(world);
 });
 
 test("a payment that was booked before, unheard, is not booked again; and its id is answered for", () => {
   const { world, chain } = leaving();
-  const payment = { name: "top-up", by: operator, id: "c-1" as CommandId, user: amelie, amount: money(2_000), reason: "cash" } as const;
+  const payment = {
+    name: "top-up",
+    by: operator,
+    id: "c-1" as CommandId,
+    user: amelie,
+    amount: money(2_000),
+    reason: "cash",
+  } as const;
   world.must(payment);
   chain.pay("c-1", 2_000, { here: false });
   chain.pay("c-2", 1_000);
   chain.drain();
   assert.equal(account(world).balance, 53_000);
-  assert.deepEqual(world.propose({ ...payment, id: "c-2" as CommandId, amount: money(1_000) }), { balance: 53_000 });
+  assert.deepEqual(world.propose({ ...payment, id: "c-2" as CommandId, amount: money(1_000) }), {
+    balance: 53_000,
+  });
   assert.equal(account(world).balance, 53_000);
   well(world);
 });
@@ -168,7 +218,11 @@ test("an attempt that was asked for and never answered is void, whether it came 
     well(world);
     chain.void(reservation);
     chain.drain();
-    assert.deepEqual(world.propose(asked), { refused: "job-not-possible" }, "and one that comes late commits nothing");
+    assert.deepEqual(
+      world.propose(asked),
+      { refused: "job-not-possible" },
+      "and one that comes late commits nothing",
+    );
     well(world);
   }
 });
@@ -178,7 +232,13 @@ test("whoever reserved it elsewhere cannot have its bytes: that is void, and wha
   chain.settle(chain.reserve("j1"));
   const elsewhere = world.from;
   world.from = away;
-  const other = world.must({ name: "reserve", by: asAmelie, job: "j1" as JobId, printer: hall, settler: away }) as ReservationAnswer;
+  const other = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as JobId,
+    printer: hall,
+    settler: away,
+  }) as ReservationAnswer;
   world.from = elsewhere;
   chain.drain();
   assert.equal(world.get(keys.reservation(other.id)), undefined);
@@ -189,7 +249,13 @@ test("whoever reserved it elsewhere cannot have its bytes: that is void, and wha
 test("a settlement that was booked before, unheard, is not booked again", () => {
   const { world, chain } = leaving();
   world.from = away;
-  const made = world.must({ name: "reserve", by: asAmelie, job: "j1" as JobId, printer: hall, settler: away }) as ReservationAnswer;
+  const made = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as JobId,
+    printer: hall,
+    settler: away,
+  }) as ReservationAnswer;
   const reservation = world.get(keys.reservation(made.id)) as never;
   chain.settle(reservation);
   const fact = chain.entries[0]?.fact as Extract<JournalFact, { kind: "settled" }>;
@@ -253,13 +319,26 @@ test("what a policy let somebody overspend is owed, and what they pay in goes th
   const world = school(money(1_000));
   world.must({ name: "accept-job", by: byBox, job: jobOf("j1", facts(3)) });
   const chain = new Chain(world, "box-1" as BoxId);
-  world.must({ name: "grant-allowance", by: byBox, box: chain.box, account: creditAccount, wanted: money(1_500) });
+  world.must({
+    name: "grant-allowance",
+    by: byBox,
+    box: chain.box,
+    account: creditAccount,
+    wanted: money(1_500),
+  });
   chain.settle(chain.reserve("j1", { owed: money(500) }));
   chain.drain();
   assert.deepEqual([account(world).balance, account(world).owed], [-500, 500]);
   well(world);
   const pay = (id: string, amount: number): void =>
-    void world.must({ name: "top-up", by: operator, id: id as CommandId, user: amelie, amount: money(amount), reason: "cash" });
+    void world.must({
+      name: "top-up",
+      by: operator,
+      id: id as CommandId,
+      user: amelie,
+      amount: money(amount),
+      reason: "cash",
+    });
   pay("c-1", 300);
   assert.equal(account(world).owed, 200);
   well(world);
@@ -272,7 +351,10 @@ test("a grant that was lost with a restored store is made good from what is ther
   const { world, chain } = leaving();
   chain.settle(chain.reserve("j1"));
   world.records.delete(keys.allowance(away, creditAccount));
-  world.records.set(keys.account(creditAccount), { value: { ...account(world), allowances: money(0) }, revision: 1 });
+  world.records.set(keys.account(creditAccount), {
+    value: { ...account(world), allowances: money(0) },
+    revision: 1,
+  });
   chain.drain();
   assert.equal(account(world).balance, 48_500);
   assert.equal(allowance(world).spent, 1_500, "the box's counters stand here as they stand there");
@@ -287,7 +369,11 @@ test("acts without money are done as far as they still can be", () => {
   act({ name: "change-job", by: asAmelie, job: "gone", title: "changed" });
   act({ name: "cancel-job", by: asAmelie, job: "j2", reason: "unwanted" });
   act({ name: "accept-job", by: byBox, job: { ...jobOf("j2", facts(1)), spoolBox: away } });
-  act({ name: "count-wrong-try", by: byBox, subjects: [{ subject: "user.x", limit: { most: 5, withinMs: 60_000 } }] });
+  act({
+    name: "count-wrong-try",
+    by: byBox,
+    subjects: [{ subject: "user.x", limit: { most: 5, withinMs: 60_000 } }],
+  });
   assert.equal(isRefusal(chain.drain()), false);
   assert.equal(world.get(keys.job("j2" as JobId)), undefined, "and one that has ended does not come back");
   assert.deepEqual(world.get(keys.lock("user.x")), { tries: [world.now] });

@@ -9,7 +9,14 @@ import { box } from "./world.ts";
 test("pages that were only estimated are charged unverified, whatever the printer counted", () => {
   for (const estimated of [false, true]) {
     const world = arrive(school(), jobOf("j1", { ...facts(3), ...(estimated ? { estimated } : {}) }));
-    const reserved = world.must({ name: "reserve", by: asAmelie, job: "j1" as JobId, printer: hall, ticket: plainTicket, settler: box });
+    const reserved = world.must({
+      name: "reserve",
+      by: asAmelie,
+      job: "j1" as JobId,
+      printer: hall,
+      ticket: plainTicket,
+      settler: box,
+    });
     const settled = world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printed(3) });
     assert.deepEqual([settled.charged, settled.verified], [1500, !estimated]);
   }

@@ -2,7 +2,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ownMoney } from "../../../daemon/domain/account.ts";
-import { type CommandId, type JobId, refundOf, type ReservationId, userAccount } from "../../../daemon/domain/ids.ts";
+import {
+  type CommandId,
+  type JobId,
+  refundOf,
+  type ReservationId,
+  userAccount,
+} from "../../../daemon/domain/ids.ts";
 import { isMoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
@@ -16,7 +22,16 @@ const account = userAccount(amelie);
 
 const grant = (world: World, amount: number, next: string): void => {
   const id = `grant-${amount}-${next}` as CommandId;
-  world.must({ name: "grant-credit", by, id, user: amelie, amount: money(amount), next, ...paris, reason: "new term" });
+  world.must({
+    name: "grant-credit",
+    by,
+    id,
+    user: amelie,
+    amount: money(amount),
+    next,
+    ...paris,
+    reason: "new term",
+  });
 };
 
 /** Own and granted money. */
@@ -29,20 +44,32 @@ function print(world: World, id: string, sides: number, came = sides): Reservati
   arrive(world, jobOf(id, facts(sides)));
   const held = world.must({ name: "reserve", by: asAmelie, job: id as JobId, printer: hall, settler: box });
   assert.ok(!isRefusal(held));
-  world.must({ name: "settle", by: byBox, reservation: held.id, evidence: printed(came, came < sides ? "aborted" : "completed") });
+  world.must({
+    name: "settle",
+    by: byBox,
+    reservation: held.id,
+    evidence: printed(came, came < sides ? "aborted" : "completed"),
+  });
   return held.id;
 }
 
 const refund = (world: World, reservation: ReservationId, amount: number): void =>
   void world.must({
-    ...{ name: "refund", by, id: refundOf(reservation), user: amelie, reservation },
-    ...{ amount: money(amount), reason: "streaks" },
+    name: "refund",
+    by,
+    id: refundOf(reservation),
+    user: amelie,
+    reservation,
+    amount: money(amount),
+    reason: "streaks",
   });
 
 /** The customer's legs add up to the balance, and the grants in the rows to what is granted. */
 function checkBooks(world: World): void {
   assert.deepEqual(world.breaches(), []);
-  const legs = world.rows.filter(isMoneyRow).flatMap((row) => row.legs.filter((leg) => leg.account === account));
+  const legs = world.rows
+    .filter(isMoneyRow)
+    .flatMap((row) => row.legs.filter((leg) => leg.account === account));
   const { balance } = world.get(keys.account(account)) as { balance: number };
   assert.equal(
     legs.reduce((sum, { amount }) => sum + amount, 0),
@@ -91,7 +118,14 @@ test("money of a grant that ends during a print is still spent by it", () => {
   const held = world.must({ name: "reserve", by: asAmelie, job: "j1" as JobId, printer: hall, settler: box });
   assert.ok(!isRefusal(held));
   world.now = Date.UTC(2026, 8, 2);
-  world.must({ name: "top-up", by, id: "t-1" as CommandId, user: amelie, amount: money(100), reason: "cash" });
+  world.must({
+    name: "top-up",
+    by,
+    id: "t-1" as CommandId,
+    user: amelie,
+    amount: money(100),
+    reason: "cash",
+  });
   assert.deepEqual(pockets(world), [10_100, 2_000]);
   world.must({ name: "settle", by: byBox, reservation: held.id, evidence: printed(4) });
   assert.deepEqual(pockets(world), [10_100, 0]);
@@ -101,7 +135,14 @@ test("money of a grant that ends during a print is still spent by it", () => {
 test("what is paid out is a person's own money, and who leaves keeps nothing that was granted", () => {
   const world = school(money(10_000));
   grant(world, 3_000, "2026-09-01");
-  world.must({ name: "adjust", by, id: "a-1" as CommandId, user: amelie, amount: money(-4_000), reason: "paid out" });
+  world.must({
+    name: "adjust",
+    by,
+    id: "a-1" as CommandId,
+    user: amelie,
+    amount: money(-4_000),
+    reason: "paid out",
+  });
   assert.deepEqual(pockets(world), [6_000, 3_000]);
   world.must({ name: "close-user", by, user: amelie, jobs: [], reason: "left" });
   assert.deepEqual(pockets(world), [6_000, 0]);
@@ -136,7 +177,14 @@ test("a regular grant that adds up is there until the school year ends", () => {
   assert.deepEqual(pockets(world), [0, 3_000]);
   world.must({ name: "set-grant-plan", by, group: "pupils" });
   world.now = Date.UTC(2026, 8, 2);
-  world.must({ name: "top-up", by, id: "t-1" as CommandId, user: amelie, amount: money(500), reason: "cash" });
+  world.must({
+    name: "top-up",
+    by,
+    id: "t-1" as CommandId,
+    user: amelie,
+    amount: money(500),
+    reason: "cash",
+  });
   assert.deepEqual(pockets(world), [500, 0]);
   checkBooks(world);
 });

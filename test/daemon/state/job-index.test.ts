@@ -7,7 +7,8 @@ import { aJob } from "../printing/spool-fixture.ts";
 
 test("of two jobs under one number the later is found, and the end of the other leaves it there", () => {
   const index = new JobIndex();
-  const [first, second] = [aJob({ number: 7 }), aJob({ number: 7 })];
+  const first = aJob({ number: 7 });
+  const second = aJob({ number: 7 });
   index.put(first);
   index.put(second);
   const row = { ended: "completed", at: 1, impressions: 1, charged: 0 } as JobRow;

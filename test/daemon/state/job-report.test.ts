@@ -7,7 +7,19 @@ import type { JobRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Meta } from "../../../daemon/state/keys.ts";
-import { amelie, arrive, asAmelie, byBox, facts, hall, jobOf, operator, pages, printed, school } from "./school.ts";
+import {
+  amelie,
+  arrive,
+  asAmelie,
+  byBox,
+  facts,
+  hall,
+  jobOf,
+  operator,
+  pages,
+  printed,
+  school,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const j1 = "j1" as JobId;
@@ -34,11 +46,21 @@ function rowOf(world: World, sides: number): JobRow | undefined {
 
 test("a job's row holds its owner's department and groups, its format, source, sides by size and two-sided sheets", () => {
   const world = school();
-  world.must({ name: "change-user", by: operator, user: amelie, change: { department: "3eB", groups: ["pupils"] } });
+  world.must({
+    name: "change-user",
+    by: operator,
+    user: amelie,
+    change: { department: "3eB", groups: ["pupils"] },
+  });
   const row = rowOf(world, 5);
   const sides = { a4: [3, 1], a3: [0, 1] };
   assert.deepEqual(row?.report, {
-    ...{ department: "3eB", groups: ["pupils"], format: "application/pdf", source: "portal", sides, twoSided: 2 },
+    department: "3eB",
+    groups: ["pupils"],
+    format: "application/pdf",
+    source: "portal",
+    sides,
+    twoSided: 2,
   });
 });
 
@@ -53,7 +75,13 @@ test("while a box of the version before is there, rows have no such facts, and n
 test("what a rule saved is in the job's row, as far as the paper came out", () => {
   const world = school(money(1_000_000));
   const capabilities = {
-    ...{ makeModel: "x", formats: ["application/pdf"], color: true, duplex: true, copies: 999, media: [], askedAt: 0 },
+    makeModel: "x",
+    formats: ["application/pdf"],
+    color: true,
+    duplex: true,
+    copies: 999,
+    media: [],
+    askedAt: 0,
     colorModes: ["auto", "color", "monochrome"],
   };
   world.must({ name: "report-printer", by: operator, printer: hall, capabilities });
@@ -75,10 +103,26 @@ test("a document that nobody fetched saved its paper, and one that was sent on t
   const copier = "copier" as PrinterName;
   const profile = { name: "low" as PriceName, mono: money(200), color: money(2000), sizes: {} };
   world.must({ name: "set-price", by: operator, profile });
-  world.must({ name: "set-printer", by: operator, printer: copier, uri: "folder:/paper/copier", price: profile.name });
-  world.must({ name: "set-queue", by: operator, makeDefault: true, queue: { name: pages, mode: "pull", printers: [hall, copier] } });
+  world.must({
+    name: "set-printer",
+    by: operator,
+    printer: copier,
+    uri: "folder:/paper/copier",
+    price: profile.name,
+  });
+  world.must({
+    name: "set-queue",
+    by: operator,
+    makeDefault: true,
+    queue: { name: pages, mode: "pull", printers: [hall, copier] },
+  });
   const action = { do: "redirect", printer: copier } as const;
-  world.must({ name: "set-rules", by: operator, zone: "UTC", rules: [{ id: "long", when: { pagesOver: 5 }, action }] });
+  world.must({
+    name: "set-rules",
+    by: operator,
+    zone: "UTC",
+    rules: [{ id: "long", when: { pagesOver: 5 }, action }],
+  });
   arrive(world, jobOf("j2", facts(10)));
   const release = { name: "reserve", by: asAmelie, job: "j2" as JobId, settler: box } as const;
   const refusal = world.propose({ ...release, printer: hall });
@@ -95,10 +139,26 @@ test("a suggestion that its owner declines is counted with what it would have sa
   const copier = "copier" as PrinterName;
   const profile = { name: "low" as PriceName, mono: money(200), color: money(2000), sizes: {} };
   world.must({ name: "set-price", by: operator, profile });
-  world.must({ name: "set-printer", by: operator, printer: copier, uri: "folder:/paper/copier", price: profile.name });
-  world.must({ name: "set-queue", by: operator, makeDefault: true, queue: { name: pages, mode: "pull", printers: [hall, copier] } });
+  world.must({
+    name: "set-printer",
+    by: operator,
+    printer: copier,
+    uri: "folder:/paper/copier",
+    price: profile.name,
+  });
+  world.must({
+    name: "set-queue",
+    by: operator,
+    makeDefault: true,
+    queue: { name: pages, mode: "pull", printers: [hall, copier] },
+  });
   const action = { do: "suggest", printer: copier } as const;
-  world.must({ name: "set-rules", by: operator, zone: "UTC", rules: [{ id: "long", when: { pagesOver: 5 }, action }] });
+  world.must({
+    name: "set-rules",
+    by: operator,
+    zone: "UTC",
+    rules: [{ id: "long", when: { pagesOver: 5 }, action }],
+  });
   const saved = { amount: 3_000, sides: 10, sheets: 0 };
   for (const [id, where, expected] of [
     ["j1", { printer: hall }, { declined: saved }],
@@ -112,4 +172,5 @@ test("a suggestion that its owner declines is counted with what it would have sa
   }
 });
 
-const savedIn = (world: World): unknown => world.rows.findLast((row): row is JobRow => row.kind === "job")?.report?.saved;
+const savedIn = (world: World): unknown =>
+  world.rows.findLast((row): row is JobRow => row.kind === "job")?.report?.saved;

@@ -11,10 +11,20 @@ import { box } from "./world.ts";
 
 /** Amélie has five euros. */
 function place(): (command: Command, again?: boolean) => Outcome {
-  const texts = new Map([...school().records].map(([key, { value, revision }]) => [key, { value: JSON.stringify(value), revision }]));
+  const texts = new Map(
+    [...school().records].map(([key, { value, revision }]) => [
+      key,
+      { value: JSON.stringify(value), revision },
+    ]),
+  );
   let revision = 100;
   return (command, again = false) => {
-    const { outcome, writes } = decideOnKeys(command, (key) => texts.get(key), { at: 0, box, order: 0, ...(again ? { again } : {}) });
+    const { outcome, writes } = decideOnKeys(command, (key) => texts.get(key), {
+      at: 0,
+      box,
+      order: 0,
+      ...(again ? { again } : {}),
+    });
     revision++;
     for (const [key, value] of writes) if (value !== undefined) texts.set(key, { value, revision });
     return outcome;
@@ -29,7 +39,14 @@ const take = (id: string): Command<"adjust"> => ({
   amount: money(-60_000),
   reason: "paid out",
 });
-const payIn = { name: "top-up", by: operator, id: "c-in" as CommandId, user: amelie, amount: money(20_000), reason: "cash" } as const;
+const payIn = {
+  name: "top-up",
+  by: operator,
+  id: "c-in" as CommandId,
+  user: amelie,
+  amount: money(20_000),
+  reason: "cash",
+} as const;
 
 test("refused when it was sent again, it is refused when the first sending arrives, whatever was paid in since", () => {
   const ask = place();

@@ -17,8 +17,14 @@ const notices = {
   lowCredit: money(5_000),
 } as const;
 
-const told = (world: World): readonly Message[] => (world.get(keys.messages(amelie)) ?? []) as readonly Message[];
-const message = (id: string, notice: Message["notice"], at: number): Message => ({ id, at, event: "printed", notice });
+const told = (world: World): readonly Message[] =>
+  (world.get(keys.messages(amelie)) ?? []) as readonly Message[];
+const message = (id: string, notice: Message["notice"], at: number): Message => ({
+  id,
+  at,
+  event: "printed",
+  notice,
+});
 
 test("whoever chose nothing is told as the box is set, and their own choice goes before", () => {
   const world = school();
@@ -27,17 +33,29 @@ test("whoever chose nothing is told as the box is set, and their own choice goes
   world.must({ name: "set-notices", by: operator, notices });
   assert.equal(world.revision, revision, "the same again changes nothing");
   world.must({ name: "choose-notice", by: operator, user: amelie, event: "printed", notice: "none" });
-  assert.deepEqual(world.must({ name: "choose-notice", by: operator, user: amelie, event: "expired", notice: "confirm" }).notices, {
-    printed: "none",
-    expired: "confirm",
-  });
-  assert.deepEqual(world.must({ name: "choose-notice", by: operator, user: amelie, event: "expired" }).notices, { printed: "none" });
+  assert.deepEqual(
+    world.must({ name: "choose-notice", by: operator, user: amelie, event: "expired", notice: "confirm" })
+      .notices,
+    {
+      printed: "none",
+      expired: "confirm",
+    },
+  );
+  assert.deepEqual(
+    world.must({ name: "choose-notice", by: operator, user: amelie, event: "expired" }).notices,
+    { printed: "none" },
+  );
 });
 
 test("a message is confirmed once, from any device, and the others stay", () => {
   const world = school();
-  world.apply(new Map([[keys.messages(amelie), [message("a", "confirm", world.now), message("b", "confirm", world.now)]]]));
-  for (const _ of ["here", "there"]) world.must({ name: "confirm-message", by: operator, user: amelie, message: "a" });
+  world.apply(
+    new Map([
+      [keys.messages(amelie), [message("a", "confirm", world.now), message("b", "confirm", world.now)]],
+    ]),
+  );
+  for (const _ of ["here", "there"])
+    world.must({ name: "confirm-message", by: operator, user: amelie, message: "a" });
   assert.deepEqual(
     told(world).map(({ id }) => id),
     ["b"],
@@ -46,7 +64,8 @@ test("a message is confirmed once, from any device, and the others stay", () => 
 
 test("few are kept: of those that ask for nothing the newest, for an hour; those to be confirmed longest", () => {
   let messages: readonly Message[] = [];
-  for (let n = 0; n < 40; n++) messages = withMessage(messages, message(`m${n}`, n % 2 ? "confirm" : "info", n), n);
+  for (let n = 0; n < 40; n++)
+    messages = withMessage(messages, message(`m${n}`, n % 2 ? "confirm" : "info", n), n);
   assert.equal(messages.filter(({ notice }) => notice === "info").length, 5);
   assert.equal(messages.length, 20);
   const later = withMessage(messages, message("later", "info", 4_000_000), 4_000_000);
@@ -63,7 +82,8 @@ test("a job that was refused is told once a minute, however often its client tri
   const world = school();
   world.must({ name: "set-notices", by: operator, notices });
   const refusal = { refused: "account-limit-reached", with: { missing: 4_000 } } as const;
-  const refused = (title: string) => world.must({ name: "tell-refusal", by: operator, user: amelie, title, refusal });
+  const refused = (title: string) =>
+    world.must({ name: "tell-refusal", by: operator, user: amelie, title, refusal });
   for (const title of ["Essay", "Essay", "Plan"]) refused(title);
   assert.deepEqual(
     told(world).map(({ title, problem, facts }) => [title, problem, facts]),
@@ -101,8 +121,18 @@ test("a job that lacked credit is told to wait still once credit came, and no mo
   const refusal = { refused: "account-limit-reached", with: { missing: 4_000 } } as const;
   world.must({ name: "tell-refusal", by: operator, user: amelie, title: "Essay", job, refusal });
   const says = (): string[] => told(world).map((one) => messageSentence("en", one, "EUR", one.title ?? ""));
-  assert.match(says().join(), /^Not enough credit for “Essay”: you need €0\.40 more\. Add credit, then print it/);
-  world.must({ name: "top-up", id: "more" as CommandId, by: operator, user: amelie, reason: "cash desk", amount: money(10_000) });
+  assert.match(
+    says().join(),
+    /^Not enough credit for “Essay”: you need €0\.40 more\. Add credit, then print it/,
+  );
+  world.must({
+    name: "top-up",
+    id: "more" as CommandId,
+    by: operator,
+    user: amelie,
+    reason: "cash desk",
+    amount: money(10_000),
+  });
   assert.match(says().join(), /^“Essay” is ready/);
   world.must({ name: "cancel-job", by: { kind: "user", name: "amelie" }, job, reason: "unwanted" });
   assert.deepEqual(says(), []);
@@ -116,7 +146,10 @@ test("whoever is known by a name alone hears why nothing came out, and what to d
   assert.ok(isRefusal(refusal));
   world.must({ name: "tell-refusal", by: operator, user: amelie, title: "Essay", job, refusal });
   const [message] = told(world);
-  assert.match(message ? messageSentence("en", message, "EUR", "Essay") : "", /^“Essay” is ready\. Confirm it here or at the printer\.$/);
+  assert.match(
+    message ? messageSentence("en", message, "EUR", "Essay") : "",
+    /^“Essay” is ready\. Confirm it here or at the printer\.$/,
+  );
   const bob = "u-bob" as UserId;
   world.must({ name: "add-user", by: operator, user: bob, login: "bob", displayName: "Bob", limited: true });
   world.must({ name: "assign-job", by: operator, job, user: bob, reason: "his" });
@@ -125,26 +158,52 @@ test("whoever is known by a name alone hears why nothing came out, and what to d
 
 test("a document that will soon be deleted is told of until it goes, and then with the paper it saved", () => {
   const world = arrive(school());
-  world.must({ name: "set-notices", by: operator, notices: { ...notices, events: { ...notices.events, expired: "info" } } });
-  const [job, until] = ["j1" as JobId, Date.UTC(2026, 0, 9, 14, 30)];
+  world.must({
+    name: "set-notices",
+    by: operator,
+    notices: { ...notices, events: { ...notices.events, expired: "info" } },
+  });
+  const job = "j1" as JobId;
+  const until = Date.UTC(2026, 0, 9, 14, 30);
   for (let n = 0; n < 2; n++) world.must({ name: "warn-expiry", by: byBox, job, until });
-  const says = (): string[] => told(world).map((one) => messageSentence("en", one, "EUR", one.title ?? "", "Europe/Paris"));
+  const says = (): string[] =>
+    told(world).map((one) => messageSentence("en", one, "EUR", one.title ?? "", "Europe/Paris"));
   assert.deepEqual(says(), ["“title of j1” will be deleted at 15:30. Print it before."]);
   world.must({ name: "cancel-job", by: byBox, job, reason: "retention" });
-  assert.match(says().join(), /^“title of j1” expired, and \d+ sheets? of paper w\w+ saved\. Send it again to print it\.$/);
+  assert.match(
+    says().join(),
+    /^“title of j1” expired, and \d+ sheets? of paper w\w+ saved\. Send it again to print it\.$/,
+  );
 });
 
 test("mails that no box can send yet fit into their record, whatever the documents are called, and the newest stay", () => {
   const world = school();
   world.must({ name: "set-notices", by: operator, notices });
   world.must({ name: "change-user", by: operator, user: amelie, change: { email: "amelie@school.example" } });
-  world.must({ name: "choose-notice", by: operator, user: amelie, event: "refused", notice: "info", mail: true });
+  world.must({
+    name: "choose-notice",
+    by: operator,
+    user: amelie,
+    event: "refused",
+    notice: "info",
+    mail: true,
+  });
   const refusal = { refused: "spool-full" } as const;
-  for (let n = 0; n < 250; n++) world.must({ name: "tell-refusal", by: operator, user: amelie, title: `${n} ${"é".repeat(200)}`, refusal });
+  for (let n = 0; n < 250; n++)
+    world.must({
+      name: "tell-refusal",
+      by: operator,
+      user: amelie,
+      title: `${n} ${"é".repeat(200)}`,
+      refusal,
+    });
   const orders = (world.get(keys.mailOrders) ?? []) as readonly MailOrder[];
   const titles = orders.map((order) => ("message" in order ? (order.message.title ?? "") : ""));
   // A sealed title has four characters for three bytes, and 44 more with its field.
-  const sealed = titles.reduce((sum, title) => sum - title.length + 44 + (4 * Buffer.byteLength(title)) / 3, JSON.stringify(orders).length);
+  const sealed = titles.reduce(
+    (sum, title) => sum - title.length + 44 + (4 * Buffer.byteLength(title)) / 3,
+    JSON.stringify(orders).length,
+  );
   assert.ok(sealed < storeLimits.valueLength, `${orders.length} orders: ${sealed}`);
   assert.match(titles.at(-1) ?? "", /^249 /);
 });

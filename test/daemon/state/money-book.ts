@@ -34,7 +34,8 @@ export interface Release {
 /** Answered with `done`, or refused so. */
 export type ExpectedOutcome = "done" | RefusalCode;
 
-const short = ({ limited, balance, reserved }: Person, amount: number): boolean => limited && balance - reserved < amount;
+const short = ({ limited, balance, reserved }: Person, amount: number): boolean =>
+  limited && balance - reserved < amount;
 
 export const mayMove = (person: Person, amount: number): ExpectedOutcome =>
   amount < 0 && short(person, -amount) ? "account-limit-reached" : "done";
@@ -42,7 +43,8 @@ export const mayMove = (person: Person, amount: number): ExpectedOutcome =>
 export const mayLimit = ({ balance, reserved }: Person, limited: boolean): ExpectedOutcome =>
   limited && balance - reserved < 0 ? "account-limit-reached" : "done";
 
-export const priceNow = (paper: Paper, wish: SampleOrder, list: PriceList): number => costOf(sidesOut(paper.pages, wish), list);
+export const priceNow = (paper: Paper, wish: SampleOrder, list: PriceList): number =>
+  costOf(sidesOut(paper.pages, wish), list);
 
 export function mayRelease(paper: Paper, price: number, shown: number | undefined): ExpectedOutcome {
   if (paper.state === "gone") return "job-not-found";

@@ -6,7 +6,14 @@ import fc from "fast-check";
 import { type Account, spendable } from "../../../daemon/domain/account.ts";
 import { type DocumentFacts, type Page, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
 import type { FinalState } from "../../../daemon/domain/evidence.ts";
-import { type CommandId, type JobId, type PriceName, type ReservationId, type UserId, userAccount } from "../../../daemon/domain/ids.ts";
+import {
+  type CommandId,
+  type JobId,
+  type PriceName,
+  type ReservationId,
+  type UserId,
+  userAccount,
+} from "../../../daemon/domain/ids.ts";
 import { isMoneyRow, unbalanced } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Capabilities } from "../../../daemon/domain/printing.ts";
@@ -21,7 +28,10 @@ import { box, type World } from "./world.ts";
 type MoneyAct = Command<"top-up"> | Command<"adjust">;
 
 /** No A3: how a printer counts that is a matter of evidence, not of price (evidence.ts). */
-const page: fc.Arbitrary<Page> = fc.record({ color: fc.boolean(), size: fc.constantFrom("a4", "other", "a5") });
+const page: fc.Arbitrary<Page> = fc.record({
+  color: fc.boolean(),
+  size: fc.constantFrom("a4", "other", "a5"),
+});
 const wish: fc.Arbitrary<SampleOrder> = fc.record({
   copies: fc.integer({ min: 1, max: 3 }),
   black: fc.boolean(),
@@ -61,15 +71,34 @@ class Town {
   constructor() {
     this.world = school(money(0));
     this.world.must({ name: "report-printer", by: byBox, printer: hall, capabilities: able });
-    this.people = [amelie, "u-bob", "u-chloe"].map((user, i) => ({ user: user as UserId, limited: i < 2, balance: 0, reserved: 0 }));
+    this.people = [amelie, "u-bob", "u-chloe"].map((user, i) => ({
+      user: user as UserId,
+      limited: i < 2,
+      balance: 0,
+      reserved: 0,
+    }));
     for (const { user, limited } of this.people.slice(1))
-      this.world.must({ name: "add-user", by: operator, user, login: user.slice(2), displayName: user, limited });
+      this.world.must({
+        name: "add-user",
+        by: operator,
+        user,
+        login: user.slice(2),
+        displayName: user,
+        limited,
+      });
   }
 
   move(who: number, amount: number, name: MoneyAct["name"]): void {
     const person = pick(this.people, who)!;
     const id = `c-${this.#serial++}` as CommandId;
-    const command = { name, by: operator, id, user: person.user, amount: money(amount), reason: "r" } as MoneyAct;
+    const command = {
+      name,
+      by: operator,
+      id,
+      user: person.user,
+      amount: money(amount),
+      reason: "r",
+    } as MoneyAct;
     const answer = this.#expect(command, book.mayMove(person, amount));
     if (!isRefusal(answer)) person.balance += amount;
     this.#moves.push({ command, person, answer });
@@ -101,7 +130,12 @@ class Town {
 
   reprice(list: PriceList): void {
     this.#list = list;
-    const profile = { name: "default" as PriceName, mono: money(list.mono), color: money(list.color), sizes: list.sizes };
+    const profile = {
+      name: "default" as PriceName,
+      mono: money(list.mono),
+      color: money(list.color),
+      sizes: list.sizes,
+    };
     this.world.must({ name: "set-price", by: operator, profile });
   }
 
@@ -110,7 +144,10 @@ class Town {
     const facts: DocumentFacts = { pages, copiesInside: 1, engine: "test" };
     const job = jobOf(`j${this.#serial++}`, facts, "named", owner.user);
     this.world.must({ name: "accept-job", by: byBox, job });
-    this.#papers.push({ job: job.id, paper: { owner, pages, state: "held", attempts: 0, givenUp: new Set() } });
+    this.#papers.push({
+      job: job.id,
+      paper: { owner, pages, state: "held", attempts: 0, givenUp: new Set() },
+    });
   }
 
   release(which: number, wish: SampleOrder, shown: "nothing" | "the price" | "another"): void {
@@ -119,9 +156,17 @@ class Town {
     const { job, paper } = found;
     const price = book.priceNow(paper, wish, this.#list);
     const seen = { nothing: undefined, "the price": price, another: price + 1 }[shown];
-    const ticket: Ticket = { ...plainTicket, copies: wish.copies, numberUp: wish.numberUp, color: wish.black ? "monochrome" : "auto" };
+    const ticket: Ticket = {
+      ...plainTicket,
+      copies: wish.copies,
+      numberUp: wish.numberUp,
+      color: wish.black ? "monochrome" : "auto",
+    };
     const reserve = { name: "reserve", by: operator, job, printer: hall, ticket, settler: box } as const;
-    const answer = this.#expect(seen === undefined ? reserve : { ...reserve, shown: money(seen) }, book.mayRelease(paper, price, seen));
+    const answer = this.#expect(
+      seen === undefined ? reserve : { ...reserve, shown: money(seen) },
+      book.mayRelease(paper, price, seen),
+    );
     if (isRefusal(answer)) return;
     const release = book.release(paper, wish, this.#list);
     assert.equal(answer.quote.total, release.price, "what is set aside is the price of that moment");
@@ -168,7 +213,10 @@ class Town {
     const { job, paper } = found;
     const attempt = paper.attempts + 1;
     const reservation = `${job}.${box}.1.${attempt}` as ReservationId;
-    this.#expect({ name: "void", by: byBox, reservation, job, reason: "r" }, paper.state === "gone" ? "job-not-found" : "done");
+    this.#expect(
+      { name: "void", by: byBox, reservation, job, reason: "r" },
+      paper.state === "gone" ? "job-not-found" : "done",
+    );
     paper.givenUp.add(attempt);
   }
 
@@ -177,13 +225,20 @@ class Town {
     if (!found) return;
     const { job, paper } = found;
     const expected = { held: "done", printing: "job-not-possible", gone: "job-not-found" } as const;
-    const answer = this.#expect({ name: "cancel-job", by: operator, job, reason: "unwanted" }, expected[paper.state]);
+    const answer = this.#expect(
+      { name: "cancel-job", by: operator, job, reason: "unwanted" },
+      expected[paper.state],
+    );
     if (!isRefusal(answer)) paper.state = "gone";
   }
 
   #expect<N extends Command["name"]>(command: Command<N>, expected: book.ExpectedOutcome): Outcome<N> {
     const answer = this.world.propose(command);
-    assert.equal(isRefusal(answer) ? answer.refused : "done", expected, `${JSON.stringify(command)} → ${JSON.stringify(answer)}`);
+    assert.equal(
+      isRefusal(answer) ? answer.refused : "done",
+      expected,
+      `${JSON.stringify(command)} → ${JSON.stringify(answer)}`,
+    );
     return answer;
   }
 }
@@ -214,7 +269,15 @@ const deeds = fc.oneof(
   often(deed("send", who, fc.array(page, { minLength: 1, maxLength: 6 }))),
   often(deed("release", which, wish, fc.constantFrom("nothing", "the price", "another"))),
   deed("releaseToThePenny", which, wish, fc.nat(1)),
-  often(deed("settle", which, fc.option(fc.nat(20), { nil: undefined }), fc.constantFrom(...finals), fc.boolean())),
+  often(
+    deed(
+      "settle",
+      which,
+      fc.option(fc.nat(20), { nil: undefined }),
+      fc.constantFrom(...finals),
+      fc.boolean(),
+    ),
+  ),
   deed("void", which),
   deed("voidAhead", which),
   deed("cancel", which),
@@ -224,7 +287,10 @@ function audit({ world, people }: Town): void {
   assert.deepEqual(world.breaches(), []);
   for (const person of people) {
     const account = world.get(keys.account(userAccount(person.user))) as Account;
-    assert.deepEqual([account.balance, account.reserved, account.limited], [person.balance, person.reserved, person.limited]);
+    assert.deepEqual(
+      [account.balance, account.reserved, account.limited],
+      [person.balance, person.reserved, person.limited],
+    );
     assert.ok(!person.limited || (account.balance >= account.reserved && spendable(account) >= 0));
     const legs = world.rows
       .filter(isMoneyRow)
@@ -246,7 +312,8 @@ test("whatever people do, every answer and every charge is the one expected by s
   fc.assert(
     fc.property(fc.array(deeds, { maxLength: 80, size: "max" }), (list) => {
       const town = new Town();
-      for (const { act, args } of list) (town[act] as (...args: readonly unknown[]) => void).call(town, ...args);
+      for (const { act, args } of list)
+        (town[act] as (...args: readonly unknown[]) => void).call(town, ...args);
       audit(town);
     }),
     { numRuns: 600 },

@@ -8,7 +8,8 @@ import { keys } from "../../../daemon/state/keys.ts";
 import { box, World } from "./world.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
-const [north, south] = ["north" as BoxId, "south" as BoxId];
+const north = "north" as BoxId;
+const south = "south" as BoxId;
 const plan = { at: "02:00", zone: "Europe/Paris", folder: "/mnt/nas", keep: 2 };
 const hourMs = 60 * 60_000;
 
@@ -20,7 +21,8 @@ function planned() {
   const backup = (): NightlyBackup => world.get(keys.nightlyBackup) as NightlyBackup;
   const begin = (box: BoxId): boolean => world.must({ name: "begin-nightly-backup", by, box }).mine;
   const end = { name: "end-nightly-backup", by, folder: plan.folder } as const;
-  const made = (box: BoxId, name: string) => world.must({ ...end, box, file: { name, at: world.now, bytes: 1 } });
+  const made = (box: BoxId, name: string) =>
+    world.must({ ...end, box, file: { name, at: world.now, bytes: 1 } });
   const isDue = (): boolean => dueSince(backup(), north, world.now) !== undefined;
   return { world, backup, begin, end, made, isDue };
 }
@@ -59,7 +61,11 @@ test("a failure is tried again after an hour, a refused password only the next n
   }
   world.must({ name: "set-nightly-backup", by, plan, secrets: { password: "new" } });
   assert.ok(isDue());
-  assert.ok(isRefusal(world.propose({ name: "set-nightly-backup", by, plan: { ...plan, folder: "nas" }, secrets: {} })));
+  assert.ok(
+    isRefusal(
+      world.propose({ name: "set-nightly-backup", by, plan: { ...plan, folder: "nas" }, secrets: {} }),
+    ),
+  );
 });
 
 test("two nights without a backup are too many; old ones go, and never the newest", () => {

@@ -12,19 +12,43 @@ import { amelie, arrive, hall, operator, school } from "./school.ts";
 import { box, type World } from "./world.ts";
 
 /** Adds somebody with these roles. */
-function staff(world: World, login: string, given: readonly Role[], scope?: RoleScope, site?: string): UserId {
+function staff(
+  world: World,
+  login: string,
+  given: readonly Role[],
+  scope?: RoleScope,
+  site?: string,
+): UserId {
   const user = `u-${login}` as UserId;
-  world.must({ name: "add-user", by: operator, user, login, displayName: login, limited: true, ...(site ? { site } : {}) });
-  world.must({ name: "change-user", by: operator, user, change: { roles: given, ...(scope ? { scope } : {}) } });
+  world.must({
+    name: "add-user",
+    by: operator,
+    user,
+    login,
+    displayName: login,
+    limited: true,
+    ...(site ? { site } : {}),
+  });
+  world.must({
+    name: "change-user",
+    by: operator,
+    user,
+    change: { roles: given, ...(scope ? { scope } : {}) },
+  });
   return user;
 }
 
 const as = (login: string) => ({ kind: "operator", name: login }) as const;
-const refusal = (world: World, command: Command): string => (world.propose(command) as Partial<Refusal>).refused ?? "done";
+const refusal = (world: World, command: Command): string =>
+  (world.propose(command) as Partial<Refusal>).refused ?? "done";
 let serial = 0;
 const topUp = (login: string, user: UserId = amelie): Command => ({
-  ...{ name: "top-up", by: as(login), id: `c-${serial++}` as CommandId },
-  ...{ user, amount: money(100), reason: "cash" },
+  name: "top-up",
+  by: as(login),
+  id: `c-${serial++}` as CommandId,
+  user,
+  amount: money(100),
+  reason: "cash",
 });
 
 test("each role changes what is its own, and nothing else", () => {
@@ -72,14 +96,20 @@ test("a user without a role, or who has left, changes nobody, and programs chang
 test("for a site's manager, people of other sites do not exist", () => {
   const world = school();
   staff(world, "paul", ["administrator"], { sites: ["lyon"] }, "lyon");
-  const [here, there] = [staff(world, "lea", [], undefined, "lyon"), staff(world, "tom", [], undefined, "paris")];
+  const here = staff(world, "lea", [], undefined, "lyon");
+  const there = staff(world, "tom", [], undefined, "paris");
   assert.equal(refusal(world, topUp("paul", here)), "done");
   assert.equal(refusal(world, topUp("paul", there)), "no-such-thing");
   assert.equal(refusal(world, topUp("paul")), "no-such-thing", "nor somebody without a site");
   const moved = { name: "change-user", by: as("paul"), user: here, change: { site: "paris" } } as const;
   assert.equal(refusal(world, moved), "bad-input", "nobody is sent away");
   const added = (login: string, site?: string): Command => ({
-    ...{ name: "add-user", by: as("paul"), user: `u-${login}` as UserId, login, displayName: login, limited: true },
+    name: "add-user",
+    by: as("paul"),
+    user: `u-${login}` as UserId,
+    login,
+    displayName: login,
+    limited: true,
     ...defined({ site }),
   });
   assert.equal(refusal(world, added("eve", "paris")), "bad-input");
@@ -96,7 +126,10 @@ test("nobody gives a role or a scope that they do not have, or takes over the ac
   const give = (change: Command<"change-user">["change"], user = lea): string =>
     refusal(world, { name: "change-user", by: as("paul"), user, change });
   assert.equal(give({ roles: ["cashier"] }), "account-authorization-failed", "that would be everywhere");
-  assert.equal(give({ roles: ["cashier"], scope: { sites: ["lyon", "paris"] } }), "account-authorization-failed");
+  assert.equal(
+    give({ roles: ["cashier"], scope: { sites: ["lyon", "paris"] } }),
+    "account-authorization-failed",
+  );
   assert.equal(give({ roles: ["cashier"], scope: {} }), "account-authorization-failed");
   assert.equal(give({ roles: ["cashier"], scope: { sites: ["lyon"] } }), "done");
   assert.equal(give({ scope: {} }, "u-paul" as UserId), "account-authorization-failed", "nor to themselves");
@@ -106,7 +139,10 @@ test("nobody gives a role or a scope that they do not have, or takes over the ac
     refusal(world, { name: "change-user", by: as("olga"), user: chief, change: { pin: "hash" } }),
     "account-authorization-failed",
   );
-  assert.equal(refusal(world, { name: "change-user", by: as("olga"), user: amelie, change: { pin: "hash" } }), "done");
+  assert.equal(
+    refusal(world, { name: "change-user", by: as("olga"), user: amelie, change: { pin: "hash" } }),
+    "done",
+  );
 });
 
 test("a scope that is emptied is everywhere", () => {
@@ -128,7 +164,12 @@ test("an administrator cannot shut themselves out, and another can", () => {
   const world = arrive(school());
   const id = staff(world, "paul", ["administrator"]);
   staff(world, "mia", ["administrator"]);
-  const changes = [{ roles: [] }, { roles: ["cashier"] }, { scope: { sites: ["lyon"] } }, { endsAt: 1_000 }] as const;
+  const changes = [
+    { roles: [] },
+    { roles: ["cashier"] },
+    { scope: { sites: ["lyon"] } },
+    { endsAt: 1_000 },
+  ] as const;
   const losses = (login: string): Command[] => [
     { name: "close-user", by: as(login), user: id, jobs: [], reason: "left" },
     ...changes.map((change): Command => ({ name: "change-user", by: as(login), user: id, change })),
@@ -141,16 +182,28 @@ test("those who answer for a site change its printers, and no others", () => {
   const world = school();
   staff(world, "theo", ["technician"], { sites: ["lyon"] });
   const set = (login: string, printer: string, site?: string): Command => ({
-    ...{ name: "set-printer", by: as(login), printer: printer as typeof hall, uri: "folder:/paper/x" },
+    name: "set-printer",
+    by: as(login),
+    printer: printer as typeof hall,
+    uri: "folder:/paper/x",
     ...defined({ site }),
   });
   assert.equal(refusal(world, set("theo", hall)), "no-such-thing", "a printer without a site is everybody's");
   world.must(set("api", hall, "lyon"));
   assert.equal(refusal(world, set("theo", hall)), "done");
   assert.equal(refusal(world, set("theo", hall, "paris")), "bad-input", "it is not sent away");
-  assert.deepEqual([refusal(world, set("theo", "new")), refusal(world, set("theo", "new", "lyon"))], ["bad-input", "done"]);
+  assert.deepEqual(
+    [refusal(world, set("theo", "new")), refusal(world, set("theo", "new", "lyon"))],
+    ["bad-input", "done"],
+  );
   world.must(set("api", "attic", "paris"));
-  assert.equal(refusal(world, { name: "remove-printer", by: as("theo"), printer: "attic" as typeof hall, usedBy: [] }), "no-such-thing");
+  assert.equal(
+    refusal(world, { name: "remove-printer", by: as("theo"), printer: "attic" as typeof hall, usedBy: [] }),
+    "no-such-thing",
+  );
   const terminal = { name: "desk" as never, printers: [hall] };
-  assert.equal(refusal(world, { name: "set-terminal", by: as("theo"), terminal }), "account-authorization-failed");
+  assert.equal(
+    refusal(world, { name: "set-terminal", by: as("theo"), terminal }),
+    "account-authorization-failed",
+  );
 });

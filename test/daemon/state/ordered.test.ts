@@ -9,15 +9,20 @@ interface Item {
   value: number;
 }
 
-const inOrder = (items: Iterable<Item>): Item[] => [...items].sort((a, b) => a.value - b.value || (a.id < b.id ? -1 : 1));
+const inOrder = (items: Iterable<Item>): Item[] =>
+  [...items].sort((a, b) => a.value - b.value || (a.id < b.id ? -1 : 1));
 
 test("whatever came, moved and went, all stand in order, both ways, from any place", () => {
   const chance = new Chance(7);
-  const items = new Set<Item>(Array.from({ length: 3_000 }, (_, i) => ({ id: `i${i}`, value: chance.below(50) })));
+  const items = new Set<Item>(
+    Array.from({ length: 3_000 }, (_, i) => ({ id: `i${i}`, value: chance.below(50) })),
+  );
   const ordered = new SortedIndex<Item>(({ value }) => value, items);
   const change = (n: number): void => {
     for (let i = 0; i < n; i++) {
-      const item = chance.is(0.5) ? { id: `n${n}.${i}`, value: chance.below(50) } : chance.pick([...items].slice(0, 100));
+      const item = chance.is(0.5)
+        ? { id: `n${n}.${i}`, value: chance.below(50) }
+        : chance.pick([...items].slice(0, 100));
       if (items.has(item)) ordered.delete(item);
       if (items.has(item) && chance.is(0.5)) items.delete(item);
       else {

@@ -12,7 +12,11 @@ import { box, type World } from "./world.ts";
 
 const order = "o1" as OrderId;
 const job = "j1" as JobId;
-const room = { open: true, papers: [{ name: "Ivory", price: money(200) }], bindings: [{ name: "Spiral", price: money(10_000) }] };
+const room = {
+  open: true,
+  papers: [{ name: "Ivory", price: money(200) }],
+  bindings: [{ name: "Spiral", price: money(10_000) }],
+};
 const wish = { copies: 3, paper: "Ivory", binding: "Spiral", due: "2026-01-09", note: "holes on the left" };
 
 /** Amélie has 5.00, and orders three copies of three pages. */
@@ -24,16 +28,36 @@ function ordered(): World {
 }
 
 const quote = (world: World, price: number) =>
-  world.must({ name: "quote-order", by: operator, user: amelie, order, price: money(price), answer: "Ready on Friday" });
+  world.must({
+    name: "quote-order",
+    by: operator,
+    user: amelie,
+    order,
+    price: money(price),
+    answer: "Ready on Friday",
+  });
 const answer = (world: World, price?: number) =>
-  world.propose({ name: "answer-order", by: asAmelie, user: amelie, order, ...(price === undefined ? {} : { price: money(price) }) });
-const account = (world: World) => world.get(`/q/account/user.${amelie}`) as { balance: number; reserved: number };
+  world.propose({
+    name: "answer-order",
+    by: asAmelie,
+    user: amelie,
+    order,
+    ...(price === undefined ? {} : { price: money(price) }),
+  });
+const account = (world: World) =>
+  world.get(`/q/account/user.${amelie}`) as { balance: number; reserved: number };
 const stateOf = (world: World) => (world.get(`/q/order/${order}`) as PrintRoomOrder).state;
 const refusal = (outcome: unknown) => (isRefusal(outcome) ? outcome.refused : undefined);
-const release = (world: World, by: Command["by"]) => world.propose({ name: "reserve", by, job, printer: hall, settler: box });
+const release = (world: World, by: Command["by"]) =>
+  world.propose({ name: "reserve", by, job, printer: hall, settler: box });
 const settle = (world: World, impressions: number) => {
   const reservation = ([...world.scan("/q/reservation/")][0]?.id ?? "none") as ReservationId;
-  return world.must({ name: "settle", by: byBox, reservation, evidence: printed(impressions, impressions < 9 ? "aborted" : "completed") });
+  return world.must({
+    name: "settle",
+    by: byBox,
+    reservation,
+    evidence: printed(impressions, impressions < 9 ? "aborted" : "completed"),
+  });
 };
 
 test("an order is quoted, accepted at the price that was shown, printed by an operator, and charged that price", () => {
@@ -47,7 +71,13 @@ test("an order is quoted, accepted at the price that was shown, printed by an op
   assert.deepEqual([account(world).balance, account(world).reserved], [50_000, 40_000]);
   assert.deepEqual(world.breaches(), []);
   assert.ok(!isRefusal(release(world, operator)), "though what is left does not pay for nine pages twice");
-  assert.deepEqual(settle(world, 9), { charged: 40_000, refunded: 0, impressions: 9, verified: true, heldAgain: false });
+  assert.deepEqual(settle(world, 9), {
+    charged: 40_000,
+    refunded: 0,
+    impressions: 9,
+    verified: true,
+    heldAgain: false,
+  });
   assert.deepEqual([account(world).balance, account(world).reserved, stateOf(world)], [10_000, 0, "printed"]);
   const charges = world.rows.filter(isMoneyRow).filter(({ kind }) => kind === "charge");
   assert.deepEqual([charges.length, charges[0]?.legs[0]?.amount], [1, -40_000]);
@@ -70,7 +100,10 @@ test("a jam charges nothing until the print room says that the order is done", (
   answer(world, 40_000);
   release(world, operator);
   assert.equal(settle(world, 4).charged, 0);
-  assert.deepEqual([account(world).balance, account(world).reserved, stateOf(world)], [50_000, 40_000, "accepted"]);
+  assert.deepEqual(
+    [account(world).balance, account(world).reserved, stateOf(world)],
+    [50_000, 40_000, "accepted"],
+  );
   const done = { name: "finish-order", by: operator, user: amelie, order, state: "printed" } as const;
   assert.equal(world.must(done).state, "printed");
   assert.equal(world.must(done).state, "printed", "once");
@@ -113,7 +146,11 @@ test("refused: more than the credit, an option that is not offered, another's do
   const place = (part: object, user = amelie) =>
     refusal(
       world.propose({
-        ...{ name: "place-order", by: asAmelie, user, order: "o2" as OrderId, job: "j2" as JobId },
+        name: "place-order",
+        by: asAmelie,
+        user,
+        order: "o2" as OrderId,
+        job: "j2" as JobId,
         wish: { copies: 1, ...part },
       }),
     );
@@ -127,5 +164,8 @@ test("refused: more than the credit, an option that is not offered, another's do
 });
 
 test("the estimate counts the print, paper for each sheet, and binding for each copy", () => {
-  assert.equal(estimateOf({ total: money(4_500), sheets: 9 }, wish, { ...room }), 4_500 + 9 * 200 + 3 * 10_000);
+  assert.equal(
+    estimateOf({ total: money(4_500), sheets: 9 }, wish, { ...room }),
+    4_500 + 9 * 200 + 3 * 10_000,
+  );
 });

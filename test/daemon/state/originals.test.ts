@@ -1,7 +1,13 @@
 // Drivers' files on tied, raw and other queues: when the original passes, what it costs, what a conversion loses, and overruns.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type DocumentFacts, type DocumentFormat, pack, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
+import {
+  type DocumentFacts,
+  type DocumentFormat,
+  pack,
+  plainTicket,
+  type Ticket,
+} from "../../../daemon/domain/document.ts";
 import type { Evidence } from "../../../daemon/domain/evidence.ts";
 import type { JobId, PrinterName } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
@@ -17,7 +23,11 @@ import { box, type World } from "./world.ts";
 const postScript = "application/postscript";
 const pcl = "application/vnd.hp-PCL";
 const annex = "annex" as PrinterName;
-const driver: QueueDriver = { name: "Copier PS", language: postScript, printers: [{ name: hall, makeModel: "" }] };
+const driver: QueueDriver = {
+  name: "Copier PS",
+  language: postScript,
+  printers: [{ name: hall, makeModel: "" }],
+};
 const capabilities: Capabilities = {
   makeModel: "Copier 9",
   formats: [postScript, pcl],
@@ -31,7 +41,8 @@ const capabilities: Capabilities = {
 function site(queue: Partial<Queue>): World {
   const world = school();
   world.must({ name: "set-printer", by: operator, printer: annex, uri: "socket://annex" });
-  for (const printer of [hall, annex]) world.must({ name: "report-printer", by: byBox, printer, capabilities });
+  for (const printer of [hall, annex])
+    world.must({ name: "report-printer", by: byBox, printer, capabilities });
   world.must({
     name: "set-queue",
     by: operator,
@@ -47,12 +58,26 @@ const copierJob: DocumentFacts = {
 };
 
 /** A job arrives, and is inspected with this result. */
-function send(world: World, found: DocumentFacts | RefusalCode, format: DocumentFormat = postScript, ticket: Partial<Ticket> = {}): Job {
+function send(
+  world: World,
+  found: DocumentFacts | RefusalCode,
+  format: DocumentFormat = postScript,
+  ticket: Partial<Ticket> = {},
+): Job {
   const document = { format, bytes: 1, hash: "00" };
-  const job = { ...jobOf(`j${world.revision}`, facts(1), "bound"), ticket: { ...plainTicket, ...ticket }, document };
+  const job = {
+    ...jobOf(`j${world.revision}`, facts(1), "bound"),
+    ticket: { ...plainTicket, ...ticket },
+    document,
+  };
   world.must({ name: "accept-job", by: byBox, job });
   const result = typeof found === "string" ? { problem: found } : { facts: pack(found) };
-  return world.must({ name: "describe-document", by: byBox, job: job.id, document: { ...document, ...result } });
+  return world.must({
+    name: "describe-document",
+    by: byBox,
+    job: job.id,
+    document: { ...document, ...result },
+  });
 }
 
 interface Release {
@@ -61,16 +86,30 @@ interface Release {
   readonly by?: typeof asAmelie | typeof byBox;
 }
 
-function reserve(world: World, job: Job, { printer = hall, change, by = asAmelie }: Release = {}): Reservation | RefusalCode {
+function reserve(
+  world: World,
+  job: Job,
+  { printer = hall, change, by = asAmelie }: Release = {},
+): Reservation | RefusalCode {
   const ticket = { ...job.ticket, ...change };
-  const answer = world.propose({ name: "reserve", by, job: job.id, printer, ticket, settler: box, engines: ["ghostscript", "rasters"] });
+  const answer = world.propose({
+    name: "reserve",
+    by,
+    job: job.id,
+    printer,
+    ticket,
+    settler: box,
+    engines: ["ghostscript", "rasters"],
+  });
   return isRefusal(answer) ? answer.refused : (world.get(`/q/reservation/${answer.id}`) as Reservation);
 }
 
 /** The original's plan or what is lost, and the price. */
 function wayOf(world: World, job: Job, release?: Release): unknown {
   const reserved = reserve(world, job, release);
-  return typeof reserved === "string" ? reserved : [reserved.original ?? reserved.quote.lost, reserved.quote.total];
+  return typeof reserved === "string"
+    ? reserved
+    : [reserved.original ?? reserved.quote.lost, reserved.quote.total];
 }
 
 function print(world: World, job: Job, evidence: Partial<Evidence>, release?: Release) {
@@ -92,7 +131,12 @@ test("the original passes to its driver's printer as it was sent; any other prin
   assert.deepEqual(way({ change: { copies: 2 } }), [{ times: 2 }, 9_000]);
   assert.deepEqual(way({ change: { color: "monochrome" } }), [allLost, 1_500]);
   assert.deepEqual(way({ printer: annex }), [allLost, 4_500]);
-  world.must({ name: "report-printer", by: byBox, printer: hall, capabilities: { ...capabilities, makeModel: "Another make" } });
+  world.must({
+    name: "report-printer",
+    by: byBox,
+    printer: hall,
+    capabilities: { ...capabilities, makeModel: "Another make" },
+  });
   assert.deepEqual(way(), [allLost, 4_500]);
   const untied = site({});
   assert.deepEqual(wayOf(untied, send(untied, copierJob)), [allLost, 4_500]);
@@ -124,7 +168,9 @@ test("a printer that counts more than was reserved: the user's files are convert
   const world = site({ driver });
   const job = send(world, copierJob);
   assert.equal(print(world, job, { impressions: 500 }).charged, 4_500);
-  assert.deepEqual(world.get("/q/overruns"), [{ job: job.id, user: amelie, printer: hall, counted: 500, reserved: 3, at: world.now }]);
+  assert.deepEqual(world.get("/q/overruns"), [
+    { job: job.id, user: amelie, printer: hall, counted: 500, reserved: 3, at: world.now },
+  ]);
   assert.deepEqual(wayOf(world, send(world, copierJob)), [allLost, 4_500]);
   assert.ok(isRefusal(world.propose({ name: "clear-overrun", by: operator, job: "another" as JobId })));
   world.must({ name: "clear-overrun", by: operator, job: job.id });
@@ -133,11 +179,21 @@ test("a printer that counts more than was reserved: the user's files are convert
 
 const lockedJob: DocumentFacts = { ...facts(1, 2), driver: { hasHeader: true, options: ["locked-print"] } };
 const inBlack = (world: World) =>
-  world.must({ name: "set-rules", by: operator, zone: "UTC", rules: [{ id: "black", when: {}, action: { do: "black" } }] });
+  world.must({
+    name: "set-rules",
+    by: operator,
+    zone: "UTC",
+    rules: [{ id: "black", when: {}, action: { do: "black" } }],
+  });
 
 test("a locked print is charged as the box counted it, unverified, and a rule never has it printed unattended without its lock", () => {
   const world = site({ driver, mode: "direct" });
-  const { charged, verified, review } = print(world, send(world, lockedJob), { impressions: 0 }, { by: byBox });
+  const { charged, verified, review } = print(
+    world,
+    send(world, lockedJob),
+    { impressions: 0 },
+    { by: byBox },
+  );
   assert.deepEqual([charged, verified, review], [4_500, false, undefined]);
   inBlack(world);
   assert.equal(reserve(world, send(world, lockedJob), { by: byBox }), "locked-print-lost");
@@ -149,7 +205,10 @@ test("a rule converts a job, and its owner is told what was lost; PCL that canno
   inBlack(world);
   print(world, send(world, copierJob), { impressions: 3 }, { by: byBox });
   const [message] = world.get(`/q/message/${amelie}`) as readonly [Message];
-  assert.match(messageSentence("en", message, "EUR", "Essay"), /converted, and printed without the user code, the tray, and the finishing/);
+  assert.match(
+    messageSentence("en", message, "EUR", "Essay"),
+    /converted, and printed without the user code, the tray, and the finishing/,
+  );
   const old = site({ driver: { ...driver, language: pcl } });
   inBlack(old);
   assert.equal(reserve(old, send(old, copierJob, pcl)), "document-unchangeable");
@@ -166,13 +225,19 @@ test("what cannot be counted passes on raw queues and tracked ones with a driver
   assert.equal(way({ driver, mode: "direct" }, postScript), "document-damaged");
   const world = site({ raw: true });
   const label = send(world, "document-format-not-supported", "application/octet-stream");
-  world.must({ name: "set-queue", by: operator, makeDefault: true, queue: { name: pages, mode: "pull", printers: [hall], raw: false } });
+  world.must({
+    name: "set-queue",
+    by: operator,
+    makeDefault: true,
+    queue: { name: pages, mode: "pull", printers: [hall], raw: false },
+  });
   assert.equal(reserve(world, label), "document-unchangeable");
 });
 
 test("a raw queue prices the file as it is, whatever its client asked for, and changes nothing in it", () => {
   const world = site({ raw: true });
-  const job = () => send(world, { ...facts(1, 2), copiesInside: 2 }, postScript, { color: "monochrome", copies: 2 });
+  const job = () =>
+    send(world, { ...facts(1, 2), copiesInside: 2 }, postScript, { color: "monochrome", copies: 2 });
   assert.deepEqual(wayOf(world, job()), [{ raw: true, times: 2 }, 18_000]);
   assert.equal(reserve(world, job(), { change: { numberUp: 2 } }), "document-unchangeable");
 });
@@ -186,6 +251,12 @@ test("a queue is raw or tied, and to its own printers only", () => {
       makeDefault: true,
       queue: { name: pages, mode: "pull", printers: [annex], ...queue },
     });
-  assert.deepEqual(set({ raw: true }), { refused: "bad-input", with: { field: "raw", detail: "raw-or-driver" } });
-  assert.deepEqual(set({ driver }), { refused: "bad-input", with: { field: "driver", detail: "not-in-queue", name: hall } });
+  assert.deepEqual(set({ raw: true }), {
+    refused: "bad-input",
+    with: { field: "raw", detail: "raw-or-driver" },
+  });
+  assert.deepEqual(set({ driver }), {
+    refused: "bad-input",
+    with: { field: "driver", detail: "not-in-queue", name: hall },
+  });
 });

@@ -2,7 +2,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { addDays, dateAt } from "../../../daemon/domain/calendar.ts";
-import { type PaymentId, type ReservationId, type RowId, userAccount, type UserId } from "../../../daemon/domain/ids.ts";
+import {
+  type PaymentId,
+  type ReservationId,
+  type RowId,
+  userAccount,
+  type UserId,
+} from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { isSweep } from "../../runner/sweeps.ts";
@@ -37,7 +43,12 @@ class Life {
   constructor(seed: number) {
     const { site } = this;
     this.#state = seed;
-    site.world.must({ name: "set-grant-plan", by, group: "pupils", plan: { amount: money(4 * page), span: "week", zone } });
+    site.world.must({
+      name: "set-grant-plan",
+      by,
+      group: "pupils",
+      plan: { amount: money(4 * page), span: "week", zone },
+    });
     const ids = [
       amelie,
       site.add("overdrawn", { overdraft: 10 * page, groups: ["pupils"] }),
@@ -60,7 +71,10 @@ class Life {
   /** Counts money that left the site or the person. */
   paidOut(person: Person, amount: number, outcome: unknown): boolean {
     if (isRefusal(outcome)) return false;
-    assert.ok(amount <= person.net - person.spent, `${person.id} got ${amount} out of ${person.net - person.spent}`);
+    assert.ok(
+      amount <= person.net - person.spent,
+      `${person.id} got ${amount} out of ${person.net - person.spent}`,
+    );
     person.net -= amount;
     return true;
   }
@@ -70,7 +84,8 @@ class Life {
 type Step = (life: Life, person: Person, amount: number) => boolean;
 
 const steps: Readonly<Record<string, Step>> = {
-  grant: (life, { id }, amount) => !isRefusal(life.site.grant(id, amount, addDays(dateAt(life.site.world.now, zone), 1 + life.below(9)))),
+  grant: (life, { id }, amount) =>
+    !isRefusal(life.site.grant(id, amount, addDays(dateAt(life.site.world.now, zone), 1 + life.below(9)))),
   "pay at the till": (life, person, amount) => {
     const row = life.site.payAtTill(person.id, amount, life.below(2) === 0 ? "cash" : "cheque");
     if (isRefusal(row)) return false;
@@ -95,7 +110,14 @@ const steps: Readonly<Record<string, Step>> = {
     return true;
   },
   "pay while cut off": ({ site }, person, amount) => {
-    const command = { name: "top-up", by, id: site.id(), user: person.id, amount: money(amount), reason: "cash" } as const;
+    const command = {
+      name: "top-up",
+      by,
+      id: site.id(),
+      user: person.id,
+      amount: money(amount),
+      reason: "cash",
+    } as const;
     site.drain({ kind: "paid-in", command, here: site.account(person.id).limited });
     person.net += amount;
     return true;
@@ -129,11 +151,16 @@ const steps: Readonly<Record<string, Step>> = {
     return true;
   },
   "pay out": (life, person, amount) => life.paidOut(person, amount, life.site.payOut(person.id, amount)),
-  "pay out cash": (life, person, amount) => life.paidOut(person, amount, life.site.payOutCash(person.id, amount)),
+  "pay out cash": (life, person, amount) =>
+    life.paidOut(person, amount, life.site.payOutCash(person.id, amount)),
   "give a voucher": (life, person) => {
     const code = life.site.id();
     const given = life.site.giveVoucher(person.id, code);
-    return !isRefusal(given) && life.paidOut(person, given.amount, given) && life.vouchers.push({ code, amount: given.amount }) > 0;
+    return (
+      !isRefusal(given) &&
+      life.paidOut(person, given.amount, given) &&
+      life.vouchers.push({ code, amount: given.amount }) > 0
+    );
   },
   "redeem a voucher": (life, person) => {
     const voucher = life.draw(life.vouchers);
@@ -170,7 +197,14 @@ test("own money is what was paid in, less what left and what prints took of it, 
       const name = names[life.below(names.length)] as string;
       const where = `seed ${seed}, step ${n}: ${name}`;
       try {
-        if (steps[name]?.(life, life.people[life.below(life.people.length)] as Person, (1 + life.below(12)) * page)) accepted.add(name);
+        if (
+          steps[name]?.(
+            life,
+            life.people[life.below(life.people.length)] as Person,
+            (1 + life.below(12)) * page,
+          )
+        )
+          accepted.add(name);
         for (const { id, net, spent } of life.people) assert.equal(life.site.pockets(id)[0], net - spent, id);
         if (n % 4 === 0) assert.deepEqual(life.site.world.breaches(), []);
       } catch (cause) {

@@ -10,7 +10,8 @@ import { keys } from "../../../daemon/state/keys.ts";
 import { Bursary, euro, page, zone } from "./pockets.ts";
 import { amelie, arrive, facts, jobOf, operator as by } from "./school.ts";
 
-const refusalOf = (outcome: unknown): string | undefined => (isRefusal(outcome) ? outcome.refused : undefined);
+const refusalOf = (outcome: unknown): string | undefined =>
+  isRefusal(outcome) ? outcome.refused : undefined;
 
 for (const [name, change] of [
   ["on overdraft", { overdraft: euro }],
@@ -61,7 +62,12 @@ test("a chargeback is owed beside a grant, outlasts it, and is paid by the next 
 
 test("a visitor's voucher holds the coins, not the free credit of the visitors' group", () => {
   const site = new Bursary();
-  site.world.must({ name: "set-grant-plan", by, group: "visitors", plan: { amount: money(euro), span: "day", zone } });
+  site.world.must({
+    name: "set-grant-plan",
+    by,
+    group: "visitors",
+    plan: { amount: money(euro), span: "day", zone },
+  });
   const visitor = site.visit("visit-1", "visitors");
   site.wait(0, visitor);
   assert.equal(refusalOf(site.giveVoucher(visitor, "v-1")), "bad-input");
@@ -99,7 +105,10 @@ test("a grant that has ended is not taken back out of own money", () => {
   site.grant(amelie, 2 * euro, "2026-01-06");
   site.world.now = Date.UTC(2026, 0, 7);
   const grant = { user: amelie, amount: money(2 * euro), next: "2026-01-06", zone, reason: "undone" };
-  assert.equal(refusalOf(site.world.propose({ name: "take-back-grant", by, id: site.id(), ...grant })), "account-limit-reached");
+  assert.equal(
+    refusalOf(site.world.propose({ name: "take-back-grant", by, id: site.id(), ...grant })),
+    "account-limit-reached",
+  );
 });
 
 test("a refund reaches a person who left: own money stays for them, granted money lapses", () => {
@@ -118,7 +127,10 @@ test("own money that a box holds or a print reserves is not paid out, whatever t
   site.payAtTill(ann, 3 * euro);
   const lent = site.lend(ann);
   const amounts = { missing: lent, spendable: 3 * euro - lent, account: userAccount(ann) };
-  assert.deepEqual(site.transfer(ann, amelie, 3 * euro), { refused: "account-limit-reached", with: { ...amounts, lent } });
+  assert.deepEqual(site.transfer(ann, amelie, 3 * euro), {
+    refused: "account-limit-reached",
+    with: { ...amounts, lent },
+  });
   site.drain({ kind: "returned", account: userAccount(ann), amount: money(lent) });
   site.reserve(ann, lent / page);
   assert.deepEqual(site.payOut(ann, 3 * euro), { refused: "account-limit-reached", with: amounts });
@@ -165,7 +177,8 @@ test("a dispute that is won undoes the write-off of its chargeback", () => {
 test("several refunds of one charge return own money first, then the grant spent last", () => {
   const early = { amount: money(300), next: "2026-02-01", zone };
   const late = { amount: money(200), next: "2026-09-01", zone };
-  const partsOf = (amount: number, before: number) => givenBackToGrants([early, late], money(1_000), money(amount), money(before));
+  const partsOf = (amount: number, before: number) =>
+    givenBackToGrants([early, late], money(1_000), money(amount), money(before));
   assert.deepEqual(partsOf(400, 0), []);
   assert.deepEqual(partsOf(200, 400), [{ ...late, amount: 100 }]);
   assert.deepEqual(partsOf(400, 600), [{ ...late, amount: 100 }, early]);

@@ -45,10 +45,16 @@ function withQuotas(): World {
 
 /** Amélie's pages and colour pages, the money of physics, the sheets of P-1. */
 const used = (world: World): number[] =>
-  [person, physics, project].flatMap((owner) => [...usedOf(world, owner).matchAll(/(\d+)\//g)].map(([, n]) => Number(n)));
+  [person, physics, project].flatMap((owner) =>
+    [...usedOf(world, owner).matchAll(/(\d+)\//g)].map(([, n]) => Number(n)),
+  );
 
 const makeFree = (world: World): void =>
-  void world.must({ name: "set-price", by: operator, profile: { name: "default" as PriceName, mono: zero, color: zero } });
+  void world.must({
+    name: "set-price",
+    by: operator,
+    profile: { name: "default" as PriceName, mono: zero, color: zero },
+  });
 
 function booksOf(rows: readonly Row[]): BooksFile {
   const books = new BooksFile(":memory:");
@@ -58,7 +64,9 @@ function booksOf(rows: readonly Row[]): BooksFile {
 
 const always = { from: 0, to: Number.MAX_SAFE_INTEGER };
 const reported = (world: World, by: "department" | "activity"): Record<string, number> =>
-  Object.fromEntries(report(booksOf(world.rows), { by, ...always }).lines.map(({ key, charged }) => [key, charged]));
+  Object.fromEntries(
+    report(booksOf(world.rows), { by, ...always }).lines.map(({ key, charged }) => [key, charged]),
+  );
 
 test("a refund of money gives back its share of the pages; named pages and colour pages go back as they are named", () => {
   const world = withQuotas();
@@ -66,13 +74,19 @@ test("a refund of money gives back its share of the pages; named pages and colou
   assert.deepEqual(used(world), [5, 2, 5_500, 5]);
   refund(world, print(world, 6, 4), 0, { pages: 4, colorPages: 4 });
   assert.deepEqual(used(world), [11, 2, 16_500, 11]);
-  assert.deepEqual([reported(world, "department"), reported(world, "activity")], [{ physics: 16_500 }, { "P-1": 16_500 }]);
+  assert.deepEqual(
+    [reported(world, "department"), reported(world, "activity")],
+    [{ physics: 16_500 }, { "P-1": 16_500 }],
+  );
 });
 
 test("no more pages or colour pages are refunded than came out, and nothing at all is no refund", () => {
   const world = withQuotas();
   const charge = print(world, 6, 4);
-  assert.deepEqual(refund(world, charge, 0, { pages: 11 }), refuse("bad-input", { field: "pages", detail: "too-big", n: 10 }));
+  assert.deepEqual(
+    refund(world, charge, 0, { pages: 11 }),
+    refuse("bad-input", { field: "pages", detail: "too-big", n: 10 }),
+  );
   assert.deepEqual(
     refund(world, charge, 0, { pages: 8, colorPages: 5 }),
     refuse("bad-input", { field: "colorPages", detail: "too-big", n: 4 }),
@@ -99,13 +113,18 @@ test("a refund goes to the department and activity that were checked at the rele
   refund(world, charge, 1_500);
   const { department, activity, pages } = world.rows.at(-1) as MoneyRow;
   assert.deepEqual([department, activity, pages], ["physics", "P-1", 3]);
-  assert.deepEqual([usedOf(world, physics), usedOf(world, music)], ["500/50000 amount a month", "1000/50000 amount a month"]);
+  assert.deepEqual(
+    [usedOf(world, physics), usedOf(world, music)],
+    ["500/50000 amount a month", "1000/50000 amount a month"],
+  );
   assert.deepEqual(reported(world, "department"), { music: 1_000, physics: 500 });
 });
 
 test("pages go back only while their period runs, never beyond what is used, and in today's unit", () => {
   const world = withQuotas();
-  const [first, second, third] = [print(world, 4), print(world, 6), print(world, 2)];
+  const first = print(world, 4);
+  const second = print(world, 6);
+  const third = print(world, 2);
   world.must({ name: "reset-quota", by: operator, owner: person });
   print(world, 1);
   refund(world, first, 2_000);
@@ -143,7 +162,9 @@ test("a print from before the quota, and one of a print server's log, are refund
   setQuota(world, person, { pages: 20 });
   print(world, 3);
   const job = "log-1" as JobId;
-  const prints = [{ job, number: 1, at: world.now, named: "amelie", user: amelie, title: "Cours", impressions: 2 }];
+  const prints = [
+    { job, number: 1, at: world.now, named: "amelie", user: amelie, title: "Cours", impressions: 2 },
+  ];
   world.must({ name: "count-prints", by: operator, printer: hall, prints });
   assert.ok(!isRefusal(refund(world, early, 2_000)) && !isRefusal(refund(world, unreservedChargeOf(job), 0)));
   assert.equal(usedOf(world, person), "3/20 pages a month");
@@ -158,7 +179,15 @@ test("copies give back pages and money; scans and faxes, which take no paper, on
   });
   for (const service of ["copy", "scan", "fax"] as const) {
     const sides = [{ color: false, size: "a4", count: 4 }] as const;
-    const copies = { copier: "library" as CopierName, job: service as JobId, number: 7, service, title: "", sides, user: amelie };
+    const copies = {
+      copier: "library" as CopierName,
+      job: service as JobId,
+      number: 7,
+      service,
+      title: "",
+      sides,
+      user: amelie,
+    };
     world.must({ name: "book-copies", by: byBox, ...copies });
   }
   assert.deepEqual(used(world), [4, 0, 6_400, 4]);
@@ -217,7 +246,8 @@ for (const way of ["at a printer", "by hand", "by hand after a jam"] as const)
     assert.deepEqual([used(world), reported(world, "activity")], [[12, 0, 20_000, 12], { "P-1": 20_000 }]);
     const [charge] = chargesOfJob(booksOf(world.rows), job);
     const id = charge?.reservation ?? unreservedChargeOf(job);
-    if (charge?.reservation) assert.deepEqual(refund(world, unreservedChargeOf(job), 5_000, { order }), refuse("job-not-possible"));
+    if (charge?.reservation)
+      assert.deepEqual(refund(world, unreservedChargeOf(job), 5_000, { order }), refuse("job-not-possible"));
     assert.deepEqual(refund(world, id, 5_000, { order }), { balance: 985_000 });
     assert.deepEqual([used(world), reported(world, "department")], [[9, 0, 15_000, 9], { physics: 15_000 }]);
     assert.deepEqual(world.breaches(), []);

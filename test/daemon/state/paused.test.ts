@@ -7,7 +7,14 @@ import { arrive, asAmelie, facts, hall, jobOf, operator, pages, school } from ".
 import { box, type World } from "./world.ts";
 
 const reserve = (world: World, id: string) =>
-  world.propose({ name: "reserve", by: asAmelie, job: id as JobId, printer: hall, ticket: plainTicket, settler: box });
+  world.propose({
+    name: "reserve",
+    by: asAmelie,
+    job: id as JobId,
+    printer: hall,
+    ticket: plainTicket,
+    settler: box,
+  });
 
 test("nothing is printed of a paused queue, or nothing of what came since, until it goes on", () => {
   const world = arrive(school());

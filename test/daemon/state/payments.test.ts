@@ -30,11 +30,15 @@ const contract = "cards" as ContractName;
 const payment = "QN0123456789ABCDEF0123456789" as PaymentId;
 const hugo = "u-hugo" as UserId;
 
-const accountOf = (world: World, user = amelie): Account => world.get(keys.account(userAccount(user))) as Account;
+const accountOf = (world: World, user = amelie): Account =>
+  world.get(keys.account(userAccount(user))) as Account;
 const moneyRows = (world: World): MoneyRow[] => world.rows.filter(isMoneyRow);
 
 /** Amélie pays ten euros. */
-function paying(mode: PaymentMode = "live", credit?: Money): { world: World; credit: Command<"credit-payment"> } {
+function paying(
+  mode: PaymentMode = "live",
+  credit?: Money,
+): { world: World; credit: Command<"credit-payment"> } {
   const world = school(credit);
   world.must({
     name: "set-payment-contract",
@@ -43,9 +47,30 @@ function paying(mode: PaymentMode = "live", credit?: Money): { world: World; cre
     secrets: { key: "sealed" },
   });
   const amount = money(100_000);
-  const begun = { id: payment, contract, mode, user: amelie, amount, state: "open", box, at: world.now, until: world.now } as const;
+  const begun = {
+    id: payment,
+    contract,
+    mode,
+    user: amelie,
+    amount,
+    state: "open",
+    box,
+    at: world.now,
+    until: world.now,
+  } as const;
   world.must({ name: "begin-payment", by: asAmelie, payment: begun });
-  return { world, credit: { name: "credit-payment", by: byBox, id: creditOf(payment), payment, user: amelie, amount, reason: "Stripe" } };
+  return {
+    world,
+    credit: {
+      name: "credit-payment",
+      by: byBox,
+      id: creditOf(payment),
+      payment,
+      user: amelie,
+      amount,
+      reason: "Stripe",
+    },
+  };
 }
 
 test("a payment is credited once, however often, by whichever box, and also when its receipt is long gone", () => {
@@ -54,7 +79,10 @@ test("a payment is credited once, however often, by whichever box, and also when
   assert.deepEqual(first, { balance: 150_000 });
   assert.deepEqual(world.must({ ...credit, by: { kind: "box", name: "another" } }), first);
   const row = moneyRows(world).at(-1);
-  assert.deepEqual([row?.kind, row?.means, row?.payment, row?.legs[1]?.account], ["top-up", "online", payment, "online"]);
+  assert.deepEqual(
+    [row?.kind, row?.means, row?.payment, row?.legs[1]?.account],
+    ["top-up", "online", payment, "online"],
+  );
   const books = [...world.rows];
   for (const { id } of books) world.records.delete(keys.row(id));
   world.records.delete(keys.receipt(creditOf(payment)));
@@ -77,30 +105,59 @@ test("a request to begin that arrives again after the credit does not open the p
 
 test("a person whose account was closed meanwhile begins no payment", () => {
   const { world } = paying();
-  const next = { ...(world.get(keys.payment(payment)) as Payment), id: `${payment.slice(0, -1)}0` as PaymentId };
+  const next = {
+    ...(world.get(keys.payment(payment)) as Payment),
+    id: `${payment.slice(0, -1)}0` as PaymentId,
+  };
   world.must({ name: "close-user", by: operator, user: amelie, jobs: [], reason: "left" });
-  assert.deepEqual(world.propose({ name: "begin-payment", by: asAmelie, payment: next }), { refused: "account-closed" });
+  assert.deepEqual(world.propose({ name: "begin-payment", by: asAmelie, payment: next }), {
+    refused: "account-closed",
+  });
   assert.equal(world.must({ name: "begin-payment", by: byBox, payment: next }).state, "open");
 });
 
 test("another amount, another person, another id or a trial is no credit", () => {
   const { world, credit } = paying();
   for (const wrong of [{ amount: money(1_000_000) }, { id: "mine" as CommandId }, { user: hugo }])
-    assert.ok(isRefusal(world.propose({ ...credit, ...wrong } as Command<"credit-payment">)), JSON.stringify(wrong));
-  assert.ok(isRefusal(world.propose({ name: "change-payment", by: byBox, payment, change: { state: "paid" } })), "real money is credited");
+    assert.ok(
+      isRefusal(world.propose({ ...credit, ...wrong } as Command<"credit-payment">)),
+      JSON.stringify(wrong),
+    );
+  assert.ok(
+    isRefusal(world.propose({ name: "change-payment", by: byBox, payment, change: { state: "paid" } })),
+    "real money is credited",
+  );
   const trial = paying("test");
   assert.ok(isRefusal(trial.world.propose(trial.credit)));
-  assert.equal(trial.world.must({ name: "change-payment", by: byBox, payment, change: { state: "paid" } }).state, "paid");
+  assert.equal(
+    trial.world.must({ name: "change-payment", by: byBox, payment, change: { state: "paid" } }).state,
+    "paid",
+  );
   assert.equal(accountOf(trial.world).balance, 50_000);
 });
 
 test("money that the provider takes back is owed where it was spent, and the next payment pays it first", () => {
   const { world, credit } = paying("live", money(0));
   world.must(credit);
-  world.must({ name: "adjust", by: operator, id: "spent" as CommandId, user: amelie, amount: money(-70_000), reason: "spent" });
+  world.must({
+    name: "adjust",
+    by: operator,
+    id: "spent" as CommandId,
+    user: amelie,
+    amount: money(-70_000),
+    reason: "spent",
+  });
   const reverse = (total: number): Command<"reverse-payment"> => {
     const sum = money(total);
-    return { name: "reverse-payment", by: byBox, id: reversalOf(payment, sum), payment, user: amelie, total: sum, reason: "Stripe" };
+    return {
+      name: "reverse-payment",
+      by: byBox,
+      id: reversalOf(payment, sum),
+      payment,
+      user: amelie,
+      total: sum,
+      reason: "Stripe",
+    };
   };
   assert.deepEqual(world.must(reverse(20_000)), { balance: 10_000 });
   assert.deepEqual(world.must(reverse(20_000)), { balance: 10_000 }, "said again");
@@ -108,7 +165,14 @@ test("money that the provider takes back is owed where it was spent, and the nex
   assert.equal(accountOf(world).owed, 70_000);
   assert.deepEqual(world.breaches(), []);
   assert.ok(isRefusal(world.propose(reverse(100_001))), "never more than was paid");
-  world.must({ name: "top-up", by: operator, id: "later" as CommandId, user: amelie, amount: money(90_000), reason: "cash" });
+  world.must({
+    name: "top-up",
+    by: operator,
+    id: "later" as CommandId,
+    user: amelie,
+    amount: money(90_000),
+    reason: "cash",
+  });
   assert.deepEqual([accountOf(world).balance, accountOf(world).owed], [20_000, undefined]);
   assert.deepEqual(world.breaches(), []);
 });
@@ -116,9 +180,22 @@ test("money that the provider takes back is owed where it was spent, and the nex
 /** Ten pages for 0.50, of which Amélie wants three back. */
 function asking(): { world: World; reservation: ReservationId } {
   const world = arrive(school(), jobOf("j1", facts(10)));
-  const { id: reservation } = world.must({ name: "reserve", by: asAmelie, job: "j1" as JobId, printer: hall, settler: box });
+  const { id: reservation } = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as JobId,
+    printer: hall,
+    settler: box,
+  });
   world.must({ name: "settle", by: byBox, reservation, evidence: printed(10) });
-  const request = { reservation, job: "j1", pages: 3, printed: 10, amount: money(1_500), reason: "three are blank" };
+  const request = {
+    reservation,
+    job: "j1",
+    pages: 3,
+    printed: 10,
+    amount: money(1_500),
+    reason: "three are blank",
+  };
   world.must({ name: "request-refund", by: asAmelie, user: amelie, request });
   return { world, reservation };
 }
@@ -165,7 +242,15 @@ test("a refused request gives nothing, and a refund at the desk meanwhile is not
   refused.world.must(no);
   assert.equal(accountOf(refused.world).balance, 45_000);
   const { world, reservation } = asking();
-  world.must({ name: "refund", by: operator, id: refundOf(reservation), user: amelie, reservation, amount: money(5_000), reason: "all" });
+  world.must({
+    name: "refund",
+    by: operator,
+    id: refundOf(reservation),
+    user: amelie,
+    reservation,
+    amount: money(5_000),
+    reason: "all",
+  });
   assert.deepEqual(world.propose({ ...no, reservation, amount: money(1_000) }), refuse("refunded-before"));
   assert.equal(accountOf(world).balance, 50_000);
 });
@@ -192,15 +277,37 @@ test("the refunds that a person asked for are erased with them", () => {
   const by = operator;
   world.must({ name: "close-user", by, user: amelie, jobs: [], reason: "left" });
   const { balance } = accountOf(world);
-  world.must({ name: "pay-out", by, id: "o1" as CommandId, user: amelie, amount: balance, reason: "SEPA 118" });
+  world.must({
+    name: "pay-out",
+    by,
+    id: "o1" as CommandId,
+    user: amelie,
+    amount: balance,
+    reason: "SEPA 118",
+  });
   const marks = { salt: "s", hashes: [] };
-  world.must({ name: "erase-user", by, user: amelie, marks, tokens: [], sessions: [], refunds: [reservation] });
+  world.must({
+    name: "erase-user",
+    by,
+    user: amelie,
+    marks,
+    tokens: [],
+    sessions: [],
+    refunds: [reservation],
+  });
   assert.equal(world.get(keys.refundRequest(reservation)), undefined);
 });
 
 test("credit goes from one person to another in one act, where that is allowed, and never from nothing", () => {
   const world = school();
-  world.must({ name: "add-user", by: operator, user: hugo, login: "hugo", displayName: "Hugo", limited: true });
+  world.must({
+    name: "add-user",
+    by: operator,
+    user: hugo,
+    login: "hugo",
+    displayName: "Hugo",
+    limited: true,
+  });
   const gift = {
     name: "transfer",
     by: asAmelie,

@@ -4,22 +4,44 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { type Account, ownMoney } from "../../../daemon/domain/account.ts";
 import { plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
-import { type CommandId, type JobId, type PriceName, refundOf, type ReservationId } from "../../../daemon/domain/ids.ts";
+import {
+  type CommandId,
+  type JobId,
+  type PriceName,
+  refundOf,
+  type ReservationId,
+} from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Capabilities } from "../../../daemon/domain/printing.ts";
 import { type QuotaOwner, quotaAccount, spanAt } from "../../../daemon/domain/quota.ts";
 import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
 import { creditNow } from "../../../daemon/state/credit.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { type Limit, Notebook, type PaidPrint, reckon, type PageKind, type Tariff, type PrintOptions } from "./pencil.ts";
+import {
+  type Limit,
+  Notebook,
+  type PaidPrint,
+  reckon,
+  type PageKind,
+  type Tariff,
+  type PrintOptions,
+} from "./pencil.ts";
 import { amelie, arrive, asAmelie, byBox, hall, jobOf, operator as by, printed, school } from "./school.ts";
 import { box, type World } from "./world.ts";
 import { isSweep } from "../../runner/sweeps.ts";
 
 const zone = "Europe/Paris";
 const able: Capabilities = {
-  ...{ makeModel: "Test", formats: ["application/pdf"], color: true, duplex: true, copies: 99, media: [], askedAt: 1 },
-  ...{ colorModes: ["auto", "color", "monochrome"], finishes: ["staple", "fold-half"], paperTypes: ["cardstock"] },
+  makeModel: "Test",
+  formats: ["application/pdf"],
+  color: true,
+  duplex: true,
+  copies: 99,
+  media: [],
+  askedAt: 1,
+  colorModes: ["auto", "color", "monochrome"],
+  finishes: ["staple", "fold-half"],
+  paperTypes: ["cardstock"],
 };
 const dayMs = 86_400_000;
 const noon = Date.UTC(2026, 7, 25, 12);
@@ -37,7 +59,11 @@ class SchoolOffice {
   readonly notebook: Notebook;
   readonly #limits: readonly Limit[];
   readonly #tariff: Tariff;
-  readonly #paid: { readonly reservation: ReservationId; readonly price: number; readonly paid: PaidPrint }[] = [];
+  readonly #paid: {
+    readonly reservation: ReservationId;
+    readonly price: number;
+    readonly paid: PaidPrint;
+  }[] = [];
   #serial = 0;
 
   constructor(limits: readonly Limit[], tariff: Tariff) {
@@ -48,11 +74,20 @@ class SchoolOffice {
     world.now = noon;
     world.must({ name: "report-printer", by: byBox, printer: hall, capabilities: able });
     const groups = tariff.groups.map((_, i) => `group ${i}`);
-    world.must({ name: "change-user", by, user: amelie, change: { department: "physics", activities: ["P-2026"], groups } });
+    world.must({
+      name: "change-user",
+      by,
+      user: amelie,
+      change: { department: "physics", activities: ["P-2026"], groups },
+    });
     const profile = {
-      ...{ name: "default" as PriceName, mono: money(tariff.mono), color: money(tariff.color) },
-      ...{ sizes: { a5: inPermille(tariff.a5), a3: inPermille(tariff.a3) }, duplex: inPermille(tariff.duplex) },
-      ...{ sheet: money(tariff.sheet), finishing: money(tariff.finishing) },
+      name: "default" as PriceName,
+      mono: money(tariff.mono),
+      color: money(tariff.color),
+      sizes: { a5: inPermille(tariff.a5), a3: inPermille(tariff.a3) },
+      duplex: inPermille(tariff.duplex),
+      sheet: money(tariff.sheet),
+      finishing: money(tariff.finishing),
       finishes: { fold: money(tariff.fold) },
       paperTypes: { cardstock: money(tariff.card) },
       groups: Object.fromEntries(tariff.groups.map((share, i) => [`group ${i}`, inPermille(share)])),
@@ -62,7 +97,11 @@ class SchoolOffice {
       const byUnit = theirs.map(({ unit, limit }) => [unit === "sheets" ? "pages" : unit, limit] as const);
       const sheets = theirs.some(({ unit }) => unit === "sheets") ? { sheets: true as const } : {};
       const { span } = theirs[0] as Limit;
-      world.must({ name: "set-quota", by, quota: { owner: owners[kind], limits: Object.fromEntries(byUnit), span, zone, ...sheets } });
+      world.must({
+        name: "set-quota",
+        by,
+        quota: { owner: owners[kind], limits: Object.fromEntries(byUnit), span, zone, ...sheets },
+      });
     }
   }
 
@@ -73,14 +112,31 @@ class SchoolOffice {
   #id = (): CommandId => `c-${this.#serial++}` as CommandId;
 
   topUp(amount: number): void {
-    this.world.must({ name: "top-up", by, id: this.#id(), user: amelie, amount: money(amount), reason: "cash" });
+    this.world.must({
+      name: "top-up",
+      by,
+      id: this.#id(),
+      user: amelie,
+      amount: money(amount),
+      reason: "cash",
+    });
     this.notebook.own += amount;
   }
 
   grant(amount: number, days: number): void {
-    const day = (after: number): string => new Date(this.world.now + after * dayMs).toISOString().slice(0, 10);
+    const day = (after: number): string =>
+      new Date(this.world.now + after * dayMs).toISOString().slice(0, 10);
     const next = day(days + 1);
-    this.world.must({ name: "grant-credit", by, id: this.#id(), user: amelie, amount: money(amount), next, zone, reason: "term" });
+    this.world.must({
+      name: "grant-credit",
+      by,
+      id: this.#id(),
+      user: amelie,
+      amount: money(amount),
+      next,
+      zone,
+      reason: "term",
+    });
     this.notebook.free.push({ amount, last: day(days) });
   }
 
@@ -93,7 +149,9 @@ class SchoolOffice {
     const { world, notebook } = this;
     const id = `j${this.#serial++}` as JobId;
     const ticket: Ticket = {
-      ...{ ...plainTicket, copies: wish.copies, color: wish.black ? "monochrome" : "auto" },
+      ...plainTicket,
+      copies: wish.copies,
+      color: wish.black ? "monochrome" : "auto",
       ...(wish.bothSides ? { sides: "two-sided-long-edge" } : {}),
       ...(wish.staple ? { finishing: "staple" } : {}),
       ...(wish.fold ? { finishes: ["fold-half"] } : {}),
@@ -103,10 +161,12 @@ class SchoolOffice {
     const all = reckon(document, wish, this.#tariff);
     const lacking = notebook.lacking(all, this.#now);
     const held = world.propose({ name: "reserve", by: asAmelie, job: id, printer: hall, settler: box });
-    if (isRefusal(held)) return assert.ok(lacking.has(lackOf(held)), `${JSON.stringify(held)}, by the manual ${[...lacking]}`);
+    if (isRefusal(held))
+      return assert.ok(lacking.has(lackOf(held)), `${JSON.stringify(held)}, by the manual ${[...lacking]}`);
     assert.equal(lacking.size, 0, `printed, by the manual it lacks ${[...lacking]}`);
     assert.equal(held.quote.total, all.price);
-    const isStopped = wish.copies === 1 && came > 0 && came < all.pages && document.every(({ size }) => size !== "a3");
+    const isStopped =
+      wish.copies === 1 && came > 0 && came < all.pages && document.every(({ size }) => size !== "a3");
     const out = isStopped ? reckon(document, wish, this.#tariff, came) : all;
     const evidence = printed(out.pages, isStopped ? "aborted" : "completed");
     const answer = world.must({ name: "settle", by: byBox, reservation: held.id, evidence });
@@ -117,7 +177,15 @@ class SchoolOffice {
   refund(which: number): void {
     const { reservation, price, paid } = this.#paid[which % this.#paid.length] ?? {};
     if (!reservation || !paid || !price || paid.refunded) return;
-    const command = { name: "refund", by, id: refundOf(reservation), user: amelie, reservation, amount: money(price), reason: "blank" };
+    const command = {
+      name: "refund",
+      by,
+      id: refundOf(reservation),
+      user: amelie,
+      reservation,
+      amount: money(price),
+      reason: "blank",
+    };
     this.world.must(command as Parameters<World["must"]>[0]);
     this.notebook.refund(paid);
   }
@@ -125,13 +193,14 @@ class SchoolOffice {
   /** People see what the pencil says. */
   audit(): void {
     const { world, notebook } = this;
-    const account = creditNow(world as Parameters<typeof creditNow>[0], amelie, world.now)?.account as Account;
+    const account = creditNow(world as Parameters<typeof creditNow>[0], amelie, world.now)
+      ?.account as Account;
     assert.deepEqual([ownMoney(account), account.granted ?? 0], [notebook.own, notebook.freeNow(this.#now)]);
     const left = this.#limits.map(({ owner, unit, span, limit }) => {
       const { first } = spanAt({ span, zone }, world.now);
-      const counter = world.get(keys.account(quotaAccount(owners[owner], unit === "sheets" ? "pages" : unit, first))) as
-        | Account
-        | undefined;
+      const counter = world.get(
+        keys.account(quotaAccount(owners[owner], unit === "sheets" ? "pages" : unit, first)),
+      ) as Account | undefined;
       return counter?.balance ?? limit;
     });
     assert.deepEqual(left, notebook.leftNow(this.#now));
@@ -139,13 +208,22 @@ class SchoolOffice {
 }
 
 const lackOf = ({ refused, with: facts }: Refusal): string =>
-  refused === "account-limit-reached" ? "credit" : refused === "quota-reached" ? String(facts?.["owner"]) : refused;
+  refused === "account-limit-reached"
+    ? "credit"
+    : refused === "quota-reached"
+      ? String(facts?.["owner"])
+      : refused;
 
 const share = fc.constantFrom("0", "0.333", "0.5", "0.9", "1", "1.001", "2");
 const tariff: fc.Arbitrary<Tariff> = fc.record({
-  ...{ mono: fc.integer({ min: 1, max: 999 }), color: fc.integer({ min: 1, max: 2999 }) },
-  ...{ a5: fc.constantFrom("0.5", "0.705", "1"), a3: fc.constantFrom("1", "1.5", "2"), duplex: fc.constantFrom("0.9", "0.333", "1") },
-  ...{ sheet: fc.constantFrom(0, 7, 50), finishing: fc.constantFrom(0, 133), groups: fc.array(share, { maxLength: 2 }) },
+  mono: fc.integer({ min: 1, max: 999 }),
+  color: fc.integer({ min: 1, max: 2999 }),
+  a5: fc.constantFrom("0.5", "0.705", "1"),
+  a3: fc.constantFrom("1", "1.5", "2"),
+  duplex: fc.constantFrom("0.9", "0.333", "1"),
+  sheet: fc.constantFrom(0, 7, 50),
+  finishing: fc.constantFrom(0, 133),
+  groups: fc.array(share, { maxLength: 2 }),
   fold: fc.constantFrom(0, 71),
   card: fc.constantFrom(0, 333),
 });
@@ -161,14 +239,22 @@ const limitOf = (owner: Limit["owner"]): fc.Arbitrary<readonly Limit[]> =>
     .map(({ span, sheets, ...limits }) =>
       (["pages", "color", "amount"] as const).flatMap((unit) => {
         const limit = limits[unit];
-        return limit === undefined ? [] : [{ owner, unit: unit === "pages" && sheets ? "sheets" : unit, limit, span }];
+        return limit === undefined
+          ? []
+          : [{ owner, unit: unit === "pages" && sheets ? "sheets" : unit, limit, span }];
       }),
     );
 const limits = fc.tuple(limitOf("user"), limitOf("department"), limitOf("activity")).map((all) => all.flat());
 
-const pageKind: fc.Arbitrary<PageKind> = fc.record({ color: fc.boolean(), size: fc.constantFrom("a4", "a4", "a5", "a3") });
+const pageKind: fc.Arbitrary<PageKind> = fc.record({
+  color: fc.boolean(),
+  size: fc.constantFrom("a4", "a4", "a5", "a3"),
+});
 const wish: fc.Arbitrary<PrintOptions> = fc.record({
-  ...{ copies: fc.constantFrom(1, 1, 2, 3), black: fc.boolean(), bothSides: fc.boolean(), staple: fc.boolean() },
+  copies: fc.constantFrom(1, 1, 2, 3),
+  black: fc.boolean(),
+  bothSides: fc.boolean(),
+  staple: fc.boolean(),
   fold: fc.boolean(),
   card: fc.boolean(),
 });
@@ -211,9 +297,27 @@ const acts: fc.Arbitrary<Act> = fc.oneof(
 );
 
 test("three black pages at 0.05 cost 0.135 on both sides with 0.9, by the pencil and by the box", () => {
-  const list: Tariff = { mono: 500, color: 2000, a5: "1", a3: "2", duplex: "0.9", sheet: 0, finishing: 0, fold: 0, card: 0, groups: [] };
+  const list: Tariff = {
+    mono: 500,
+    color: 2000,
+    a5: "1",
+    a3: "2",
+    duplex: "0.9",
+    sheet: 0,
+    finishing: 0,
+    fold: 0,
+    card: 0,
+    groups: [],
+  };
   const black = { color: false, size: "a4" } as const;
-  const order: PrintOptions = { copies: 1, black: false, bothSides: true, staple: false, fold: false, card: false };
+  const order: PrintOptions = {
+    copies: 1,
+    black: false,
+    bothSides: true,
+    staple: false,
+    fold: false,
+    card: false,
+  };
   assert.equal(reckon([black, black, black], order, list).price, 1350);
   const office = new SchoolOffice([], list);
   office.topUp(1350);

@@ -51,9 +51,16 @@ export interface Use {
 }
 
 /** Price of a print, of which `came` pages came out: those of one copy in their order. */
-export function reckon(document: readonly PageKind[], wish: PrintOptions, tariff: Tariff, came = document.length * wish.copies): Use {
+export function reckon(
+  document: readonly PageKind[],
+  wish: PrintOptions,
+  tariff: Tariff,
+  came = document.length * wish.copies,
+): Use {
   const isWhole = came === document.length * wish.copies;
-  const pages = isWhole ? Array.from({ length: wish.copies }, () => document).flat() : document.slice(0, came);
+  const pages = isWhole
+    ? Array.from({ length: wish.copies }, () => document).flat()
+    : document.slice(0, came);
   const isTwoSided = wish.bothSides && document.length > 1;
   const sheetsOf = (n: number): number => (isTwoSided ? Math.ceil(n / 2) : n);
   const sheets = isWhole ? wish.copies * sheetsOf(document.length) : sheetsOf(came);
@@ -66,11 +73,15 @@ export function reckon(document: readonly PageKind[], wish: PrintOptions, tariff
   });
   const stapled = wish.staple && isWhole && sheetsOf(document.length) > 1 ? wish.copies : 0;
   const extras = [wish.fold && isWhole ? tariff.fold * wish.copies : 0, wish.card ? tariff.card * sheets : 0];
-  const everybodys = [...lines, tariff.sheet * sheets, tariff.finishing * stapled, ...extras].reduce((sum, line) => sum + line, 0);
+  const everybodys = [...lines, tariff.sheet * sheets, tariff.finishing * stapled, ...extras].reduce(
+    (sum, line) => sum + line,
+    0,
+  );
   const [cheapest = "1"] = tariff.groups.toSorted((a, b) => Number(a) - Number(b));
   return {
     price: rounded(times(whole(everybodys), fraction(cheapest))),
-    ...{ pages: pages.length, sheets },
+    pages: pages.length,
+    sheets,
     color: wish.black ? 0 : pages.filter(({ color }) => color).length,
   };
 }
@@ -91,7 +102,8 @@ const spans: { readonly [S in Limit["span"]]: (date: Date) => string | number } 
   year: (date) => date.getUTCFullYear() + (date.getUTCMonth() >= 8 ? 1 : 0),
 };
 
-const usedOf = ({ unit }: Limit, { price, pages, color, sheets }: Use): number => ({ amount: price, pages, color, sheets })[unit];
+const usedOf = ({ unit }: Limit, { price, pages, color, sheets }: Use): number =>
+  ({ amount: price, pages, color, sheets })[unit];
 
 /** Free credit with its last day, such as `2026-08-31`. */
 interface Free {
@@ -132,7 +144,9 @@ export class Notebook {
   /** Owners of the quotas that lack something for this print, and "credit". */
   lacking(use: Use, now: Date): ReadonlySet<string> {
     const left = this.leftNow(now);
-    const short = this.#limits.filter((limit, i) => usedOf(limit, use) > (left[i] ?? 0)).map(({ owner }) => owner);
+    const short = this.#limits
+      .filter((limit, i) => usedOf(limit, use) > (left[i] ?? 0))
+      .map(({ owner }) => owner);
     return new Set([...short, ...(use.price > this.own + this.freeNow(now) ? ["credit"] : [])]);
   }
 

@@ -92,7 +92,9 @@ test("whatever came, changed and left, the pages of every order are everybody so
         const wanted = [...now.values()]
           .filter((one) => one.closed === closed && (!closed || one.balance !== 0))
           .filter((one) => {
-            const said = plain(`${userOf(one).login}\t${one.name}\t${one.department ?? ""}\t${one.groups?.join(", ") ?? ""}`);
+            const said = plain(
+              `${userOf(one).login}\t${one.name}\t${one.department ?? ""}\t${one.groups?.join(", ") ?? ""}`,
+            );
             return words.every((word) => said.includes(word));
           })
           .map((one) => ({ key: keyOf(one), id: `u-${one.n}` }))

@@ -44,7 +44,11 @@ export class Bursary {
     world.must({ name: "set-till", by, till: desk });
     world.must({ name: "open-till", by, id: this.id(), till: desk.name, float: money(1_000 * euro) });
     world.must({ name: "set-transfers", by, open: true });
-    world.must({ name: "set-payment-contract", by, contract: { name: contract, provider: "stripe", mode: "live" } });
+    world.must({
+      name: "set-payment-contract",
+      by,
+      contract: { name: contract, provider: "stripe", mode: "live" },
+    });
   }
 
   id(): CommandId {
@@ -55,8 +59,17 @@ export class Bursary {
   add(login: string, change: { limited?: boolean; overdraft?: number; groups?: string[] } = {}): UserId {
     const user = `u-${login}` as UserId;
     const { limited = true, overdraft, groups } = change;
-    this.world.must({ name: "add-user", by, user, login, displayName: login, limited, ...defined({ groups }) });
-    if (overdraft) this.world.must({ name: "change-user", by, user, change: { overdraft: money(overdraft) } });
+    this.world.must({
+      name: "add-user",
+      by,
+      user,
+      login,
+      displayName: login,
+      limited,
+      ...defined({ groups }),
+    });
+    if (overdraft)
+      this.world.must({ name: "change-user", by, user, change: { overdraft: money(overdraft) } });
     return user;
   }
 
@@ -64,7 +77,15 @@ export class Bursary {
     const user = `u-${login}` as UserId;
     const session = { hash: `s-${login}`, address: "192.0.2.7", agent: "test" };
     const names = { user, login, displayName: login, language: "en" } as const;
-    this.world.must({ name: "begin-visit", by: byBox, ...names, index: `code-${login}`, digits: 6, session, ...defined({ group }) });
+    this.world.must({
+      name: "begin-visit",
+      by: byBox,
+      ...names,
+      index: `code-${login}`,
+      digits: 6,
+      session,
+      ...defined({ group }),
+    });
     return user;
   }
 
@@ -79,36 +100,86 @@ export class Bursary {
   }
 
   grant(user: UserId, amount: number, next = "2026-09-01"): Outcome<"grant-credit"> {
-    return this.world.propose({ name: "grant-credit", by, id: this.id(), user, amount: money(amount), next, zone, reason });
+    return this.world.propose({
+      name: "grant-credit",
+      by,
+      id: this.id(),
+      user,
+      amount: money(amount),
+      next,
+      zone,
+      reason,
+    });
   }
 
   /** Answers the row of the payment. */
   payAtTill(user: UserId, amount: number, form: PayForm = "cash"): RowId | Refusal {
     const id = this.id();
-    const paid = this.world.propose({ name: "top-up", by, id, user, amount: money(amount), reason, till: { name: desk.name, form } });
+    const paid = this.world.propose({
+      name: "top-up",
+      by,
+      id,
+      user,
+      amount: money(amount),
+      reason,
+      till: { name: desk.name, form },
+    });
     return isRefusal(paid) ? paid : rowId(id, 0);
   }
 
   takeBack(payment: RowId): Outcome<"take-back"> {
-    return this.world.propose({ name: "take-back", by, id: takenBackOf(payment), till: desk.name, payment, reason });
+    return this.world.propose({
+      name: "take-back",
+      by,
+      id: takenBackOf(payment),
+      till: desk.name,
+      payment,
+      reason,
+    });
   }
 
   beginPayment(user: UserId, amount: number): PaymentId {
     const id = `QN${this.id().slice(2)}` as PaymentId;
     const at = this.world.now;
-    const payment: Payment = { id, user, contract, amount: money(amount), mode: "live", state: "open", box, at, until: at + 600_000 };
+    const payment: Payment = {
+      id,
+      user,
+      contract,
+      amount: money(amount),
+      mode: "live",
+      state: "open",
+      box,
+      at,
+      until: at + 600_000,
+    };
     this.world.must({ name: "begin-payment", by: byBox, payment });
     return id;
   }
 
   payOnline(user: UserId, amount: number): PaymentId {
     const payment = this.beginPayment(user, amount);
-    this.world.must({ name: "credit-payment", by: byBox, id: creditOf(payment), payment, user, amount: money(amount), reason });
+    this.world.must({
+      name: "credit-payment",
+      by: byBox,
+      id: creditOf(payment),
+      payment,
+      user,
+      amount: money(amount),
+      reason,
+    });
     return payment;
   }
 
   reverse(user: UserId, payment: PaymentId, total: number): Outcome<"reverse-payment"> {
-    return this.world.propose({ name: "reverse-payment", by, id: reversalOf(payment, total), payment, user, total: money(total), reason });
+    return this.world.propose({
+      name: "reverse-payment",
+      by,
+      id: reversalOf(payment, total),
+      payment,
+      user,
+      total: money(total),
+      reason,
+    });
   }
 
   reserve(user: UserId, pages: number): ReservationId | Refusal {
@@ -132,19 +203,51 @@ export class Bursary {
   }
 
   refund(user: UserId, reservation: ReservationId, amount: number): Outcome<"refund"> {
-    return this.world.propose({ name: "refund", by, id: refundOf(reservation), user, reservation, amount: money(amount), reason });
+    return this.world.propose({
+      name: "refund",
+      by,
+      id: refundOf(reservation),
+      user,
+      reservation,
+      amount: money(amount),
+      reason,
+    });
   }
 
   adjust(user: UserId, amount: number, own?: true): Outcome<"adjust"> {
-    return this.world.propose({ name: "adjust", by, id: this.id(), user, amount: money(amount), reason, ...defined({ own }) });
+    return this.world.propose({
+      name: "adjust",
+      by,
+      id: this.id(),
+      user,
+      amount: money(amount),
+      reason,
+      ...defined({ own }),
+    });
   }
 
   writeOff(user: UserId, amount: number): Outcome<"settle-debt"> {
-    return this.world.propose({ name: "settle-debt", by, id: this.id(), user, amount: money(amount), how: "written-off", reason });
+    return this.world.propose({
+      name: "settle-debt",
+      by,
+      id: this.id(),
+      user,
+      amount: money(amount),
+      how: "written-off",
+      reason,
+    });
   }
 
   transfer(user: UserId, to: UserId, amount: number): Outcome<"transfer"> {
-    return this.world.propose({ name: "transfer", by, id: this.id(), user, to, amount: money(amount), reason });
+    return this.world.propose({
+      name: "transfer",
+      by,
+      id: this.id(),
+      user,
+      to,
+      amount: money(amount),
+      reason,
+    });
   }
 
   payOut(user: UserId, amount: number): Outcome<"pay-out"> {
@@ -152,11 +255,26 @@ export class Bursary {
   }
 
   payOutCash(user: UserId, amount: number): Outcome<"pay-out-cash"> {
-    return this.world.propose({ name: "pay-out-cash", by, id: this.id(), till: desk.name, user, amount: money(amount), reason });
+    return this.world.propose({
+      name: "pay-out-cash",
+      by,
+      id: this.id(),
+      till: desk.name,
+      user,
+      amount: money(amount),
+      reason,
+    });
   }
 
   giveVoucher(user: UserId, voucher: string): Outcome<"give-voucher"> {
-    return this.world.propose({ name: "give-voucher", by, id: this.id(), user, batch: { id: "visits", title: "Visits" }, voucher });
+    return this.world.propose({
+      name: "give-voucher",
+      by,
+      id: this.id(),
+      user,
+      batch: { id: "visits", title: "Visits" },
+      voucher,
+    });
   }
 
   redeem(user: UserId, voucher: string): Outcome<"redeem-voucher"> {
@@ -169,7 +287,13 @@ export class Bursary {
 
   /** Sets credit aside for the box, and answers how much. */
   lend(user: UserId): number {
-    return this.world.must({ name: "grant-allowance", by: byBox, box, account: userAccount(user), wanted: money(0) }).granted;
+    return this.world.must({
+      name: "grant-allowance",
+      by: byBox,
+      box,
+      account: userAccount(user),
+      wanted: money(0),
+    }).granted;
   }
 
   /** Books one fact of the box's journal. */

@@ -26,7 +26,11 @@ export function sidesOut(pages: readonly Page[], { copies, black, numberUp }: Sa
   const copy: Side[] = [];
   for (let i = 0; i < pages.length; i += numberUp) {
     const together = pages.slice(i, i + numberUp);
-    copy.push({ color: !black && together.some((page) => page.color), size: together[0]!.size, place: copy.length });
+    copy.push({
+      color: !black && together.some((page) => page.color),
+      size: together[0]!.size,
+      place: copy.length,
+    });
   }
   return Array.from({ length: copies }, () => copy).flat();
 }
@@ -41,8 +45,11 @@ export function costOf(sides: readonly Side[], list: PriceList): number {
 /** Price of `count` sides that came out: of one copy the first; of several the order is unknown, so the cheapest. */
 export function costOfSome(sides: readonly Side[], count: number, copies: number, list: PriceList): number {
   if (copies === 1 || count === sides.length) return costOf(sides.slice(0, count), list);
-  const cheapest = sides.toSorted((a, b) => thousandthsOf(a, list) - thousandthsOf(b, list) || a.place - b.place);
+  const cheapest = sides.toSorted(
+    (a, b) => thousandthsOf(a, list) - thousandthsOf(b, list) || a.place - b.place,
+  );
   return costOf(cheapest.slice(0, count), list);
 }
 
-const thousandthsOf = ({ color, size }: Side, list: PriceList): number => (color ? list.color : list.mono) * (list.sizes[size] ?? 1000);
+const thousandthsOf = ({ color, size }: Side, list: PriceList): number =>
+  (color ? list.color : list.mono) * (list.sizes[size] ?? 1000);

@@ -24,16 +24,46 @@ for (const [feature, wanted] of [
     const world = school();
     const lobby = "lobby" as typeof hall;
     world.must({ name: "set-printer", by: operator, printer: lobby, uri: "folder:/paper/lobby" });
-    const queue = { name: pages, mode: "pull", printers: [hall, lobby], leastStrength: "named", tell: "auto" } as const;
+    const queue = {
+      name: pages,
+      mode: "pull",
+      printers: [hall, lobby],
+      leastStrength: "named",
+      tell: "auto",
+    } as const;
     world.must({ name: "set-queue", by: operator, makeDefault: false, queue });
-    const little = { makeModel: "x", formats: ["application/pdf"], color: true, duplex: true, copies: 999, media: [], askedAt: 0 };
-    const able = { ...little, colorModes: ["monochrome"], numberUp: [1, 16], pageRanges: true, media: ["iso_a3_297x420mm"] };
+    const little = {
+      makeModel: "x",
+      formats: ["application/pdf"],
+      color: true,
+      duplex: true,
+      copies: 999,
+      media: [],
+      askedAt: 0,
+    };
+    const able = {
+      ...little,
+      colorModes: ["monochrome"],
+      numberUp: [1, 16],
+      pageRanges: true,
+      media: ["iso_a3_297x420mm"],
+    };
     world.must({ name: "report-printer", by: byBox, printer: hall, capabilities: little });
     world.must({ name: "report-printer", by: byBox, printer: lobby, capabilities: able });
     world.must({ name: "accept-job", by: byBox, job: jobOf("j1", facts(5, 5)) });
     const reserveAt = (printer: typeof hall) =>
-      world.propose({ name: "reserve", by: asAmelie, job: "j1" as JobId, printer, ticket: { ...plainTicket, ...wanted }, settler: box });
-    assert.deepEqual(reserveAt(hall), { refused: "printer-not-compatible", with: { name: "hall", feature, other: "lobby" } });
+      world.propose({
+        name: "reserve",
+        by: asAmelie,
+        job: "j1" as JobId,
+        printer,
+        ticket: { ...plainTicket, ...wanted },
+        settler: box,
+      });
+    assert.deepEqual(reserveAt(hall), {
+      refused: "printer-not-compatible",
+      with: { name: "hall", feature, other: "lobby" },
+    });
     assert.ok(!isRefusal(reserveAt(lobby)));
   });
 }
@@ -41,20 +71,49 @@ for (const [feature, wanted] of [
 test("a printer without colour prints a colour page in black, and that is what it costs", () => {
   const world = school();
   world.must({ name: "accept-job", by: byBox, job: jobOf("j1", facts(2, 1)) });
-  const capabilities = { makeModel: "x", formats: ["application/pdf"], color: false, duplex: true, copies: 999, media: [], askedAt: 0 };
+  const capabilities = {
+    makeModel: "x",
+    formats: ["application/pdf"],
+    color: false,
+    duplex: true,
+    copies: 999,
+    media: [],
+    askedAt: 0,
+  };
   world.must({ name: "report-printer", by: byBox, printer: hall, capabilities });
-  const { id } = world.must({ name: "reserve", by: asAmelie, job: "j1" as JobId, printer: hall, ticket: plainTicket, settler: box });
+  const { id } = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as JobId,
+    printer: hall,
+    ticket: plainTicket,
+    settler: box,
+  });
   const reservation = world.get(keys.reservation(id)) as Reservation;
   assert.deepEqual([reservation.quote.total, reservation.ticket.color], [1500, "monochrome"]);
 });
 
 test("staff pay half: set aside, charged and explained so, also of a job that stopped half-way", () => {
   const world = school();
-  world.must({ name: "set-price", by: operator, profile: { name: "default" as PriceName, groups: { staff: 500, visitor: 2000 } } });
+  world.must({
+    name: "set-price",
+    by: operator,
+    profile: { name: "default" as PriceName, groups: { staff: 500, visitor: 2000 } },
+  });
   world.must({ name: "change-user", by: operator, user: amelie, change: { groups: ["visitor", "staff"] } });
   world.must({ name: "accept-job", by: byBox, job: jobOf("j1", facts(3)) });
-  const reserve = { name: "reserve", by: asAmelie, job: "j1" as JobId, printer: hall, ticket: plainTicket, settler: box } as const;
-  assert.deepEqual(world.propose({ ...reserve, shown: money(1500) }), { refused: "price-changed", with: { total: 750 } });
+  const reserve = {
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as JobId,
+    printer: hall,
+    ticket: plainTicket,
+    settler: box,
+  } as const;
+  assert.deepEqual(world.propose({ ...reserve, shown: money(1500) }), {
+    refused: "price-changed",
+    with: { total: 750 },
+  });
   const { id } = world.must({ ...reserve, shown: money(750) });
   // Groups and prices have changed by then: the price is that of the release.
   world.must({ name: "change-user", by: operator, user: amelie, change: { groups: [] } });
@@ -84,7 +143,8 @@ test("a price for the first of January holds from that moment, at a box that hea
     );
     return isRefusal(priced) ? undefined : priced.quote.total;
   };
-  const [now, from] = [world.now, world.now + 12 * 24 * 3_600_000];
+  const now = world.now;
+  const from = world.now + 12 * 24 * 3_600_000;
   const profile = world.get(keys.price("default" as PriceName)) as PriceProfile;
   world.must({ name: "set-price", by: operator, profile: { name: profile.name, mono: money(9_000), from } });
   assert.equal(price(), 2 * profile.mono);
@@ -92,8 +152,16 @@ test("a price for the first of January holds from that moment, at a box that hea
   assert.equal(price(), 2 * profile.mono);
   world.now = from;
   assert.equal(price(), 18_000);
-  const changed = world.must({ name: "set-price", by: operator, profile: { name: profile.name, sheet: money(10) } });
-  assert.deepEqual([changed.mono, changed.sheet, changed.next], [9_000, 10, undefined], "what came later is what there is now");
+  const changed = world.must({
+    name: "set-price",
+    by: operator,
+    profile: { name: profile.name, sheet: money(10) },
+  });
+  assert.deepEqual(
+    [changed.mono, changed.sheet, changed.next],
+    [9_000, 10, undefined],
+    "what came later is what there is now",
+  );
 
   world.now = now;
   world.must({ name: "set-price", by: operator, profile: { name: profile.name, mono: money(700), from } });
@@ -109,13 +177,23 @@ test("what changes today holds after New Year's Eve as well, where the prices of
     world.must({ name: "set-price", by: operator, profile: { name, ...change } });
   const from = world.now + 12 * 24 * 3_600_000;
   // Fields as the console sends them: all of them, most unchanged.
-  const asTheyAre = { color: money(2_000), sizes: { a3: 2_000, a5: 1_000 }, duplex: 1_000, sheet: money(0), finishing: money(0), vat: 0 };
+  const asTheyAre = {
+    color: money(2_000),
+    sizes: { a3: 2_000, a5: 1_000 },
+    duplex: 1_000,
+    sheet: money(0),
+    finishing: money(0),
+    vat: 0,
+  };
   set({ ...asTheyAre, mono: money(600), groups: { visitor: 2_000 }, from });
   set({ groups: { staff: 500 }, finishing: money(200), vat: 200 });
   set({ mono: money(550), sizes: { a3: 1_800 } });
   assert.deepEqual([pricesAt(set({}), world.now).mono, pricesAt(set({}), from).mono], [550, 600]);
   const { groups, finishing, vat, sizes, color } = pricesAt(set({}), from);
-  assert.deepEqual({ groups, sizes, color }, { groups: { staff: 500, visitor: 2_000 }, sizes: { a3: 1_800 }, color: 2_000 });
+  assert.deepEqual(
+    { groups, sizes, color },
+    { groups: { staff: 500, visitor: 2_000 }, sizes: { a3: 1_800 }, color: 2_000 },
+  );
   assert.deepEqual([finishing, vat], [200, 200]);
 });
 
@@ -124,7 +202,11 @@ test("of what is to come, each part can be told by itself", () => {
   const name = "default" as PriceName;
   const from = world.now + 12 * 24 * 3_600_000;
   world.must({ name: "set-price", by: operator, profile: { name, mono: money(600), from } });
-  const { mono, color, next } = world.must({ name: "set-price", by: operator, profile: { name, color: money(2_500), from } });
+  const { mono, color, next } = world.must({
+    name: "set-price",
+    by: operator,
+    profile: { name, color: money(2_500), from },
+  });
   assert.deepEqual([mono, color, next?.mono, next?.color], [500, 2_000, 600, 2_500]);
 });
 
@@ -133,20 +215,38 @@ test("a form that was open while the prices of a day came into force does not pu
   const name = "default" as PriceName;
   const from = world.now + 12 * 24 * 3_600_000;
   const seen = world.must({ name: "set-price", by: operator, profile: { name, mono: money(600), from } });
-  const asSeen = { name: "set-price", by: operator, profile: { name, mono: seen.mono, vat: 200 }, version: seen.version ?? 0 } as const;
+  const asSeen = {
+    name: "set-price",
+    by: operator,
+    profile: { name, mono: seen.mono, vat: 200 },
+    version: seen.version ?? 0,
+  } as const;
   world.now = from;
   assert.deepEqual(world.propose(asSeen), { refused: "changed-meanwhile", with: { kind: "price", name } });
   const { version = 0 } = pricesAt(seen, world.now);
-  assert.deepEqual([world.must({ ...asSeen, version }).mono, isRefusal(world.propose({ ...asSeen, version }))], [500, true]);
+  assert.deepEqual(
+    [world.must({ ...asSeen, version }).mono, isRefusal(world.propose({ ...asSeen, version }))],
+    [500, true],
+  );
 });
 
 test("a profile on three printers is changed once: all three charge the new price, and earlier jobs keep theirs", () => {
   const world = school();
   const name = "standard" as PriceName;
   const printers = ["north", "south", "west"] as PrinterName[];
-  world.must({ name: "set-price", by: operator, profile: { name, mono: money(500), color: money(2000), sizes: { a3: 2000 } } });
-  for (const printer of printers) world.must({ name: "set-printer", by: operator, printer, uri: `folder:/paper/${printer}`, price: name });
-  world.must({ name: "set-queue", by: operator, makeDefault: true, queue: { name: pages, mode: "pull", printers } });
+  world.must({
+    name: "set-price",
+    by: operator,
+    profile: { name, mono: money(500), color: money(2000), sizes: { a3: 2000 } },
+  });
+  for (const printer of printers)
+    world.must({ name: "set-printer", by: operator, printer, uri: `folder:/paper/${printer}`, price: name });
+  world.must({
+    name: "set-queue",
+    by: operator,
+    makeDefault: true,
+    queue: { name: pages, mode: "pull", printers },
+  });
   const release = (printer: PrinterName, id: string): ReservationId => {
     world.must({ name: "accept-job", by: byBox, job: jobOf(id, facts(2)) });
     return world.must({ name: "reserve", by: asAmelie, job: id as JobId, printer, settler: box }).id;
@@ -156,7 +256,8 @@ test("a profile on three printers is changed once: all three charge the new pric
   for (const [i, printer] of printers.entries()) settle(release(printer, `j1${i}`));
   const underWay = printers.map((printer, i) => release(printer, `j2${i}`));
   world.must({ name: "set-price", by: operator, profile: { name, mono: money(800) } });
-  for (const reservation of [...underWay, ...printers.map((printer, i) => release(printer, `j3${i}`))]) settle(reservation);
+  for (const reservation of [...underWay, ...printers.map((printer, i) => release(printer, `j3${i}`))])
+    settle(reservation);
   assert.deepEqual(
     world.rows.flatMap((row) => (row.kind === "job" ? [[row.printer, row.charged]] : [])),
     [1000, 1000, 1600].flatMap((charged) => printers.map((printer) => [printer, charged])),

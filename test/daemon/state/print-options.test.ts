@@ -6,7 +6,13 @@ import { type PackedFacts, plainTicket, type Ticket } from "../../../daemon/doma
 import { allFinishes, finishKinds, kindOfFinish } from "../../../daemon/domain/finishes.ts";
 import type { PriceName, QueueName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import { comingAfter, type OwnPrices, quote, quoteCheapest, quoteFirst } from "../../../daemon/domain/price.ts";
+import {
+  comingAfter,
+  type OwnPrices,
+  quote,
+  quoteCheapest,
+  quoteFirst,
+} from "../../../daemon/domain/price.ts";
 import { type Capabilities, leftOut, neverAsked } from "../../../daemon/domain/printing.ts";
 import { defaultTicket, type QueueDefaults } from "../../../daemon/domain/queue-defaults.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
@@ -38,14 +44,19 @@ const prices: OwnPrices = {
   paperTypes: { cardstock: money(1000) },
 };
 const ticket = (options: Partial<Ticket>): Ticket => ({ ...plainTicket, ...options });
-const extraFor = (options: Partial<Ticket>): number => quote(fourPages, ticket(options), prices).total - 4 * 500;
+const extraFor = (options: Partial<Ticket>): number =>
+  quote(fourPages, ticket(options), prices).total - 4 * 500;
 
 test("a finish costs its own price, and staples, holes and booklets without one the common price, once", () => {
   assert.equal(extraFor({ finishes: ["punch-dual-left"] }), 10);
   assert.equal(extraFor({ finishes: ["staple-dual-left", "punch-dual-left", "fold-z"] }), 70 + 10 + 300);
   assert.equal(extraFor({ finishes: ["staple", "saddle-stitch"] }), 70);
   assert.equal(extraFor({ finishes: ["trim"], paperType: "constructor" }), 0);
-  assert.equal(extraFor({ finishing: "none", finishes: ["staple-dual-left", "fold-z"] }), 300, "`finishing` alone takes the staples away");
+  assert.equal(
+    extraFor({ finishing: "none", finishes: ["staple-dual-left", "fold-z"] }),
+    300,
+    "`finishing` alone takes the staples away",
+  );
 });
 
 test("after a jam the sheets of card that came out are charged, and only whole copies as folded", () => {
@@ -72,15 +83,30 @@ test("uncollated copies need a printer that makes them all itself, unless their 
   const uncollated = ticket({ copies: 3, uncollated: true });
   const singleCopies = { ...printer, copies: 1 };
   assert.ok("ticket" in wayToPrint(uncollated, fourPages, pdf, printer));
-  assert.deepEqual(wayToPrint(uncollated, fourPages, pdf, singleCopies, ["ghostscript"]), { lacks: ["multiple-document-handling"] });
-  assert.ok("ticket" in wayToPrint(uncollated, { ...fourPages, pages: "a" }, pdf, singleCopies, ["ghostscript"]));
+  assert.deepEqual(wayToPrint(uncollated, fourPages, pdf, singleCopies, ["ghostscript"]), {
+    lacks: ["multiple-document-handling"],
+  });
+  assert.ok(
+    "ticket" in wayToPrint(uncollated, { ...fourPages, pages: "a" }, pdf, singleCopies, ["ghostscript"]),
+  );
 });
 
 test("an orientation, a scaling or a collation that a printer ignores is said before it prints", () => {
   const turned = ticket({ orientation: "landscape", scaling: "none", copies: 2 });
-  assert.deepEqual(leftOut(turned, fourPages, { ...printer, collations: ["uncollated"] }), ["orientation", "scaling", "collation"]);
-  assert.deepEqual(leftOut(turned, fourPages, { ...printer, orientations: ["landscape"], scalings: ["none"] }), []);
-  assert.deepEqual(leftOut(turned, fourPages, printer, "image/urf"), [], "a phone has drawn its pages that way already");
+  assert.deepEqual(leftOut(turned, fourPages, { ...printer, collations: ["uncollated"] }), [
+    "orientation",
+    "scaling",
+    "collation",
+  ]);
+  assert.deepEqual(
+    leftOut(turned, fourPages, { ...printer, orientations: ["landscape"], scalings: ["none"] }),
+    [],
+  );
+  assert.deepEqual(
+    leftOut(turned, fourPages, printer, "image/urf"),
+    [],
+    "a phone has drawn its pages that way already",
+  );
 });
 
 test("pages at their actual size are not fitted by the box", () => {
@@ -95,7 +121,8 @@ function startSchool() {
   return world;
 }
 
-const inEnglish = (outcome: unknown): string => (isRefusal(outcome) ? sentence("en", outcome, "EUR") : "accepted");
+const inEnglish = (outcome: unknown): string =>
+  isRefusal(outcome) ? sentence("en", outcome, "EUR") : "accepted";
 
 test("a printer refuses a job for the option that it lacks, and says which", () => {
   const world = startSchool();
@@ -106,7 +133,10 @@ test("a printer refuses a job for the option that it lacks, and says which", () 
     "This printer doesn't offer the output bin you chose. Change that option.",
   );
   const bound = ticket({ uncollated: true, finishing: "staple" });
-  assert.match(inEnglish(world.propose({ name: "change-job", by, job: job.id, ticket: bound })), /uncollated copies can't be stapled/);
+  assert.match(
+    inEnglish(world.propose({ name: "change-job", by, job: job.id, ticket: bound })),
+    /uncollated copies can't be stapled/,
+  );
 });
 
 test("a queue's defaults are options of its printers", () => {
@@ -120,19 +150,29 @@ test("a queue's defaults are options of its printers", () => {
         makeDefault: false,
       }),
     );
-  assert.equal(setDefaults({ color: "monochrome", options: { tray: "tray-2", staple: "staple" } }), "accepted");
-  assert.equal(setDefaults({ options: { tray: "tray-9" } }), "“tray” isn't valid: one of auto, tray-1, tray-2.");
+  assert.equal(
+    setDefaults({ color: "monochrome", options: { tray: "tray-2", staple: "staple" } }),
+    "accepted",
+  );
+  assert.equal(
+    setDefaults({ options: { tray: "tray-9" } }),
+    "“tray” isn't valid: one of auto, tray-1, tray-2.",
+  );
   assert.equal(setDefaults({ options: { fold: "staple" } }), "“fold” isn't valid: one of none, fold-half.");
 });
 
 test("a raw queue, which could not print in black, does not price its jobs as black", () => {
   const defaults = { color: "monochrome" } as const;
-  assert.deepEqual([defaultTicket({ defaults }).color, defaultTicket({ defaults, raw: true }).color], ["monochrome", "auto"]);
+  assert.deepEqual(
+    [defaultTicket({ defaults }).color, defaultTicket({ defaults, raw: true }).color],
+    ["monochrome", "auto"],
+  );
 });
 
 test("every finish has a kind, and a name of its own in both languages", () => {
   assert.deepEqual(new Set(allFinishes.map(kindOfFinish)), new Set(finishKinds));
-  const names = (language: "en" | "fr") => allFinishes.map((finish) => optionValueLabel(language, kindOfFinish(finish), finish));
+  const names = (language: "en" | "fr") =>
+    allFinishes.map((finish) => optionValueLabel(language, kindOfFinish(finish), finish));
   assert.equal(new Set(names("fr")).size, allFinishes.length);
   assert.deepEqual(
     names("fr").filter((name) => names("en").includes(name)),

@@ -62,7 +62,13 @@ test("a change of period shows the new limit with the pages of the new period's 
     setQuota(world, physics, { pages: 20 }, { span });
     return usedOf(world, physics);
   });
-  assert.deepEqual(after, ["9/20 pages a year", "3/20 pages a week", "3/20 pages a day", "9/20 pages a term", "9/20 pages a month"]);
+  assert.deepEqual(after, [
+    "9/20 pages a year",
+    "3/20 pages a week",
+    "3/20 pages a day",
+    "9/20 pages a term",
+    "9/20 pages a month",
+  ]);
   world.now = Date.UTC(2026, 2, 2);
   print(world, 2);
   setQuota(world, physics, { pages: 12 }, { span: "year" });

@@ -3,7 +3,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type JobId, refundOf, type ReservationId, type UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import { quotaAccount, type QuotaAccount, type QuotaOwner, type QuotaUnit } from "../../../daemon/domain/quota.ts";
+import {
+  quotaAccount,
+  type QuotaAccount,
+  type QuotaOwner,
+  type QuotaUnit,
+} from "../../../daemon/domain/quota.ts";
 import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
 import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
 import { keys } from "../../../daemon/state/keys.ts";
@@ -16,16 +21,32 @@ const person: QuotaOwner = { kind: "user", name: amelie };
 const department: QuotaOwner = { kind: "department", name: "physics" };
 const activity: QuotaOwner = { kind: "activity", name: "P-2026" };
 
-const limit = (world: World, owner: QuotaOwner, limits: Partial<Record<QuotaUnit, number>>, more: object = {}): void =>
-  void world.must({ name: "set-quota", by, quota: { owner, limits, span: "month", zone: "Europe/Paris", ...more } });
+const limit = (
+  world: World,
+  owner: QuotaOwner,
+  limits: Partial<Record<QuotaUnit, number>>,
+  more: object = {},
+): void =>
+  void world.must({
+    name: "set-quota",
+    by,
+    quota: { owner, limits, span: "month", zone: "Europe/Paris", ...more },
+  });
 
-const left = (world: World, owner: QuotaOwner, unit: QuotaUnit = "pages", first = "2026-01-01"): number | undefined => {
+const left = (
+  world: World,
+  owner: QuotaOwner,
+  unit: QuotaUnit = "pages",
+  first = "2026-01-01",
+): number | undefined => {
   const account = world.get(keys.account(quotaAccount(owner, unit, first))) as QuotaAccount | undefined;
   return account && account.balance - account.reserved;
 };
 
 function reserve(world: World, id: string): ReservationAnswer | Refusal {
-  return world.propose({ name: "reserve", by: asAmelie, job: id as JobId, printer: hall, settler: box }) as ReservationAnswer | Refusal;
+  return world.propose({ name: "reserve", by: asAmelie, job: id as JobId, printer: hall, settler: box }) as
+    | ReservationAnswer
+    | Refusal;
 }
 
 const settle = (world: World, reservation: ReservationId, impressions: number): void =>
@@ -37,7 +58,12 @@ const send = (world: World, id: string, mono: number, color = 0): void =>
 /** Amélie has 20 pages, her department 50, and the project 5. */
 function threeQuotas(): World {
   const world = school(money(1_000_000));
-  world.must({ name: "change-user", by, user: amelie, change: { department: "physics", activities: ["P-2026"] } });
+  world.must({
+    name: "change-user",
+    by,
+    user: amelie,
+    change: { department: "physics", activities: ["P-2026"] },
+  });
   limit(world, person, { pages: 20 });
   limit(world, department, { pages: 50 });
   limit(world, activity, { pages: 5 });
@@ -71,12 +97,26 @@ test("six pages are refused for the project that has five, and none of the three
 test("whoever is refused for a unit's quota reads who may help", () => {
   const world = threeQuotas();
   const head = "u-marie" as UserId;
-  world.must({ name: "add-user", by, user: head, login: "marie", displayName: "Marie Curie", limited: false });
-  world.must({ name: "set-unit", by, unit: { kind: "activity", name: "P-2026", title: "Radium", manager: head } });
+  world.must({
+    name: "add-user",
+    by,
+    user: head,
+    login: "marie",
+    displayName: "Marie Curie",
+    limited: false,
+  });
+  world.must({
+    name: "set-unit",
+    by,
+    unit: { kind: "activity", name: "P-2026", title: "Radium", manager: head },
+  });
   send(world, "j1", 6);
   const refused = reserve(world, "j1");
   assert.ok(isRefusal(refused));
-  assert.equal(sentence("en", refused, "EUR").replaceAll(/[\u2068\u2069]/g, ""), "“Radium” has 5 pages left. Ask Marie Curie.");
+  assert.equal(
+    sentence("en", refused, "EUR").replaceAll(/[\u2068\u2069]/g, ""),
+    "“Radium” has 5 pages left. Ask Marie Curie.",
+  );
 });
 
 test("after a jam only what came out counts, in the month that the pages were taken from", () => {
@@ -197,7 +237,15 @@ test("a print that is given back whole counts no more", () => {
   const held = reserve(world, "j1");
   assert.ok(!isRefusal(held));
   settle(world, held.id, 5);
-  world.must({ name: "refund", by, id: refundOf(held.id), user: amelie, reservation: held.id, amount: money(2_500), reason: "blank" });
+  world.must({
+    name: "refund",
+    by,
+    id: refundOf(held.id),
+    user: amelie,
+    reservation: held.id,
+    amount: money(2_500),
+    reason: "blank",
+  });
   assert.deepEqual(
     [person, department, activity].map((owner) => left(world, owner)),
     [20, 50, 5],
@@ -208,9 +256,13 @@ test("a tracked queue holds nothing back and counts all the same", () => {
   const world = school(money(1_000_000), "tracked");
   limit(world, person, { pages: 5 });
   arrive(world, jobOf("j1", facts(6), "bound"));
-  const held = world.propose({ name: "reserve", by: byBox, job: "j1" as JobId, printer: hall, settler: box }) as
-    | ReservationAnswer
-    | Refusal;
+  const held = world.propose({
+    name: "reserve",
+    by: byBox,
+    job: "j1" as JobId,
+    printer: hall,
+    settler: box,
+  }) as ReservationAnswer | Refusal;
   assert.ok(!isRefusal(held));
   settle(world, held.id, 6);
   assert.equal(left(world, person), -1);
@@ -223,9 +275,19 @@ test("thirty people at once never print more than their department has", () => {
   let taken = 0;
   for (let n = 0; n < 30; n++) {
     const user = `u-${n}` as UserId;
-    world.must({ name: "add-user", by, user, login: `person${n}`, displayName: "P", limited: false, department: "physics" });
+    world.must({
+      name: "add-user",
+      by,
+      user,
+      login: `person${n}`,
+      displayName: "P",
+      limited: false,
+      department: "physics",
+    });
     arrive(world, jobOf(`j${n}`, facts(7), "named", user));
-    const held = world.propose({ name: "reserve", by, job: `j${n}` as JobId, printer: hall, settler: box }) as ReservationAnswer | Refusal;
+    const held = world.propose({ name: "reserve", by, job: `j${n}` as JobId, printer: hall, settler: box }) as
+      | ReservationAnswer
+      | Refusal;
     if (!isRefusal(held)) taken += 7;
   }
   assert.equal(taken, 98);

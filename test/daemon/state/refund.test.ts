@@ -22,9 +22,16 @@ function charged(): { world: World; charge: MoneyRow; asked: Command<"refund"> }
     profile: { name: "default" as PriceName, mono: money(333), color: money(1), sizes: {}, vat: 200 },
   });
   arrive(world, jobOf("j1", facts(3)));
-  const { id: reservation } = world.must({ name: "reserve", by: asAmelie, job: "j1" as JobId, printer: hall, settler: box });
+  const { id: reservation } = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as JobId,
+    printer: hall,
+    settler: box,
+  });
   world.must({ name: "settle", by: byBox, reservation, evidence: printed(3) });
-  const charge = world.rows.find((row): row is MoneyRow => row.kind === "charge") ?? assert.fail("nothing was charged");
+  const charge =
+    world.rows.find((row): row is MoneyRow => row.kind === "charge") ?? assert.fail("nothing was charged");
   const asked = {
     name: "refund",
     by: operator,
@@ -69,7 +76,9 @@ test("what was refused after its answer was lost can be asked for again, with an
   const { world, asked } = charged();
   const stamp = { at: world.now, box, order: 0, again: true };
   const view = new View((key) => world.records.get(key) ?? { value: undefined, revision: 0 }, stamp);
-  assert.partialDeepStrictEqual(decide({ ...asked, amount: money(9_990) }, view, stamp), { refused: "bad-input" });
+  assert.partialDeepStrictEqual(decide({ ...asked, amount: money(9_990) }, view, stamp), {
+    refused: "bad-input",
+  });
   world.apply(view.writes);
   assert.deepEqual(world.must(asked), { balance: 50_000 });
 });
@@ -78,11 +87,17 @@ test("no more than was charged, to nobody else, and for no print that was not", 
   const { world, asked } = charged();
   const most = refuse("bad-input", { field: "amount", detail: "most-money", total: 999 });
   assert.deepEqual(world.propose({ ...asked, amount: money(1000) }), most);
-  assert.deepEqual(world.propose({ ...asked, amount: money(-1) }), refuse("bad-input", { field: "amount", detail: "positive" }));
+  assert.deepEqual(
+    world.propose({ ...asked, amount: money(-1) }),
+    refuse("bad-input", { field: "amount", detail: "positive" }),
+  );
   const ben = { ...most, with: { ...most.with, total: 0 } };
   assert.deepEqual(world.propose({ ...asked, user: "u-ben" as UserId }), ben);
   const none = "none" as ReservationId;
-  assert.deepEqual(world.propose({ ...asked, reservation: none, id: refundOf(none) }), refuse("job-not-possible"));
+  assert.deepEqual(
+    world.propose({ ...asked, reservation: none, id: refundOf(none) }),
+    refuse("job-not-possible"),
+  );
 });
 
 test("a charge that nothing proved is found right once, by a row that says who did; one that was proved needs no word", () => {
@@ -90,9 +105,17 @@ test("a charge that nothing proved is found right once, by a row that says who d
   const approve = { name: "approve-charge", by: operator, job: "j1" as JobId } as const;
   assert.deepEqual(world.propose(approve), refuse("job-not-possible"));
   arrive(world, jobOf("j2", facts(3)));
-  const { id: reservation } = world.must({ name: "reserve", by: asAmelie, job: "j2" as JobId, printer: hall, settler: box });
+  const { id: reservation } = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j2" as JobId,
+    printer: hall,
+    settler: box,
+  });
   world.must({ name: "settle", by: byBox, reservation, evidence: printed(undefined) });
   for (const _ of [1, 2]) assert.deepEqual(world.must({ ...approve, job: "j2" as JobId }), { done: true });
-  const approvals = world.rows.flatMap((row) => (row.kind === "audit" && row.act === "charge approved" ? [[row.by, row.detail]] : []));
+  const approvals = world.rows.flatMap((row) =>
+    row.kind === "audit" && row.act === "charge approved" ? [[row.by, row.detail]] : [],
+  );
   assert.deepEqual(approvals, [[operator, "amelie"]]);
 });

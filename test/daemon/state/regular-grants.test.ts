@@ -94,7 +94,11 @@ test("a month's money that is spent leaves nothing for its weeks, and the person
   school.spend(27);
   school.plan("pupils", 7, "week");
   assert.deepEqual(school.grantsAfter(), []);
-  const next = findNextGrant(school.account(amelie), { amount: money(7 * euro), span: "week", zone }, school.world.now);
+  const next = findNextGrant(
+    school.account(amelie),
+    { amount: money(7 * euro), span: "week", zone },
+    school.world.now,
+  );
   assert.deepEqual(next, { amount: euro, day: "2026-01-26" });
   assert.deepEqual(school.grantsAfter(14), []);
   assert.deepEqual(school.grantsAfter(7), [[1, "2026-02-02"]]);

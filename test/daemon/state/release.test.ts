@@ -10,11 +10,28 @@ import type { Account } from "../../../daemon/domain/account.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { View } from "../../../daemon/state/view.ts";
-import { amelie, arrive, asAmelie, byBox, facts, hall, jobOf, operator, pages, printed, school } from "./school.ts";
+import {
+  amelie,
+  arrive,
+  asAmelie,
+  byBox,
+  facts,
+  hall,
+  jobOf,
+  operator,
+  pages,
+  printed,
+  school,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const balance = (world: World): number => (world.get(keys.account(userAccount(amelie))) as Account).balance;
-const reserve = (world: World, id: string, shown?: number, by: typeof asAmelie | typeof byBox | typeof operator = asAmelie) =>
+const reserve = (
+  world: World,
+  id: string,
+  shown?: number,
+  by: typeof asAmelie | typeof byBox | typeof operator = asAmelie,
+) =>
   world.propose({
     name: "reserve",
     by,
@@ -29,7 +46,12 @@ test("three pages at 0.05 come out and cost 0.15", () => {
   const reservation = reserve(world, "j1", 1500) as Reservation;
   assert.equal(balance(world), 50_000);
   assert.deepEqual(world.breaches(), []);
-  const settled = world.must({ name: "settle", by: byBox, reservation: reservation.id, evidence: printed(3) });
+  const settled = world.must({
+    name: "settle",
+    by: byBox,
+    reservation: reservation.id,
+    evidence: printed(3),
+  });
   assert.equal(settled.charged, 1500);
   assert.equal(balance(world), 48_500);
   assert.equal(world.get(keys.job("j1" as JobId)), undefined);
@@ -54,7 +76,11 @@ test("a job that has ended does not come back, though it is told of once more: n
   );
   for (const { id } of left) world.records.delete(keys.row(id));
   const past = (act: string): typeof left => (act === "job.j1" ? left : []);
-  const view = new View((key) => world.records.get(key) ?? { value: undefined, revision: 0 }, { at: world.now, box, order: 0 });
+  const view = new View((key) => world.records.get(key) ?? { value: undefined, revision: 0 }, {
+    at: world.now,
+    box,
+    order: 0,
+  });
   assert.ok(isRefusal(decide(told, view, { at: world.now, box, order: 0 }, past)));
   assert.equal(world.get(keys.job(job.id)), undefined);
 });
@@ -63,20 +89,35 @@ test("a jam after page 4 of 10 charges four pages and gives six back", () => {
   const world = arrive(school(), jobOf("j1", facts(10)));
   const reservation = reserve(world, "j1") as Reservation;
   world.must({ name: "settle", by: byBox, reservation: reservation.id, evidence: printed(4, "aborted") });
-  assert.partialDeepStrictEqual(world.rows.at(-1), { charged: 2000, refunded: 3000, impressions: 4, expected: 10 });
+  assert.partialDeepStrictEqual(world.rows.at(-1), {
+    charged: 2000,
+    refunded: 3000,
+    impressions: 4,
+    expected: 10,
+  });
 });
 
 test("a printer that says completed and counts nothing is believed on the quote, unverified", () => {
   const world = arrive(school());
   const reservation = reserve(world, "j1") as Reservation;
-  const settled = world.must({ name: "settle", by: byBox, reservation: reservation.id, evidence: printed(0) });
+  const settled = world.must({
+    name: "settle",
+    by: byBox,
+    reservation: reservation.id,
+    evidence: printed(0),
+  });
   assert.deepEqual([settled.charged, settled.verified, settled.review], [1500, false, "no-count"]);
 });
 
 test("a printer that aborts and counts nothing charges nothing and is listed", () => {
   const world = arrive(school());
   const reservation = reserve(world, "j1") as Reservation;
-  const settled = world.must({ name: "settle", by: byBox, reservation: reservation.id, evidence: printed(undefined, "aborted") });
+  const settled = world.must({
+    name: "settle",
+    by: byBox,
+    reservation: reservation.id,
+    evidence: printed(undefined, "aborted"),
+  });
   assert.deepEqual([settled.charged, settled.review, settled.heldAgain], [0, "stopped-without-count", false]);
 });
 
@@ -101,10 +142,15 @@ test("settling twice charges once; voiding after settling does nothing", () => {
   const world = arrive(school());
   const { id } = reserve(world, "j1") as Reservation;
   world.must({ name: "settle", by: byBox, reservation: id, evidence: printed(3) });
-  assert.deepEqual(world.propose({ name: "settle", by: byBox, reservation: id, evidence: printed(3) }), { refused: "job-not-found" });
-  assert.deepEqual(world.propose({ name: "void", by: byBox, reservation: id, job: "j1" as JobId, reason: "late" }), {
+  assert.deepEqual(world.propose({ name: "settle", by: byBox, reservation: id, evidence: printed(3) }), {
     refused: "job-not-found",
   });
+  assert.deepEqual(
+    world.propose({ name: "void", by: byBox, reservation: id, job: "j1" as JobId, reason: "late" }),
+    {
+      refused: "job-not-found",
+    },
+  );
   assert.equal(balance(world), 48_500);
 });
 
@@ -125,7 +171,10 @@ test("two cards, one job: the second finds it being printed", () => {
 test("0.10 is missing: the refusal says so and nothing is set aside", () => {
   const world = arrive(school(money(500)));
   const refused = reserve(world, "j1");
-  assert.deepEqual(refused, { refused: "account-limit-reached", with: { missing: 1000, account: userAccount(amelie) } });
+  assert.deepEqual(refused, {
+    refused: "account-limit-reached",
+    with: { missing: 1000, account: userAccount(amelie) },
+  });
   assert.equal((world.get(keys.account(userAccount(amelie))) as Account).reserved, 0);
 });
 
@@ -139,15 +188,26 @@ test("an unlimited person prints below zero and is counted", () => {
 
 test("a price changed between the screen and the key is shown again, with the new total", () => {
   const world = arrive(school());
-  world.must({ name: "set-price", by: operator, profile: { name: "default" as never, mono: money(700), color: money(2000), sizes: {} } });
+  world.must({
+    name: "set-price",
+    by: operator,
+    profile: { name: "default" as never, mono: money(700), color: money(2000), sizes: {} },
+  });
   assert.deepEqual(reserve(world, "j1", 1500), { refused: "price-changed", with: { total: 2100 } });
 });
 
 test("what was reserved is charged at the price it was reserved at", () => {
   const world = arrive(school());
   const { id } = reserve(world, "j1") as Reservation;
-  world.must({ name: "set-price", by: operator, profile: { name: "default" as never, mono: money(9000), color: money(9000), sizes: {} } });
-  assert.equal(world.must({ name: "settle", by: byBox, reservation: id, evidence: printed(3) }).charged, 1500);
+  world.must({
+    name: "set-price",
+    by: operator,
+    profile: { name: "default" as never, mono: money(9000), color: money(9000), sizes: {} },
+  });
+  assert.equal(
+    world.must({ name: "settle", by: byBox, reservation: id, evidence: printed(3) }).charged,
+    1500,
+  );
 });
 
 test("a merely named job never prints by itself on a direct queue; a proven one does", () => {
@@ -167,15 +227,32 @@ test("on a tracked queue a named job prints by itself, with its owner and its pr
 });
 
 test("an unclaimed job is priced for nobody and printed for nobody, until it is assigned with a reason", () => {
-  const world = arrive(school(), { ...jobOf("j1", facts(3), "none"), sender: { strength: "none", named: "mobile", address: "192.0.2.9" } });
+  const world = arrive(school(), {
+    ...jobOf("j1", facts(3), "none"),
+    sender: { strength: "none", named: "mobile", address: "192.0.2.9" },
+  });
   assert.deepEqual(reserve(world, "j1", undefined, operator), { refused: "account-info-needed" });
   assert.equal(
-    (world.propose({ name: "assign-job", by: operator, job: "j1" as JobId, user: amelie, reason: " " }) as { refused: string }).refused,
+    (
+      world.propose({ name: "assign-job", by: operator, job: "j1" as JobId, user: amelie, reason: " " }) as {
+        refused: string;
+      }
+    ).refused,
     "bad-input",
   );
-  world.must({ name: "assign-job", by: operator, job: "j1" as JobId, user: amelie, reason: "she stood there" });
+  world.must({
+    name: "assign-job",
+    by: operator,
+    job: "j1" as JobId,
+    user: amelie,
+    reason: "she stood there",
+  });
   assert.ok("holds" in reserve(world, "j1"));
-  assert.ok(world.rows.some((row) => row.kind === "audit" && row.act === "job assigned" && row.reason === "she stood there"));
+  assert.ok(
+    world.rows.some(
+      (row) => row.kind === "audit" && row.act === "job assigned" && row.reason === "she stood there",
+    ),
+  );
 });
 
 test("nobody releases another's job", () => {
@@ -214,10 +291,21 @@ test("a printer without the format is refused with the name of one that takes it
     name: "report-printer",
     by: byBox,
     printer: lobby,
-    capabilities: { makeModel: "x", formats: ["image/urf"], color: true, duplex: true, copies: 999, media: [], askedAt: 0 },
+    capabilities: {
+      makeModel: "x",
+      formats: ["image/urf"],
+      color: true,
+      duplex: true,
+      copies: 999,
+      media: [],
+      askedAt: 0,
+    },
   });
   const job = jobOf("j1", facts(1));
-  arrive(world, { ...job, document: { ...job.document, format: "image/urf" } as NonNullable<typeof job.document> });
+  arrive(world, {
+    ...job,
+    document: { ...job.document, format: "image/urf" } as NonNullable<typeof job.document>,
+  });
   assert.deepEqual(reserve(world, "j1"), {
     refused: "document-format-not-supported",
     with: { name: "hall", format: "image/urf", other: "lobby" },
@@ -226,7 +314,14 @@ test("a printer without the format is refused with the name of one that takes it
 
 test("the same top-up sent twice is one payment; other content under its id is refused", () => {
   const world = school(money(0));
-  const pay = { name: "top-up", by: operator, id: "c-9" as CommandId, user: amelie, amount: money(50_000), reason: "cash" } as const;
+  const pay = {
+    name: "top-up",
+    by: operator,
+    id: "c-9" as CommandId,
+    user: amelie,
+    amount: money(50_000),
+    reason: "cash",
+  } as const;
   assert.deepEqual(world.must(pay), { balance: 50_000 });
   assert.deepEqual(world.must(pay), { balance: 50_000 });
   assert.deepEqual(world.propose({ ...pay, amount: money(60_000) }), { refused: "command-conflict" });
@@ -244,13 +339,22 @@ test("a correction cannot take what a print has set aside", () => {
     amount: money(-1),
     reason: "mistake",
   });
-  assert.deepEqual(refused, { refused: "account-limit-reached", with: { missing: 1, spendable: 0, account: userAccount(amelie) } });
+  assert.deepEqual(refused, {
+    refused: "account-limit-reached",
+    with: { missing: 1, spendable: 0, account: userAccount(amelie) },
+  });
 });
 
 test("a person who is being printed for cannot be closed; afterwards their held jobs go and their money stays", () => {
   const world = arrive(arrive(school()), jobOf("j2", facts(1)));
   const { id } = reserve(world, "j1") as Reservation;
-  const close = { name: "close-user", by: operator, user: amelie, jobs: ["j1", "j2"] as JobId[], reason: "left" } as const;
+  const close = {
+    name: "close-user",
+    by: operator,
+    user: amelie,
+    jobs: ["j1", "j2"] as JobId[],
+    reason: "left",
+  } as const;
   assert.equal((world.propose(close) as { refused: string }).refused, "still-in-use");
   world.must({ name: "settle", by: byBox, reservation: id, evidence: printed(3) });
   world.must(close);
@@ -269,7 +373,12 @@ test("a jam amid two copies, with one page in colour: the sides that came out ar
     ticket: { ...plainTicket, copies: 2 },
     settler: box,
   });
-  const settled = world.must({ name: "settle", by: byBox, reservation: reservation.id, evidence: printed(4, "aborted") });
+  const settled = world.must({
+    name: "settle",
+    by: byBox,
+    reservation: reservation.id,
+    evidence: printed(4, "aborted"),
+  });
   assert.deepEqual([reservation.quote.total, settled.charged], [6000, 2000]);
 });
 
@@ -291,10 +400,19 @@ test("a job tried in vain for ever can still end in one transaction", () => {
   let tried = 0;
   for (let outcome = reserve(world, "j1"); !isRefusal(outcome); outcome = reserve(world, "j1")) {
     tried += 1;
-    world.must({ name: "void", by: byBox, job: "j1" as JobId, reservation: (outcome as Reservation).id, reason: "nothing was sent" });
+    world.must({
+      name: "void",
+      by: byBox,
+      job: "j1" as JobId,
+      reservation: (outcome as Reservation).id,
+      reason: "nothing was sent",
+    });
   }
   assert.ok(tried >= 100 && tried < 500, `${tried} attempts`);
   const before = [...world.records.keys()].length;
   world.must({ name: "cancel-job", by: operator, job: "j1" as JobId, reason: "given up" });
-  assert.ok(before - world.records.size < 512 && ![...world.records.keys()].some((key) => key.startsWith("/q/resolve/")));
+  assert.ok(
+    before - world.records.size < 512 &&
+      ![...world.records.keys()].some((key) => key.startsWith("/q/resolve/")),
+  );
 });

@@ -15,13 +15,24 @@ import { box, type World } from "./world.ts";
 const by = operator;
 
 const rules = (world: World, ...all: readonly Omit<Rule, "id">[]): void =>
-  void world.must({ name: "set-rules", by, zone: "Europe/Paris", rules: all.map((rule, i) => ({ id: `r${i}`, ...rule })) });
+  void world.must({
+    name: "set-rules",
+    by,
+    zone: "Europe/Paris",
+    rules: all.map((rule, i) => ({ id: `r${i}`, ...rule })),
+  });
 
 /** A printer that prints colours and both sides. */
 function place(): World {
   const world = school(money(1_000_000));
   const capabilities = {
-    ...{ makeModel: "x", formats: ["application/pdf"], color: true, duplex: true, copies: 999, media: [], askedAt: 0 },
+    makeModel: "x",
+    formats: ["application/pdf"],
+    color: true,
+    duplex: true,
+    copies: 999,
+    media: [],
+    askedAt: 0,
     colorModes: ["auto", "color", "monochrome"],
   };
   world.must({ name: "report-printer", by, printer: hall, capabilities });
@@ -31,15 +42,27 @@ function place(): World {
 const groups = (world: World, ...names: readonly string[]): void =>
   void world.must({ name: "change-user", by, user: amelie, change: { groups: names } });
 
-function reserve(world: World, id: string, more: Partial<Command<"reserve">> = {}): ReservationAnswer | Refusal {
-  const command = { name: "reserve", by: asAmelie, job: id as JobId, printer: hall, settler: box, ...more } as const;
+function reserve(
+  world: World,
+  id: string,
+  more: Partial<Command<"reserve">> = {},
+): ReservationAnswer | Refusal {
+  const command = {
+    name: "reserve",
+    by: asAmelie,
+    job: id as JobId,
+    printer: hall,
+    settler: box,
+    ...more,
+  } as const;
   return world.propose(command) as ReservationAnswer | Refusal;
 }
 
 const answer = (world: World, id: string, said: Partial<Command<"change-job">>): void =>
   void world.must({ name: "change-job", by: asAmelie, job: id as JobId, ...said });
 
-const refusedFor = (answer: ReservationAnswer | Refusal): string => (isRefusal(answer) ? answer.refused : "printed");
+const refusedFor = (answer: ReservationAnswer | Refusal): string =>
+  isRefusal(answer) ? answer.refused : "printed";
 const send = (world: World, id: string, mono: number, color = 0, more: Partial<Ticket> = {}): void =>
   void arrive(world, { ...jobOf(id, facts(mono, color)), ticket: { ...plainTicket, ...more } });
 
@@ -50,7 +73,10 @@ test("a group without colour is refused colour and prints black; a tick for one 
   send(world, "j1", 1, 1);
   const refused = reserve(world, "j1");
   assert.ok(isRefusal(refused));
-  assert.deepEqual([refused.refused, refused.with?.["function"], refused.with?.["group"]], ["right-missing", "print-color", "sales"]);
+  assert.deepEqual(
+    [refused.refused, refused.with?.["function"], refused.with?.["group"]],
+    ["right-missing", "print-color", "sales"],
+  );
   world.must({ name: "set-right", by, group: "sales", ticks: { "print-color": true }, printer: hall });
   assert.equal(refusedFor(reserve(world, "j1")), "printed");
   send(world, "j2", 1, 1, { color: "monochrome" });
@@ -60,7 +86,8 @@ test("a group without colour is refused colour and prints black; a tick for one 
 
 test("a tick for a group of printers counts at each of them, and one for the printer itself before it", () => {
   const world = place();
-  const [floor, copiers] = ["First floor", "Copiers"];
+  const floor = "First floor";
+  const copiers = "Copiers";
   world.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper/hall", groups: [floor] });
   groups(world, "pupils");
   const printsColor = (id: string): string => {
@@ -68,12 +95,24 @@ test("a tick for a group of printers counts at each of them, and one for the pri
     return refusedFor(reserve(world, id));
   };
   world.must({ name: "set-right", by, group: "pupils", ticks: { "print-color": true } });
-  world.must({ name: "set-right", by, group: "pupils", ticks: { "print-color": false }, printerGroup: floor });
+  world.must({
+    name: "set-right",
+    by,
+    group: "pupils",
+    ticks: { "print-color": false },
+    printerGroup: floor,
+  });
   assert.equal(printsColor("j1"), "right-missing");
   world.must({ name: "set-right", by, group: "pupils", ticks: { "print-color": true }, printer: hall });
   assert.equal(printsColor("j2"), "printed");
   world.must({ name: "set-right", by, group: "pupils", ticks: { "print-color": null }, printer: hall });
-  world.must({ name: "set-right", by, group: "pupils", ticks: { "print-color": true }, printerGroup: copiers });
+  world.must({
+    name: "set-right",
+    by,
+    group: "pupils",
+    ticks: { "print-color": true },
+    printerGroup: copiers,
+  });
   assert.equal(printsColor("j3"), "right-missing", "another group says nothing of this printer");
   world.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper/hall", groups: [floor, copiers] });
   assert.equal(printsColor("j4"), "printed", "one yes among its groups is enough");
@@ -129,8 +168,19 @@ test("colours come back for those whose group has a tick for them, and for nobod
 test("a question waits for its yes, and a printer is named where the document belongs elsewhere", () => {
   const world = school(money(1_000_000));
   const copier = "copier" as PrinterName;
-  world.must({ name: "set-printer", by, printer: copier, uri: "folder:/paper/copier", title: "Copier, first floor" });
-  world.must({ name: "set-queue", by, makeDefault: true, queue: { name: pages, mode: "pull", printers: [hall, copier] } });
+  world.must({
+    name: "set-printer",
+    by,
+    printer: copier,
+    uri: "folder:/paper/copier",
+    title: "Copier, first floor",
+  });
+  world.must({
+    name: "set-queue",
+    by,
+    makeDefault: true,
+    queue: { name: pages, mode: "pull", printers: [hall, copier] },
+  });
   rules(
     world,
     { when: { pagesOver: 10 }, action: { do: "ask", message: "More than ten pages?" } },
@@ -209,7 +259,12 @@ test("a printer says when it opens, and confidential documents print at a cleare
 
 test("a person with several activities has to name one, and one that is not theirs does not count", () => {
   const world = school(money(1_000_000));
-  world.must({ name: "change-user", by, user: amelie, change: { activities: ["P-1", "P-2"], asksActivity: true } });
+  world.must({
+    name: "change-user",
+    by,
+    user: amelie,
+    change: { activities: ["P-1", "P-2"], asksActivity: true },
+  });
   send(world, "j1", 1);
   assert.equal(refusedFor(reserve(world, "j1")), "activity-needed");
   answer(world, "j1", { activity: "P-9" });

@@ -3,7 +3,16 @@ import { defined } from "../../../daemon/domain/defined.ts";
 import type { DocumentFacts } from "../../../daemon/domain/document.ts";
 import { pack, plainTicket } from "../../../daemon/domain/document.ts";
 import type { Evidence } from "../../../daemon/domain/evidence.ts";
-import type { CommandId, JobId, PriceName, PrinterName, QueueName, SourceName, TillName, UserId } from "../../../daemon/domain/ids.ts";
+import type {
+  CommandId,
+  JobId,
+  PriceName,
+  PrinterName,
+  QueueName,
+  SourceName,
+  TillName,
+  UserId,
+} from "../../../daemon/domain/ids.ts";
 import type { Job, IdentityStrength } from "../../../daemon/domain/job.ts";
 import { type Money, money } from "../../../daemon/domain/money.ts";
 import type { QueueMode } from "../../../daemon/domain/printing.ts";
@@ -32,7 +41,13 @@ export const reportMail = {
   language: "fr",
   zone: "UTC",
 } as const;
-export const desk = { name: "desk" as TillName, box, mostADay: money(5_000_000), paysOut: true, zone: "UTC" } as const;
+export const desk = {
+  name: "desk" as TillName,
+  box,
+  mostADay: money(5_000_000),
+  paysOut: true,
+  zone: "UTC",
+} as const;
 export const asAmelie = { kind: "user", name: "amelie" } as const;
 
 /** Mono 0.05, colour 0.20, A3 double. */
@@ -51,8 +66,23 @@ export const school = (credit: Money = money(50_000), mode: QueueMode = "pull", 
     makeDefault: true,
     queue: { name: pages, mode, printers: [hall], leastStrength: "named", tell: "auto" },
   });
-  world.must({ name: "add-user", by: operator, user: amelie, login: "amelie", displayName: "Amélie", limited });
-  if (credit > 0) world.must({ name: "top-up", by: operator, id: "c-first" as CommandId, user: amelie, amount: credit, reason: "cash" });
+  world.must({
+    name: "add-user",
+    by: operator,
+    user: amelie,
+    login: "amelie",
+    displayName: "Amélie",
+    limited,
+  });
+  if (credit > 0)
+    world.must({
+      name: "top-up",
+      by: operator,
+      id: "c-first" as CommandId,
+      user: amelie,
+      amount: credit,
+      reason: "cash",
+    });
   return world;
 };
 
@@ -87,7 +117,10 @@ export const jobOf = (
   document: { format: "application/pdf", bytes: 1000, hash: "00", facts: pack(document) },
 });
 
-export const printed = (impressions: number | undefined, final: Evidence["final"] = "completed"): Evidence => ({
+export const printed = (
+  impressions: number | undefined,
+  final: Evidence["final"] = "completed",
+): Evidence => ({
   source: "paper-log",
   final,
   sent: true,

@@ -15,14 +15,28 @@ import type { World } from "./world.ts";
 const [spoolBox, keeper] = ["box-2", "box-1"] as BoxId[] as [BoxId, BoxId];
 const j1 = "j1" as JobId;
 const balance = (world: World): number => (world.get(keys.account(userAccount(amelie))) as Account).balance;
-const charges = (world: World): number => world.rows.filter((row) => isMoneyRow(row) && row.kind === "charge").length;
+const charges = (world: World): number =>
+  world.rows.filter((row) => isMoneyRow(row) && row.kind === "charge").length;
 
 /** A job of three pages at a box that will be cut off, and its copy at the other. */
 function copied(mode: "pull" | "direct" = "pull"): { world: World; chain: Chain } {
   const world = school(undefined, mode);
-  world.must({ name: "init-box", by: byBox, box: spoolBox, boxName: "away", incarnation: "i-1", currency: "EUR" });
+  world.must({
+    name: "init-box",
+    by: byBox,
+    box: spoolBox,
+    boxName: "away",
+    incarnation: "i-1",
+    currency: "EUR",
+  });
   world.from = spoolBox;
-  world.must({ name: "grant-allowance", by: byBox, box: spoolBox, account: userAccount(amelie), wanted: money(10_000) });
+  world.must({
+    name: "grant-allowance",
+    by: byBox,
+    box: spoolBox,
+    account: userAccount(amelie),
+    wanted: money(10_000),
+  });
   world.must({ name: "accept-job", by: byBox, job: { ...jobOf("j1", facts(3)), spoolBox } });
   world.from = keeper;
   return { world, chain: new Chain(world, spoolBox) };

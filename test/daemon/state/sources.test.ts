@@ -12,7 +12,8 @@ import { amelie, operator, school } from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const by = operator;
-const [sciences, letters] = ["sciences" as SourceName, "letters" as SourceName];
+const sciences = "sciences" as SourceName;
+const letters = "letters" as SourceName;
 const counts = { read: 1, added: 0, changed: 0, left: 1, refused: 0 };
 
 function readingBoth(): World {
@@ -24,21 +25,25 @@ function readingBoth(): World {
   return world;
 }
 
-const sync = (world: World, source: SourceName, id: string, login: string, more: Partial<Command<"sync-person">> = {}): SyncAnswer =>
+const sync = (
+  world: World,
+  source: SourceName,
+  id: string,
+  login: string,
+  more: Partial<Command<"sync-person">> = {},
+): SyncAnswer =>
   world.must({
-    ...{
-      name: "sync-person",
-      by,
-      source,
-      run: 1,
-      user: `u-${source}-${id}` as UserId,
-      personId: id,
-      returning: `u-back-${world.revision}` as UserId,
-      digest: "1",
-      login,
-      fields: {},
-      adopts: true,
-    },
+    name: "sync-person",
+    by,
+    source,
+    run: 1,
+    user: `u-${source}-${id}` as UserId,
+    personId: id,
+    returning: `u-back-${world.revision}` as UserId,
+    digest: "1",
+    login,
+    fields: {},
+    adopts: true,
     ...more,
   }) as SyncAnswer;
 
@@ -49,7 +54,10 @@ test("somebody who was here before the directory keeps their id and money, and i
   const first = sync(world, sciences, "7", "amelie", { fields: { name: "Amélie Martin" } });
   assert.equal(first.user.id, amelie);
   const renamed = sync(world, sciences, "7", "amelie.martin");
-  assert.deepEqual([renamed.user.id, renamed.user.login, renamed.user.logins], [amelie, "amelie.martin", ["amelie"]]);
+  assert.deepEqual(
+    [renamed.user.id, renamed.user.login, renamed.user.logins],
+    [amelie, "amelie.martin", ["amelie"]],
+  );
   assert.equal(world.get(keys.login("local", "amelie")), amelie);
   sound(world);
 });
@@ -66,7 +74,11 @@ test("two people whose directories call them the same are two, and neither has t
   sync(world, letters, "9", "paul");
   assert.equal((world.get(keys.user(other.user.id)) as User).login, "paul@letters");
   world.must({ name: "close-user", by, user: one.user.id, jobs: [], reason: "gone" });
-  assert.equal(world.get(keys.login("local", "paul")), other.user.id, "alone with the name, the second is found by it");
+  assert.equal(
+    world.get(keys.login("local", "paul")),
+    other.user.id,
+    "alone with the name, the second is found by it",
+  );
   sound(world);
 });
 
@@ -125,7 +137,12 @@ test("fields of a directory are locked, and the first directory gives a field th
   const { user } = sync(world, sciences, "1", "amelie", { fields: { department: "Physics", name: "A" } });
   const refused = world.propose({ name: "change-user", by, user: user.id, change: { department: "Maths" } });
   assert.ok(isRefusal(refused) && refused.refused === "field-synced");
-  world.must({ name: "change-user", by, user: user.id, change: { department: "Physics", comment: "asks for paper" } });
+  world.must({
+    name: "change-user",
+    by,
+    user: user.id,
+    change: { department: "Physics", comment: "asks for paper" },
+  });
 });
 
 test("commands of a run that another one followed do nothing", () => {
@@ -133,7 +150,11 @@ test("commands of a run that another one followed do nothing", () => {
   world.must({ name: "end-run", by, source: sciences, run: 1, counts });
   const late = {
     name: "sync-person",
-    ...{ by, source: sciences, run: 1, user: "u-1" as UserId, personId: "1" },
+    by,
+    source: sciences,
+    run: 1,
+    user: "u-1" as UserId,
+    personId: "1",
     returning: "u-back" as UserId,
     digest: "1",
   } as const;

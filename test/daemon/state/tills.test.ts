@@ -1,10 +1,22 @@
 // Tests the cash desk: the way of money through a till, its receipts, its count and its closings.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type BoxId, type CommandId, takenBackOf, type UserId, userAccount } from "../../../daemon/domain/ids.ts";
+import {
+  type BoxId,
+  type CommandId,
+  takenBackOf,
+  type UserId,
+  userAccount,
+} from "../../../daemon/domain/ids.ts";
 import { isPosted, type MoneyRow, type TillRow } from "../../../daemon/domain/ledger.ts";
 import { type Money, money, unit } from "../../../daemon/domain/money.ts";
-import { type Amounts, noAmounts, receiptNumber, tillAccount, type TillState } from "../../../daemon/domain/till.ts";
+import {
+  type Amounts,
+  noAmounts,
+  receiptNumber,
+  tillAccount,
+  type TillState,
+} from "../../../daemon/domain/till.ts";
 import type { Role } from "../../../daemon/domain/user.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { amelie, byBox, desk, operator, school } from "./school.ts";
@@ -35,14 +47,26 @@ function opened(): World {
 }
 
 const pay = (world: World, amount: number, form: "cash" | "cheque" | "card" = "cash", by = marie) =>
-  world.propose({ name: "top-up", by, id: id(), user: amelie, amount: euros(amount), reason: "Desk", till: { name: till, form } });
+  world.propose({
+    name: "top-up",
+    by,
+    id: id(),
+    user: amelie,
+    amount: euros(amount),
+    reason: "Desk",
+    till: { name: till, form },
+  });
 
 const state = (world: World): TillState => world.get(keys.tillState(till)) as TillState;
 const lines = (world: World): (MoneyRow | TillRow)[] =>
   world.rows.filter(isPosted).filter((row) => row.legs.some(({ account }) => account === tillAccount(till)));
 /** Money that the ledger sees in the till. */
 const booked = (world: World): number =>
-  0 - lines(world).reduce((sum, { legs }) => sum + (legs.find(({ account }) => account === tillAccount(till))?.amount ?? 0), 0);
+  0 -
+  lines(world).reduce(
+    (sum, { legs }) => sum + (legs.find(({ account }) => account === tillAccount(till))?.amount ?? 0),
+    0,
+  );
 
 test("a day at the desk: float, payments of three forms, a mistake, paid in, counted with a difference", () => {
   const world = opened();
@@ -61,9 +85,15 @@ test("a day at the desk: float, payments of three forms, a mistake, paid in, cou
   assert.equal(booked(world), euros(40));
   assert.deepEqual(
     lines(world).map(({ till: line }) => [line?.line, line?.act]),
-    ["opened", "paid", "paid", "paid", "taken-back", "deposited", "difference", "deposited", "counted"].map((name, i) => [i + 1, name]),
+    ["opened", "paid", "paid", "paid", "taken-back", "deposited", "difference", "deposited", "counted"].map(
+      (name, i) => [i + 1, name],
+    ),
   );
-  assert.deepEqual(lines(world).at(-1)?.till?.session?.totals, { receipts: 4, taken: euros(35), back: euros(10) });
+  assert.deepEqual(lines(world).at(-1)?.till?.session?.totals, {
+    receipts: 4,
+    taken: euros(35),
+    back: euros(10),
+  });
   assert.deepEqual(world.breaches(), []);
 });
 
@@ -81,7 +111,10 @@ test("who did not open the till cannot use it, and after the count only an admin
   const back = { name: "take-back", id: takenBackOf(payment), till, payment } as const;
   assert.deepEqual(world.propose({ ...back, by: marie }), { refused: "receipt-counted" });
   assert.equal((world.propose({ ...back, by: operator }) as { refused: string }).refused, "bad-input");
-  assert.deepEqual(world.propose({ ...back, by: operator, reason: "wrong person" }), { balance: 0, receipt: "desk-2" });
+  assert.deepEqual(world.propose({ ...back, by: operator, reason: "wrong person" }), {
+    balance: 0,
+    receipt: "desk-2",
+  });
 });
 
 test("spent credit cannot be taken back, nor paid out, and no more than the till holds", () => {
@@ -92,7 +125,15 @@ test("spent credit cannot be taken back, nor paid out, and no more than the till
   const refused = world.propose({ name: "take-back", by: marie, id: takenBackOf(payment), till, payment });
   assert.equal((refused as { refused: string }).refused, "account-limit-reached");
   assert.equal(state(world).receipts, 1, "no number is used up");
-  const out = { name: "pay-out-cash", by: marie, id: id(), till, user: amelie, amount: euros(2), reason: "leaves" } as const;
+  const out = {
+    name: "pay-out-cash",
+    by: marie,
+    id: id(),
+    till,
+    user: amelie,
+    amount: euros(2),
+    reason: "leaves",
+  } as const;
   assert.deepEqual(world.propose(out), { balance: 0, receipt: "desk-2" });
   assert.equal(booked(world), euros(58));
 });
@@ -103,7 +144,15 @@ test("a till that may not pay out gives nobody cash, whatever it holds", () => {
   world.must({ name: "close-till", by: marie, id: id(), till, counted: cash(60), left: euros(50) });
   world.must({ name: "set-till", by: operator, till: { ...desk, paysOut: false } });
   world.must({ name: "open-till", by: marie, id: id(), till, float: euros(50) });
-  const out = { name: "pay-out-cash", by: marie, id: id(), till, user: amelie, amount: euros(2), reason: "leaves" } as const;
+  const out = {
+    name: "pay-out-cash",
+    by: marie,
+    id: id(),
+    till,
+    user: amelie,
+    amount: euros(2),
+    reason: "leaves",
+  } as const;
   assert.deepEqual(world.propose(out), { refused: "till-keeps-cash", with: { name: till } });
   assert.equal(booked(world), euros(50));
 });
@@ -157,7 +206,9 @@ test("an open till of a box that was removed goes on at another, in a new series
   const other = "box-2" as BoxId;
   const there = { name: "set-till", by: operator, till: { ...desk, box: other } } as const;
   assert.equal((world.propose(there) as { refused: string }).refused, "till-open");
-  world.apply(new Map([[keys.box(desk.box), { ...(world.get(keys.box(desk.box)) as object), removed: world.now }]]));
+  world.apply(
+    new Map([[keys.box(desk.box), { ...(world.get(keys.box(desk.box)) as object), removed: world.now }]]),
+  );
   world.from = other;
   world.must(there);
   assert.deepEqual(pay(world, 10), { balance: euros(20), receipt: "desk-B2" });
@@ -167,14 +218,24 @@ test("VAT is due with the payment where that is set", () => {
   const world = opened();
   world.must({ name: "set-vat", by: operator, vat: { due: "payment", permille: 200 } });
   pay(world, 12);
-  assert.deepEqual((lines(world).at(-1) as MoneyRow).vat, { permille: 200, net: euros(10), amount: euros(2) });
+  assert.deepEqual((lines(world).at(-1) as MoneyRow).vat, {
+    permille: 200,
+    net: euros(10),
+    amount: euros(2),
+  });
 });
 
 test("a voucher is redeemed once, and never after its end", () => {
   const world = school(money(0));
   const batch = { id: "b1", title: "Prize", endsAt: world.now + dayMs };
-  world.must({ name: "add-vouchers", by: operator, batch, cards: ["a", "b"].map((index) => ({ index, amount: euros(5) })) });
-  const redeem = (voucher: string) => world.propose({ name: "redeem-voucher", by: operator, id: id(), user: amelie, voucher });
+  world.must({
+    name: "add-vouchers",
+    by: operator,
+    batch,
+    cards: ["a", "b"].map((index) => ({ index, amount: euros(5) })),
+  });
+  const redeem = (voucher: string) =>
+    world.propose({ name: "redeem-voucher", by: operator, id: id(), user: amelie, voucher });
   assert.deepEqual(redeem("a"), { balance: euros(5), amount: euros(5) });
   assert.equal((redeem("a") as { refused: string }).refused, "voucher-used");
   assert.deepEqual(redeem("c"), { refused: "voucher-unknown" });
@@ -183,13 +244,21 @@ test("a voucher is redeemed once, and never after its end", () => {
   assert.equal((world.get(keys.account(userAccount(amelie))) as { balance: number }).balance, euros(5));
 });
 
-const differences = (world: World): unknown[] => lines(world).flatMap(({ till: line }) => (line?.act === "difference" ? [line.forms] : []));
+const differences = (world: World): unknown[] =>
+  lines(world).flatMap(({ till: line }) => (line?.act === "difference" ? [line.forms] : []));
 
 test("two restores of one backup begin different series", () => {
   const receipts = ["0000000000a1", "0000000007b2"].map((random) => {
     const world = opened();
     pay(world, 10);
-    world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), incarnation: `01900000-0000-7000-8000-${random}` }]]));
+    world.apply(
+      new Map([
+        [
+          keys.meta,
+          { ...(world.get(keys.meta) as object), incarnation: `01900000-0000-7000-8000-${random}` },
+        ],
+      ]),
+    );
     return (pay(world, 10) as { receipt: string }).receipt;
   });
   assert.deepEqual(receipts, ["desk-BFGA2", "desk-BUXC2"]);
@@ -198,15 +267,33 @@ test("two restores of one backup begin different series", () => {
 test("a float that differs from what was left is a difference, but for what the accountant added", () => {
   const world = opened();
   const day = (float: number, topped?: number): void => {
-    world.must({ name: "close-till", by: marie, id: id(), till, counted: state(world).held, left: state(world).held.cash });
-    world.must({ name: "open-till", by: marie, id: id(), till, float: euros(float), ...(topped ? { topped: euros(topped) } : {}) });
+    world.must({
+      name: "close-till",
+      by: marie,
+      id: id(),
+      till,
+      counted: state(world).held,
+      left: state(world).held.cash,
+    });
+    world.must({
+      name: "open-till",
+      by: marie,
+      id: id(),
+      till,
+      float: euros(float),
+      ...(topped ? { topped: euros(topped) } : {}),
+    });
   };
   day(50);
   day(80, 30);
   assert.deepEqual(differences(world), []);
   day(75);
   assert.deepEqual(differences(world), [{ cash: euros(-5) }]);
-  assert.deepEqual(lines(world).at(-1)?.legs[1], { account: "till-differences", currency: "money", amount: euros(-5) });
+  assert.deepEqual(lines(world).at(-1)?.legs[1], {
+    account: "till-differences",
+    currency: "money",
+    amount: euros(-5),
+  });
   assert.equal(booked(world), euros(75));
 });
 
@@ -218,12 +305,34 @@ for (const form of ["cheque", "card"] as const)
       return lines(world).at(-1)?.id ?? assert.fail("no line");
     };
     const takeBack = (payment: ReturnType<typeof paid>) =>
-      world.must({ name: "take-back", by: operator, id: takenBackOf(payment), till, payment, reason: "bounced" });
-    const [deposited, kept, counted] = [paid(20), paid(30), paid(25)];
-    world.must({ name: "empty-till", by: marie, id: id(), till, amounts: { ...noAmounts, [form]: euros(20) } });
+      world.must({
+        name: "take-back",
+        by: operator,
+        id: takenBackOf(payment),
+        till,
+        payment,
+        reason: "bounced",
+      });
+    const deposited = paid(20);
+    const kept = paid(30);
+    const counted = paid(25);
+    world.must({
+      name: "empty-till",
+      by: marie,
+      id: id(),
+      till,
+      amounts: { ...noAmounts, [form]: euros(20) },
+    });
     takeBack(deposited);
     takeBack(kept);
-    world.must({ name: "close-till", by: marie, id: id(), till, counted: { ...cash(50), [form]: euros(25) }, left: euros(50) });
+    world.must({
+      name: "close-till",
+      by: marie,
+      id: id(),
+      till,
+      counted: { ...cash(50), [form]: euros(25) },
+      left: euros(50),
+    });
     world.must({ name: "open-till", by: marie, id: id(), till, float: euros(50) });
     paid(40);
     takeBack(counted);
@@ -238,6 +347,13 @@ test("cash that is taken back after the count comes from the accountant where th
   const payment = lines(world).at(-1)?.id ?? assert.fail("no line");
   world.must({ name: "close-till", by: marie, id: id(), till, counted: cash(130), left: euros(50) });
   world.must({ name: "open-till", by: marie, id: id(), till, float: euros(50) });
-  world.must({ name: "take-back", by: operator, id: takenBackOf(payment), till, payment, reason: "forged note" });
+  world.must({
+    name: "take-back",
+    by: operator,
+    id: takenBackOf(payment),
+    till,
+    payment,
+    reason: "forged note",
+  });
   assert.deepEqual(state(world).held, cash(50));
 });

@@ -14,7 +14,8 @@ const by: Actor = { kind: "operator", name: "ann" };
 const [library, attic] = ["box-2", "box-3"] as BoxId[] as [BoxId, BoxId];
 
 /** Levels of this code, and of the version after it. */
-const [first, next] = [ownLevel, ownLevel + 1];
+const first = ownLevel;
+const next = ownLevel + 1;
 
 const join = (world: World, id: BoxId, level = first): Outcome<"join-box"> => {
   world.must({ name: "add-join-token", by, hash: id });
@@ -86,13 +87,20 @@ test("what not every box knows yet is refused without harm, as is what this code
   for (const name of ["print-on-the-moon", "toString", "__proto__"])
     assert.deepEqual(world.propose({ name, by } as unknown as Command), { refused: "upgrade-under-way" });
   world.records.set("/q/meta", { value: { ...(world.get("/q/meta") as Meta), level: 0 }, revision: before });
-  assert.deepEqual(world.propose({ name: "add-join-token", by, hash: "x" }), { refused: "upgrade-under-way" }, "one of a later level");
+  assert.deepEqual(
+    world.propose({ name: "add-join-token", by, hash: "x" }),
+    { refused: "upgrade-under-way" },
+    "one of a later level",
+  );
   assert.equal(world.revision, before);
 });
 
 test("a box that is too old for the others neither joins nor reports", () => {
   const world = three();
-  world.records.set("/q/meta", { value: { ...(world.get("/q/meta") as Meta), level: first }, revision: world.revision });
+  world.records.set("/q/meta", {
+    value: { ...(world.get("/q/meta") as Meta), level: first },
+    revision: world.revision,
+  });
   assert.deepEqual(join(world, "box-5" as BoxId, 0), { refused: "box-outdated" });
   assert.deepEqual(starts(world, attic, 0), { refused: "box-outdated" });
 });

@@ -17,7 +17,19 @@ import {
 } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow } from "../../../daemon/domain/ledger.ts";
 import { type Money, money, unit } from "../../../daemon/domain/money.ts";
-import { amelie, arrive, asAmelie, byBox, desk, facts, hall, jobOf, operator as by, printed, school } from "./school.ts";
+import {
+  amelie,
+  arrive,
+  asAmelie,
+  byBox,
+  desk,
+  facts,
+  hall,
+  jobOf,
+  operator as by,
+  printed,
+  school,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const euros = (n: number): Money => money(Math.round(n * unit));
@@ -28,7 +40,11 @@ const contract = "card" as ContractName;
 /** A side costs 1.10, with 10 % in it. */
 function site(): World {
   const world = school(money(0));
-  world.must({ name: "set-price", by, profile: { name: "default" as PriceName, mono: euros(1.1), color: euros(2), sizes: {}, vat: 100 } });
+  world.must({
+    name: "set-price",
+    by,
+    profile: { name: "default" as PriceName, mono: euros(1.1), color: euros(2), sizes: {}, vat: 100 },
+  });
   world.must({ name: "set-till", by, till: desk });
   world.must({ name: "open-till", by, id: id(), till: desk.name, float: euros(100) });
   world.must({ name: "set-payment-contract", by, contract: { name: contract, provider: "stripe" } });
@@ -37,12 +53,24 @@ function site(): World {
 
 function setRule(world: World, permille?: number): void {
   world.now += 60_000;
-  world.must({ name: "set-vat", by, vat: { due: permille === undefined ? "print" : "payment", permille: permille ?? 0 } });
+  world.must({
+    name: "set-vat",
+    by,
+    vat: { due: permille === undefined ? "print" : "payment", permille: permille ?? 0 },
+  });
   world.now += 60_000;
 }
 
 function payAtTill(world: World, amount: number, user = amelie): RowId {
-  world.must({ name: "top-up", by, id: id(), user, amount: euros(amount), reason: "Desk", till: { name: desk.name, form: "cash" } });
+  world.must({
+    name: "top-up",
+    by,
+    id: id(),
+    user,
+    amount: euros(amount),
+    reason: "Desk",
+    till: { name: desk.name, form: "cash" },
+  });
   return world.rows.at(-1)?.id ?? assert.fail("no row");
 }
 
@@ -54,7 +82,15 @@ function payOnWeb(world: World, amount: Money): PaymentId {
     by,
     payment: { id: payment, contract, mode: "live", user: amelie, amount, state: "open", box, ...times },
   });
-  world.must({ name: "credit-payment", by, id: creditOf(payment), payment, user: amelie, amount, reason: "Card" });
+  world.must({
+    name: "credit-payment",
+    by,
+    id: creditOf(payment),
+    payment,
+    user: amelie,
+    amount,
+    reason: "Card",
+  });
   return payment;
 }
 
@@ -70,8 +106,11 @@ function print(world: World, sides: number): ReservationId {
 function vatByRate({ rows }: World): Record<number, number> {
   const sums = new Map<number, number>();
   for (const { vat, moreVat = [] } of rows.filter(isMoneyRow))
-    for (const { permille, amount } of vat ? [vat, ...moreVat] : []) sums.set(permille, (sums.get(permille) ?? 0) + amount);
-  return Object.fromEntries([...sums].filter(([, sum]) => sum !== 0).map(([permille, sum]) => [permille, sum / unit]));
+    for (const { permille, amount } of vat ? [vat, ...moreVat] : [])
+      sums.set(permille, (sums.get(permille) ?? 0) + amount);
+  return Object.fromEntries(
+    [...sums].filter(([, sum]) => sum !== 0).map(([permille, sum]) => [permille, sum / unit]),
+  );
 }
 
 test("a payment on the web bears VAT, and its reversals take out exactly that, at the payment's rate", () => {
@@ -81,7 +120,15 @@ test("a payment on the web bears VAT, and its reversals take out exactly that, a
   assert.deepEqual(vatByRate(world), { 200: 2 });
   setRule(world, 55);
   for (const total of [10_003, 20_006, euros(12)].map(money))
-    world.must({ name: "reverse-payment", by, id: reversalOf(payment, total), payment, user: amelie, total, reason: "Card" });
+    world.must({
+      name: "reverse-payment",
+      by,
+      id: reversalOf(payment, total),
+      payment,
+      user: amelie,
+      total,
+      reason: "Card",
+    });
   assert.deepEqual(vatByRate(world), {});
 });
 
@@ -108,8 +155,24 @@ test("a pay-out gives back the latest payments, each at its rate, also to a pers
   setRule(world, 100);
   payAtTill(world, 11);
   setRule(world, 55);
-  world.must({ name: "transfer", by: asAmelie, id: id(), user: amelie, to: bruno, amount: euros(17), reason: "Gift" });
-  world.must({ name: "pay-out-cash", by, id: id(), till: desk.name, user: bruno, amount: euros(17), reason: "Leaves" });
+  world.must({
+    name: "transfer",
+    by: asAmelie,
+    id: id(),
+    user: amelie,
+    to: bruno,
+    amount: euros(17),
+    reason: "Gift",
+  });
+  world.must({
+    name: "pay-out-cash",
+    by,
+    id: id(),
+    till: desk.name,
+    user: bruno,
+    amount: euros(17),
+    reason: "Leaves",
+  });
   assert.deepEqual(vatByRate(world), { 200: 1 });
   world.must({ name: "pay-out", by, id: id(), user: amelie, amount: euros(11), reason: "Leaves" });
   assert.deepEqual(vatByRate(world), {});
@@ -123,7 +186,15 @@ test("credit that was taxed as a payment is not taxed again as a print, and a re
   payAtTill(world, 11);
   const reservation = print(world, 5);
   assert.deepEqual(vatByRate(world), { 200: 0.55, 100: 0.2 });
-  world.must({ name: "refund", by, id: refundOf(reservation), user: amelie, reservation, amount: euros(5.5), reason: "Streaks" });
+  world.must({
+    name: "refund",
+    by,
+    id: refundOf(reservation),
+    user: amelie,
+    reservation,
+    amount: euros(5.5),
+    reason: "Streaks",
+  });
   assert.deepEqual(vatByRate(world), { 200: 0.55 });
 });
 
@@ -141,11 +212,28 @@ test("a guest's rest leaves at the rate at which it came, and its voucher bears 
   const world = site();
   const user = "u-guest" as UserId;
   const session = { hash: "s", address: "", agent: "" };
-  world.must({ name: "begin-visit", by, user, login: "visit-1", displayName: "Guest", language: "en", index: "c", digits: 6, session });
+  world.must({
+    name: "begin-visit",
+    by,
+    user,
+    login: "visit-1",
+    displayName: "Guest",
+    language: "en",
+    index: "c",
+    digits: 6,
+    session,
+  });
   setRule(world, 200);
   payAtTill(world, 6.6, user);
   setRule(world, 100);
-  world.must({ name: "give-voucher", by, id: id(), user, batch: { id: "rest", title: "Rest" }, voucher: "v" });
+  world.must({
+    name: "give-voucher",
+    by,
+    id: id(),
+    user,
+    batch: { id: "rest", title: "Rest" },
+    voucher: "v",
+  });
   assert.deepEqual(vatByRate(world), {});
   world.must({ name: "redeem-voucher", by, id: id(), user: amelie, voucher: "v" });
   assert.deepEqual(vatByRate(world), { 100: 0.6 });
@@ -157,7 +245,14 @@ test("a payment of a box that was cut off bears the rate of its own time, not of
   const at = world.now;
   setRule(world, 100);
   const command = { name: "top-up", by, id: id(), user: amelie, amount: euros(12), reason: "Cash" } as const;
-  const entry = { epoch: 1, sequence: 1, after: "", hash: "h1", at, fact: { kind: "paid-in", command, here: false } } as const;
+  const entry = {
+    epoch: 1,
+    sequence: 1,
+    after: "",
+    hash: "h1",
+    at,
+    fact: { kind: "paid-in", command, here: false },
+  } as const;
   world.must({ name: "drain", by: byBox, box, entries: [entry] });
   assert.deepEqual(vatByRate(world), { 200: 2 });
 });
@@ -170,7 +265,15 @@ test("refunded credit is taxed as it was before its charge, although other credi
   const reservation = print(world, 6);
   payAtTill(world, 11);
   print(world, 10);
-  world.must({ name: "refund", by, id: refundOf(reservation), user: amelie, reservation, amount: euros(6.6), reason: "Streaks" });
+  world.must({
+    name: "refund",
+    by,
+    id: refundOf(reservation),
+    user: amelie,
+    reservation,
+    amount: euros(6.6),
+    reason: "Streaks",
+  });
   world.must({ name: "pay-out", by, id: id(), user: amelie, amount: euros(6.6), reason: "Leaves" });
   assert.deepEqual(vatByRate(world), { 100: 1 });
 });

@@ -30,7 +30,10 @@ export class World {
     return this.records.get(key)?.value;
   }
 
-  *scan<P extends Prefix>(prefix: P, options: { after?: string; limit?: number } = {}): Generator<Records[P]> {
+  *scan<P extends Prefix>(
+    prefix: P,
+    options: { after?: string; limit?: number } = {},
+  ): Generator<Records[P]> {
     const keys = [...this.records.keys()]
       .filter((key) => key.startsWith(prefix) && (options.after === undefined || key > options.after))
       .sort();
@@ -40,7 +43,9 @@ export class World {
   /** Decides and, unless refused, applies. */
   propose<N extends CommandName>(command: Command<N>): Outcome<N> {
     const stamp = {
-      ...{ at: this.now, box: this.from, order: 0 },
+      at: this.now,
+      box: this.from,
+      order: 0,
       ...(this.skew === 0 ? {} : { skew: this.skew }),
       ...defined({ session: this.session }),
     };

@@ -15,7 +15,8 @@ import { terminalName } from "./newcomers.ts";
 type Sold = { readonly login: string; readonly credit: Money } | Refusal;
 
 async function corner({ price = money(15_000), paid = money(0) } = {}) {
-  const [service, clock] = [new MemoryService(), new ManualClock()];
+  const service = new MemoryService();
+  const clock = new ManualClock();
   const acts: string[] = [];
   const buyer = { ...service.user({ login: "visit-1" }), visit: "s" };
   service.user({ login: "hugo", card: "H1", credit: money(0) });
@@ -51,7 +52,8 @@ async function corner({ price = money(15_000), paid = money(0) } = {}) {
     terminal: { name: terminalName("hall"), printers: ["hall" as PrinterName] },
     service: Object.assign(service, sales) as TerminalService,
     cutOff: neverCutOff,
-    ...{ clock, log: { warn: () => undefined, error: () => undefined } },
+    clock,
+    log: { warn: () => undefined, error: () => undefined },
   });
   const settle = async (ms = 2_000): Promise<void> => {
     clock.advance(ms);
@@ -63,7 +65,8 @@ async function corner({ price = money(15_000), paid = money(0) } = {}) {
       await settle();
     }
   };
-  const text = (): string => textLines(terminal.screen(), { language: "en", currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
+  const text = (): string =>
+    textLines(terminal.screen(), { language: "en", currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
   return { terminal, devices, acts, settle, key, text };
 }
 

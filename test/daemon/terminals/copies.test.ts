@@ -30,7 +30,12 @@ const shown = (life: Life): string => textLines(screenOf(life.session, life.now)
 test("a digit chooses the activity of copies, and leads to the list", () => {
   const life = signedIn(1);
   assert.match(shown(life), /What are your copies for\?/);
-  life.hear({ name: "activities", id: life.lastId, found: [{ name: "P-1" }, { name: "P-2", title: "Alpes" }], total: 2 });
+  life.hear({
+    name: "activities",
+    id: life.lastId,
+    found: [{ name: "P-1" }, { name: "P-2", title: "Alpes" }],
+    total: 2,
+  });
   assert.match(shown(life), /1 {2}P-1 .*2 {2}P-2 · Alpes/);
   assert.equal(keysLine(screenOf(life.session, life.now), reader), "1–9 choose   * no copies");
   life.now += readingMs;

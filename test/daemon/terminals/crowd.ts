@@ -8,7 +8,13 @@ import type { Quote } from "../../../daemon/domain/price.ts";
 import type { Person } from "../../../daemon/terminals/visit.ts";
 
 export const people: Readonly<Record<string, Person>> = {
-  "card-amelie": { id: "amelie" as UserId, login: "amelie", name: "Amélie", hasPin: false, release: "manual" },
+  "card-amelie": {
+    id: "amelie" as UserId,
+    login: "amelie",
+    name: "Amélie",
+    hasPin: false,
+    release: "manual",
+  },
   "card-karim": { id: "karim" as UserId, login: "karim", name: "Karim", hasPin: true, release: "default" },
   "card-robot": { id: "robot" as UserId, login: "robot", name: "Robot", hasPin: false, release: "automatic" },
 };
@@ -24,7 +30,12 @@ export function job(owner: string, index: number, strength: IdentityStrength = "
     reasons: [],
     sender: { strength, user: owner as UserId, named: owner, address: "192.0.2.1" },
     ticket: plainTicket,
-    document: { format: "application/pdf", bytes: 1, hash: "", facts: { pages, copiesInside: 1, engine: "t" } },
+    document: {
+      format: "application/pdf",
+      bytes: 1,
+      hash: "",
+      facts: { pages, copiesInside: 1, engine: "t" },
+    },
     spoolBox: "b" as BoxId,
     attempt: 0,
     createdAt: index,

@@ -6,7 +6,13 @@ import type { Message } from "../../../daemon/domain/message.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
 import { screenOf } from "../../../daemon/terminals/session-screen.ts";
-import { messageReadMs, quietMs, readingMs, type StateName, type TerminalKey } from "../../../daemon/terminals/states.ts";
+import {
+  messageReadMs,
+  quietMs,
+  readingMs,
+  type StateName,
+  type TerminalKey,
+} from "../../../daemon/terminals/states.ts";
 import type { Person, PricedOffer } from "../../../daemon/terminals/visit.ts";
 import { job, messageOf, people, priceOf } from "./crowd.ts";
 import { Life } from "./life.ts";
@@ -65,10 +71,13 @@ class Visitor extends Life {
       const { id } = asked;
       if (asked.name === "sign-in-by-card") this.hear({ name: "known", id, person: this.person });
       if (asked.name === "list") this.hear({ name: "listed", id, jobs: this.jobs, messages: this.messages });
-      if (asked.name === "activities") this.hear({ name: "activities", id, found: [{ name: "P-1" }, { name: "P-2" }], total: 2 });
+      if (asked.name === "activities")
+        this.hear({ name: "activities", id, found: [{ name: "P-1" }, { name: "P-2" }], total: 2 });
       if (asked.name === "price") {
         const prices = asked.asks.map((ask): PricedOffer => ({ ...ask, answer: priceOf(100) }));
-        const elsewhere = new Map(asked.asks.map((ask) => [ask.job, { printer: "ailleurs" as never, price: money(50) }]));
+        const elsewhere = new Map(
+          asked.asks.map((ask) => [ask.job, { printer: "ailleurs" as never, price: money(50) }]),
+        );
         this.hear({ name: "priced", id, prices, ...(this.dearer ? { elsewhere } : {}) });
       }
       this.settled();
@@ -83,8 +92,16 @@ class Visitor extends Life {
     this.open.splice(this.open.indexOf(release), 1);
     this.live.delete(release.order.job);
     if (!problem) this.printed.add(release.order.job);
-    const settled = { charged: money(100), refunded: money(0), impressions: 2, verified: true, heldAgain: false };
-    this.hear(problem ? { name: "failed", id: release.id, problem } : { name: "ended", id: release.id, settled });
+    const settled = {
+      charged: money(100),
+      refunded: money(0),
+      impressions: 2,
+      verified: true,
+      heldAgain: false,
+    };
+    this.hear(
+      problem ? { name: "failed", id: release.id, problem } : { name: "ended", id: release.id, settled },
+    );
     return this.settled();
   }
 }
@@ -102,15 +119,20 @@ const beginnings: Readonly<Record<string, (documents: number) => Visitor>> = {
   list: (documents) => new Visitor({ documents }).card(),
   "a message": (documents) => new Visitor({ documents, ...tell("info") }).card(),
   "a message to confirm": (documents) => new Visitor({ documents, ...tell("confirm") }).card(),
-  "a message left standing": (documents) => later(new Visitor({ documents, ...tell("confirm") }).card(), 2 * messageReadMs),
+  "a message left standing": (documents) =>
+    later(new Visitor({ documents, ...tell("confirm") }).card(), 2 * messageReadMs),
   "several messages": (documents) => new Visitor({ documents, ...tell("info", "confirm", "info") }).card(),
   "a countdown over the list": (documents) => later(new Visitor({ documents }).card(), quietMs),
-  "a countdown over a message": (documents) => later(new Visitor({ documents, ...tell("confirm") }).card(), quietMs),
+  "a countdown over a message": (documents) =>
+    later(new Visitor({ documents, ...tell("confirm") }).card(), quietMs),
   "a refusal": (documents) => {
     const visitor = new Visitor({ documents }).card();
     const { session } = visitor;
     assert.ok(session.state.name === "list");
-    visitor.session = { ...session, state: { name: "notice", visit: session.state.visit, problem: refuse("printer-busy") } };
+    visitor.session = {
+      ...session,
+      state: { name: "notice", visit: session.state.visit, problem: refuse("printer-busy") },
+    };
     return visitor;
   },
   "the prices of a card that prints by itself": (documents) => {
@@ -182,7 +204,8 @@ test("a changed price is accepted by # alone; a digit leaves that document waiti
 });
 
 test("what a rule asks is answered by #, an activity by its digit, and * leaves the document waiting", () => {
-  const asked = (problem: Refusal): Visitor => later(new Visitor().card().press("1##").ends(problem), readingMs);
+  const asked = (problem: Refusal): Visitor =>
+    later(new Visitor().card().press("1##").ends(problem), readingMs);
   const rule = refuse("rule-asks", { message: "More than ten pages?" });
   assert.equal(asked(rule).at, "question");
   assert.deepEqual(asked(rule).press("1").ordered, ["amelie-job-4"], "a digit is no yes");
@@ -222,7 +245,11 @@ test("a message counts as read by who had time to read it; the others find it at
     visitor.asked.flatMap((effect) => (effect.name === "confirm" ? [effect.message] : []));
   assert.deepEqual(confirmed(new Visitor(tell("info")).card().press("1")), []);
   assert.deepEqual(confirmed(later(new Visitor(tell("info")).card(), messageReadMs).press("1")), ["0"]);
-  assert.deepEqual(confirmed(later(new Visitor(tell("confirm")).card(), messageReadMs).press("1")), [], "to confirm takes #");
+  assert.deepEqual(
+    confirmed(later(new Visitor(tell("confirm")).card(), messageReadMs).press("1")),
+    [],
+    "to confirm takes #",
+  );
   assert.deepEqual(confirmed(later(new Visitor(tell("confirm")).card(), messageReadMs).press("#")), ["0"]);
   const touched = new Visitor(tell("confirm", "info")).card();
   touched.hear({ name: "read", message: "1" });

@@ -12,16 +12,28 @@ import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./newcomers.ts";
 
 async function visit({ elsewhere, credit }: { readonly elsewhere: number; readonly credit?: number }) {
-  const [service, clock] = [new MemoryService(), new ManualClock()];
+  const service = new MemoryService();
+  const clock = new ManualClock();
   const log = { warn: () => undefined, error: () => undefined };
   service.price("colour", 800, 800);
   service.price("beside", 800, 800);
   service.other = { printer: "upstairs" as PrinterName, price: money(elsewhere) };
-  service.user({ login: "hugo", card: "H1", release: "automatic", ...(credit === undefined ? {} : { credit: money(credit) }) });
+  service.user({
+    login: "hugo",
+    card: "H1",
+    release: "automatic",
+    ...(credit === undefined ? {} : { credit: money(credit) }),
+  });
   service.user({ login: "lea", card: "L1", release: "automatic" });
   service.job({ owner: "hugo", title: "essay", pages: "a" });
   const printers = ["colour", "beside"] as PrinterName[];
-  const terminal = createTerminal({ terminal: { name: terminalName("hall"), printers }, service, cutOff: neverCutOff, clock, log });
+  const terminal = createTerminal({
+    terminal: { name: terminalName("hall"), printers },
+    service,
+    cutOff: neverCutOff,
+    clock,
+    log,
+  });
   const settle = async (ms = 2_000): Promise<void> => {
     clock.advance(ms);
     for (let turn = 0; turn < 5; turn++) await new Promise((resolve) => setImmediate(resolve));
@@ -34,8 +46,17 @@ async function visit({ elsewhere, credit }: { readonly elsewhere: number; readon
     await terminal.key(terminalKey(name) ?? assert.fail(name));
     await settle();
   };
-  const text = (): string => textLines(terminal.screen(), { language: "en", currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
-  return { service, terminal, card, key, text, settle, asked: () => service.asked.map(({ shown, printer }) => [printer, shown]) };
+  const text = (): string =>
+    textLines(terminal.screen(), { language: "en", currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
+  return {
+    service,
+    terminal,
+    card,
+    key,
+    text,
+    settle,
+    asked: () => service.asked.map(({ shown, printer }) => [printer, shown]),
+  };
 }
 
 test("where it costs no less elsewhere, the card prints", async () => {
@@ -70,7 +91,8 @@ test("at a reader without keys the same card says yes; another person's does not
 
 test("that the card says yes is said, on a screen and on two lines, and only while it does", async () => {
   const { card, key, text, terminal } = await visit({ elsewhere: 500 });
-  const pad = (): string => twoLinePages(terminal.screen(), { language: "en", currency: "EUR" }).flat().join(" ");
+  const pad = (): string =>
+    twoLinePages(terminal.screen(), { language: "en", currency: "EUR" }).flat().join(" ");
   await card();
   assert.match(text(), /€0\.08.*Print\? Show your card again/);
   assert.match(pad(), /€0\.08 #print \*back Print\? Your card again, or #/);

@@ -48,7 +48,13 @@ export const row = (change: Partial<RowView> = {}): RowView => ({
   checking: false,
   ...change,
 });
-const ended = (change: Partial<EndedView>): EndedView => ({ title: "Rapport", printer, expected: 9_999, waits: false, ...change });
+const ended = (change: Partial<EndedView>): EndedView => ({
+  title: "Rapport",
+  printer,
+  expected: 9_999,
+  waits: false,
+  ...change,
+});
 const printing = {
   title: "Rapport",
   printer,
@@ -76,7 +82,12 @@ export const screens: readonly Screen[] = [
   ...[true, false].map(
     (here): Screen => ({
       state: "job",
-      row: row({ sentTwice: true, stopped: reasons, leavesOut: ["color", "a3"], nearest: { printer, price: money(99_999_900), here } }),
+      row: row({
+        sentTwice: true,
+        stopped: reasons,
+        leavesOut: ["color", "a3"],
+        nearest: { printer, price: money(99_999_900), here },
+      }),
       options: { copies: 1, otherPrinter: true },
       repriced: false,
       person: "Amélie",
@@ -118,7 +129,8 @@ export const screens: readonly Screen[] = [
   { state: "opening", ...who },
   ...noticeEvents.flatMap((event) =>
     (["info", "confirm"] as const).map((notice, jobs): Screen => {
-      const [amount, refunded] = [money(99_999_900), money(99_999_900)];
+      const amount = money(99_999_900);
+      const refunded = money(99_999_900);
       const message = {
         id: "m",
         at: 0,
@@ -133,7 +145,18 @@ export const screens: readonly Screen[] = [
       return { state: "told", message, place: 19, of: 20, busy: false, jobs: jobs * 100, ...who };
     }),
   ),
-  { state: "list", rows: [], jobs: 0, unlisted: 0, chosen: 0, choosable: 0, total: money(0), page: 1, pages: 1, ...who },
+  {
+    state: "list",
+    rows: [],
+    jobs: 0,
+    unlisted: 0,
+    chosen: 0,
+    choosable: 0,
+    total: money(0),
+    page: 1,
+    pages: 1,
+    ...who,
+  },
   {
     state: "list",
     rows: [row(), row({ chosen: false }), row({ checking: true }), row({ sentTwice: true })],
@@ -159,7 +182,13 @@ export const screens: readonly Screen[] = [
     person: "Amélie",
   },
   ...(["auto", "color", "monochrome"] as const).map(
-    (color): Screen => ({ state: "job", row: row(), options: { copies: 999, color, otherPrinter: true }, repriced: true, ...who }),
+    (color): Screen => ({
+      state: "job",
+      row: row(),
+      options: { copies: 999, color, otherPrinter: true },
+      repriced: true,
+      ...who,
+    }),
   ),
   ...(["one-sided", "two-sided-long-edge", "two-sided-short-edge"] as const).map(
     (sides): Screen => ({
@@ -180,7 +209,15 @@ export const screens: readonly Screen[] = [
   },
   ...[0, 16].flatMap((digits) =>
     [true, false].map(
-      (busy): Screen => ({ state: "secret", lock: "document", title: "Rapport", digits, busy, problem: refuse("password-wrong"), ...who }),
+      (busy): Screen => ({
+        state: "secret",
+        lock: "document",
+        title: "Rapport",
+        digits,
+        busy,
+        problem: refuse("password-wrong"),
+        ...who,
+      }),
     ),
   ),
   ...finishings.flatMap((finishing) =>
@@ -188,7 +225,13 @@ export const screens: readonly Screen[] = [
       (layout): Screen => ({
         state: "job",
         row: row(),
-        options: { copies: 1, otherPrinter: true, finishing, layout, pages: layout === "1" ? "1, 3, 5, 7-9999" : "" },
+        options: {
+          copies: 1,
+          otherPrinter: true,
+          finishing,
+          layout,
+          pages: layout === "1" ? "1, 3, 5, 7-9999" : "",
+        },
         repriced: false,
         takesCard: true,
         ...who,
@@ -207,11 +250,26 @@ export const screens: readonly Screen[] = [
     price: money(4400),
     ...who,
   },
-  { state: "choices", option: "tray", entries: [{ option: "tray", value: "tray-2", chosen: true }], page: 1, pages: 1, ...who },
+  {
+    state: "choices",
+    option: "tray",
+    entries: [{ option: "tray", value: "tray-2", chosen: true }],
+    page: 1,
+    pages: 1,
+    ...who,
+  },
   { state: "pages", title: "Rapport", now: 20_000, from: 20_000, digits: "", ...who },
   { state: "copies", title: "Rapport", now: 999, digits: "", ...who },
   { state: "copies", title: "Rapport", now: 1, digits: "999", ...who },
-  { state: "basket", rows: [row(), row({ checking: true })], total: money(1), impressions: 9, otherPrinter: true, repriced: true, ...who },
+  {
+    state: "basket",
+    rows: [row(), row({ checking: true })],
+    total: money(1),
+    impressions: 9,
+    otherPrinter: true,
+    repriced: true,
+    ...who,
+  },
   {
     state: "basket",
     rows: Array.from({ length: 100 }, () => row()),
@@ -226,15 +284,40 @@ export const screens: readonly Screen[] = [
   { state: "deleting", titles: ["Rapport"], busy: false, ...who },
   { state: "deleting", titles: Array.from({ length: 100 }, () => "Rapport"), busy: false, ...who },
   { state: "deleting", titles: ["Rapport"], busy: true, ...who },
-  ...(["waiting", "sending", "printing"] as const).map((progress): Screen => ({ state: "releasing", ...printing, progress })),
-  ...[1, 50].map((ahead): Screen => ({ state: "releasing", ...printing, progress: "waiting", ahead, reasons: ["media-jam-error"] })),
+  ...(["waiting", "sending", "printing"] as const).map(
+    (progress): Screen => ({ state: "releasing", ...printing, progress }),
+  ),
+  ...[1, 50].map(
+    (ahead): Screen => ({
+      state: "releasing",
+      ...printing,
+      progress: "waiting",
+      ahead,
+      reasons: ["media-jam-error"],
+    }),
+  ),
   { state: "releasing", ...printing, stopping: true },
   ...reasons.map((reason): Screen => ({ state: "stopped", mayStop: true, ...printing, reasons: [reason] })),
   { state: "stopped", mayStop: false, ...printing },
   { state: "question", title: "Rapport", text: "Plus de dix pages ?", ...who },
   { state: "question", title: "Rapport", text: "", ...who },
-  { state: "question", title: "Rapport", text: "", choices: ["Sorties", "Club photo", "Projet Alpes"], total: 3, ...who },
-  { state: "question", title: "Rapport", text: "", choices: ["P-26 · Alpes"], total: 5000, search: "alpes", ...who },
+  {
+    state: "question",
+    title: "Rapport",
+    text: "",
+    choices: ["Sorties", "Club photo", "Projet Alpes"],
+    total: 3,
+    ...who,
+  },
+  {
+    state: "question",
+    title: "Rapport",
+    text: "",
+    choices: ["P-26 · Alpes"],
+    total: 5000,
+    search: "alpes",
+    ...who,
+  },
   { state: "question", title: "Rapport", text: "", choices: [], total: 0, search: "zz", ...who },
   { state: "change", ...who },
   { state: "change", problem: { refused: "card-not-given" }, ...who },
@@ -243,10 +326,24 @@ export const screens: readonly Screen[] = [
     { state: "card-sale", price: money(price), ready: true, busy: false, ...who },
   ]),
   { state: "card-sale", price: money(0), ready: false, busy: true, ...who },
-  { state: "card-sale", price: money(0), ready: false, busy: false, login: "card-123456", balance: money(99_999_900), ...who },
+  {
+    state: "card-sale",
+    price: money(0),
+    ready: false,
+    busy: false,
+    login: "card-123456",
+    balance: money(99_999_900),
+    ...who,
+  },
   { state: "idle", terminal: "hall" as TerminalName, printers: [], sellsCards: money(99_999_900) },
   { state: "change", code: "WWWW-WWWW-WWWW", amount: money(99_999_900), ...who },
-  { state: "paying", amount: money(99_999_900), cards: true, coins: { amount: money(99_999_900), returnable: true }, ...who },
+  {
+    state: "paying",
+    amount: money(99_999_900),
+    cards: true,
+    coins: { amount: money(99_999_900), returnable: true },
+    ...who,
+  },
   {
     state: "price-changed",
     title: "Rapport",
@@ -276,7 +373,9 @@ export const screens: readonly Screen[] = [
   ...[1, 20].map(
     (lost): Screen => ({
       state: "result",
-      ended: Array.from({ length: lost }, () => ended({ impressions: 0, refunded: money(99), review: "printer-lost" })),
+      ended: Array.from({ length: lost }, () =>
+        ended({ impressions: 0, refunded: money(99), review: "printer-lost" }),
+      ),
       impressions: 0,
       charged: money(0),
       refunded: money(99),

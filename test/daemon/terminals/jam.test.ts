@@ -27,14 +27,27 @@ test("who stops a printer long after the last key sees how that job ends, and ne
   assert.ok(!("credit" in screenOf(life.session, life.now)));
   const effects = life.hear({ name: "key", key: "2" });
   assert.ok(effects.some((effect) => effect.name === "stop" && effect.release === release));
-  const settled = { charged: money(50), refunded: money(50), impressions: 1, verified: true, heldAgain: false };
+  const settled = {
+    charged: money(50),
+    refunded: money(50),
+    impressions: 1,
+    verified: true,
+    heldAgain: false,
+  };
   life.hear({ name: "ended", id: release, settled });
   life.hear({ name: "changed", user: "amelie" as UserId });
   const screen = screenOf(life.session, life.now);
   assert.ok(screen.state === "result");
-  assert.deepEqual([screen.ended.map(({ title }) => title), screen.refunded, screen.waiting], [["title of amelie 1"], 50, 0]);
+  assert.deepEqual(
+    [screen.ended.map(({ title }) => title), screen.refunded, screen.waiting],
+    [["title of amelie 1"], 50, 0],
+  );
   assert.equal(screen.credit, undefined);
-  assert.equal(life.asked.filter(({ name }) => name === "list").length, 1, "the list of the card is the only one ever asked for");
+  assert.equal(
+    life.asked.filter(({ name }) => name === "list").length,
+    1,
+    "the list of the card is the only one ever asked for",
+  );
   press(life, "enter");
   assert.equal(life.session.state.name, "idle");
 });
@@ -52,10 +65,18 @@ test("a printer that asks about a new price after its owner has gone signs them 
 test("a terminal hands back what the rules did, tells of a rule that came since, and prints after a yes to that", () => {
   const life = visit("card-amelie");
   press(life, "0", "enter", "enter");
-  const effects = () => life.asked.flatMap((effect) => (effect.name === "release" ? [effect.order.effect] : []));
+  const effects = () =>
+    life.asked.flatMap((effect) => (effect.name === "release" ? [effect.order.effect] : []));
   life.live.clear();
-  life.hear({ name: "failed", id: life.lastId, problem: { refused: "price-changed", with: { total: 100, effect: "black" } } });
-  assert.partialDeepStrictEqual(screenOf(life.session, life.now), { state: "price-changed", effect: { becomes: ["black"] } });
+  life.hear({
+    name: "failed",
+    id: life.lastId,
+    problem: { refused: "price-changed", with: { total: 100, effect: "black" } },
+  });
+  assert.partialDeepStrictEqual(screenOf(life.session, life.now), {
+    state: "price-changed",
+    effect: { becomes: ["black"] },
+  });
   assert.deepEqual(effects(), ["none"]);
   life.wait(3_000);
   press(life, "enter");

@@ -54,10 +54,16 @@ export class Life {
     const { session, effects } = step(before, input, this.now);
     this.session = session;
     const { state } = before;
-    if (state.name === "stopped" && this.now >= state.visit.touchedAt + quietMs + countdownMs) this.#deserted = true;
-    if (effects.some(({ name }) => name === "sign-in-by-card" || name === "signed-in")) this.#deserted = false;
+    if (state.name === "stopped" && this.now >= state.visit.touchedAt + quietMs + countdownMs)
+      this.#deserted = true;
+    if (effects.some(({ name }) => name === "sign-in-by-card" || name === "signed-in"))
+      this.#deserted = false;
     for (const effect of effects) this.#check(effect, before, input);
-    assert.equal(session.state.name === "idle", session.wakeAt === undefined, "a state that is not idle ends by itself");
+    assert.equal(
+      session.state.name === "idle",
+      session.wakeAt === undefined,
+      "a state that is not idle ends by itself",
+    );
     assert.ok(session.background.length <= mostBackground);
     this.#shown(screenOf(session, this.now));
     return effects;
@@ -74,13 +80,21 @@ export class Life {
     // Typed keys may arrive as the countdown begins.
     const { name } = before.state.name === "countdown" ? before.state.under : before.state;
     if (effect.name === "unlock") assert.equal(name, "secret", "tried only where it was asked for");
-    if (effect.name === "confirm") assert.equal(before.state.name, "told", "confirmed only where it was read");
+    if (effect.name === "confirm")
+      assert.equal(before.state.name, "told", "confirmed only where it was read");
     if (effect.name === "delete")
-      assert.ok(before.state.name === "deleting" && input.name === "key" && input.key === "enter", "deleted only when asked and answered");
+      assert.ok(
+        before.state.name === "deleting" && input.name === "key" && input.key === "enter",
+        "deleted only when asked and answered",
+      );
   }
 
   /** No sheet without an explicit yes to the price shown, but for automatic release. */
-  #released({ id, order, person }: Extract<Effect, { name: "release" }>, { state, background, yes }: Session, input: Input): void {
+  #released(
+    { id, order, person }: Extract<Effect, { name: "release" }>,
+    { state, background, yes }: Session,
+    input: Input,
+  ): void {
     this.released++;
     assert.ok(!this.live.has(order.job), `no job twice: ${order.job}`);
     this.live.set(order.job, id);
@@ -99,10 +113,15 @@ export class Life {
       return;
     }
     // A digit answers a question about a document that was ordered before.
-    assert.ok(input.name === "key" && (input.key === "enter" || state.name === "question"), `released by ${input.name} in ${state.name}`);
+    assert.ok(
+      input.name === "key" && (input.key === "enter" || state.name === "question"),
+      `released by ${input.name} in ${state.name}`,
+    );
     const screen = screenOf({ ...this.session, state }, this.now);
-    if (screen.state === "job") assert.equal(screen.row.price, order.shown, "the price shown is the price asked");
-    else if (screen.state === "basket") assert.equal(screen.rows.find((row) => row.job === order.job)?.price, order.shown);
+    if (screen.state === "job")
+      assert.equal(screen.row.price, order.shown, "the price shown is the price asked");
+    else if (screen.state === "basket")
+      assert.equal(screen.rows.find((row) => row.job === order.job)?.price, order.shown);
     else if (screen.state === "question") assert.ok(order.said);
     else if (screen.state === "price-changed") assert.equal(screen.total, order.shown);
     else assert.fail(`released in ${screen.state}`);
@@ -111,7 +130,18 @@ export class Life {
   #shown(screen: Screen): void {
     if (this.#deserted) {
       assert.ok(
-        !["told", "list", "job", "copies", "pages", "choices", "secret", "basket", "deleting", "notice"].includes(screen.state),
+        ![
+          "told",
+          "list",
+          "job",
+          "copies",
+          "pages",
+          "choices",
+          "secret",
+          "basket",
+          "deleting",
+          "notice",
+        ].includes(screen.state),
         `${screen.state} shown to anybody`,
       );
       if (screen.state === "result") assert.deepEqual([screen.credit, screen.waiting], [undefined, 0]);
@@ -123,11 +153,13 @@ export class Life {
     const at = this.session.state;
     const visit = at.name === "countdown" ? at.under.visit : "visit" in at ? at.visit : undefined;
     for (const { id } of persons)
-      if (id !== visit?.person.id) assert.ok(!data.includes(`of ${id}`), `${id}'s jobs shown to ${visit?.person.id}`);
+      if (id !== visit?.person.id)
+        assert.ok(!data.includes(`of ${id}`), `${id}'s jobs shown to ${visit?.person.id}`);
     assert.doesNotMatch(data, /card-/);
     const reader = { language: this.lastId % 2 === 0 ? "fr" : "en", currency: "EUR" } as const;
     for (const line of textLines(screen, reader)) assert.ok(line.length <= 80, line);
-    for (const page of twoLinePages(screen, reader)) for (const line of page) assert.ok(line.length <= 16, line);
+    for (const page of twoLinePages(screen, reader))
+      for (const line of page) assert.ok(line.length <= 16, line);
   }
 
   /** Answers a question, well or badly; also one already answered, or long given up. */
@@ -139,7 +171,10 @@ export class Life {
     const bad: Input = {
       name: "failed",
       id,
-      problem: how % 3 === 0 ? { fault: "store-unavailable" } : refuse(how % 3 === 1 ? "sign-in-failed" : "locked", { until: 0 }),
+      problem:
+        how % 3 === 0
+          ? { fault: "store-unavailable" }
+          : refuse(how % 3 === 1 ? "sign-in-failed" : "locked", { until: 0 }),
     };
     if (effect.name === "release") return this.#printed(effect, how, index < 0);
     if (how % 4 === 0) return void this.hear(bad);
@@ -157,7 +192,12 @@ export class Life {
           jobs: jobsOf(effect.user),
           ...(how % 6 === 1 ? { asksCopies: true } : {}),
           messages: how % 5 === 0 ? [messageOf(effect.user, "info"), messageOf(effect.user, "confirm")] : [],
-          userCredit: { balance: money(900), reserved: money(0), spendable: money(900), limited: how % 2 === 0 },
+          userCredit: {
+            balance: money(900),
+            reserved: money(0),
+            spendable: money(900),
+            limited: how % 2 === 0,
+          },
         });
       case "price":
         return void this.hear({
@@ -182,7 +222,12 @@ export class Life {
       case "confirm":
         return void this.hear({ name: "confirmed", id });
       case "activities":
-        return void this.hear({ name: "activities", id, found: [{ name: "P-1" }, { name: "P-2", title: "Alpes" }], total: 2 + how });
+        return void this.hear({
+          name: "activities",
+          id,
+          found: [{ name: "P-1" }, { name: "P-2", title: "Alpes" }],
+          total: 2 + how,
+        });
       default:
         return;
     }
@@ -191,11 +236,13 @@ export class Life {
   #printed(effect: Extract<Effect, { name: "release" }>, how: number, again: boolean): void {
     const { id, order } = effect;
     if (how % 8 < 2 && !again) this.open.push(effect);
-    if (how % 8 === 0) return void this.hear({ name: "progress", id, progress: { state: "printing", impressions: how } });
+    if (how % 8 === 0)
+      return void this.hear({ name: "progress", id, progress: { state: "printing", impressions: how } });
     const jam = { state: "stopped", reasons: ["media-jam"], mayStop: how % 3 === 0 } as const;
     if (how % 8 === 1) return void this.hear({ name: "progress", id, progress: jam });
     if (!again) this.live.delete(order.job);
-    if (how % 8 === 2) return void this.hear({ name: "failed", id, problem: refuse("price-changed", { total: 777 }) });
+    if (how % 8 === 2)
+      return void this.hear({ name: "failed", id, problem: refuse("price-changed", { total: 777 }) });
     if (how % 8 === 3) return void this.hear({ name: "failed", id, problem: { fault: "printer-failed" } });
     const settled = {
       charged: money(100),
@@ -238,7 +285,10 @@ function confirmedBefore(order: Order, places: readonly (State | PrintRun)[]): b
 /** Signed in as the owner of the card, list and prices there. */
 export function visit(
   card: string,
-  price: (ask: { readonly job: JobId; readonly printer: PrinterName }) => Quote | ReturnType<typeof refuse> = () => priceOf(100),
+  price: (ask: {
+    readonly job: JobId;
+    readonly printer: PrinterName;
+  }) => Quote | ReturnType<typeof refuse> = () => priceOf(100),
 ): Life {
   const life = new Life();
   life.hear({ name: "card", number: card });
@@ -252,7 +302,11 @@ export function visit(
   });
   const asked = life.asked.at(-1);
   assert.ok(asked?.name === "price");
-  life.hear({ name: "priced", id: asked.id, prices: asked.asks.map((ask) => ({ ...ask, answer: price(ask) })) });
+  life.hear({
+    name: "priced",
+    id: asked.id,
+    prices: asked.asks.map((ask) => ({ ...ask, answer: price(ask) })),
+  });
   return life;
 }
 

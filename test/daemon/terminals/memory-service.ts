@@ -1,9 +1,23 @@
 // A terminal service in memory: real prices and accounts of the domain, printers moved by the test. No store, no spool, no network.
 import assert from "node:assert/strict";
-import { capture, openAccount, post, reserve, spendable, type Account } from "../../../daemon/domain/account.ts";
+import {
+  capture,
+  openAccount,
+  post,
+  reserve,
+  spendable,
+  type Account,
+} from "../../../daemon/domain/account.ts";
 import { defined } from "../../../daemon/domain/defined.ts";
 import type { PackedFacts, Ticket } from "../../../daemon/domain/document.ts";
-import { type JobId, type PriceName, type PrinterName, type QueueName, type UserId, userAccount } from "../../../daemon/domain/ids.ts";
+import {
+  type JobId,
+  type PriceName,
+  type PrinterName,
+  type QueueName,
+  type UserId,
+  userAccount,
+} from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";
 import type { Message } from "../../../daemon/domain/message.ts";
@@ -58,7 +72,17 @@ export class MemoryService implements TerminalService {
     if (told) this.#changed();
   }
 
-  user({ login, name = login, card, code, pin, credit, release = "default", titlesHidden = false, moreTime = false }: NewUser): User {
+  user({
+    login,
+    name = login,
+    card,
+    code,
+    pin,
+    credit,
+    release = "default",
+    titlesHidden = false,
+    moreTime = false,
+  }: NewUser): User {
     const id = `u-${login}` as UserId;
     const user: User = {
       id,
@@ -101,7 +125,10 @@ export class MemoryService implements TerminalService {
   inspected(job: JobId, pages: string): void {
     const was = this.held.get(job);
     assert.ok(was?.document);
-    this.held.set(job, { ...was, document: { ...was.document, facts: { pages, copiesInside: 1, engine: "test" } } });
+    this.held.set(job, {
+      ...was,
+      document: { ...was.document, facts: { pages, copiesInside: 1, engine: "test" } },
+    });
     this.#changed(was.sender.user);
   }
 
@@ -133,7 +160,9 @@ export class MemoryService implements TerminalService {
   jobs(user: UserId): Job[] {
     this.#failing();
     const own = [...this.held.values()].filter((job) => job.sender.user === user);
-    return own.map(({ pin, ...job }) => (pin === undefined || this.#open.get(job.id)?.() ? job : { ...job, pin }));
+    return own.map(({ pin, ...job }) =>
+      pin === undefined || this.#open.get(job.id)?.() ? job : { ...job, pin },
+    );
   }
 
   quote(id: JobId, printer: PrinterName, ticket: Ticket, opened = false): Quote | Refusal {
@@ -144,13 +173,23 @@ export class MemoryService implements TerminalService {
     if (job.pin !== undefined && !opened && !this.#open.get(id)?.()) return refuse("job-password-wait");
     if (!facts) return refuse(job.document?.problem ?? "job-not-possible");
     const only = this.#only.get(id);
-    if (only && !only.includes(printer)) return refuse("document-format-not-supported", { name: printer, other: only[0] ?? "" });
-    if (missingOptions(ticket, this.able.get(printer) ?? {}).length > 0) return refuse("printer-not-compatible", { name: printer });
+    if (only && !only.includes(printer))
+      return refuse("document-format-not-supported", { name: printer, other: only[0] ?? "" });
+    if (missingOptions(ticket, this.able.get(printer) ?? {}).length > 0)
+      return refuse("printer-not-compatible", { name: printer });
     if (!profile) return refuse("no-such-thing", { kind: "printer", name: printer });
     const { suggested, black } = this.rules;
-    const isBlackened = black === true && !ticket.asSent && ticket.color !== "monochrome" && facts.pages !== facts.pages.toLowerCase();
+    const isBlackened =
+      black === true &&
+      !ticket.asSent &&
+      ticket.color !== "monochrome" &&
+      facts.pages !== facts.pages.toLowerCase();
     const priced = quote(facts, isBlackened ? { ...ticket, color: "monochrome" } : ticket, profile);
-    const ruled = { rules: ["r"], becomes: isBlackened ? (["black"] as const) : [], ...defined({ suggested }) };
+    const ruled = {
+      rules: ["r"],
+      becomes: isBlackened ? (["black"] as const) : [],
+      ...defined({ suggested }),
+    };
     return isBlackened || suggested !== undefined ? { ...priced, ruled } : priced;
   }
 
@@ -177,8 +216,17 @@ export class MemoryService implements TerminalService {
     const facts = this.held.get(id)?.document?.facts;
     const gone = this.away.has(id) ? { away: { box: "north", seenAt: Date.UTC(2026, 0, 5, 9, 2) } } : {};
     const able = this.able.get(printer);
-    const does = { finishings: finishingsOf([able]), options: able ?? {}, ...(facts ? { leavesOut: leftOut(ticket, facts, able) } : {}) };
-    return { ...gone, ...does, ...(stopped ? { stopped } : {}), ...(this.rules.keepsColor ? { keepsColor: true } : {}) };
+    const does = {
+      finishings: finishingsOf([able]),
+      options: able ?? {},
+      ...(facts ? { leavesOut: leftOut(ticket, facts, able) } : {}),
+    };
+    return {
+      ...gone,
+      ...does,
+      ...(stopped ? { stopped } : {}),
+      ...(this.rules.keepsColor ? { keepsColor: true } : {}),
+    };
   }
 
   elsewhere(): OtherPrinter | undefined {
@@ -194,7 +242,14 @@ export class MemoryService implements TerminalService {
 
   userCredit(id: UserId): CreditView | undefined {
     const account = this.accounts.get(id);
-    return account && { balance: account.balance, reserved: account.reserved, spendable: spendable(account), limited: account.limited };
+    return (
+      account && {
+        balance: account.balance,
+        reserved: account.reserved,
+        spendable: spendable(account),
+        limited: account.limited,
+      }
+    );
   }
 
   messages(id: UserId): readonly Message[] {
@@ -220,7 +275,8 @@ export class MemoryService implements TerminalService {
     if (!job) return refuse("job-not-possible");
     const priced = this.quote(request.job, request.printer, request.ticket, request.opened);
     if (isRefusal(priced)) return priced;
-    if (request.shown !== undefined && request.shown !== priced.total) return refuse("price-changed", { total: priced.total });
+    if (request.shown !== undefined && request.shown !== priced.total)
+      return refuse("price-changed", { total: priced.total });
     const id = job.sender.user as UserId;
     const reserved = reserve(this.accounts.get(id) as Account, priced.total);
     if (isRefusal(reserved)) return reserved;
@@ -229,7 +285,11 @@ export class MemoryService implements TerminalService {
     return this.#run(job, request, priced);
   }
 
-  #run(job: Job, request: ReleaseRequest, priced: Quote): Exclude<Awaited<ReturnType<TerminalService["release"]>>, Refusal> {
+  #run(
+    job: Job,
+    request: ReleaseRequest,
+    priced: Quote,
+  ): Exclude<Awaited<ReturnType<TerminalService["release"]>>, Refusal> {
     const followers = new Set<(progress: Progress) => void>();
     const { promise, resolve } = Promise.withResolvers<SettlementAnswer>();
     const id = job.sender.user as UserId;
@@ -243,7 +303,12 @@ export class MemoryService implements TerminalService {
       },
       end: (impressions, review) => {
         const profile = this.prices.get(request.printer) as PriceProfile;
-        const charged = quoteFirst(job.document?.facts as PackedFacts, request.ticket, profile, impressions).total;
+        const charged = quoteFirst(
+          job.document?.facts as PackedFacts,
+          request.ticket,
+          profile,
+          impressions,
+        ).total;
         this.accounts.set(id, capture(this.accounts.get(id) as Account, priced.total, charged));
         if (impressions === 0) this.held.set(job.id, job);
         this.printing.splice(this.printing.indexOf(now), 1);
@@ -275,7 +340,12 @@ export class MemoryService implements TerminalService {
     };
   }
 
-  async unlock(id: JobId, secret: string, by: Actor, lasts: () => boolean): Promise<{ done: true } | Refusal> {
+  async unlock(
+    id: JobId,
+    secret: string,
+    by: Actor,
+    lasts: () => boolean,
+  ): Promise<{ done: true } | Refusal> {
     const job = this.held.get(id);
     if (job?.pin !== undefined) {
       if (secret !== job.pin) return refuse("pin-wrong");
@@ -310,7 +380,8 @@ export class MemoryService implements TerminalService {
   }
 
   #changed(user?: UserId): void {
-    for (const [changed, followed] of [...this.#followers]) if (user === undefined || followed === user) changed();
+    for (const [changed, followed] of [...this.#followers])
+      if (user === undefined || followed === user) changed();
   }
 
   #known(id: UserId | undefined, how: string): User | Refusal {

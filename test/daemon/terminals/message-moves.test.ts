@@ -37,7 +37,13 @@ beforeEach(() => {
   service.user({ login: "auto", name: "Auto", card: "A1", credit: money(50_000), release: "automatic" });
   service.job({ owner: "hugo", title: "a.pdf", pages: "a" });
   const log = { warn: () => undefined, error: () => undefined };
-  terminal = createTerminal({ terminal: { name: terminalName("hall"), printers: [hall] }, service, cutOff: neverCutOff, clock, log });
+  terminal = createTerminal({
+    terminal: { name: terminalName("hall"), printers: [hall] },
+    service,
+    cutOff: neverCutOff,
+    clock,
+    log,
+  });
 });
 
 const press = async (keys: string): Promise<void> => {
@@ -51,7 +57,8 @@ const paged = (language: Language): string =>
   twoLinePages(terminal.screen(), { language, currency: "EUR" })
     .map((page) => page.join(" / "))
     .join(" | ");
-const text = (language: Language): string => textLines(terminal.screen(), { language, currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
+const text = (language: Language): string =>
+  textLines(terminal.screen(), { language, currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
 const left = (): string[] => service.messages(hugo).map(({ id }) => id);
 
 test("nobody is told before the PIN; * goes on from one message to the next, and one to confirm takes #", async () => {
@@ -100,7 +107,10 @@ test("a box that cannot note it now lets the person go on, and tells them again"
 });
 
 test("what was printed is told once: where it is only for information, the result said it", async () => {
-  service.told.set(hugo, [message("a", "info", { event: "printed" }), message("b", "confirm", { event: "printed" })]);
+  service.told.set(hugo, [
+    message("a", "info", { event: "printed" }),
+    message("b", "confirm", { event: "printed" }),
+  ]);
   await terminal.login("hugo", "2580");
   assert.equal(told(), "b 1/1");
 });

@@ -50,7 +50,10 @@ export interface PrintingNow {
   left: boolean;
 }
 
-export function jobOf(number: number, { owner, title, pages, strength = "proven", ticket, sentTwice, password, pin }: NewJob): Job {
+export function jobOf(
+  number: number,
+  { owner, title, pages, strength = "proven", ticket, sentTwice, password, pin }: NewJob,
+): Job {
   const facts: PackedFacts = { pages, copiesInside: 1, engine: "test" };
   return {
     id: `j-${number}` as JobId,

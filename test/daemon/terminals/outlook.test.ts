@@ -7,7 +7,12 @@ import type { PrinterName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Capabilities } from "../../../daemon/domain/printing.ts";
 import type { ScreenOf } from "../../../daemon/terminals/screen.ts";
-import { createTerminal, pageMs, type TerminalHandle, terminalKey } from "../../../daemon/terminals/terminal.ts";
+import {
+  createTerminal,
+  pageMs,
+  type TerminalHandle,
+  terminalKey,
+} from "../../../daemon/terminals/terminal.ts";
 import { textLines } from "../../../daemon/terminals/text.ts";
 import { twoLinePages } from "../../../daemon/terminals/two-lines.ts";
 import type { Language } from "../../../daemon/words/index.ts";
@@ -38,13 +43,21 @@ beforeEach(() => {
   service.user({ login: "amelie", name: "Amélie", card: "A1", pin: "2580", credit: money(50_000) });
   service.user({ login: "hugo", name: "Hugo", card: "H1", credit: money(50_000) });
   const log = { warn: () => undefined, error: () => undefined };
-  terminal = createTerminal({ terminal: { name: terminalName("hall"), printers: [hall, cdi] }, service, cutOff: neverCutOff, clock, log });
+  terminal = createTerminal({
+    terminal: { name: terminalName("hall"), printers: [hall, cdi] },
+    service,
+    cutOff: neverCutOff,
+    clock,
+    log,
+  });
 });
 
 const press = async (keys: string): Promise<void> => {
   for (const key of keys) await terminal.key(terminalKey(key) ?? assert.fail(key));
 };
-function shows<S extends "idle" | "job" | "list" | "basket" | "releasing" | "message">(state: S): ScreenOf<S> {
+function shows<S extends "idle" | "job" | "list" | "basket" | "releasing" | "message">(
+  state: S,
+): ScreenOf<S> {
   const screen = terminal.screen();
   assert.equal(screen.state, state);
   return screen as ScreenOf<S>;
@@ -55,7 +68,9 @@ const paged = (language: Language): string =>
     .map((page) => page.join(" / "))
     .join(" | ");
 const text = (): string =>
-  textLines(terminal.screen(), { language: "en", currency: "EUR", zone: "Europe/Paris" }).join(" ").replaceAll(/\s+/g, " ");
+  textLines(terminal.screen(), { language: "en", currency: "EUR", zone: "Europe/Paris" })
+    .join(" ")
+    .replaceAll(/\s+/g, " ");
 
 test("a job whose box does not answer is on the list, says since when, and what to do", async () => {
   service.away.add(service.job({ owner: "hugo", title: "a.pdf", pages: "Aa" }).id);
@@ -63,7 +78,10 @@ test("a job whose box does not answer is on the list, says since when, and what 
   assert.match(text(), /a\.pdf .*last seen 5 Jan, 10:02/);
   assert.match(paged("fr"), /1 a\.pdf \/ vu à 10:02/);
   await press("#");
-  assert.match(text(), /This document is on the box north, which doesn't answer\. Try again later, or print it there\./);
+  assert.match(
+    text(),
+    /This document is on the box north, which doesn't answer\. Try again later, or print it there\./,
+  );
 });
 
 test("a printer that jams while its owner looks says so, names the one beside it, and key 5 goes there", async () => {
@@ -74,13 +92,25 @@ test("a printer that jams while its owner looks says so, names the one beside it
   service.stop("hall", "media-jam");
   clock.advance(200);
   const { row } = shows("job");
-  assert.deepEqual([row.stopped, row.nearest], [["media-jam"], { printer: "cdi", price: 800, here: true, inPart: true }]);
+  assert.deepEqual(
+    [row.stopped, row.nearest],
+    [["media-jam"], { printer: "cdi", price: 800, here: true, inPart: true }],
+  );
   assert.match(text(), /hall has stopped: the paper is jammed\. cdi, next to it, can print it: €0\.08\./);
-  assert.match(paged("en"), /\| hall \/ is stopped \| the paper is \/ jammed \| 5 cdi \/ €0\.08 \|.*Credit left \/ €4\.75 \|/);
-  assert.match(paged("fr"), /\| hall \/ est arrêtée \| bourrage de \/ papier \| 5 cdi \/ 0,08 € \|.*Il restera \/ 4,75 € \|/);
+  assert.match(
+    paged("en"),
+    /\| hall \/ is stopped \| the paper is \/ jammed \| 5 cdi \/ €0\.08 \|.*Credit left \/ €4\.75 \|/,
+  );
+  assert.match(
+    paged("fr"),
+    /\| hall \/ est arrêtée \| bourrage de \/ papier \| 5 cdi \/ 0,08 € \|.*Il restera \/ 4,75 € \|/,
+  );
   await press("5");
   const there = shows("job").row;
-  assert.deepEqual([there.printer, there.price, there.stopped, there.leavesOut], ["cdi", 800, undefined, ["color"]]);
+  assert.deepEqual(
+    [there.printer, there.price, there.stopped, there.leavesOut],
+    ["cdi", 800, undefined, ["color"]],
+  );
   assert.match(text(), /cdi prints in black only\./);
   assert.match(paged("en"), /\| cdi \/ prints in black \|.*Credit left \/ €4\.92/);
   assert.match(paged("fr"), /\| cdi \/ sera en noir \|/);

@@ -49,7 +49,9 @@ class Payments implements Pick<TerminalService, "takeCoins" | "takesCards" | "pa
 }
 
 async function place({ guest = false, credit = 0, cards = true } = {}) {
-  const [service, clock, payments] = [new MemoryService(), new ManualClock(), new Payments()];
+  const service = new MemoryService();
+  const clock = new ManualClock();
+  const payments = new Payments();
   payments.cards = cards;
   service.price("hall", 800, 800);
   const user = service.user({ login: "hugo", card: "H1", credit: money(credit) });
@@ -60,7 +62,8 @@ async function place({ guest = false, credit = 0, cards = true } = {}) {
     terminal: { name: terminalName("hall"), printers: ["hall" as PrinterName] },
     service: Object.assign(service, payments) as TerminalService,
     cutOff: neverCutOff,
-    ...{ clock, log },
+    clock,
+    log,
   });
   const settle = async (ms = 2_000): Promise<void> => {
     clock.advance(ms);
@@ -72,7 +75,8 @@ async function place({ guest = false, credit = 0, cards = true } = {}) {
       await settle();
     }
   };
-  const text = (): string => textLines(terminal.screen(), { language: "en", currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
+  const text = (): string =>
+    textLines(terminal.screen(), { language: "en", currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
   await terminal.card("H1");
   await settle();
   return { service, payments, terminal, key, text, settle, acts: payments.acts };

@@ -40,7 +40,9 @@ class Stage {
   readonly service = new MemoryService();
   readonly #titles = new Map<string, string>();
   #reader: Viewer = {
-    ...{ language: "fr", currency: "EUR", zone: "Europe/Paris" },
+    language: "fr",
+    currency: "EUR",
+    zone: "Europe/Paris",
     printerName: (printer) => this.#titles.get(printer) ?? printer,
   };
   #printers: PrinterName[] = [];
@@ -52,7 +54,8 @@ class Stage {
     else if (noun === "printer") {
       this.service.price(name, amount(facts["mono"]), amount(facts["color"]));
       if (facts["title"]) this.#titles.set(name, facts["title"]);
-      if (facts["staples"]) this.service.able.set(name as PrinterName, { ...neverAsked, finishings: { staple: 4 } });
+      if (facts["staples"])
+        this.service.able.set(name as PrinterName, { ...neverAsked, finishings: { staple: 4 } });
       if (!this.#printers.includes(name as PrinterName)) this.#printers.push(name as PrinterName);
     } else if (noun === "queue") {
       if (facts["release"] === "automatic") this.service.automatic.push(name as QueueName);
@@ -77,7 +80,8 @@ class Stage {
         ...(only ? { only: only.split(",") } : {}),
         ...defined({ password, pin }),
       });
-    } else if (noun === "credit") this.service.topUp(name, parseMoney(facts["add"] ?? "") ?? assert.fail(line));
+    } else if (noun === "credit")
+      this.service.topUp(name, parseMoney(facts["add"] ?? "") ?? assert.fail(line));
     else assert.fail(`no such thing to set: ${line}`);
   }
 
@@ -91,12 +95,14 @@ class Stage {
     }));
     const { noun, name, facts } = parsed(line);
     if (noun === "card") await terminal.card(name);
-    else if (noun === "keys") for (const key of name) await terminal.key(terminalKey(key) ?? assert.fail(key));
+    else if (noun === "keys")
+      for (const key of name) await terminal.key(terminalKey(key) ?? assert.fail(key));
     else if (noun === "type") await terminal.secret(name);
     else if (noun === "wait") this.clock.advance(Number(name) * 1000);
     else if (noun === "look") assert.equal(name, "");
     else if (noun === "printer") this.#printer(name, facts);
-    else if (noun === "price") this.service.price(name, amount(facts["mono"]), amount(facts["color"]), facts["told"] !== "no");
+    else if (noun === "price")
+      this.service.price(name, amount(facts["mono"]), amount(facts["color"]), facts["told"] !== "no");
     else if (noun === "inspected")
       this.service.inspected(
         [...this.service.held.values()].find(({ title }) => title === name)?.id ?? assert.fail(name),
@@ -116,7 +122,12 @@ class Stage {
     if (what === "prints") now.tell({ state: "printing", ...out });
     else if (what === "waits") now.tell({ state: "waiting" });
     else if (what === "stops")
-      now.tell({ state: "stopped", ...out, reasons: [facts["reason"] ?? "none"], ...(facts["may"] === "stop" ? { mayStop: true } : {}) });
+      now.tell({
+        state: "stopped",
+        ...out,
+        reasons: [facts["reason"] ?? "none"],
+        ...(facts["may"] === "stop" ? { mayStop: true } : {}),
+      });
     else if (what === "ends") now.end(Number(facts["out"] ?? now.quote.impressions), facts["review"]);
     else assert.fail(`a printer does not: ${what}`);
   }
@@ -126,11 +137,14 @@ class Stage {
   }
 }
 
-const amount = (fact: string | undefined): number => (fact === undefined ? 0 : (parseMoney(fact) ?? assert.fail(fact)));
+const amount = (fact: string | undefined): number =>
+  fact === undefined ? 0 : (parseMoney(fact) ?? assert.fail(fact));
 
 function shown(terminal: TerminalHandle, reader: Viewer): string[] {
   const screen = terminal.screen();
-  const pad = twoLinePages(screen, reader).map(([first, second]) => `   ${first.padEnd(padColumns)} ║ ${second}`.trimEnd());
+  const pad = twoLinePages(screen, reader).map(([first, second]) =>
+    `   ${first.padEnd(padColumns)} ║ ${second}`.trimEnd(),
+  );
   return [...textLines(screen, reader).map((line) => ` │ ${line}`.trimEnd()), ...pad];
 }
 
@@ -144,7 +158,9 @@ function parsed(line: string): { readonly noun: string; readonly name: string; r
   return {
     noun: plain[0] ?? "",
     name: plain[1] ?? "",
-    facts: Object.fromEntries(words.flatMap(({ fact, value }) => (fact === undefined ? [] : [[fact, value]]))),
+    facts: Object.fromEntries(
+      words.flatMap(({ fact, value }) => (fact === undefined ? [] : [[fact, value]])),
+    ),
   };
 }
 

@@ -114,16 +114,21 @@ test("whatever happens: no throw, no sheet without a yes, nobody's jobs to anoth
 
 test("an answer meant for an earlier visit changes nothing", () => {
   fc.assert(
-    fc.property(fc.array(act, { maxLength: 60, size: "max" }), fc.array(fc.nat(1_000), { maxLength: 20 }), (acts, answers) => {
-      const life = new Life();
-      for (const each of acts) each(life);
-      life.now += sameCardMs;
-      const before = life.asked.filter(({ name }) => name !== "release");
-      life.hear({ name: "card", number: "card-amelie" });
-      const { state } = life.session;
-      for (const how of answers) if (before.length > 0) life.answer(before[how % before.length] as Effect, how);
-      assert.deepEqual(life.session.state, state);
-    }),
+    fc.property(
+      fc.array(act, { maxLength: 60, size: "max" }),
+      fc.array(fc.nat(1_000), { maxLength: 20 }),
+      (acts, answers) => {
+        const life = new Life();
+        for (const each of acts) each(life);
+        life.now += sameCardMs;
+        const before = life.asked.filter(({ name }) => name !== "release");
+        life.hear({ name: "card", number: "card-amelie" });
+        const { state } = life.session;
+        for (const how of answers)
+          if (before.length > 0) life.answer(before[how % before.length] as Effect, how);
+        assert.deepEqual(life.session.state, state);
+      },
+    ),
     { numRuns: 200 },
   );
 });

@@ -6,7 +6,10 @@ import { reasonsText } from "../../../daemon/terminals/viewer.ts";
 const reader = { language: "en", currency: "EUR" } as Parameters<typeof reasonsText>[0];
 
 test("keywords for programs are left out beside a reason that has words", () => {
-  assert.equal(reasonsText(reader, ["media-jam-error", "printer-stopped", "resources-are-not-ready"]), "the paper is jammed");
+  assert.equal(
+    reasonsText(reader, ["media-jam-error", "printer-stopped", "resources-are-not-ready"]),
+    "the paper is jammed",
+  );
 });
 
 test("a keyword without words is better than nothing", () => {

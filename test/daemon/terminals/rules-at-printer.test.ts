@@ -14,7 +14,8 @@ import { terminalName } from "./newcomers.ts";
 
 /** Hugo has shown his card; one page in colour waits. */
 async function visit(rules: MemoryService["rules"], codes: readonly string[] = []) {
-  const [service, clock] = [new MemoryService(), new ManualClock()];
+  const service = new MemoryService();
+  const clock = new ManualClock();
   const log = { warn: () => undefined, error: () => undefined };
   service.price("hall", 500, 2_000);
   service.price("copier", 300, 900);
@@ -23,7 +24,13 @@ async function visit(rules: MemoryService["rules"], codes: readonly string[] = [
   service.user({ login: "hugo", card: "H1", release: "manual", credit: money(50_000) });
   service.job({ owner: "hugo", title: "poster", pages: "A" });
   const printers = ["hall", "copier", "attic"] as PrinterName[];
-  const terminal = createTerminal({ terminal: { name: terminalName("hall"), printers }, service, cutOff: neverCutOff, clock, log });
+  const terminal = createTerminal({
+    terminal: { name: terminalName("hall"), printers },
+    service,
+    cutOff: neverCutOff,
+    clock,
+    log,
+  });
   const answered = async (): Promise<void> => {
     for (let turn = 0; turn < 5; turn++) await new Promise((resolve) => setImmediate(resolve));
   };

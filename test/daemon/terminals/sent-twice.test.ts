@@ -13,14 +13,21 @@ import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./newcomers.ts";
 
 async function visit(release: ReleaseMode) {
-  const [service, clock] = [new MemoryService(), new ManualClock()];
+  const service = new MemoryService();
+  const clock = new ManualClock();
   const log = { warn: () => undefined, error: () => undefined };
   service.price("hall", 500, 500);
   service.user({ login: "hugo", card: "H1", release });
   const first = service.job({ owner: "hugo", title: "essay", pages: "a" });
   const again = service.job({ owner: "hugo", title: "essay", pages: "a", sentTwice: true });
   const printers = ["hall" as PrinterName];
-  const terminal = createTerminal({ terminal: { name: terminalName("hall"), printers }, service, cutOff: neverCutOff, clock, log });
+  const terminal = createTerminal({
+    terminal: { name: terminalName("hall"), printers },
+    service,
+    cutOff: neverCutOff,
+    clock,
+    log,
+  });
   await terminal.card("H1");
   const settle = async (): Promise<void> => {
     clock.advance(200);
@@ -35,7 +42,16 @@ async function visit(release: ReleaseMode) {
     const pad = twoLinePages(terminal.screen(), reader).flat();
     return [...textLines(terminal.screen(), reader), "|", ...pad].join(" ").replaceAll(/\s+/g, " ");
   };
-  return { service, terminal, press, text, settle, first, again, asked: () => service.asked.map(({ job }) => job) };
+  return {
+    service,
+    terminal,
+    press,
+    text,
+    settle,
+    first,
+    again,
+    asked: () => service.asked.map(({ job }) => job),
+  };
 }
 
 test("“all” leaves out what was sent twice, which says so; its own key chooses it", async () => {

@@ -15,7 +15,11 @@ test("a reader that repeats the card does not begin a second visit; another card
   const { state } = life.session;
   life.hear({ name: "card", number: "card-amelie" });
   assert.deepEqual(life.session.state, state);
-  assert.ok(life.hear({ name: "card", number: "card-karim" }).some((effect) => effect.name === "signed-out" && effect.user === "amelie"));
+  assert.ok(
+    life
+      .hear({ name: "card", number: "card-karim" })
+      .some((effect) => effect.name === "signed-out" && effect.user === "amelie"),
+  );
   assert.equal(life.session.state.name, "checking");
 });
 
@@ -96,7 +100,11 @@ test("leaving a stopped printer stops it; leaving one that prints lets it print,
   const other = visit("card-amelie");
   press(other, "0", "enter", "enter");
   const first = other.lastId;
-  assert.ok(other.hear({ name: "key", key: "back" }).some((effect) => effect.name === "leave" && effect.release === first));
+  assert.ok(
+    other
+      .hear({ name: "key", key: "back" })
+      .some((effect) => effect.name === "leave" && effect.release === first),
+  );
   const next = other.hear({
     name: "ended",
     id: first,
@@ -148,7 +156,11 @@ test("a price that changes under a falling finger is not accepted in the same br
   life.hear({ name: "listed", id: life.lastId, jobs: [job("amelie", 1), job("amelie", 2)] });
   const asked = life.asked.at(-1);
   assert.ok(asked?.name === "price");
-  life.hear({ name: "priced", id: asked.id, prices: asked.asks.map((ask) => ({ ...ask, answer: priceOf(300) })) });
+  life.hear({
+    name: "priced",
+    id: asked.id,
+    prices: asked.asks.map((ask) => ({ ...ask, answer: priceOf(300) })),
+  });
   press(life, "enter");
   assert.equal(life.session.state.name, "job");
   life.now += 1_000;
@@ -181,7 +193,9 @@ test("a key pressed in the countdown only says that someone is there", () => {
 });
 
 test("where two printers stand, a job goes to the one that takes it", () => {
-  const life = visit("card-amelie", ({ printer }) => (printer === "mono" ? refuse("printer-not-compatible") : priceOf(200)));
+  const life = visit("card-amelie", ({ printer }) =>
+    printer === "mono" ? refuse("printer-not-compatible") : priceOf(200),
+  );
   press(life, "1", "enter", "enter");
   const order = life.asked.at(-1);
   assert.ok(order?.name === "release" && order.order.printer === "couleur" && order.order.shown === 200);
@@ -202,10 +216,18 @@ test("a price asked for before the job was changed again comes too late", () => 
   press(life, "2");
   const colour = life.asked.at(-1);
   assert.ok(black?.name === "price" && colour?.name === "price");
-  life.hear({ name: "priced", id: black.id, prices: black.asks.map((ask) => ({ ...ask, answer: priceOf(50) })) });
+  life.hear({
+    name: "priced",
+    id: black.id,
+    prices: black.asks.map((ask) => ({ ...ask, answer: priceOf(50) })),
+  });
   press(life, "enter");
   assert.equal(life.session.state.name, "job", "without a price there is nothing to say yes to");
-  life.hear({ name: "priced", id: colour.id, prices: colour.asks.map((ask) => ({ ...ask, answer: priceOf(400) })) });
+  life.hear({
+    name: "priced",
+    id: colour.id,
+    prices: colour.asks.map((ask) => ({ ...ask, answer: priceOf(400) })),
+  });
   press(life, "enter");
   const order = life.asked.at(-1);
   assert.ok(order?.name === "release" && order.order.shown === 400 && order.order.ticket.color === "auto");

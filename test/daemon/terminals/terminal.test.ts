@@ -8,7 +8,12 @@ import { refuse } from "../../../daemon/domain/refusal.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
 import { quietMs } from "../../../daemon/terminals/states.ts";
 import { twoLinePages } from "../../../daemon/terminals/two-lines.ts";
-import { createTerminal, pageMs, type TerminalHandle, terminalKey } from "../../../daemon/terminals/terminal.ts";
+import {
+  createTerminal,
+  pageMs,
+  type TerminalHandle,
+  terminalKey,
+} from "../../../daemon/terminals/terminal.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./newcomers.ts";
@@ -242,7 +247,9 @@ test("a terminal of a box that is cut off says so at rest, on two lines too, and
     },
   });
   const seen: string[] = [];
-  hallway.follow(() => seen.push(twoLinePages(hallway.screen(), { language: "en", currency: "EUR" }).flat().join(" ")));
+  hallway.follow(() =>
+    seen.push(twoLinePages(hallway.screen(), { language: "en", currency: "EUR" }).flat().join(" ")),
+  );
   since = clock.now();
   tell();
   since = undefined;
@@ -253,7 +260,8 @@ test("a terminal of a box that is cut off says so at rest, on two lines too, and
 });
 
 test("a job's PIN counts for the visit in which it is typed, and for what was ordered in it", async () => {
-  for (const title of ["a.pdf", "b.pdf", "c.pdf"]) service.job({ owner: "amelie", title, pages: "a", pin: "2468" });
+  for (const title of ["a.pdf", "b.pdf", "c.pdf"])
+    service.job({ owner: "amelie", title, pages: "a", pin: "2468" });
   await terminal.card("A1");
   for (const row of "123") await press(`${row}##2468#**`);
   await press("12##");

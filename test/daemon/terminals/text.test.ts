@@ -11,7 +11,11 @@ import { cut, legible, width, wrap } from "../../../daemon/terminals/cell-text.t
 import { padColumns, pageDue, twoLinePages } from "../../../daemon/terminals/two-lines.ts";
 import { problems, row, screens, who } from "./every-screen.ts";
 
-const readers: readonly Viewer[] = (["fr", "en"] as const).map((language) => ({ language, currency: "EUR", zone: "Europe/Paris" }));
+const readers: readonly Viewer[] = (["fr", "en"] as const).map((language) => ({
+  language,
+  currency: "EUR",
+  zone: "Europe/Paris",
+}));
 
 test("every state is here, with its words in both languages", () => {
   assert.equal(new Set(screens.map(({ state }) => state)).size, 26);
@@ -39,7 +43,8 @@ test("every page fits two lines of sixteen, and no word of ours is cut", () => {
         assert.ok(width(line) <= padColumns, line);
         assert.doesNotMatch(line, /[{}\u00a0\u202f]|undefined/, line);
         // The price that is still coming ends in an ellipsis of its own.
-        if (line.endsWith("…")) assert.match(line, /prix|price|analyse|examining/, `cut: ${line} (${screen.state})`);
+        if (line.endsWith("…"))
+          assert.match(line, /prix|price|analyse|examining/, `cut: ${line} (${screen.state})`);
       }
     }
   }

@@ -33,14 +33,25 @@ test("who waits hears how many come before them, and why nothing moves", () => {
   assert.match(read(waiting(1, [])), /You're next/);
   assert.match(read(waiting(50, [])), /50 documents before yours/);
   assert.doesNotMatch(read(waiting(50, [])), /You're next|has stopped/);
-  assert.match(read(waiting(2, ["media-jam-error"])), /2 documents before yours\. The printer has stopped: the paper is jammed/);
+  assert.match(
+    read(waiting(2, ["media-jam-error"])),
+    /2 documents before yours\. The printer has stopped: the paper is jammed/,
+  );
   assert.match(paged(waiting(2, ["media-jam-error"])), /2 before you .*the paper is jammed/);
   assert.match(read(waiting(1, ["none"])), /has stopped: unknown reason/);
 });
 
 const result = (...ended: readonly Partial<EndedView>[]): Screen => ({
   state: "result",
-  ended: ended.map((each) => ({ title: "Report", printer, expected: 3, waits: false, impressions: 0, charged: money(0), ...each })),
+  ended: ended.map((each) => ({
+    title: "Report",
+    printer,
+    expected: 3,
+    waits: false,
+    impressions: 0,
+    charged: money(0),
+    ...each,
+  })),
   impressions: 0,
   charged: money(0),
   refunded: money(1500),

@@ -15,7 +15,10 @@ import { conversionFor } from "../printing/documents/convert/made.ts";
 const log = createLog({ level: "error" });
 const updateIs = (state: UpdateState["state"]) => ({ state: async () => ({ state, at: 1 }) });
 
-function inspectionFor(t: TestContext, more: Partial<Parameters<typeof createInspection>[0]> = {}): Inspection {
+function inspectionFor(
+  t: TestContext,
+  more: Partial<Parameters<typeof createInspection>[0]> = {},
+): Inspection {
   const inspection = createInspection({ clock: systemClock, log, ...more });
   t.after(() => inspection.close());
   return inspection;
@@ -29,19 +32,28 @@ function verdictOn(run: () => Promise<void>): Promise<string> {
   });
 }
 
-test("a working system passes, also with a full disk; one with a broken converter or inspector fails", { skip: needs("gs") }, async (t) => {
-  const [inspection, conversion, machine] = [inspectionFor(t), await conversionFor(t), await findMachine()];
+test("a working system passes, also with a full disk; one with a broken converter or inspector fails", {
+  skip: needs("gs"),
+}, async (t) => {
+  const inspection = inspectionFor(t);
+  const conversion = await conversionFor(t);
+  const machine = await findMachine();
   assert.equal(await verdictOn(() => selfTest(inspection, conversion)), "passed");
   const full = await conversionFor(t, { keepFreeBytes: Number.MAX_SAFE_INTEGER });
   assert.equal(await verdictOn(() => selfTest(inspection, full)), "passed");
   for (const gs of [undefined, "/usr/bin/false", "/usr/bin/true"])
-    await assert.rejects(selfTest(inspection, await conversionFor(t, { machine: { ...machine, gs } })), Error, String(gs));
+    await assert.rejects(
+      selfTest(inspection, await conversionFor(t, { machine: { ...machine, gs } })),
+      Error,
+      String(gs),
+    );
   const unconfinable = inspectionFor(t, { sandbox: { ...machine.sandbox, prlimit: "/usr/bin/false" } });
   await assert.rejects(selfTest(unconfinable, conversion), /application\/pdf was refused/);
 });
 
 test("the self-test begins unasked on trial only, and is repeated until it passes", async () => {
-  let [runs, isBroken] = [0, true];
+  let runs = 0;
+  let isBroken = true;
   const run = async (): Promise<void> => {
     runs++;
     if (isBroken) throw new Error("broken");

@@ -37,12 +37,19 @@ async function appliance(t: TestContext) {
   const { privateKey, publicKey } = generateKeyPairSync("ed25519");
   await mkdir(join(folder, "system/update-keys"), { recursive: true });
   await writeFile(join(folder, "system/release.json"), JSON.stringify(release));
-  await writeFile(join(folder, "system/update-keys/one.pem"), publicKey.export({ type: "spki", format: "pem" }));
+  await writeFile(
+    join(folder, "system/update-keys/one.pem"),
+    publicKey.export({ type: "spki", format: "pem" }),
+  );
   const bundle = (more = {}, key = privateKey): Buffer => {
     const sha256 = createHash("sha256").update(payload).digest("hex");
-    return Buffer.concat([headerOf({ ...release, architecture: "x64", bytes: payload.length, sha256, ...more }, key), payload]);
+    return Buffer.concat([
+      headerOf({ ...release, architecture: "x64", bytes: payload.length, sha256, ...more }, key),
+      payload,
+    ]);
   };
-  const [directory, stateFile] = [join(folder, "orders"), join(folder, "update.json")];
+  const directory = join(folder, "orders");
+  const stateFile = join(folder, "update.json");
   const parts = { trialMinutes: () => 3, architecture: "x64", system: join(folder, "system"), stateFile };
   return { folder, bundle, directory, stateFile, parts, updates: openUpdates({ directory, ...parts }) };
 }
@@ -62,7 +69,10 @@ test("unsigned, older and foreign updates are refused, and leave nothing behind"
   const other = generateKeyPairSync("ed25519").privateKey;
   assert.deepEqual(await updates.take(chunks(bundle({}, other))), unusable("update-unsigned"));
   assert.deepEqual(await updates.take(chunks(bundle({ built: 1 }))), unusable("update-older"));
-  assert.deepEqual(await updates.take(chunks(bundle({ architecture: "arm64" }))), unusable("update-other-machine"));
+  assert.deepEqual(
+    await updates.take(chunks(bundle({ architecture: "arm64" }))),
+    unusable("update-other-machine"),
+  );
   assert.deepEqual(await updates.take(chunks(Buffer.from("%PDF-1.4"))), unusable("update-no-bundle"));
   assert.deepEqual(await readdir(directory), []);
   const server = openUpdates({ directory: undefined, ...parts });
@@ -95,7 +105,13 @@ test("a stick's file is read as it is meant, or refused with what does not fit",
     network: { address: "10.1.2.3/24", nameServers: [], timeServers: [] },
     code: "ABCDE23467",
   });
-  for (const wrong of [undefined, "text", { code: "short" }, { network: { address: "10.1.2.3" } }, { passwords: [] }])
+  for (const wrong of [
+    undefined,
+    "text",
+    { code: "short" },
+    { network: { address: "10.1.2.3" } },
+    { passwords: [] },
+  ])
     assert.equal(typeof stickPlanIn(wrong), "string", JSON.stringify(wrong));
 });
 
@@ -109,7 +125,10 @@ test("every box has a turn every night, and a voter's is its own, far from the n
     [72, 7],
     [200, 3],
   ] as const) {
-    const boxes = Array.from({ length: count }, (_, i) => ({ id: `box-${i}` as BoxId, role: i < voters ? "voter" : "observer" }) as const);
+    const boxes = Array.from(
+      { length: count },
+      (_, i) => ({ id: `box-${i}` as BoxId, role: i < voters ? "voter" : "observer" }) as const,
+    );
     // Midnights of following days in Paris, Kathmandu and New York.
     for (const midnight of [-60, 1440 - 345, 2880 + 300]) {
       const looks = Array.from({ length: 30 }, (_, i) => midnight + 10 * i);
@@ -174,7 +193,8 @@ test("the site's server brings an update at night, and is asked for no more than
 
 test("a stick sets the network of a new box and joins it; a claimed box takes its update only, and only once", async (t) => {
   const { folder, bundle, directory, stateFile, updates } = await appliance(t);
-  const [stick, settings] = [join(folder, "stick"), join(folder, "network")];
+  const stick = join(folder, "stick");
+  const settings = join(folder, "network");
   await Promise.all([mkdir(stick), mkdir(settings)]);
   const network = await openNetwork({ directory: settings, clock: systemClock, random: systemRandom, log });
   t.after(() => network.stop());
@@ -182,7 +202,12 @@ test("a stick sets the network of a new box and joins it; a claimed box takes it
   let isNew = true;
   await using it = await served(({ deps }) => {
     const cluster = { ...deps.cluster, join: async (token: string) => void joined.push(token) };
-    Object.assign(deps, { updates, cluster, network: { ...deps.network, ...network }, setup: { ...deps.setup, isOpen: () => isNew } });
+    Object.assign(deps, {
+      updates,
+      cluster,
+      network: { ...deps.network, ...network },
+      setup: { ...deps.setup, isOpen: () => isNew },
+    });
   });
   const plugIn = async (text: string): Promise<string> => {
     await writeFile(join(stick, "quoin.yaml"), text);
@@ -191,15 +216,30 @@ test("a stick sets the network of a new box and joins it; a claimed box takes it
     return stdout;
   };
   await plugIn("network: { vlan: 30 }");
-  assert.deepEqual([await network.plan(), network.pending()], [{ vlan: 30, nameServers: [], timeServers: [] }, undefined]);
-  await plugIn("network: { address: 192.0.2.20/24, gateway: 192.0.2.1, timeServers: [ntp.example] }\njoin: token-of-the-cluster");
-  const plan = { fixed: { address: "192.0.2.20", prefix: 24, gateway: "192.0.2.1" }, nameServers: [], timeServers: ["ntp.example"] };
-  assert.deepEqual([await network.plan(), network.pending(), joined], [plan, undefined, ["token-of-the-cluster"]]);
+  assert.deepEqual(
+    [await network.plan(), network.pending()],
+    [{ vlan: 30, nameServers: [], timeServers: [] }, undefined],
+  );
+  await plugIn(
+    "network: { address: 192.0.2.20/24, gateway: 192.0.2.1, timeServers: [ntp.example] }\njoin: token-of-the-cluster",
+  );
+  const plan = {
+    fixed: { address: "192.0.2.20", prefix: 24, gateway: "192.0.2.1" },
+    nameServers: [],
+    timeServers: ["ntp.example"],
+  };
+  assert.deepEqual(
+    [await network.plan(), network.pending(), joined],
+    [plan, undefined, ["token-of-the-cluster"]],
+  );
 
   isNew = false;
   const newer = { version: "0.3.0", built: release.built + 60 };
   await writeFile(join(stick, "quoin-0.3.0.update"), bundle(newer));
-  assert.match(await plugIn("network: { vlan: 40 }\njoin: another"), /has an administrator.*0\.3\.0 is being installed/s);
+  assert.match(
+    await plugIn("network: { vlan: 40 }\njoin: another"),
+    /has an administrator.*0\.3\.0 is being installed/s,
+  );
   assert.deepEqual([await network.plan(), joined.length], [plan, 1]);
   assert.deepEqual(await readFile(join(directory, "quoin.update")), bundle(newer));
   await rm(directory, { recursive: true });

@@ -2,15 +2,34 @@
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { test } from "node:test";
-import { environmentBlock, environmentIn, proven, runningSlot, trying } from "../../../daemon/updates/boot-choice.ts";
-import { type BundleHeader, headerOf, isOlder, openBundle, refusesRelease } from "../../../daemon/updates/bundle.ts";
+import {
+  environmentBlock,
+  environmentIn,
+  proven,
+  runningSlot,
+  trying,
+} from "../../../daemon/updates/boot-choice.ts";
+import {
+  type BundleHeader,
+  headerOf,
+  isOlder,
+  openBundle,
+  refusesRelease,
+} from "../../../daemon/updates/bundle.ts";
 import { type BoxAnswer, beforeUpdate, lacksOf } from "../../../daemon/updates/trial.ts";
 
-const header: BundleHeader = { version: "0.2.0", built: 1_800_000_000, architecture: "x64", bytes: 5, sha256: "ab" };
+const header: BundleHeader = {
+  version: "0.2.0",
+  built: 1_800_000_000,
+  architecture: "x64",
+  bytes: 5,
+  sha256: "ab",
+};
 const running = { version: "0.2.0", built: 1_800_000_000, architecture: "x64" };
 
 test("a bundle opens under its key alone, and only as it was signed", () => {
-  const [ours, theirs] = [generateKeyPairSync("ed25519"), generateKeyPairSync("ed25519")];
+  const ours = generateKeyPairSync("ed25519");
+  const theirs = generateKeyPairSync("ed25519");
   const signed = headerOf(header, ours.privateKey);
   const bundle = Buffer.concat([signed, Buffer.from("hello")]);
   assert.deepEqual(openBundle(bundle, [theirs.publicKey, ours.publicKey]), { header, start: signed.length });
@@ -46,10 +65,17 @@ test("a slot is tried once, and proven for good; other words of the loader stay"
   assert.deepEqual(Object.fromEntries(tried), { slot: "a", arguments: "console=ttyS0", trial: "b" });
   const block = environmentBlock(proven(tried, "b"));
   assert.equal(block.length, 1024);
-  assert.deepEqual(Object.fromEntries(environmentIn(block)), { slot: "b", arguments: "console=ttyS0", trial: "" });
+  assert.deepEqual(Object.fromEntries(environmentIn(block)), {
+    slot: "b",
+    arguments: "console=ttyS0",
+    trial: "",
+  });
   assert.equal(environmentIn(Buffer.from("")).size, 0);
   assert.throws(() => environmentBlock(new Map([["arguments", "x".repeat(600)]])));
-  assert.deepEqual(runningSlot("BOOT_IMAGE=x quiet quoin.slot=b quoin.trial\n"), { slot: "b", onTrial: true });
+  assert.deepEqual(runningSlot("BOOT_IMAGE=x quiet quoin.slot=b quoin.trial\n"), {
+    slot: "b",
+    onTrial: true,
+  });
   assert.deepEqual(runningSlot("quoin.slot=a"), { slot: "a", onTrial: false });
   assert.equal(runningSlot("root=/dev/sda1 quoin.slot=abc"), undefined);
 });
@@ -70,11 +96,21 @@ test("a system on trial must serve, have the data, prepare documents, and reach 
   );
   assert.deepEqual(lacksOf(before, undefined), [{ is: "silent" }]);
   assert.deepEqual(lacksOf(before, answer([{ name: "hall", state: "stopped" }])), []);
-  assert.deepEqual(lacksOf(before, answer([{ name: "hall", state: "unreachable" }])), [{ is: "printer", name: "hall" }]);
+  assert.deepEqual(lacksOf(before, answer([{ name: "hall", state: "unreachable" }])), [
+    { is: "printer", name: "hall" },
+  ]);
   assert.deepEqual(lacksOf(before, answer([], 6)), [{ is: "data" }, { is: "printer", name: "hall" }]);
   const { selfTest: _, ...untested } = answer([{ name: "hall", state: "idle" }]);
-  for (const broken of [untested, { ...untested, selfTest: "running" }, { ...untested, selfTest: "failed" }] as const)
+  for (const broken of [
+    untested,
+    { ...untested, selfTest: "running" },
+    { ...untested, selfTest: "failed" },
+  ] as const)
     assert.deepEqual(lacksOf(before, broken), [{ is: "documents" }]);
-  assert.deepEqual(lacksOf(before, { ...untested, selfTest: "passed", users: 1 }), [], "a user was deleted during the trial");
+  assert.deepEqual(
+    lacksOf(before, { ...untested, selfTest: "passed", users: 1 }),
+    [],
+    "a user was deleted during the trial",
+  );
   assert.deepEqual(lacksOf(before, { ...untested, selfTest: "passed", users: 0 }), [{ is: "data" }]);
 });

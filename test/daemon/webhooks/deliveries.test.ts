@@ -31,7 +31,9 @@ class Receiver implements AsyncDisposable {
     const chunks: Buffer[] = [];
     request.on("data", (chunk: Buffer) => chunks.push(chunk));
     request.on("end", () => {
-      const [id, at, signed] = ["webhook-id", "webhook-timestamp", "webhook-signature"].map((name) => String(request.headers[name]));
+      const [id, at, signed] = ["webhook-id", "webhook-timestamp", "webhook-signature"].map((name) =>
+        String(request.headers[name]),
+      );
       const body = Buffer.concat(chunks).toString();
       this.tried.push(id ?? "");
       response.writeHead(this.up ? 204 : 503).end();
@@ -72,7 +74,14 @@ async function school() {
   const pay = (): void => {
     paid++;
     box.world.now = clock.now();
-    box.world.must({ name: "top-up", by, id: `pay-${paid}` as CommandId, user: ann, amount: money(paid * 100), reason: "cash" });
+    box.world.must({
+      name: "top-up",
+      by,
+      id: `pay-${paid}` as CommandId,
+      user: ann,
+      amount: money(paid * 100),
+      reason: "cash",
+    });
   };
   const later = async (ms: number): Promise<void> => {
     clock.advance(ms);
@@ -110,7 +119,9 @@ test("a receiver that is down for an hour gets everything once, signed and in or
     assert.ok(receiver.heard.every(({ isSigned, type }) => isSigned && type === "money.added"));
     const now = (await ask(it.socket, "GET", "/api/v1/webhooks")).json.webhooks[0];
     assert.equal(now.failure, undefined);
-    const again = await ask(it.socket, "POST", `/api/v1/webhooks/${id}/send`, { body: { delivery: now.last[0].id } });
+    const again = await ask(it.socket, "POST", `/api/v1/webhooks/${id}/send`, {
+      body: { delivery: now.last[0].id },
+    });
     assert.deepEqual(again.json, { taken: true, status: 204 });
     assert.equal(receiver.heard.at(-1)?.id, receiver.heard.at(-2)?.id, "sent again under its own id");
   } finally {
@@ -140,8 +151,14 @@ test("the box itself and what no receiver is are refused before anything is sent
   assert.equal(refusesReceiver(guard, "http://127.0.0.1:8080/api"), "own-address");
   assert.equal(refusesReceiver(guard, "http://169.254.169.254/latest"), "no-receiver");
   assert.equal(refusesReceiver(guard, "http://10.1.2.3:25/"), "no-receiver");
-  assert.equal(refusesReceiver(guard, "https://10.1.2.3/events"), undefined, "servers of the site are allowed");
+  assert.equal(
+    refusesReceiver(guard, "https://10.1.2.3/events"),
+    undefined,
+    "servers of the site are allowed",
+  );
   await using it = await served();
-  const refused = await ask(it.socket, "POST", "/api/v1/webhooks", { body: { url: "file:///etc/passwd", topics: ["jobs"] } });
+  const refused = await ask(it.socket, "POST", "/api/v1/webhooks", {
+    body: { url: "file:///etc/passwd", topics: ["jobs"] },
+  });
   assert.equal(refused.status, 400);
 });

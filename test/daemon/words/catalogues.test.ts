@@ -11,7 +11,8 @@ const english: Readonly<Record<Key, Text>> = en;
 const french: Readonly<Record<Key, Text>> = fr;
 
 const forms = (text: Text): string[] => (typeof text === "string" ? [text] : [text.one, text.other]);
-const holes = (text: string): string[] => [...text.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? "").sort();
+const holes = (text: string): string[] =>
+  [...text.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? "").sort();
 /** A plural may leave out its count in the singular: "one job". */
 const allHoles = (text: Text): string[] => [...new Set(forms(text).flatMap(holes))].sort();
 
@@ -28,20 +29,31 @@ test("every sentence asks for the same things in both languages, and is plural i
 });
 
 test("no sentence is empty, untrimmed, broken by a stray brace, or shouted", () => {
-  for (const text of [...keys.flatMap((key) => forms(english[key])), ...keys.flatMap((key) => forms(french[key]))]) {
+  for (const text of [
+    ...keys.flatMap((key) => forms(english[key])),
+    ...keys.flatMap((key) => forms(french[key])),
+  ]) {
     assert.equal(text, text.trim());
     assert.notEqual(text, "");
     assert.doesNotMatch(text.replace(/\{\w+\}/g, ""), /[{}]/);
-    assert.doesNotMatch(text, /\b(?!(?:JPEG|XLSX|ACME|HMAC|JSON|CUPS|SNMP|SAML|VLAN)\b)[A-ZÉÈÀ]{4,}\b/, `all capitals: ${text}`);
+    assert.doesNotMatch(
+      text,
+      /\b(?!(?:JPEG|XLSX|ACME|HMAC|JSON|CUPS|SNMP|SAML|VLAN)\b)[A-ZÉÈÀ]{4,}\b/,
+      `all capitals: ${text}`,
+    );
   }
 });
 
 test("people read of a boîtier, never of a box", () => {
-  for (const text of keys.flatMap((key) => forms(french[key]))) assert.doesNotMatch(text, /\b(la|une|cette) box\b/i);
+  for (const text of keys.flatMap((key) => forms(french[key])))
+    assert.doesNotMatch(text, /\b(la|une|cette) box\b/i);
 });
 
 test("a whole sentence is never the same in both languages", () => {
-  const same = keys.filter((key) => /^(refused|fault|review)\./.test(key) && JSON.stringify(french[key]) === JSON.stringify(english[key]));
+  const same = keys.filter(
+    (key) =>
+      /^(refused|fault|review)\./.test(key) && JSON.stringify(french[key]) === JSON.stringify(english[key]),
+  );
   assert.deepEqual(same, []);
 });
 
@@ -62,7 +74,10 @@ test("the language is the reader's first that we speak, French where none is", (
 });
 
 test("what fills a hole is never read as a hole itself, and a missing value stays visible", () => {
-  assert.equal(say("en", "refused.price-changed.total", { total: "{until}" }).startsWith("The price is now {until}."), true);
+  assert.equal(
+    say("en", "refused.price-changed.total", { total: "{until}" }).startsWith("The price is now {until}."),
+    true,
+  );
   assert.match(fill("en", "refused.locked.until", {}), /\{until\}/);
   assert.match(fill("en", "refused.locked.until", Object.create({ until: "noon" })), /\{until\}/);
 });

@@ -44,7 +44,8 @@ test("a closed day, month and year are named as people name them", () => {
 });
 
 test("the first of a month is an ordinal in French, and no other day is", () => {
-  const days = (language: "fr" | "en"): string[] => [1, 11].map((day) => formatDay(language, Date.UTC(2027, 0, day), "UTC"));
+  const days = (language: "fr" | "en"): string[] =>
+    [1, 11].map((day) => formatDay(language, Date.UTC(2027, 0, day), "UTC"));
   assert.deepEqual(days("fr"), ["1er janvier 2027", "11 janvier 2027"]);
   assert.deepEqual(days("en"), ["1 January 2027", "11 January 2027"]);
 });
@@ -55,7 +56,10 @@ test("no amount of money loses or gains a digit on its way to the reader", () =>
       const amount = money(whole);
       const read = formatMoney("en", amount, "EUR").replace(/[€,]/g, "");
       const back = BigInt(
-        read.replace(/^(-?)(\d+)\.(\d+)$/, (_, sign: string, units: string, rest: string) => sign + units + rest.padEnd(4, "0")),
+        read.replace(
+          /^(-?)(\d+)\.(\d+)$/,
+          (_, sign: string, units: string, rest: string) => sign + units + rest.padEnd(4, "0"),
+        ),
       );
       assert.equal(back, BigInt(amount), showMoney(amount));
     }),
@@ -72,15 +76,38 @@ test("a date is the site's, whatever the box's own zone", () => {
 });
 
 test("an amount is read as people type it, and what is none is nothing", () => {
-  const typed = ["5", "5,00", " 1 234,50 €", "\u22120,50", "0.0195", ",05", "-.5", "", "5,", "five", "1,00000"];
-  assert.deepEqual(typed.map(readAmount), [50_000, 50_000, 12_345_000, -5_000, 195, 500, -5_000, ...Array(4).fill(undefined)]);
+  const typed = [
+    "5",
+    "5,00",
+    " 1 234,50 €",
+    "\u22120,50",
+    "0.0195",
+    ",05",
+    "-.5",
+    "",
+    "5,",
+    "five",
+    "1,00000",
+  ];
+  assert.deepEqual(typed.map(readAmount), [
+    50_000,
+    50_000,
+    12_345_000,
+    -5_000,
+    195,
+    500,
+    -5_000,
+    ...Array(4).fill(undefined),
+  ]);
   assert.deepEqual([formatAmount("fr", 50_000), formatAmount("en", 195)], ["5,00", "0.0195"]);
 });
 
 test("a time is said as people say it, the more exactly the nearer it is", () => {
   const now = Date.UTC(2026, 11, 22, 15, 30);
   const ago = (minutes: number): string[] =>
-    (["fr", "en"] as const).map((language) => plain(formatRecent(language, now - minutes * 60_000, now, "UTC")));
+    (["fr", "en"] as const).map((language) =>
+      plain(formatRecent(language, now - minutes * 60_000, now, "UTC")),
+    );
   assert.deepEqual(ago(0), ["maintenant", "now"]);
   assert.deepEqual(ago(3), ["il y a 3 min", "3 min ago"]);
   assert.deepEqual(ago(5 * 60), ["aujourd’hui, 10:30", "today, 10:30"]);

@@ -25,7 +25,8 @@ test("a sentence asks for no fact that its refusal may lack, and names each fact
     const { sentences } = refusals[code];
     assert.deepEqual(sentences.at(-1)?.needs, [], `${code} has a sentence that needs nothing`);
     for (const { needs, key } of sentences)
-      for (const catalogue of catalogues) assert.deepEqual(holes(catalogue[key]), needs.toSorted(), `${code}: ${key}`);
+      for (const catalogue of catalogues)
+        assert.deepEqual(holes(catalogue[key]), needs.toSorted(), `${code}: ${key}`);
   }
 });
 
@@ -58,18 +59,35 @@ test("credit too low says how much is missing", () => {
 });
 
 test("a refusal with facts says them, one without says the same thing without them", () => {
-  assert.match(sentence("fr", refuse("document-format-not-supported", { other: "copieur-1" }), "EUR"), /copieur-1 peut l'imprimer/);
+  assert.match(
+    sentence("fr", refuse("document-format-not-supported", { other: "copieur-1" }), "EUR"),
+    /copieur-1 peut l'imprimer/,
+  );
   assert.match(sentence("fr", refuse("document-format-not-supported", { other: "" }), "EUR"), /en PDF/);
-  assert.match(sentence("en", refuse("no-such-thing", { kind: "price", name: "gold" }), "EUR"), /^There is no price profile “gold”\./);
+  assert.match(
+    sentence("en", refuse("no-such-thing", { kind: "price", name: "gold" }), "EUR"),
+    /^There is no price profile “gold”\./,
+  );
   assert.match(
     sentence("en", refuse("no-such-thing", { kind: "personal queue", name: "" }), "EUR"),
     /^There is no such personal address\./,
   );
   assert.match(
-    sentence("en", refuse("no-such-thing", { kind: "device", name: "simulated-keypad", settings: "devices: { simulated: true }" }), "EUR"),
+    sentence(
+      "en",
+      refuse("no-such-thing", {
+        kind: "device",
+        name: "simulated-keypad",
+        settings: "devices: { simulated: true }",
+      }),
+      "EUR",
+    ),
     /^This terminal has no device “simulated-keypad”\..* Add devices: \{ simulated: true \} and that driver to the settings/,
   );
-  assert.match(sentence("fr", refuse("locked", { until: Date.UTC(2026, 10, 22, 13, 5) }), "EUR", "Europe/Paris"), /Réessayez à 14:05\./);
+  assert.match(
+    sentence("fr", refuse("locked", { until: Date.UTC(2026, 10, 22, 13, 5) }), "EUR", "Europe/Paris"),
+    /Réessayez à 14:05\./,
+  );
   assert.match(
     plain(sentence("fr", refuse("bad-input", { field: "copies", detail: "1–999" }), "EUR")),
     /^« copies » n'est pas valide : 1–999\./,
@@ -82,7 +100,9 @@ test("every reason why a field does not fit that the code gives has its words", 
     (name) => name.endsWith(".ts") && !name.startsWith("words/"),
   );
   const given = files.flatMap((name) =>
-    [...readFileSync(new URL(name, daemon), "utf8").matchAll(/"bad-input", \{[^}]*detail: "([^"]+)"/g)].map((match) => match[1]),
+    [...readFileSync(new URL(name, daemon), "utf8").matchAll(/"bad-input", \{[^}]*detail: "([^"]+)"/g)].map(
+      (match) => match[1],
+    ),
   );
   assert.ok(given.length > 15, "the code is read");
   assert.deepEqual(

@@ -13,7 +13,15 @@ test("a plain name is said in the reader's language", () => {
 });
 
 test("any other name stays as the printer gives it", () => {
-  for (const name of ["Canon GPR-55 Black Toner", "Black", "Toner", "Black Drum", "TK-5240K", "Toner noir HP 415A", "Waste toner"]) {
+  for (const name of [
+    "Canon GPR-55 Black Toner",
+    "Black",
+    "Toner",
+    "Black Drum",
+    "TK-5240K",
+    "Toner noir HP 415A",
+    "Waste toner",
+  ]) {
     assert.equal(supplyName("fr", name), name);
   }
 });

@@ -22,26 +22,37 @@ type Language = keyof typeof unsaid;
 
 function faults(language: Language, key: string, text: string): string[] {
   const sentences = text.split(/(?<=[.!?…]»?)\s+/u);
-  const long = sentences.filter((sentence) => wordsIn(sentence) > most(key)).map((sentence) => `${wordsIn(sentence)} words: ${sentence}`);
+  const long = sentences
+    .filter((sentence) => wordsIn(sentence) > most(key))
+    .map((sentence) => `${wordsIn(sentence)} words: ${sentence}`);
   const told = needless[language].exec(text)?.[0];
   const odd = unsaid[language].exec(text)?.[0];
-  return [...long, ...(told ? [`reports what did not happen: ${told}`] : []), ...(odd ? [`nobody says: ${odd}`] : [])];
+  return [
+    ...long,
+    ...(told ? [`reports what did not happen: ${told}`] : []),
+    ...(odd ? [`nobody says: ${odd}`] : []),
+  ];
 }
 
-const wordsIn = (sentence: string): number => sentence.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
+const wordsIn = (sentence: string): number =>
+  sentence.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
 
 /** Every text of a catalogue's file with its key, however deep it is. */
 function textsOf(value: unknown, key = ""): [string, string][] {
   if (typeof value === "string") return [[key, value]];
   if (typeof value !== "object" || value === null) return [];
-  return Object.entries(value).flatMap(([name, inner]) => textsOf(inner, key === "" ? name : `${key}.${name}`));
+  return Object.entries(value).flatMap(([name, inner]) =>
+    textsOf(inner, key === "" ? name : `${key}.${name}`),
+  );
 }
 
 for (const language of ["fr", "en"] as const) {
   const folder = new URL(`../../../daemon/words/${language}/`, import.meta.url);
   for (const file of readdirSync(folder))
     test(`${language}/${file} speaks as people do`, async () => {
-      const texts = Object.values((await import(new URL(file, folder).href)) as object).flatMap((words) => textsOf(words));
+      const texts = Object.values((await import(new URL(file, folder).href)) as object).flatMap((words) =>
+        textsOf(words),
+      );
       assert.ok(texts.length > 0, "the file holds texts");
       assert.deepEqual(
         texts.flatMap(([key, text]) => faults(language, key, text).map((fault) => `${key}: ${fault}`)),
@@ -51,7 +62,8 @@ for (const language of ["fr", "en"] as const) {
 }
 
 test("a long sentence, a needless report and a phrase nobody says are found, and their lawful neighbours are not", () => {
-  const long = "one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen.";
+  const long =
+    "one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen.";
   assert.equal(faults("en", "page.hint", long).length, 1);
   assert.deepEqual(faults("en", "refused.any", long), []);
   assert.equal(faults("en", "refused.any", "That name is taken. Nothing was changed.").length, 1);

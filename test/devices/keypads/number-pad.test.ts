@@ -25,8 +25,18 @@ test("digits of the pad and of the row above the letters, one by one", () => {
 
 test("enter and back under the names that pads have for them", () => {
   assert.deepEqual(keys([0x28, 0x58].flatMap((usage) => hit(usage))), ["enter", "enter"]);
-  assert.deepEqual(keys([0x29, 0x2a, 0x4c, 0x55, 0x63].flatMap((usage) => hit(usage))), ["back", "back", "back", "back", "back"]);
-  assert.deepEqual(keys([...hit(0x20, 0x02), ...hit(0x25, 0x20)]), ["enter", "back"], "# and * of a pad like a telephone's");
+  assert.deepEqual(keys([0x29, 0x2a, 0x4c, 0x55, 0x63].flatMap((usage) => hit(usage))), [
+    "back",
+    "back",
+    "back",
+    "back",
+    "back",
+  ]);
+  assert.deepEqual(
+    keys([...hit(0x20, 0x02), ...hit(0x25, 0x20)]),
+    ["enter", "back"],
+    "# and * of a pad like a telephone's",
+  );
 });
 
 test("keys that mean nothing at a terminal are no keys", () => {
@@ -37,7 +47,10 @@ test("any PIN typed fast, keys overlapping, is the same PIN (property)", () => {
   const pin = fc.string({ unit: fc.constantFrom(..."0123456789"), minLength: 4, maxLength: 12 });
   fc.assert(
     fc.property(pin, fc.infiniteStream(fc.boolean()), (digits, overlap) => {
-      const reports = typed(`${digits}\n`, { keyboard: keyboards.pad, overlaps: () => overlap.next().value === true });
+      const reports = typed(`${digits}\n`, {
+        keyboard: keyboards.pad,
+        overlaps: () => overlap.next().value === true,
+      });
       assert.deepEqual(keys(reports), [...digits, "enter"]);
     }),
   );

@@ -14,18 +14,32 @@ test("a card is given and counted; an empty dispenser and one that is away are t
   let controls: DispenserControls | undefined;
   const none = (): never => assert.fail("another kind of device");
   const plan = planDevices(
-    [{ name: "hall/card-dispenser", settings: { driver: "card-dispenser", address: played.address, options: { price: 1.5 } } }],
+    [
+      {
+        name: "hall/card-dispenser",
+        settings: { driver: "card-dispenser", address: played.address, options: { price: 1.5 } },
+      },
+    ],
     { simulated: false },
   );
   assert.deepEqual(plan.problems, []);
   const devices = startDevices({
-    ...{ plan, timers: systemClock, closed: () => new BlockList() },
+    plan,
+    timers: systemClock,
+    closed: () => new BlockList(),
     hearing: {
-      ...{ card: none, key: none, dropped: none },
+      card: none,
+      key: none,
+      dropped: none,
       changed: ({ state }) => void told.push(state),
       payments: {
-        ...{ cash: none, cardTerminal: none, vending: none },
-        dispenser: () => ({ ready: (given) => void (controls = given), stocked: (hasCards) => void told.push(hasCards) }),
+        cash: none,
+        cardTerminal: none,
+        vending: none,
+        dispenser: () => ({
+          ready: (given) => void (controls = given),
+          stocked: (hasCards) => void told.push(hasCards),
+        }),
       },
     },
   });

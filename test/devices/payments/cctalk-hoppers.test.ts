@@ -30,7 +30,10 @@ for (const [name, profile, sitePin] of [
 ] as const)
   test(`${name} pays no coin at the start, and what is ordered before and after a power loss`, async () => {
     const desk = await started(profile, { sitePin });
-    assert.deepEqual([desk.fault, desk.machine.hopper.given, desk.controls?.hoppers[0]?.cents], [undefined, 0, 50]);
+    assert.deepEqual(
+      [desk.fault, desk.machine.hopper.given, desk.controls?.hoppers[0]?.cents],
+      [undefined, 0, 50],
+    );
     assert.equal(await give(desk, 3), 3);
     desk.powerCycle();
     assert.equal(await give(desk, 2), 2);
@@ -53,7 +56,10 @@ for (const [name, profile, options, fault] of [
     const desk = await started(profile, options);
     await desk.pass(7_000);
     await desk.admit(true);
-    assert.deepEqual([desk.fault, canGive(desk), await desk.drop(200), desk.amounts], [fault, false, true, [200]]);
+    assert.deepEqual(
+      [desk.fault, canGive(desk), await desk.drop(200), desk.amounts],
+      [fault, false, true, [200]],
+    );
   });
 
 test("a hopper that does not count is never asked to pay", async () => {

@@ -6,7 +6,10 @@ import { CoinDesk } from "./coin-desk.ts";
 
 const sr5 = acceptors["Money Controls SR5"];
 const bare: AcceptorProfile = { ...sr5, lacks: [246, 232, 230, 228, 227, 225] };
-const profiles = Object.entries<AcceptorProfile>({ ...acceptors, "acceptor without any optional command": bare });
+const profiles = Object.entries<AcceptorProfile>({
+  ...acceptors,
+  "acceptor without any optional command": bare,
+});
 
 for (const [name, acceptor] of profiles) {
   test(`the ${name} takes coins only while it is open, with or without echo, also after a short power loss`, async () => {
@@ -48,7 +51,10 @@ test("a command that met silence is not sent again, and a power loss with a clos
   desk.powerCycle();
   await desk.pass(8_000);
   await desk.admit(true);
-  assert.deepEqual([desk.machine.requests.filter(([, header]) => bare.lacks.includes(header)), desk.unseen], [[], []]);
+  assert.deepEqual(
+    [desk.machine.requests.filter(([, header]) => bare.lacks.includes(header)), desk.unseen],
+    [[], []],
+  );
 });
 
 test("an acceptor that refuses the master inhibit is closed by its mask, and one that refuses the mask is not ready", async () => {
@@ -81,7 +87,12 @@ for (const [name, acceptor, options, fault] of [
   ["without programmed names", { ...sr5, ids: [] }, {}, "cctalk-no-values"],
   ["for pounds", { ...sr5, ids: ["GB100A"] }, { coins: [1] }, "cctalk-foreign"],
   ["whose names contradict the options", sr5, { coins: [2] }, "cctalk-value-conflict"],
-  ["with an unknown PIN", { ...acceptors["Azkoyen X6"], pin: [1, 2, 3, 4] }, { sitePin: "9999" }, "cctalk-locked"],
+  [
+    "with an unknown PIN",
+    { ...acceptors["Azkoyen X6"], pin: [1, 2, 3, 4] },
+    { sitePin: "9999" },
+    "cctalk-locked",
+  ],
   ["at another address", sr5, { acceptor: 11 }, "cctalk-silent"],
 ] as const)
   test(`an acceptor ${name} is not ready, and says why`, async () => {
@@ -93,7 +104,10 @@ test("coins without names have the values of the options, behind a PIN too", asy
   const acceptor = { ...sr5, lacks: [184], pin: [1, 2, 3, 4] };
   const desk = await new CoinDesk({ acceptor }, { coins: [0, 0.1, 0.2], sitePin: "1234" }).start();
   await desk.admit(true);
-  assert.deepEqual([await desk.drop(5), await desk.drop(20), await desk.drop(50), desk.amounts], [false, true, false, [20]]);
+  assert.deepEqual(
+    [await desk.drop(5), await desk.drop(20), await desk.drop(50), desk.amounts],
+    [false, true, false, [20]],
+  );
 });
 
 test("foreign coins and tokens fall through an acceptor that also takes euros", async () => {

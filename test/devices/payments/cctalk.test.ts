@@ -58,7 +58,8 @@ test("noise on the line credits nothing, and the device goes on", async () => {
   await desk.start();
   await desk.admit(true);
   let n = 0;
-  desk.noise = (bytes) => (n++ % 3 === 0 ? bytes.map((byte, i) => (i % 7 === 5 ? byte ^ 0x21 : byte)) : bytes);
+  desk.noise = (bytes) =>
+    n++ % 3 === 0 ? bytes.map((byte, i) => (i % 7 === 5 ? byte ^ 0x21 : byte)) : bytes;
   desk.machine.insert(100);
   await desk.pass(5_000);
   desk.noise = (bytes) => bytes;

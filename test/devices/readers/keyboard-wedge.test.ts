@@ -2,7 +2,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { fallSilent, isUnderWay, type Layout, mostCharacters, nothingTyped, type } from "../../../devices/readers/keyboard-wedge/codec.ts";
+import {
+  fallSilent,
+  isUnderWay,
+  type Layout,
+  mostCharacters,
+  nothingTyped,
+  type,
+} from "../../../devices/readers/keyboard-wedge/codec.ts";
 import { keyboards, phantom, report, typed } from "../../fakes/keyboard.ts";
 
 /** Texts read from the reports; an unfinished one comes after a bar. */
@@ -16,7 +23,8 @@ function texts(reports: readonly Uint8Array[], layout: Layout = "us"): (string |
   return isUnderWay(typing) ? [...read, ...fallSilent(typing).texts.map((text) => `|${text}`)] : read;
 }
 
-const recorded = (hex: string): Uint8Array[] => (hex.match(/.{16}/g) ?? []).map((one) => Uint8Array.from(Buffer.from(one, "hex")));
+const recorded = (hex: string): Uint8Array[] =>
+  (hex.match(/.{16}/g) ?? []).map((one) => Uint8Array.from(Buffer.from(one, "hex")));
 
 test("a card number as a USB keyboard sent it through hidraw: 0x27 is 0, 0x1e to 0x26 are 1 to 9, 0x28 is Enter", () => {
   // "0012345" and Enter: each key down and up; the two zeros are told apart by the report between them.
@@ -29,7 +37,9 @@ test("a card number as a USB keyboard sent it through hidraw: 0x27 is 0, 0x1e to
 });
 
 test("the number pad's keys are digits too, and its Enter ends", () => {
-  const reports = recorded(["62", "00", "59", "00", "61", "00", "58", "00"].map((usage) => `0000${usage}0000000000`).join(""));
+  const reports = recorded(
+    ["62", "00", "59", "00", "61", "00", "58", "00"].map((usage) => `0000${usage}0000000000`).join(""),
+  );
   assert.deepEqual(texts(reports), ["019"]);
 });
 
@@ -42,7 +52,11 @@ test("a reader set for French keyboards types other keys, and says the same", ()
   const reports = typed("04A1B2C3D4E5F6\n", { keyboard: keyboards.french });
   assert.deepEqual(texts(reports, "fr"), ["04A1B2C3D4E5F6"]);
   assert.deepEqual(texts(typed("azqw\n", { keyboard: keyboards.french }), "fr"), ["AZQW"]);
-  assert.deepEqual(texts(reports, "us"), [undefined], "believed American, it is refused rather than read wrong");
+  assert.deepEqual(
+    texts(reports, "us"),
+    [undefined],
+    "believed American, it is refused rather than read wrong",
+  );
 });
 
 test("a text ends with Enter, with Tab, or with silence", () => {
@@ -63,7 +77,11 @@ test("a text without end is dropped to its end and costs no memory", () => {
 });
 
 test("any text, typed slowly or with keys overlapping, among reports that tell nothing (property)", () => {
-  const text = fc.string({ unit: fc.constantFrom(..."0123456789abcdefABCDEFxyzXYZ"), minLength: 1, maxLength: 40 });
+  const text = fc.string({
+    unit: fc.constantFrom(..."0123456789abcdefABCDEFxyzXYZ"),
+    minLength: 1,
+    maxLength: 40,
+  });
   fc.assert(
     fc.property(
       fc.array(text, { minLength: 1, maxLength: 3 }),

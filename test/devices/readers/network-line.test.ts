@@ -24,7 +24,9 @@ async function reader(t: TestContext) {
 function listen(t: TestContext, address: string, closed = new BlockList()) {
   const cards: string[] = [];
   const conditions: Condition[] = [];
-  const plan = planDevices([{ name: "hall", settings: { driver: "network-line", address, options: {} } }], { simulated: false });
+  const plan = planDevices([{ name: "hall", settings: { driver: "network-line", address, options: {} } }], {
+    simulated: false,
+  });
   assert.deepEqual(plan.problems, []);
   const devices = startDevices({
     plan,

@@ -8,9 +8,16 @@ import { onHid, watch } from "../watching.ts";
 const path = "/dev/hidraw0";
 const ids = { vendorId: 0x0c27, productId: 0x3bfa };
 /** 1, 2, 3, 4 and Enter. */
-const typed = [0x1e, 0x1f, 0x20, 0x21, 0x28].flatMap((usage) => [Uint8Array.of(0, 0, usage, 0, 0, 0, 0, 0), new Uint8Array(8)]);
+const typed = [0x1e, 0x1f, 0x20, 0x21, 0x28].flatMap((usage) => [
+  Uint8Array.of(0, 0, usage, 0, 0, 0, 0, 0),
+  new Uint8Array(8),
+]);
 
-async function plugged(setUp: (reader: PcProx) => void = () => undefined, options: Record<string, unknown> = {}, at = path) {
+async function plugged(
+  setUp: (reader: PcProx) => void = () => undefined,
+  options: Record<string, unknown> = {},
+  at = path,
+) {
   const box = watch({ hall: onHid("keyboard-wedge", { options }) });
   const reader = new PcProx(() => box.clock.monotonic());
   setUp(reader);
@@ -42,7 +49,9 @@ test("a profile finds the number that is printed on the card", async () => {
 });
 
 test("a reader that holds a card's data briefly and reads it again late still counts it once", async () => {
-  const { tap, numbers } = await plugged((reader) => Object.assign(reader, { holdMs: 200, lockOutMs: 2_500 }));
+  const { tap, numbers } = await plugged((reader) =>
+    Object.assign(reader, { holdMs: 200, lockOutMs: 2_500 }),
+  );
   await tap(h10301(1, 2), 15_000);
   assert.deepEqual(numbers(), ["010002"]);
 });
@@ -82,14 +91,20 @@ test("a reader that stops answering is not ready until it answers again; unplugg
 });
 
 test("with the protocol keys a reader that does not tell its mode is read as a keyboard", async () => {
-  const { bus, numbers } = await plugged((reader) => Object.assign(reader, { stalls: true }), { protocol: "keys" });
+  const { bus, numbers } = await plugged((reader) => Object.assign(reader, { stalls: true }), {
+    protocol: "keys",
+  });
   bus.send(path, typed);
   assert.deepEqual(numbers(), ["1234"]);
 });
 
 test("a reader that never told its mode types as ever, and is polled once it says SDK mode", async () => {
   const other = "/dev/hidraw7";
-  const { bus, reader, pass, tap, numbers } = await plugged((mute) => Object.assign(mute, { stalls: true }), {}, other);
+  const { bus, reader, pass, tap, numbers } = await plugged(
+    (mute) => Object.assign(mute, { stalls: true }),
+    {},
+    other,
+  );
   bus.send(other, typed);
   assert.deepEqual(numbers(), ["1234"]);
   reader.stalls = false;

@@ -48,7 +48,11 @@ const usbReader = (address: number, differences: Partial<UsbReader> = {}): UsbRe
 const slotAt = (address: number, name: string): Slot => ({ name, channel: 0x200100 + address });
 
 /** A box with these readers, and the slots that each of its devices opened. */
-async function boxWith(usb: readonly UsbReader[], slots: readonly Slot[], places: readonly Partial<DeviceSettings>[]) {
+async function boxWith(
+  usb: readonly UsbReader[],
+  slots: readonly Slot[],
+  places: readonly Partial<DeviceSettings>[],
+) {
   const opened: (readonly string[])[] = [];
   const pcsc: Pcsc = {
     devices: async () => joinReaders(usb, slots),
@@ -59,7 +63,10 @@ async function boxWith(usb: readonly UsbReader[], slots: readonly Slot[], places
     },
     close: () => undefined,
   };
-  const box = watch(Object.fromEntries(places.map((place, at) => [`hall-${at}`, { driver: "pcsc", options: {}, ...place }])), { pcsc });
+  const box = watch(
+    Object.fromEntries(places.map((place, at) => [`hall-${at}`, { driver: "pcsc", options: {}, ...place }])),
+    { pcsc },
+  );
   await box.pass(50);
   const offered = (await box.devices.unused()).map(({ found, known, port }) => [found.name, known, port]);
   return { opened, offered, states: box.states() };
@@ -67,7 +74,10 @@ async function boxWith(usb: readonly UsbReader[], slots: readonly Slot[], places
 
 test("two readers of one model without serial numbers are offered, and told apart, by their sockets", async () => {
   const usb = [usbReader(2), usbReader(3)];
-  const slots = [slotAt(3, "ACS ACR122U PICC Interface 00 00"), slotAt(2, "ACS ACR122U PICC Interface 01 00")];
+  const slots = [
+    slotAt(3, "ACS ACR122U PICC Interface 00 00"),
+    slotAt(2, "ACS ACR122U PICC Interface 01 00"),
+  ];
   const one = await boxWith(usb, slots, [{ port: "usb-0000:00:14.0-2" }]);
   assert.deepEqual(one.opened, [["ACS ACR122U PICC Interface 01 00"]]);
   assert.deepEqual(one.offered, [["ACS ACR122U PICC Interface", true, "usb-0000:00:14.0-3"]]);
@@ -77,7 +87,11 @@ test("two readers of one model without serial numbers are offered, and told apar
 test("a reader with two slots is one reader, and goes before a signing token", async () => {
   const omnikey = usbReader(2, { vendorId: 0x076b, productId: 0x5422 });
   const token = usbReader(3, { vendorId: 0x1050, productId: 0x0407, maker: "Yubico", product: "YubiKey" });
-  const slots = [slotAt(2, "OMNIKEY 5422CL 00 00"), slotAt(2, "OMNIKEY 5422 01 00"), slotAt(3, "Yubico YubiKey 02 00")];
+  const slots = [
+    slotAt(2, "OMNIKEY 5422CL 00 00"),
+    slotAt(2, "OMNIKEY 5422 01 00"),
+    slotAt(3, "Yubico YubiKey 02 00"),
+  ];
   const { opened, offered } = await boxWith([omnikey, token], slots, [{}]);
   assert.deepEqual(opened, [["OMNIKEY 5422CL 00 00", "OMNIKEY 5422 01 00"]]);
   assert.deepEqual(offered, [["Yubico YubiKey", false, undefined]]);
@@ -85,24 +99,40 @@ test("a reader with two slots is one reader, and goes before a signing token", a
 
 test("a reader whose driver tells no USB address is found by its name", async () => {
   const slot = { name: "ACS ACR122U PICC Interface 00 00", channel: undefined };
-  const { opened, offered } = await boxWith([usbReader(2)], [slot], [{ vendorId: 0x072f, productId: 0x2200 }]);
+  const { opened, offered } = await boxWith(
+    [usbReader(2)],
+    [slot],
+    [{ vendorId: 0x072f, productId: 0x2200 }],
+  );
   assert.deepEqual([opened, offered], [[[slot.name]], []]);
 });
 
 test("a reader that cannot read cards is not ready, and says why", async () => {
-  const stateOf = async (usb: readonly UsbReader[], slots: readonly Slot[] = []) => (await boxWith(usb, slots, [{}])).states;
+  const stateOf = async (usb: readonly UsbReader[], slots: readonly Slot[] = []) =>
+    (await boxWith(usb, slots, [{}])).states;
   assert.deepEqual(await stateOf([]), ["absent:absent"]);
   assert.deepEqual(await stateOf([usbReader(2, { kernelDriver: "pn533_usb" })]), ["failed:reader-seized"]);
   assert.deepEqual(await stateOf([usbReader(2, { kernelDriver: "" })]), ["failed:reader-unserved"]);
   const contacts = usbReader(2, { vendorId: 0x076b, productId: 0x3021 });
-  assert.deepEqual(await stateOf([contacts], [slotAt(2, "OMNIKEY AG CardMan 3121 00 00")]), ["failed:reader-contacts-only"]);
+  assert.deepEqual(await stateOf([contacts], [slotAt(2, "OMNIKEY AG CardMan 3121 00 00")]), [
+    "failed:reader-contacts-only",
+  ]);
 });
 
 test("without pcscd a reader on USB is still found, with the reason why it does not work", async (t) => {
   const device = "pci0000:00/0000:00:14.0/usb1/1-2/1-2.4";
-  const attributes = { idVendor: "072f", idProduct: "2200", busnum: "1", devnum: "9", devpath: "2.4", product: "ACR122U" };
+  const attributes = {
+    idVendor: "072f",
+    idProduct: "2200",
+    busnum: "1",
+    devnum: "9",
+    devpath: "2.4",
+    product: "ACR122U",
+  };
   const sysfs = scratchTree(t, {
-    ...Object.fromEntries(Object.entries(attributes).map(([name, value]) => [`${device}/${name}`, `${value}\n`])),
+    ...Object.fromEntries(
+      Object.entries(attributes).map(([name, value]) => [`${device}/${name}`, `${value}\n`]),
+    ),
     [`${device}/1-2.4:1.0/bInterfaceClass`]: "0b\n",
     "pci0000:00/0000:00:14.0/usb1/1-2/1-2:1.0/bInterfaceClass": "09\n",
   });
@@ -111,7 +141,8 @@ test("without pcscd a reader on USB is still found, with the reason why it does 
   for (const path of [device, `${device}/1-2.4:1.0`, `${device}/../1-2:1.0`])
     symlinkSync(join(sysfs, path), join(usbDevices, basename(path)));
   const pcsc = createPcsc(new ManualClock(), { socket: join(sysfs, "no-socket"), usbDevices });
-  const found = async () => (await pcsc.devices()).map(({ path, name, productId, fault }) => [path, name, productId, fault?.code]);
+  const found = async () =>
+    (await pcsc.devices()).map(({ path, name, productId, fault }) => [path, name, productId, fault?.code]);
   assert.deepEqual(await found(), [["usb-0000:00:14.0-2.4", "ACR122U", 0x2200, "pcscd-stopped"]]);
   symlinkSync("../../bus/usb/drivers/pn533_usb", join(sysfs, device, "1-2.4:1.0/driver"));
   assert.equal((await pcsc.devices())[0]?.fault?.message, "reader-seized: pn533_usb");

@@ -22,9 +22,14 @@ async function boxAt(t: TestContext, readers: readonly string[], ports: Readonly
   const pcscd = await createPcscd(readers);
   const helperClock = new ManualClock();
   const pcsc = createPcsc(helperClock, { socket: pcscd.socket, usbDevices: "/nonexistent" });
-  const box = watch(Object.fromEntries(Object.entries(ports).map(([name, port]) => [name, { driver: "pcsc", port, options: {} }])), {
-    pcsc,
-  });
+  const box = watch(
+    Object.fromEntries(
+      Object.entries(ports).map(([name, port]) => [name, { driver: "pcsc", port, options: {} }]),
+    ),
+    {
+      pcsc,
+    },
+  );
   t.after(async () => {
     await pcscd.close();
     await box.devices.close();
@@ -36,12 +41,19 @@ async function boxAt(t: TestContext, readers: readonly string[], ports: Readonly
     }
   };
   const areAll = (state: string): Promise<void> =>
-    until(() => box.devices.conditions().every((condition) => (condition.fault?.code ?? condition.state) === state));
+    until(() =>
+      box.devices.conditions().every((condition) => (condition.fault?.code ?? condition.state) === state),
+    );
   return { ...box, pcscd, helperClock, until, areAll };
 }
 
-test("two readers at one box report their own cards, once each; a phone and a card with contacts are named", { skip }, async (t) => {
-  const { pcscd, told, until, areAll } = await boxAt(t, [acr122u, omnikey], { hall: `${acr122u} 00`, library: `${omnikey} 00` });
+test("two readers at one box report their own cards, once each; a phone and a card with contacts are named", {
+  skip,
+}, async (t) => {
+  const { pcscd, told, until, areAll } = await boxAt(t, [acr122u, omnikey], {
+    hall: `${acr122u} 00`,
+    library: `${omnikey} 00`,
+  });
   await pcscd.start();
   await areAll("ready");
   const lying = pcscd.present(cards.mifareClassic("04A1B2C3"), 0);
@@ -64,11 +76,17 @@ test("two readers at one box report their own cards, once each; a phone and a ca
 
 /** Processes of this one that call libpcsclite. */
 function helpers(): number[] {
-  const children = readFileSync(`/proc/${process.pid}/task/${process.pid}/children`, "utf8").split(" ").filter(Boolean);
-  return children.filter((pid) => readFileSync(`/proc/${pid}/cmdline`, "utf8").includes("pcsc-child")).map(Number);
+  const children = readFileSync(`/proc/${process.pid}/task/${process.pid}/children`, "utf8")
+    .split(" ")
+    .filter(Boolean);
+  return children
+    .filter((pid) => readFileSync(`/proc/${pid}/cmdline`, "utf8").includes("pcsc-child"))
+    .map(Number);
 }
 
-test("a reader comes back after pcscd was missing, hung or restarted, and after a crash in the library", { skip }, async (t) => {
+test("a reader comes back after pcscd was missing, hung or restarted, and after a crash in the library", {
+  skip,
+}, async (t) => {
   const { pcscd, helperClock, told, until, areAll } = await boxAt(t, [acr122u], { hall: `${acr122u} 00 00` });
   await areAll("pcscd-stopped");
   await until(() => helpers().length === 0);
@@ -100,7 +118,9 @@ test("a reader comes back after pcscd was missing, hung or restarted, and after 
   );
 });
 
-test("a pcscd that hangs up, as it does where polkit denies, is told from one that left its socket behind", { skip }, async (t) => {
+test("a pcscd that hangs up, as it does where polkit denies, is told from one that left its socket behind", {
+  skip,
+}, async (t) => {
   const socket = join(scratchTree(t, {}), "pcscd.comm");
   const server = createServer((client) =>
     client

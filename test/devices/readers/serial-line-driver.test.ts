@@ -12,7 +12,12 @@ import { needs, toolPath } from "../../setup/tools.ts";
 const skip = needs("socat");
 
 async function waitFor(what: string, withinMs: number, look: () => boolean): Promise<void> {
-  for (const end = systemClock.monotonic() + withinMs; systemClock.monotonic() < end; await systemClock.sleep(5)) if (look()) return;
+  for (
+    const end = systemClock.monotonic() + withinMs;
+    systemClock.monotonic() < end;
+    await systemClock.sleep(5)
+  )
+    if (look()) return;
   throw new Error(`waited ${withinMs} ms for ${what}`);
 }
 
@@ -25,9 +30,12 @@ async function place(t: TestContext): Promise<string> {
 function read(t: TestContext, port: string | undefined, options: Readonly<Record<string, unknown>> = {}) {
   const cards: string[] = [];
   const dropped: string[] = [];
-  const plan = planDevices([{ name: "hall", settings: { driver: "serial-line", options, ...(port === undefined ? {} : { port }) } }], {
-    simulated: false,
-  });
+  const plan = planDevices(
+    [{ name: "hall", settings: { driver: "serial-line", options, ...(port === undefined ? {} : { port }) } }],
+    {
+      simulated: false,
+    },
+  );
   assert.deepEqual(plan.problems, []);
   const devices = startDevices({
     plan,
@@ -45,12 +53,15 @@ function read(t: TestContext, port: string | undefined, options: Readonly<Record
     cards,
     dropped,
     condition,
-    until: (state: Condition["state"], withinMs: number) => waitFor(state, withinMs, () => condition().state === state),
+    until: (state: Condition["state"], withinMs: number) =>
+      waitFor(state, withinMs, () => condition().state === state),
     heard: (count: number) => waitFor(`${count} cards`, 2000, () => cards.length >= count),
   };
 }
 
-test("cards written to the line are heard, whole and once; noise between them is not", { skip }, async (t) => {
+test("cards written to the line are heard, whole and once; noise between them is not", {
+  skip,
+}, async (t) => {
   const port = await place(t);
   const reader = await plugIn(port);
   t.after(() => reader.unplug());
@@ -64,7 +75,9 @@ test("cards written to the line are heard, whole and once; noise between them is
   assert.deepEqual([cards, dropped], [["04A1B2C3", "DDCCBBAA"], ["unreadable"]]);
 });
 
-test("pulled out it is absent, put back it reads again in less than three seconds, again and again", { skip }, async (t) => {
+test("pulled out it is absent, put back it reads again in less than three seconds, again and again", {
+  skip,
+}, async (t) => {
   const port = await place(t);
   const { until, heard, cards } = read(t, port);
   await until("absent", 1000);
@@ -78,10 +91,16 @@ test("pulled out it is absent, put back it reads again in less than three second
     await reader.unplug();
     await until("absent", 3000);
   }
-  assert.deepEqual(cards, ["04A1B2C1", "04A1B2C2", "04A1B2C3"], "the half card before each unplugging stands before nothing");
+  assert.deepEqual(
+    cards,
+    ["04A1B2C1", "04A1B2C2", "04A1B2C3"],
+    "the half card before each unplugging stands before nothing",
+  );
 });
 
-test("pulled out while it writes without pause, the process goes on and so does the next reader", { skip }, async (t) => {
+test("pulled out while it writes without pause, the process goes on and so does the next reader", {
+  skip,
+}, async (t) => {
   const port = await place(t);
   const { until, heard, cards } = read(t, port);
   const before = await plugIn(port);
@@ -102,7 +121,9 @@ test("pulled out while it writes without pause, the process goes on and so does 
   assert.equal(cards.at(-1), "0FF0");
 });
 
-test("what is no line is told in the system's words; a path that leads nowhere is only absent", { skip }, async (t) => {
+test("what is no line is told in the system's words; a path that leads nowhere is only absent", {
+  skip,
+}, async (t) => {
   const file = await place(t);
   await writeFile(file, "a file");
   const noLine = read(t, file);

@@ -6,7 +6,8 @@ import { emptyLine, hear, mostCharacters, silenceMs } from "../../../devices/tra
 
 /** Bytes as they arrive: text, or [ms to wait, text]. */
 function lines(...arrivals: readonly (string | readonly [number, string])[]): (string | undefined)[] {
-  let [line, now] = [emptyLine, 1000];
+  let line = emptyLine;
+  let now = 1000;
   return arrivals.flatMap((arrival) => {
     const [wait, text] = typeof arrival === "string" ? ([1, arrival] as const) : arrival;
     now += wait;
@@ -40,22 +41,29 @@ test("noise spoils the line it falls into and no other", () => {
 
 test("a line without end is dropped to its end and costs no memory", () => {
   assert.deepEqual(lines(`${"7".repeat(mostCharacters)}\n`), ["7".repeat(mostCharacters)]);
-  assert.deepEqual(lines(...Array.from({ length: 50 }, () => "7".repeat(1000)), "\r\n1234\r\n"), [undefined, "1234"]);
+  assert.deepEqual(lines(...Array.from({ length: 50 }, () => "7".repeat(1000)), "\r\n1234\r\n"), [
+    undefined,
+    "1234",
+  ]);
 });
 
 test("lines are the same however the bytes are cut (property)", () => {
   const text = fc.string({ unit: fc.constantFrom(..."0123456789ABCDEF:;?"), minLength: 1, maxLength: 40 });
   const ends = fc.constantFrom("\r", "\n", "\r\n");
   fc.assert(
-    fc.property(fc.array(fc.tuple(text, ends), { maxLength: 5 }), fc.array(fc.nat(200), { maxLength: 20 }), (written, cuts) => {
-      const bytes = written.map((pair) => pair.join("")).join("");
-      const places = [0, ...cuts.filter((cut) => cut < bytes.length).sort((a, b) => a - b), bytes.length];
-      const pieces = places.slice(1).map((end, at) => bytes.slice(places[at], end));
-      assert.deepEqual(
-        lines(...pieces),
-        written.map(([line]) => line),
-      );
-    }),
+    fc.property(
+      fc.array(fc.tuple(text, ends), { maxLength: 5 }),
+      fc.array(fc.nat(200), { maxLength: 20 }),
+      (written, cuts) => {
+        const bytes = written.map((pair) => pair.join("")).join("");
+        const places = [0, ...cuts.filter((cut) => cut < bytes.length).sort((a, b) => a - b), bytes.length];
+        const pieces = places.slice(1).map((end, at) => bytes.slice(places[at], end));
+        assert.deepEqual(
+          lines(...pieces),
+          written.map(([line]) => line),
+        );
+      },
+    ),
   );
 });
 

@@ -26,7 +26,10 @@ test("a reader with the Simple Protocol is polled: each tap counts once, with a 
   await tap([mifare("04A1B2C3")]);
   await tap([mifare("04A1B2C3")], 20_000);
   await tap([{ type: 0x40, bits: 40, id: "0800112233" }]);
-  assert.deepEqual([numbers(), reader.beeps, states()], [["04A1B2C3", "04A1B2C3", "0800112233"], 3, ["ready"]]);
+  assert.deepEqual(
+    [numbers(), reader.beeps, states()],
+    [["04A1B2C3", "04A1B2C3", "0800112233"], 3, ["ready"]],
+  );
 });
 
 test("two cards in a wallet count once each, and a card at the edge of the field once", async () => {
@@ -42,7 +45,10 @@ test("two cards in a wallet count once each, and a card at the edge of the field
 
 test("a phone is named once and is no card; a card that changes its number at each search is not counted without end", async () => {
   const { tap, told, numbers } = await plugged();
-  await tap([mifare("08112233"), mifare("08445566"), { type: 0x87, bits: 80, id: "0102030405060708090A" }], 3_000);
+  await tap(
+    [mifare("08112233"), mifare("08445566"), { type: 0x87, bits: 80, id: "0102030405060708090A" }],
+    3_000,
+  );
   assert.deepEqual([numbers(), told.dropped], [[], [["hall", "random-number"]]]);
   await tap(
     Array.from({ length: 90 }, (_, at) => ({ type: 0x81, bits: 32, id: `AABBCC${10 + at}` })),
@@ -56,7 +62,10 @@ test("a profile matches an HID Prox card with the number that an rf IDEAS reader
   // Facility 123, number 45678, between their parities.
   await tap([{ type: 0x49, bits: 26, id: "BDD93740" }]);
   assert.deepEqual(
-    formsOf(numbers()[0] ?? "", (number) => number === "7BB26E").map(({ bits, dropParity }) => [bits, dropParity]),
+    formsOf(numbers()[0] ?? "", (number) => number === "7BB26E").map(({ bits, dropParity }) => [
+      bits,
+      dropParity,
+    ]),
     [[26, true]],
   );
 });
@@ -76,7 +85,11 @@ test("a reader that searches for no card is told to search for all; one that can
 });
 
 test("a reader in binary mode, or with a CRC, is not ready, and its errors are no cards", async () => {
-  for (const differences of [{ mode: "silent" }, { mode: "ascii-crc" }, { mode: "ascii-crc", version: "TWN4" }] as const) {
+  for (const differences of [
+    { mode: "silent" },
+    { mode: "ascii-crc" },
+    { mode: "ascii-crc", version: "TWN4" },
+  ] as const) {
     const { states, told } = await plugged(differences);
     assert.deepEqual([states(), told.cards, told.dropped], [["failed:reader-mode"], [], []]);
   }
@@ -101,8 +114,14 @@ test("a reader whose firmware writes lines is listened to", async () => {
 test("a reader of another make is sent nothing, unless its options say that it is a TWN4", async () => {
   for (const options of [{}, { protocol: "twn4" }]) {
     const reader = new Twn4();
-    const adapter = { ...twn4OnUsb(reader), devices: async () => [{ path: "/dev/ttyUSB0", vendorId: 0x0403, productId: 0x6001 }] };
-    const { pass, states } = watch({ hall: { driver: "serial-line", vendorId: 0x0403, options } }, { serial: async () => adapter });
+    const adapter = {
+      ...twn4OnUsb(reader),
+      devices: async () => [{ path: "/dev/ttyUSB0", vendorId: 0x0403, productId: 0x6001 }],
+    };
+    const { pass, states } = watch(
+      { hall: { driver: "serial-line", vendorId: 0x0403, options } },
+      { serial: async () => adapter },
+    );
     await pass(500);
     assert.deepEqual([states(), reader.searches > 0], [["ready"], "protocol" in options]);
   }

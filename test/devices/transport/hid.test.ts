@@ -50,7 +50,14 @@ test("an interface that is listed once for each of its collections is one, and t
   const { load } = await library(t, [
     { path: "/dev/hidraw0", vendorId: 0x09d8, productId: 0x0410, serialNumber: "", usagePage: 1, usage: 6 },
     { path: "/dev/hidraw0", vendorId: 0x09d8, productId: 0x0410, serialNumber: "", usagePage: 12, usage: 1 },
-    { path: "/dev/hidraw1", vendorId: 0x09d8, productId: 0x0410, serialNumber: "7", usagePage: 0xff00, usage: 1 },
+    {
+      path: "/dev/hidraw1",
+      vendorId: 0x09d8,
+      productId: 0x0410,
+      serialNumber: "7",
+      usagePage: 0xff00,
+      usage: 1,
+    },
     { vendorId: 1, productId: 2 },
   ]);
   assert.deepEqual(await (await loadHid(load)).devices(), [

@@ -6,7 +6,9 @@ import { type TestContext, test } from "node:test";
 import { openIoModule } from "../../../devices/transport/io-module.ts";
 
 async function moduleThat(t: TestContext, answer: (socket: Socket, question: Buffer) => void) {
-  const server = createServer((socket) => void socket.on("data", (question) => answer(socket, question))).listen(0, "127.0.0.1");
+  const server = createServer(
+    (socket) => void socket.on("data", (question) => answer(socket, question)),
+  ).listen(0, "127.0.0.1");
   await once(server, "listening");
   const module = openIoModule(`127.0.0.1:${(server.address() as AddressInfo).port}`, () => new BlockList());
   t.after(() => {

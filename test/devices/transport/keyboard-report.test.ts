@@ -21,7 +21,10 @@ test("a key that stays down counts once, a key pressed again counts again", () =
 });
 
 test("several keys down at once count in the order of the report, and only the new ones", () => {
-  assert.deepEqual(usages(report(0, [0x1e]), report(0, [0x1e, 0x1f]), report(0, [0x1f]), report(0, [0x20, 0x1f]), up), [0x1e, 0x1f, 0x20]);
+  assert.deepEqual(
+    usages(report(0, [0x1e]), report(0, [0x1e, 0x1f]), report(0, [0x1f]), report(0, [0x20, 0x1f]), up),
+    [0x1e, 0x1f, 0x20],
+  );
   assert.deepEqual(usages(report(0, [0x1e, 0x1e, 0x1f])), [0x1e, 0x1f], "a report that names a key twice");
 });
 

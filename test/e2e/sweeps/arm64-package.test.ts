@@ -16,7 +16,9 @@ const run = promisify(execFile);
 const libraries = "/usr/aarch64-linux-gnu";
 const emulator = toolPath("qemu-aarch64-static");
 const lacking =
-  emulator === undefined || !existsSync(`${libraries}/lib/libstdc++.so.6`) ? "needs qemu-user-static and libstdc++6-arm64-cross" : false;
+  emulator === undefined || !existsSync(`${libraries}/lib/libstdc++.so.6`)
+    ? "needs qemu-user-static and libstdc++6-arm64-cross"
+    : false;
 
 /** Beginning of an arm64 program, and the bits of it that count, as binfmt_misc reads them. */
 const magic = String.raw`\x7fELF\x02\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\xb7\x00`;
@@ -57,9 +59,21 @@ test("the package for arm64 founds a cluster, and prints and charges a document"
   await givePackage(folder, "--arch", "arm64");
   const document = join(await fixtures(["document-a4.pdf"]), "document-a4.pdf");
   const read = (name: string): Promise<string> => readFile(join(folder, name), "utf8");
-  const apart = ["--user", "--map-root-user", "--mount", "--net", "--pid", "--fork", "--mount-proc", "--kill-child"];
-  await run("unshare", [...apart, "sh", "-c", script, "sh", document], { cwd: folder, env: { PATH: "/usr/sbin:/usr/bin" } }).catch(
-    async (error: { stderr: string }) => assert.fail(`${error.stderr}${await read("log").catch(() => "")}`),
+  const apart = [
+    "--user",
+    "--map-root-user",
+    "--mount",
+    "--net",
+    "--pid",
+    "--fork",
+    "--mount-proc",
+    "--kill-child",
+  ];
+  await run("unshare", [...apart, "sh", "-c", script, "sh", document], {
+    cwd: folder,
+    env: { PATH: "/usr/sbin:/usr/bin" },
+  }).catch(async (error: { stderr: string }) =>
+    assert.fail(`${error.stderr}${await read("log").catch(() => "")}`),
   );
   assert.equal((await read("processor")).trim(), "arm64");
   assert.equal((JSON.parse(await read("status")) as { store: { engine: string } }).store.engine, "etcd");

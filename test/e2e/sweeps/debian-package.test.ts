@@ -11,8 +11,18 @@ import { newDirectory, removeDirectory } from "../box-process.ts";
 import { givePackage, runOnCopy } from "../server-copy.ts";
 
 const documents = [
-  ...["document-a4.pdf", "color.jpg", "color.png", "fax.tiff", "document-a4.ps", "latin1.txt", "letter.rtf", "phone.heic"],
-  ...["preview.docx", "repacked.odt", "color.pwg", "color.urf"],
+  "document-a4.pdf",
+  "color.jpg",
+  "color.png",
+  "fax.tiff",
+  "document-a4.ps",
+  "latin1.txt",
+  "letter.rtf",
+  "phone.heic",
+  "preview.docx",
+  "repacked.odt",
+  "color.pwg",
+  "color.urf",
 ];
 /** Comes from old machines, by LPD: a box does not offer PCL over IPP. */
 const oldDocument = "old-program.pcl";
@@ -67,7 +77,8 @@ quoin user list > users 2>&1
 
 test("installed on a server with systemd: it prices every kind of document, is upgraded, and leaves its data when it is removed", {
   skip:
-    needs("root", "lp", "ippeveprinter", "bwrap", "soffice", "etcd") || (toolPath("systemd-nspawn") ? false : "needs systemd-container"),
+    needs("root", "lp", "ippeveprinter", "bwrap", "soffice", "etcd") ||
+    (toolPath("systemd-nspawn") ? false : "needs systemd-container"),
   timeout: 20 * 60_000,
 }, async (t) => {
   const folder = await newDirectory();
@@ -87,10 +98,18 @@ test("installed on a server with systemd: it prices every kind of document, is u
   assert.deepEqual(await jobs("jobs"), titles, `${await told("installed")}${await told("old")}`);
   assert.deepEqual(await jobs("jobs-after"), titles, await told("upgraded"));
   assert.ok(Number(/: ([\d.]+)/.exec(await told("exposure"))?.[1]) <= 3, await told("exposure"));
-  assert.match(await told("picked"), /idVendor\}=="046d", ATTRS\{idProduct\}=="c31c", ATTR\{inhibited\}="1"/, "a picked keyboard reader");
+  assert.match(
+    await told("picked"),
+    /idVendor\}=="046d", ATTRS\{idProduct\}=="c31c", ATTR\{inhibited\}="1"/,
+    "a picked keyboard reader",
+  );
   assert.equal((await told("owner")).trim(), "quoin");
   assert.match(await told("kept"), /books\.sqlite/);
   assert.match(await told("purged"), /stay in \/var\/lib\/quoin/);
   assert.doesNotMatch(await told("left"), /daemon/);
-  assert.match(await told("users"), /hugo/, `installed anew, it joins a cluster: ${await told("joined")}${await told("first")}`);
+  assert.match(
+    await told("users"),
+    /hugo/,
+    `installed anew, it joins a cluster: ${await told("joined")}${await told("first")}`,
+  );
 });

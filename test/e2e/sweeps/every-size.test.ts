@@ -21,7 +21,8 @@ const thumb = 40;
 const typed: ReadonlySet<string> = new Set(["recto verso", "en couleur", "Remboursement"]);
 const mostPx = 4_800;
 
-const start = ({ page }: Parameters<Shot["see"]>[0]): Promise<void> => page.getByRole("heading", { level: 1 }).first().waitFor();
+const start = ({ page }: Parameters<Shot["see"]>[0]): Promise<void> =>
+  page.getByRole("heading", { level: 1 }).first().waitFor();
 /** First pages of the two faces whose links lead to all others. */
 const portal: Shot = { name: "portal", as: "amelie", at: "/", see: start };
 const office: Shot = { name: "console", as: "administrator", at: "/admin", see: start };
@@ -34,7 +35,10 @@ test("every page fits a phone, a small screen and a desk, in both languages", {
   const sheets = new Map<string, ContactSheets>();
   for (const language of languages)
     for (const size of Object.keys(sizes))
-      sheets.set(`${language}-${size}`, await ContactSheets.open(browser, `${language}-${size}`, size === "phone" ? 4 : 2));
+      sheets.set(
+        `${language}-${size}`,
+        await ContactSheets.open(browser, `${language}-${size}`, size === "phone" ? 4 : 2),
+      );
   const wrong: string[] = [];
   const look = async ({ page, language, settled }: TakenPicture, name: string): Promise<void> => {
     const before = page.viewportSize() ?? sizes.desk;
@@ -52,12 +56,17 @@ test("every page fits a phone, a small screen and a desk, in both languages", {
       wrong.push(...found.map((what) => `${language} ${size} ${name}: ${what}`));
       await sheets.get(`${language}-${size}`)?.add(name, await pictureOf(page));
     }
-    const text = (await page.locator("body").ariaSnapshot()).replaceAll(/^ *- \/url:.*$|\/api\/v1\/[\w/{}-]+/gm, "");
+    const text = (await page.locator("body").ariaSnapshot()).replaceAll(
+      /^ *- \/url:.*$|\/api\/v1\/[\w/{}-]+/gm,
+      "",
+    );
     // The log is written in one language; names in the API are single words.
     const foreign =
       name === "/admin/log"
         ? []
-        : foreignWords(text, language).filter((words) => !typed.has(words) && (words.includes(" ") || name !== "/admin/api"));
+        : foreignWords(text, language).filter(
+            (words) => !typed.has(words) && (words.includes(" ") || name !== "/admin/api"),
+          );
     wrong.push(...foreign.map((words) => `${language} ${name}: “${words}” is of the other language`));
     await page.setViewportSize(before);
   };

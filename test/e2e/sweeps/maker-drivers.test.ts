@@ -44,8 +44,11 @@ const wantedChoices: readonly (readonly [option: RegExp, choice: RegExp])[] = [
 function optionsOf(ppd: string): readonly string[] {
   const chosen = [...ppd.matchAll(/^\*(?:JCL)?OpenUI \*(\w+)/gm)].flatMap(([, option = ""]) => {
     const wanted = wantedChoices.find(([name]) => name.test(option))?.[1];
-    const choices = [...ppd.matchAll(new RegExp(`^\\*${option} (\\w+)[/:]`, "gm"))].map(([, choice = ""]) => choice);
-    const forbidsDuplex = (each: string): boolean => ppd.includes(`*UIConstraints: *${option} ${each} *Duplex DuplexNoTumble`);
+    const choices = [...ppd.matchAll(new RegExp(`^\\*${option} (\\w+)[/:]`, "gm"))].map(
+      ([, choice = ""]) => choice,
+    );
+    const forbidsDuplex = (each: string): boolean =>
+      ppd.includes(`*UIConstraints: *${option} ${each} *Duplex DuplexNoTumble`);
     const choice = choices.findLast((each) => wanted?.test(each) && !forbidsDuplex(each));
     return choice === undefined ? [] : [`${option}=${choice}`];
   });
@@ -74,29 +77,53 @@ interface Queue {
   readonly sink: SocketSink;
 }
 
-async function print({ at }: CupsServer, { name, options, sink }: Queue, hasFailed = async (): Promise<boolean> => false): Promise<string> {
+async function print(
+  { at }: CupsServer,
+  { name, options, sink }: Queue,
+  hasFailed = async (): Promise<boolean> => false,
+): Promise<string> {
   sink.received.length = 0;
   await run("lp", ["-h", at("socket"), "-U", "amelie", "-d", name, "-t", name, ...options, at("essay.pdf")]);
-  const arrived = async () => sink.received.find((job) => job.length > 1_000) ?? ((await hasFailed()) ? "" : undefined);
+  const arrived = async () =>
+    sink.received.find((job) => job.length > 1_000) ?? ((await hasFailed()) ? "" : undefined);
   return until(`the job of ${name}`, arrived, jobMs).catch(() => "");
 }
 
 /** Says what is wrong with the print through the box; undefined: nothing. */
-async function faultOf(box: TestBox, server: CupsServer, queue: Queue, before: string): Promise<string | undefined> {
-  const stuck = async () => (await heldJobs(box)).find((job) => job.queue === queue.name && job.problem !== undefined);
+async function faultOf(
+  box: TestBox,
+  server: CupsServer,
+  queue: Queue,
+  before: string,
+): Promise<string | undefined> {
+  const stuck = async () =>
+    (await heldJobs(box)).find((job) => job.queue === queue.name && job.problem !== undefined);
   const after = await print(server, queue, async () => (await stuck()) !== undefined);
   if (after === "") return `nothing came out: ${(await stuck())?.problem}`;
   const missing = firstMissing(settingsOf(before), settingsOf(after));
   if (missing !== undefined) return `lost ${missing.slice(0, 80)}`;
-  const row = await until("the charge", async () => (await endedJobs(box)).find((each) => each.queue === queue.name), jobMs);
+  const row = await until(
+    "the charge",
+    async () => (await endedJobs(box)).find((each) => each.queue === queue.name),
+    jobMs,
+  );
   // PCL's blank backs count. Some of Samsung's drivers draw both copies and also order two of them, with or without a box.
-  const wanted = /\) HP-PCL XL|\x1b\*r/.test(before) ? [6, 8, ...(before.includes("@PJL SET COPIES=2") ? [12, 16] : [])] : [6];
-  return wanted.includes(row.impressions) && row.ended === "completed" ? undefined : `${row.ended} with ${row.impressions} sides for 6`;
+  const wanted = /\) HP-PCL XL|\x1b\*r/.test(before)
+    ? [6, 8, ...(before.includes("@PJL SET COPIES=2") ? [12, 16] : [])]
+    : [6];
+  return wanted.includes(row.impressions) && row.ended === "completed"
+    ? undefined
+    : `${row.ended} with ${row.impressions} sides for 6`;
 }
 
-test(`${count} drivers of seed ${seed} print as before, or are left alone`, { skip, timeout: 3 * 60 * 60_000 }, async (t) => {
+test(`${count} drivers of seed ${seed} print as before, or are left alone`, {
+  skip,
+  timeout: 3 * 60 * 60_000,
+}, async (t) => {
   const sinks = await Promise.all([startSocketSink(t), startSocketSink(t)]);
-  const { box } = await ownHall(t, { box: { config: `${hallConfig}printers:\n  ports: [${sinks.map(({ port }) => port)}]\n` } });
+  const { box } = await ownHall(t, {
+    box: { config: `${hallConfig}printers:\n  ports: [${sinks.map(({ port }) => port)}]\n` },
+  });
   const server = await startPrintServer([]);
   t.after(() => server.close());
   await writeFile(server.at("essay.pdf"), testDocument("Essay"));
@@ -106,7 +133,12 @@ test(`${count} drivers of seed ${seed} print as before, or are left alone`, { sk
     const sink = sinks[i % sinks.length] as SocketSink;
     const device = `socket://127.0.0.1:${sink.port}/?snmp=false&waiteof=false`;
     await run("lpadmin", ["-h", server.at("socket"), "-p", `q${i}`, "-E", "-v", device, "-P", path]);
-    queues.push({ name: `q${i}`, driver: drivers[i] ?? "", options: optionsOf(await readFile(path, "latin1")), sink });
+    queues.push({
+      name: `q${i}`,
+      driver: drivers[i] ?? "",
+      options: optionsOf(await readFile(path, "latin1")),
+      sink,
+    });
   }
   const atEachSink = (act: (queue: Queue) => Promise<unknown>) =>
     Promise.all(
@@ -120,20 +152,28 @@ test(`${count} drivers of seed ${seed} print as before, or are left alone`, { sk
 
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket")];
   const answer = await box.quoin("print-server", "redirect", "--all", ...places);
-  const outcomes = new Map((answer["queues"] as { name: string; why?: string; refused?: string }[]).map((each) => [each.name, each]));
+  const outcomes = new Map(
+    (answer["queues"] as { name: string; why?: string; refused?: string }[]).map((each) => [each.name, each]),
+  );
   const faults: string[] = [];
   const leftAlone: Queue[] = [];
   await atEachSink(async (queue) => {
     const { why, refused } = outcomes.get(queue.name) ?? { refused: "no outcome" };
-    const fault = why === undefined ? (refused ?? (await faultOf(box, server, queue, before.get(queue) ?? ""))) : undefined;
+    const fault =
+      why === undefined
+        ? (refused ?? (await faultOf(box, server, queue, before.get(queue) ?? "")))
+        : undefined;
     if (fault !== undefined) faults.push(`${queue.driver}: ${fault}`);
     if (why === undefined) return;
     leftAlone.push(queue);
     console.log(`left alone, ${why}: ${queue.driver}`);
   });
   const isCounted = ({ driver }: Queue): boolean => !/\/(?:PXL|PCL5)\//.test(driver);
-  const [all, kept] = [queues.filter(isCounted).length, leftAlone.filter(isCounted).length];
-  console.log(`taken over: ${queues.length - leftAlone.length} of ${queues.length}; of PostScript and PDF drivers ${all - kept} of ${all}`);
+  const all = queues.filter(isCounted).length;
+  const kept = leftAlone.filter(isCounted).length;
+  console.log(
+    `taken over: ${queues.length - leftAlone.length} of ${queues.length}; of PostScript and PDF drivers ${all - kept} of ${all}`,
+  );
   assert.deepEqual(faults, []);
   assert.ok(kept * 10 <= all, `${kept} of ${all} PostScript and PDF drivers were left alone`);
 });

@@ -33,7 +33,9 @@ test("from a CUPS server with twenty queues to the first charged page, and back"
   const steps = await told("steps");
   t.diagnostic(steps);
   for (const name of ["prices", "person", "ready", "charged", "failed"])
-    await cp(join(folder, "told", `${name}.png`), join(pictures, `print-server-${name}.png`)).catch(() => undefined);
+    await cp(join(folder, "told", `${name}.png`), join(pictures, `print-server-${name}.png`)).catch(
+      () => undefined,
+    );
   assert.equal(await told("errors"), "");
   assert.match(steps, /first charged page, from the installation: /);
   assert.match(await told("all"), /14 of 20 queues print through the box/);

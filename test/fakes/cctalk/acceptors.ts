@@ -25,10 +25,20 @@ export const acceptors = {
   "Money Controls SR5": { manufacturer: "Money Controls", positions: 16, lacks: [], ids: euroCoins },
   "Money Controls SR3": { manufacturer: "Money Controls", positions: 12, lacks: [228, 227], ids: euroCoins },
   "Azkoyen X6": { manufacturer: "AZK", positions: 16, lacks: [], hasVolatileCounter: true, ids: euroCoins },
-  "Azkoyen X6 in L66 mode": { manufacturer: "AZK", positions: 16, lacks: [248, 228, 227, 226, 225, 193], ids: euroCoins },
+  "Azkoyen X6 in L66 mode": {
+    manufacturer: "AZK",
+    positions: 16,
+    lacks: [248, 228, 227, 226, 225, 193],
+    ids: euroCoins,
+  },
 } as const satisfies Record<string, AcceptorProfile>;
 
-export const nv11: AcceptorProfile = { manufacturer: "ITL", positions: 16, lacks: [225], ids: ["EU0005A", "EU0010A", "EU0020A"] };
+export const nv11: AcceptorProfile = {
+  manufacturer: "ITL",
+  positions: 16,
+  lacks: [225],
+  ids: ["EU0005A", "EU0010A", "EU0020A"],
+};
 
 const watchdogMs = 1_000;
 const coinGapMs = 300;

@@ -14,7 +14,12 @@ export interface HopperProfile {
 }
 
 export const hoppers = {
-  "Money Controls SCH2-NOENCRYPT": { productCode: "SCH2-NOENCRYPT", key: "any-eight", coinName: "------", pinProtects: "payout" },
+  "Money Controls SCH2-NOENCRYPT": {
+    productCode: "SCH2-NOENCRYPT",
+    key: "any-eight",
+    coinName: "------",
+    pinProtects: "payout",
+  },
   "Money Controls SCH2": { productCode: "SCH2", key: "encrypted", coinName: "------", pinProtects: "payout" },
   "Suzohapp Flow": { productCode: "Payout", key: "serial", pinProtects: "everything" },
   "Suzohapp Flow with switch 8 on": { productCode: "Payout", key: "encrypted", pinProtects: "everything" },
@@ -88,16 +93,22 @@ export class CoinHopper implements Peripheral {
       this.#hasCipherKey = true;
       return [9, 250, 17, 4, 88, 131, 60, 7];
     }
-    if (header === 164) this.#status = data[0] === 165 ? this.#status & ~flags.disabled : this.#status | flags.disabled;
+    if (header === 164)
+      this.#status = data[0] === 165 ? this.#status & ~flags.disabled : this.#status | flags.disabled;
     if (header === 1) this.#reset();
     return header === 164 || header === 1 ? [] : undefined;
   }
 
   #dispense(key: readonly number[], count: number): Reply {
     this.#counter = nextEvent(this.#counter);
-    const fits = { serial: String(key) === String(serialNumber), "any-eight": this.#hasCipherKey && key.length === 8, encrypted: false };
+    const fits = {
+      serial: String(key) === String(serialNumber),
+      "any-eight": this.#hasCipherKey && key.length === 8,
+      encrypted: false,
+    };
     this.#hasCipherKey = false;
-    const isBlocked = (this.#status & (flags.disabled | flags.overCurrent)) !== 0 || this.#payout.remaining > 0;
+    const isBlocked =
+      (this.#status & (flags.disabled | flags.overCurrent)) !== 0 || this.#payout.remaining > 0;
     if (!fits[this.#profile.key] || this.#isLocked || isBlocked) return "nak";
     this.#status &= ~flags.timeout;
     this.#payout = { remaining: count, paid: 0, unpaid: 0, startedAt: this.#now() };

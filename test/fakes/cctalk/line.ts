@@ -13,7 +13,11 @@ export interface Peripheral {
 }
 
 export const ascii = (text: string): number[] => [...Buffer.from(text, "latin1")];
-export const threeBytes = (count: number): number[] => [count & 0xff, (count >> 8) & 0xff, (count >> 16) & 0xff];
+export const threeBytes = (count: number): number[] => [
+  count & 0xff,
+  (count >> 8) & 0xff,
+  (count >> 16) & 0xff,
+];
 /** Event counters are 0 only after power-up. */
 export const nextEvent = (counter: number): number => (counter === 255 ? 1 : counter + 1);
 
@@ -29,7 +33,12 @@ function crc16(bytes: readonly number[]): number {
   return crc;
 }
 
-function frameOf(to: number, from: number, body: readonly number[], checksum: Peripheral["checksum"]): number[] {
+function frameOf(
+  to: number,
+  from: number,
+  body: readonly number[],
+  checksum: Peripheral["checksum"],
+): number[] {
   const length = body.length - 1;
   if (checksum === "crc") {
     const crc = crc16([to, length, ...body]);
@@ -46,7 +55,11 @@ export class CctalkLine {
   /** Every valid request, as address and header. */
   readonly requests: [address: number, header: number][] = [];
   /** Replaces the reply to a request. `carryOut` lets the device act on it. */
-  intercept: (address: number, header: number, carryOut: () => Reply) => Reply = (_address, _header, carryOut) => carryOut();
+  intercept: (address: number, header: number, carryOut: () => Reply) => Reply = (
+    _address,
+    _header,
+    carryOut,
+  ) => carryOut();
   readonly #devices: readonly Peripheral[];
   readonly #now: () => number;
   #pending: number[] = [];
@@ -78,7 +91,8 @@ export class CctalkLine {
     const device = this.#devices.find(({ address }) => address === frame[0]);
     if (!device || !this.isPowered) return [];
     const [header = 0, ...data] = frame.slice(3, -1);
-    if (String(frameOf(device.address, host, [header, ...data], device.checksum)) !== String(frame)) return [];
+    if (String(frameOf(device.address, host, [header, ...data], device.checksum)) !== String(frame))
+      return [];
     this.requests.push([device.address, header]);
     const reply = this.intercept(device.address, header, () => device.reply(header, data));
     if (reply === undefined) return [];

@@ -22,9 +22,14 @@ export interface PayfipServer extends ProviderServer {
 }
 
 type Fields = Readonly<Record<string, string>>;
-type FaultKind = "FonctionnelleErreur" | "TechDysfonctionnementErreur" | "TechIndisponibiliteErreur" | "TechProtocolaireErreur";
+type FaultKind =
+  | "FonctionnelleErreur"
+  | "TechDysfonctionnementErreur"
+  | "TechIndisponibiliteErreur"
+  | "TechProtocolaireErreur";
 
-const namespace = "http://securite.service.tpa.cp.finances.gouv.fr/services/mas_securite/contrat_paiement_securise/PaiementSecuriseService";
+const namespace =
+  "http://securite.service.tpa.cp.finances.gouv.fr/services/mas_securite/contrat_paiement_securise/PaiementSecuriseService";
 
 const elements = (fields: Fields): string =>
   Object.entries(fields)
@@ -38,10 +43,16 @@ const envelope = (content: string, status: number): Answer => ({
 });
 
 export const answerWith = (operation: string, fields: Fields): Answer =>
-  envelope(`<ns2:${operation}Response xmlns:ns2="${namespace}"><return>${elements(fields)}</return></ns2:${operation}Response>`, 200);
+  envelope(
+    `<ns2:${operation}Response xmlns:ns2="${namespace}"><return>${elements(fields)}</return></ns2:${operation}Response>`,
+    200,
+  );
 
 export function fault(code: string, libelle: string, kind: FaultKind = "FonctionnelleErreur"): Answer {
-  const head = elements({ faultcode: "S:Server", faultstring: `fr.gouv.finances.cp.tpa.webservice.exceptions.${kind}` });
+  const head = elements({
+    faultcode: "S:Server",
+    faultstring: `fr.gouv.finances.cp.tpa.webservice.exceptions.${kind}`,
+  });
   const detail = `<ns2:${kind} xmlns:ns2="${namespace}">${elements({ code, descriptif: "", libelle, severite: "2" })}</ns2:${kind}>`;
   return envelope(`<S:Fault>${head}<detail>${detail}</detail></S:Fault>`, 500);
 }
@@ -52,12 +63,20 @@ const isAddress = (text = ""): boolean => /^https?:\/\/\S+$/.test(text) && text.
 const requestRules: readonly (readonly [string, string, (request: Fields) => boolean])[] = [
   ["S1", "Mode de saisie incorrect.", ({ saisie = "" }) => /^[TXW]$/.test(saisie)],
   ["T1", "Numéro de client incorrect.", ({ numcli }) => numcli === payfipClient],
-  ["R3", "Le format du paramètre REFDET n'est pas conforme.", ({ refdet = "" }) => /^[A-Za-z\d]{6,30}$/.test(refdet)],
+  [
+    "R3",
+    "Le format du paramètre REFDET n'est pas conforme.",
+    ({ refdet = "" }) => /^[A-Za-z\d]{6,30}$/.test(refdet),
+  ],
   // The sources give no codes for `exer` and `objet`.
   ["E0", "Exercice incorrect.", ({ exer = "" }) => /^\d{4}$/.test(exer)],
   ["O0", "Objet incorrect.", ({ objet = "" }) => /^[A-Za-z\d ]{0,99}$/.test(objet)],
   ["A1", "Adresse mél non renseignée.", ({ mel = "" }) => mel !== ""],
-  ["A2", "Adresse mél incorrecte.", ({ mel = "" }) => /^[\w.+'-]+@[\w.-]+\.[a-z]+$/i.test(mel) && mel.length >= 6 && mel.length <= 80],
+  [
+    "A2",
+    "Adresse mél incorrecte.",
+    ({ mel = "" }) => /^[\w.+'-]+@[\w.-]+\.[a-z]+$/i.test(mel) && mel.length >= 6 && mel.length <= 80,
+  ],
   [
     "M1",
     "Format du montant incorrect.",
@@ -74,7 +93,15 @@ function createOperation(request: Fields, { payments }: ProviderServer): Answer 
   const { refdet = "", montant, urlredirect = "", urlnotif = "" } = request;
   const reference = randomUUID();
   const back = `${urlredirect}${urlredirect.includes("?") ? "&" : "?"}idop=${reference}`;
-  payments.push({ reference, order: refdet, cents: Number(montant), currency: "EUR", back, notification: urlnotif, asked: request });
+  payments.push({
+    reference,
+    order: refdet,
+    cents: Number(montant),
+    currency: "EUR",
+    back,
+    notification: urlnotif,
+    asked: request,
+  });
   return answerWith("creerPaiementSecurise", { idOp: reference });
 }
 
@@ -113,9 +140,15 @@ function answerRequest(body: string, server: ProviderServer, debits: ReadonlySet
   if (operation === "creerPaiementSecurise") return createOperation(request, server);
   if (operation === "recupererDetailClient")
     return request["numCli"] === payfipClient
-      ? answerWith(operation, { libelleN1: "REGION", libelleN2: "LYCEE ADA LOVELACE", libelleN3: "REGIE", numcli: payfipClient })
+      ? answerWith(operation, {
+          libelleN1: "REGION",
+          libelleN2: "LYCEE ADA LOVELACE",
+          libelleN3: "REGIE",
+          numcli: payfipClient,
+        })
       : fault("T1", "Client non existant.");
-  if (operation !== "recupererDetailPaiementSecurise") return fault("", "Opération inconnue.", "TechProtocolaireErreur");
+  if (operation !== "recupererDetailPaiementSecurise")
+    return fault("", "Opération inconnue.", "TechProtocolaireErreur");
   const payment = server.payments.find(({ reference }) => reference === request["idOp"]);
   return describeOperation(payment, payment !== undefined && debits.has(payment));
 }
@@ -123,7 +156,8 @@ function answerRequest(body: string, server: ProviderServer, debits: ReadonlySet
 export async function startPayfip(): Promise<PayfipServer> {
   const debits = new Set<ProviderPayment>();
   const server = await startProvider(
-    (_request, { pathname }, body, state) => (pathname === "/tpa/services/securite" ? answerRequest(body, state, debits) : undefined),
+    (_request, { pathname }, body, state) =>
+      pathname === "/tpa/services/securite" ? answerRequest(body, state, debits) : undefined,
     async () => undefined,
   );
   const notification: PayfipServer["notification"] = ({ reference }) => ({

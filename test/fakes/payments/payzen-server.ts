@@ -41,10 +41,25 @@ const unpaidStatuses = ["REFUSED", "CANCELLED", "EXPIRED", "ERROR", "CAPTURE_FAI
 const statusOf = (detailed: string): string =>
   paidStatuses.includes(detailed) ? "PAID" : unpaidStatuses.includes(detailed) ? "UNPAID" : "RUNNING";
 
-const debitStatuses: Readonly<Record<string, string>> = { paid: "AUTHORISED", pending: "WAITING_AUTHORISATION", refused: "REFUSED" };
+const debitStatuses: Readonly<Record<string, string>> = {
+  paid: "AUTHORISED",
+  pending: "WAITING_AUTHORISATION",
+  refused: "REFUSED",
+};
 /** A payer who leaves the page does not end the link. */
-const linkStatuses: Readonly<Record<string, string>> = { paid: "PAID", refused: "REFUSED", expired: "EXPIRED" };
-const numericCurrencies: Readonly<Record<string, string>> = { EUR: "978", HUF: "348", JPY: "392", KWD: "414", XPF: "953", IDR: "360" };
+const linkStatuses: Readonly<Record<string, string>> = {
+  paid: "PAID",
+  refused: "REFUSED",
+  expired: "EXPIRED",
+};
+const numericCurrencies: Readonly<Record<string, string>> = {
+  EUR: "978",
+  HUF: "348",
+  JPY: "392",
+  KWD: "414",
+  XPF: "953",
+  IDR: "360",
+};
 
 const modeOf = ({ mode }: ProviderPayment): string => (mode === "test" ? "TEST" : "PRODUCTION");
 
@@ -60,9 +75,14 @@ const orderDetails = (payment: ProviderPayment): Json => ({
 /** Oldest first. Each attempt and each refund is a transaction of its own. */
 function transactionsOf(payment: ProviderPayment): readonly Json[] {
   if (payment.end === "purged") return [];
-  const { detailedStatus = debitStatuses[payment.end ?? ""], cents = payment.cents } = debitChanges.get(payment) ?? {};
+  const { detailedStatus = debitStatuses[payment.end ?? ""], cents = payment.cents } =
+    debitChanges.get(payment) ?? {};
   const operations = [
-    ...Array.from({ length: payment.refusedAttempts ?? 0 }, () => ({ type: "DEBIT", cents: payment.cents, status: "REFUSED" })),
+    ...Array.from({ length: payment.refusedAttempts ?? 0 }, () => ({
+      type: "DEBIT",
+      cents: payment.cents,
+      status: "REFUSED",
+    })),
     ...(detailedStatus ? [{ type: "DEBIT", cents, status: detailedStatus }] : []),
     ...refundsOf(payment, "CAPTURED").map((refund) => ({ type: "CREDIT", ...refund })),
   ];
@@ -101,7 +121,9 @@ const canceledLinks = new WeakSet<ProviderPayment>();
 const linkOf = (payment: ProviderPayment, { address }: ProviderServer): Json => ({
   paymentOrderId: payment.reference,
   paymentURL: `${address}/pay/${payment.reference}`,
-  paymentOrderStatus: canceledLinks.has(payment) ? "CANCELLED" : (linkStatuses[payment.end ?? ""] ?? "RUNNING"),
+  paymentOrderStatus: canceledLinks.has(payment)
+    ? "CANCELLED"
+    : (linkStatuses[payment.end ?? ""] ?? "RUNNING"),
   amount: payment.cents,
   currency: payment.currency,
   orderId: payment.order,
@@ -112,8 +134,10 @@ const maxLinkMs = 90 * 24 * 60 * 60_000;
 
 function createLink(request: Json, server: ProviderServer): Answer {
   const { amount, currency, orderId, expirationDate, returnUrl, ipnTargetUrl } = request;
-  if (typeof amount !== "number" || !Number.isInteger(amount) || amount <= 0) return payzenError("INT_009", "invalid amount");
-  if (!numericCurrencies[String(currency)]) return payzenError("PSP_610", "No merchant acceptance agreement available");
+  if (typeof amount !== "number" || !Number.isInteger(amount) || amount <= 0)
+    return payzenError("INT_009", "invalid amount");
+  if (!numericCurrencies[String(currency)])
+    return payzenError("PSP_610", "No merchant acceptance agreement available");
   const lifeMs = Date.parse(String(expirationDate)) - (server.now?.() ?? Number.NaN);
   const isDate = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d[+-]\d\d:\d\d$/.test(String(expirationDate));
   // The sources give no code for this error.
@@ -127,7 +151,10 @@ function createLink(request: Json, server: ProviderServer): Answer {
     back: String(returnUrl),
     notification: String(ipnTargetUrl),
     asked: Object.fromEntries(
-      Object.entries(request).map(([name, value]) => [name, typeof value === "string" ? value : JSON.stringify(value)]),
+      Object.entries(request).map(([name, value]) => [
+        name,
+        typeof value === "string" ? value : JSON.stringify(value),
+      ]),
     ),
   };
   server.payments.push(payment);
@@ -139,21 +166,27 @@ function getOrder({ orderId, operationType }: Json, { payments }: ProviderServer
   const all = payments.filter(({ order }) => order === orderId).flatMap(transactionsOf);
   if (all.length === 0) return payzenError("PSP_010", "transaction not found");
   if (all.length > 30) return payzenError("PSP_015", "too many results");
-  const transactions = all.filter((each) => each["operationType"] === (operationType ?? each["operationType"]));
+  const transactions = all.filter(
+    (each) => each["operationType"] === (operationType ?? each["operationType"]),
+  );
   return success({ shopId: payzenShop, orderId, transactions, _type: "V4/OrderTransactions" });
 }
 
 function answerService(service: string, request: Json, server: ProviderServer): Answer {
-  if (service === "Charge/SDKTest") return success({ value: request["value"], _type: "V4/Charge/SDKTestResult" });
+  if (service === "Charge/SDKTest")
+    return success({ value: request["value"], _type: "V4/Charge/SDKTestResult" });
   if (service === "Charge/CreatePaymentOrder") return createLink(request, server);
   if (service === "Order/Get") return getOrder(request, server);
   if (service !== "Charge/PaymentOrder/Get" && service !== "Charge/PaymentOrder/Cancel")
     return payzenError("INT_901", "web-service not found");
-  const payment = server.payments.find(({ reference, end }) => reference === request["paymentOrderId"] && end !== "purged");
+  const payment = server.payments.find(
+    ({ reference, end }) => reference === request["paymentOrderId"] && end !== "purged",
+  );
   // The sources give no codes for these two errors.
   if (!payment) return payzenError("PSP_000", "payment order not found");
   if (service.endsWith("Cancel")) {
-    if (linkOf(payment, server)["paymentOrderStatus"] !== "RUNNING") return payzenError("PSP_000", "payment order is not running");
+    if (linkOf(payment, server)["paymentOrderStatus"] !== "RUNNING")
+      return payzenError("PSP_000", "payment order is not running");
     canceledLinks.add(payment);
   }
   return success(linkOf(payment, server));
@@ -172,7 +205,10 @@ const notification: PayzenServer["notification"] = (payment, { password = payzen
     orderCycle: payment.end === undefined ? "OPEN" : "CLOSED",
     orderStatus: transactions[0]?.["status"] ?? "ABANDONED",
     orderDetails: orderDetails(payment),
-    transactions: transactions.map(({ orderDetails: _, ...each }) => ({ ...each, _type: "V4/PaymentTransaction" })),
+    transactions: transactions.map(({ orderDetails: _, ...each }) => ({
+      ...each,
+      _type: "V4/PaymentTransaction",
+    })),
     _type: "V4/Payment",
   });
   const hash = createHmac("sha256", password).update(answer).digest("hex");
@@ -212,6 +248,7 @@ export async function startPayzen(): Promise<PayzenServer> {
         : payzenError("INT_905", "invalid login or private key"),
     async () => undefined,
   );
-  const changeDebit: PayzenServer["changeDebit"] = (payment, change) => void debitChanges.set(payment, change);
+  const changeDebit: PayzenServer["changeDebit"] = (payment, change) =>
+    void debitChanges.set(payment, change);
   return Object.assign(server, { changeDebit, notification, formNotification });
 }

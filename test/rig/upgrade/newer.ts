@@ -15,7 +15,11 @@ const changes: readonly Replacement[] = [
   ["package.json", '"version": "', `"version": "${next.version}", "former": "`],
   ["daemon/state/levels.ts", `ownLevel = ${ownLevel};`, `ownLevel = ${next.level};`],
   ["daemon/state/levels.ts", '  "init-box": 1,', `  "init-box": 1,\n  "place-printer": ${next.level},`],
-  ["daemon/state/decide/authority.ts", '  "init-box": "voter",', '  "init-box": "voter",\n  "place-printer": "nothing",'],
+  [
+    "daemon/state/decide/authority.ts",
+    '  "init-box": "voter",',
+    '  "init-box": "voter",\n  "place-printer": "nothing",',
+  ],
   [
     "daemon/state/commands.ts",
     '  "init-box": [',

@@ -34,7 +34,8 @@ export async function roll({ boxes, mixedMs, say }: RollingOptions): Promise<Upg
   const history = new History();
   await site.gather(boxes);
   await furnish(site, history);
-  for (const login of people) await move(site, history, { kind: "top-up", login, amount: enough, id: `enough-for-${login}` }, [[0]]);
+  for (const login of people)
+    await move(site, history, { kind: "top-up", login, amount: enough, id: `enough-for-${login}` }, [[0]]);
   const absences = new Absences();
   const visiting = await VisitWorkload.prepare(site, history, absences);
   const over = new AbortController();
@@ -60,7 +61,11 @@ export async function roll({ boxes, mixedMs, say }: RollingOptions): Promise<Upg
     over.abort();
     await visits;
   }
-  wrong.push(...visiting.visits.failed, ...violations(history, await settled(site)), ...(await noWayBack(site, next)));
+  wrong.push(
+    ...visiting.visits.failed,
+    ...violations(history, await settled(site)),
+    ...(await noWayBack(site, next)),
+  );
   return { visits: visiting.visits, wrong, logs: site.logs() };
 }
 

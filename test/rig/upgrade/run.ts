@@ -7,9 +7,14 @@ import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { roll } from "./rolling.ts";
 
 const { values } = parseArgs({
-  options: { minutes: { type: "string", default: "2" }, boxes: { type: "string", default: "3" }, logs: { type: "string" } },
+  options: {
+    minutes: { type: "string", default: "2" },
+    boxes: { type: "string", default: "3" },
+    logs: { type: "string" },
+  },
 });
-const [minutes, boxes] = [Number(values.minutes), Number(values.boxes)];
+const minutes = Number(values.minutes);
+const boxes = Number(values.boxes);
 if (!(minutes >= 0) || !Number.isSafeInteger(boxes) || boxes < 3) {
   console.error("usage: npm run soak:upgrade -- [--minutes N] [--boxes N, 3 or more] [--logs DIR]");
   process.exit(2);

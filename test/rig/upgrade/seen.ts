@@ -4,13 +4,15 @@ import { type Site, until } from "../site.ts";
 import { printerName } from "../workload.ts";
 import type { NextVersion } from "./newer.ts";
 
-const place = (site: Site, i: number, where: string) => site.ask(i, "PUT", `places/${printerName}`, { body: { place: where } });
+const place = (site: Site, i: number, where: string) =>
+  site.ask(i, "PUT", `places/${printerName}`, { body: { place: where } });
 
 /** Checks that new features are refused, and that the awaited boxes are shown. */
 export async function mixture(site: Site, upgraded: number, { version }: NextVersion): Promise<string[]> {
   const wrong: string[] = [];
   const { fate, code } = await place(site, upgraded, "too early");
-  if (code !== "upgrade-under-way") wrong.push(`a new command should be refused while old boxes are there; it was ${fate} (${code})`);
+  if (code !== "upgrade-under-way")
+    wrong.push(`a new command should be refused while old boxes are there; it was ${fate} (${code})`);
   for (const [i, { name }] of site.stations.entries()) {
     let said = "";
     // A box that has just started says its version a moment later.
@@ -31,7 +33,10 @@ export async function begun(site: Site): Promise<string[]> {
   const { fate, code } = await place(site, 1, "by the stairs");
   if (fate !== "done") return [`a new command should be done once all can; it was ${fate} (${code})`];
   const read = site.stations.map((_, i) =>
-    until(async () => (await site.ask(i, "GET", `places/${printerName}`)).body?.["place"] === "by the stairs", "the new field is there"),
+    until(
+      async () => (await site.ask(i, "GET", `places/${printerName}`)).body?.["place"] === "by the stairs",
+      "the new field is there",
+    ),
   );
   await Promise.all(read);
   return [];
@@ -42,5 +47,7 @@ export async function noWayBack(site: Site, { program }: NextVersion): Promise<s
   await site.stop(0);
   const said = await site.again(0).then(() => "it starts", String);
   if (site.at(0).box === undefined) await site.again(0, program);
-  return /written by a newer version/.test(said) ? [] : [`the former version should refuse the ledger with a sentence; ${said}`];
+  return /written by a newer version/.test(said)
+    ? []
+    : [`the former version should refuse the ledger with a sentence; ${said}`];
 }

@@ -102,9 +102,12 @@ export class VisitWorkload {
       const problem = await this.#print(title, at);
       const tookMs = systemClock.monotonic() - beganAt;
       if (problem === undefined) return void this.visits[was].push(tookMs);
-      const [here, there] = [this.#absences.since(at, since), this.#absences.since(from, since)];
+      const here = this.#absences.since(at, since);
+      const there = this.#absences.since(from, since);
       if ((!here && !there) || tookMs > 2 * patienceMs)
-        return void this.visits.failed.push(`${title}, sent to ${this.#site.at(from).name}, at ${this.#site.at(at).name}: ${problem}`);
+        return void this.visits.failed.push(
+          `${title}, sent to ${this.#site.at(from).name}, at ${this.#site.at(at).name}: ${problem}`,
+        );
       was = there ? "waited" : was === "waited" ? was : "elsewhere";
       if (here) at = (at + 1) % boxes;
       await systemClock.sleep(lookEveryMs);
@@ -119,15 +122,27 @@ export class VisitWorkload {
       if (!box) continue;
       const beganAt = systemClock.monotonic();
       const title = `act-${++this.#next}-of-rig`;
-      const submission = { kind: "submission" as const, id: title, login, pages: 1, beganAt, boxes: [name], endedAt: beganAt };
+      const submission = {
+        kind: "submission" as const,
+        id: title,
+        login,
+        pages: 1,
+        beganAt,
+        boxes: [name],
+        endedAt: beganAt,
+      };
       try {
         await printJob(ipp, this.#document, login, title);
         // Known by its title alone: where it is printed elsewhere, its number is another job's there.
         this.#history.submissions.push({ ...submission, fate: "done", endedAt: systemClock.monotonic() });
         return { title, from };
       } catch (error) {
-        this.#history.submissions.push({ ...submission, fate: error instanceof PrintRefused ? "refused" : "unknown" });
-        if (!this.#absences.since(from, beganAt)) this.visits.failed.push(`${title} was not taken by ${name}: ${error}`);
+        this.#history.submissions.push({
+          ...submission,
+          fate: error instanceof PrintRefused ? "refused" : "unknown",
+        });
+        if (!this.#absences.since(from, beganAt))
+          this.visits.failed.push(`${title} was not taken by ${name}: ${error}`);
       }
     }
     return undefined;
@@ -141,14 +156,17 @@ export class VisitWorkload {
       if (this.#isPrinted(title)) return undefined;
       if (!this.#site.at(at).box) return "the box is not there";
       const { fate, code, body } = await this.#site.ask(at, "GET", "jobs?held=true");
-      const job = ((body?.["jobs"] ?? []) as readonly WaitingJob[]).find((one) => one.title === title && one.price !== undefined);
+      const job = ((body?.["jobs"] ?? []) as readonly WaitingJob[]).find(
+        (one) => one.title === title && one.price !== undefined,
+      );
       if (fate !== "done") return `the list: ${code}`;
       if (!job) await systemClock.sleep(lookEveryMs);
       else {
         const released = await this.#release(job, at);
         if (released !== undefined) return released;
         why = "it was released, and no paper came";
-        if (await this.#isPrintedOrHeld(job, at, until)) return this.#isPrinted(title) ? undefined : "it was released, and waits again";
+        if (await this.#isPrintedOrHeld(job, at, until))
+          return this.#isPrinted(title) ? undefined : "it was released, and waits again";
       }
     }
     return this.#isPrinted(title) ? undefined : why;
@@ -157,9 +175,19 @@ export class VisitWorkload {
   async #release({ id, title }: WaitingJob, at: number): Promise<string | undefined> {
     const beganAt = systemClock.monotonic();
     const key = `act-${++this.#next}-of-rig`;
-    const { fate, code } = await this.#site.ask(at, "POST", `jobs/${id}/release`, { once: key, body: { printer: printerName } });
+    const { fate, code } = await this.#site.ask(at, "POST", `jobs/${id}/release`, {
+      once: key,
+      body: { printer: printerName },
+    });
     const boxes = [this.#site.at(at).name];
-    this.#history.releases.push({ kind: "release", id: title, boxes, beganAt, endedAt: systemClock.monotonic(), fate });
+    this.#history.releases.push({
+      kind: "release",
+      id: title,
+      boxes,
+      beganAt,
+      endedAt: systemClock.monotonic(),
+      fate,
+    });
     return fate === "done" ? undefined : `the release: ${code}`;
   }
 
@@ -173,5 +201,6 @@ export class VisitWorkload {
     return false;
   }
 
-  readonly #isPrinted = (title: string): boolean => this.#site.printer.paper.some(({ name }) => name.includes(title));
+  readonly #isPrinted = (title: string): boolean =>
+    this.#site.printer.paper.some(({ name }) => name.includes(title));
 }

@@ -78,13 +78,25 @@ export class Branch {
     this.#town = town;
     this.box = box;
     this.#name = name;
-    this.#durable = durable ?? { disk: new SimDisk(), asked: new SimDisk(), copy: new SimCopy(), sending: new Map(), ended: new Set() };
+    this.#durable = durable ?? {
+      disk: new SimDisk(),
+      asked: new SimDisk(),
+      copy: new SimCopy(),
+      sending: new Map(),
+      ended: new Set(),
+    };
   }
 
   /** Another machine with what is on this one's disk. */
   clone(name: string): Branch {
     const { disk, asked, copy, sending, ended } = this.#durable;
-    const taken = { disk: disk.copy(), asked: asked.copy(), copy: copy.copy(), sending: new Map(sending), ended: new Set(ended) };
+    const taken = {
+      disk: disk.copy(),
+      asked: asked.copy(),
+      copy: copy.copy(),
+      sending: new Map(sending),
+      ended: new Set(ended),
+    };
     return new Branch(this.#town, this.box, name, taken);
   }
 
@@ -166,7 +178,10 @@ export class Branch {
       return life.alive ? outcome : undefined;
     } catch (error) {
       if (isFault(error)) return undefined;
-      if (life.alive) this.#town.wallets.mistakes.push(`${command.name} at ${this.#name}: ${error instanceof Error ? error.stack : error}`);
+      if (life.alive)
+        this.#town.wallets.mistakes.push(
+          `${command.name} at ${this.#name}: ${error instanceof Error ? error.stack : error}`,
+        );
       return undefined;
     }
   }
@@ -174,7 +189,10 @@ export class Branch {
   /** Jobs that wait here, as this box shows them: it took them, or has a copy. */
   #waiting(user?: UserId): readonly Job[] {
     const isHere = ({ spoolBox, copy }: Job): boolean => spoolBox === this.box || copy === this.box;
-    return this.#jobs().filter((job) => isHere(job) && job.state === "pending-held" && (user === undefined || job.sender.user === user));
+    return this.#jobs().filter(
+      (job) =>
+        isHere(job) && job.state === "pending-held" && (user === undefined || job.sender.user === user),
+    );
   }
 
   #jobs(): Job[] {
@@ -188,7 +206,8 @@ export class Branch {
   /** Has a second copy of every job from now on. */
   async keepCopies(): Promise<void> {
     const by = { kind: "box", name: this.box } as const;
-    for (const { id, spoolBox } of this.#jobs()) if (spoolBox !== this.box) await this.ask({ name: "keep-copy", by, job: id });
+    for (const { id, spoolBox } of this.#jobs())
+      if (spoolBox !== this.box) await this.ask({ name: "keep-copy", by, job: id });
   }
 
   async accept(user: UserId, sides: number): Promise<JobId> {
@@ -201,13 +220,25 @@ export class Branch {
 
   async pay(id: CommandId, user: UserId, amount: number): Promise<void> {
     const { wallets } = this.#town;
-    const payment = { name: "top-up", by: { kind: "operator", name: desk }, id, user, amount: money(amount), reason: "cash" } as const;
+    const payment = {
+      name: "top-up",
+      by: { kind: "operator", name: desk },
+      id,
+      user,
+      amount: money(amount),
+      reason: "cash",
+    } as const;
     const outcome = await this.ask(payment, desk);
     if (outcome !== undefined) wallets.paid(id, isRefusal(outcome) ? "refused" : "paid");
   }
 
   async cancel(job: Job): Promise<void> {
-    await this.ask({ name: "cancel-job", by: { kind: "operator", name: desk }, job: job.id, reason: "unwanted" });
+    await this.ask({
+      name: "cancel-job",
+      by: { kind: "operator", name: desk },
+      job: job.id,
+      reason: "unwanted",
+    });
   }
 
   /** Answers the refusal, or nothing. */
@@ -218,7 +249,8 @@ export class Branch {
     while (this.#deciding.has(job.id)) await clockOf(this.#town.time, life).sleep(100);
     this.#deciding.add(job.id);
     const outcome = await this.ask({ name: "reserve", by, job: job.id, printer: hall, settler: this.box });
-    const reserved = outcome !== undefined && !isRefusal(outcome) ? (outcome as ReservationAnswer) : undefined;
+    const reserved =
+      outcome !== undefined && !isRefusal(outcome) ? (outcome as ReservationAnswer) : undefined;
     const isHere = reserved !== undefined && (await this.#shows(reserved.id));
     if (life === this.life) this.#deciding.delete(job.id);
     // One that this box does not see in time is left to recovery, which voids it.
@@ -240,7 +272,11 @@ export class Branch {
     return false;
   }
 
-  async #print(job: JobId, id: ReservationId, { user, sides }: { readonly user: UserId; readonly sides: number }): Promise<void> {
+  async #print(
+    job: JobId,
+    id: ReservationId,
+    { user, sides }: { readonly user: UserId; readonly sides: number },
+  ): Promise<void> {
     const { chance, time, wallets } = this.#town;
     const { life } = this;
     const pause = (ms: number): Promise<void> => clockOf(time, life).sleep(ms);
@@ -263,7 +299,12 @@ export class Branch {
     const { time } = this.#town;
     const { life } = this;
     const by = { kind: "box", name: this.box } as const;
-    const evidence: Evidence = { source: "paper-log", final: "aborted", sent: true, ...defined({ impressions: out }) };
+    const evidence: Evidence = {
+      source: "paper-log",
+      final: "aborted",
+      sent: true,
+      ...defined({ impressions: out }),
+    };
     const command: Command =
       out === undefined
         ? { name: "void", by, reservation: id, job, reason: "nothing was sent" }
@@ -276,7 +317,8 @@ export class Branch {
     if (!life.alive) return;
     // If the job is unknown everywhere, recovery asks again should it appear (`daemon/printing/jobs/release.ts`).
     if (!isRefusal(outcome)) this.#durable.sending.delete(job);
-    if (out !== undefined && !isRefusal(outcome) && !(outcome as SettlementAnswer).heldAgain) this.#durable.ended.add(job);
+    if (out !== undefined && !isRefusal(outcome) && !(outcome as SettlementAnswer).heldAgain)
+      this.#durable.ended.add(job);
     this.#running.delete(id);
   }
 

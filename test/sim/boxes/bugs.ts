@@ -37,15 +37,26 @@ class BelievingHoldings extends Holdings {
 
 export const bugs = {
   "an allowance is returned twice": { holdings: (saved) => new ForgetfulHoldings(saved) },
-  "the copy of the state is believed for what was spent": { holdings: (saved) => new BelievingHoldings(saved) },
+  "the copy of the state is believed for what was spent": {
+    holdings: (saved) => new BelievingHoldings(saved),
+  },
   "answered before it is durable": {
-    files: (files) => ({ ...files, grow: async (...args) => ({ ...(await files.grow(...args)), sync: async () => {} }) }),
+    files: (files) => ({
+      ...files,
+      grow: async (...args) => ({ ...(await files.grow(...args)), sync: async () => {} }),
+    }),
   },
   "the sequence is not compared": {
     decide: (decide) => (command, read, stamp, past) => {
       if (command.name !== "drain") return decide(command, read, stamp, past);
-      const { drained = 0, head = "" } = JSON.parse(read(`/q/epoch/${command.box}`)?.value ?? "{}") as Partial<DrainPosition>;
-      const entries = command.entries.map((entry, i) => ({ ...entry, sequence: drained + 1 + i, after: i === 0 ? head : entry.after }));
+      const { drained = 0, head = "" } = JSON.parse(
+        read(`/q/epoch/${command.box}`)?.value ?? "{}",
+      ) as Partial<DrainPosition>;
+      const entries = command.entries.map((entry, i) => ({
+        ...entry,
+        sequence: drained + 1 + i,
+        after: i === 0 ? head : entry.after,
+      }));
       return decide({ ...command, entries }, read, stamp, past);
     },
   },
@@ -53,7 +64,9 @@ export const bugs = {
     decide: (decide) => (command, read, stamp, past) => {
       if (command.name !== "drain") return decide(command, read, stamp, past);
       const entries = command.entries.map((entry) =>
-        entry.fact.kind === "reserved" ? { ...entry, fact: { ...entry.fact, instead: "none" as never } } : entry,
+        entry.fact.kind === "reserved"
+          ? { ...entry, fact: { ...entry.fact, instead: "none" as never } }
+          : entry,
       );
       return decide({ ...command, entries }, hidingReservations(read), stamp, past);
     },
@@ -62,7 +75,9 @@ export const bugs = {
     decide: (decide) => (command, read, stamp, past) => {
       const uncopied: typeof read = (key) => {
         const found = read(key);
-        return found && key.startsWith("/q/job/") ? { ...found, value: found.value.replace('"copy":', '"former":') } : found;
+        return found && key.startsWith("/q/job/")
+          ? { ...found, value: found.value.replace('"copy":', '"former":') }
+          : found;
       };
       return decide(command, command.name === "drain" ? uncopied : read, stamp, past);
     },
@@ -74,7 +89,11 @@ export const bugs = {
       return {
         ...decision,
         reads: new Map([...decision.reads].filter(([key]) => !resolve(key))),
-        writes: new Map([...decision.writes].filter(([key, value]) => !key.startsWith("/q/reservation/") || value !== undefined)),
+        writes: new Map(
+          [...decision.writes].filter(
+            ([key, value]) => !key.startsWith("/q/reservation/") || value !== undefined,
+          ),
+        ),
       };
     },
   },

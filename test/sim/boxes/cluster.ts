@@ -1,5 +1,11 @@
 // The leading voter: the production executor on a store in memory, reached over links that lose, double and delay messages.
-import { AmbiguousOutcome, createExecutor, type Executor, type RevisionChanges, StoreUnavailable } from "../../../cluster/index.ts";
+import {
+  AmbiguousOutcome,
+  createExecutor,
+  type Executor,
+  type RevisionChanges,
+  StoreUnavailable,
+} from "../../../cluster/index.ts";
 import { defined } from "../../../daemon/domain/defined.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import type { ProposalAnswer, Online } from "../../../daemon/offline/copy.ts";
@@ -59,7 +65,8 @@ export class SimCluster {
     this.#executor = createExecutor<SentCommand, Outcome, Omit<Stamp, "box">>({
       store,
       projection: store.projection,
-      decide: ({ box, command, shown }, read, when) => decide(command, read, { ...when, box, ...defined({ session: shown }) }),
+      decide: ({ box, command, shown }, read, when) =>
+        decide(command, read, { ...when, box, ...defined({ session: shown }) }),
       stamp,
     });
     void this.#watch(store);
@@ -80,7 +87,8 @@ export class SimCluster {
   async #commitStep(when: "before" | "after"): Promise<"go" | "unavailable" | "ambiguous"> {
     if (when === "before") await this.#wait(5);
     if (this.calm) return "go";
-    if (when === "before" && this.#chance.is(0.01)) return this.#chance.pick(["unavailable", "ambiguous"] as const);
+    if (when === "before" && this.#chance.is(0.01))
+      return this.#chance.pick(["unavailable", "ambiguous"] as const);
     return when === "after" && this.#chance.is(0.01) ? "ambiguous" : "go";
   }
 
@@ -105,7 +113,8 @@ export class SimCluster {
       new Promise((resolve, reject) => {
         const said = (act: () => void): void => void (life.alive && act());
         const unheard = (): void => said(() => reject(fault("store-ambiguous")));
-        if (!link.up) return void this.#time.at(silentMs, () => said(() => reject(fault("store-unavailable"))));
+        if (!link.up)
+          return void this.#time.at(silentMs, () => said(() => reject(fault("store-unavailable"))));
         const sent = structuredClone(command);
         const generation = this.#generation;
         const loses = !this.calm && this.#chance.is(0.06);
@@ -116,7 +125,8 @@ export class SimCluster {
         const deliver = async (): Promise<void> => {
           if (generation !== this.#generation) return;
           // Messages on a cut line arrive when it is whole again, or never.
-          if (!link.up) return void (this.#chance.is(0.5) && this.#time.at(this.#chance.below(lateMs), deliver));
+          if (!link.up)
+            return void (this.#chance.is(0.5) && this.#time.at(this.#chance.below(lateMs), deliver));
           const answer = await this.#decided({ box, command: sent, shown });
           await this.#wait(20);
           if (link.up && (this.calm || !this.#chance.is(0.05))) said(() => settle(answer, resolve, reject));
@@ -135,9 +145,14 @@ export class SimCluster {
   }
 }
 
-const fault = (code: "store-unavailable" | "store-ambiguous"): Fault => new Fault(code, "simulated", { retry: "later" });
+const fault = (code: "store-unavailable" | "store-ambiguous"): Fault =>
+  new Fault(code, "simulated", { retry: "later" });
 
-function settle(answer: unknown, resolve: (answer: ProposalAnswer) => void, reject: (error: unknown) => void): void {
+function settle(
+  answer: unknown,
+  resolve: (answer: ProposalAnswer) => void,
+  reject: (error: unknown) => void,
+): void {
   if (answer instanceof StoreUnavailable) reject(fault("store-unavailable"));
   else if (answer instanceof AmbiguousOutcome) reject(fault("store-ambiguous"));
   else if (answer instanceof Error) reject(answer);

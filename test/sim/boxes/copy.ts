@@ -67,7 +67,8 @@ export class SimReader implements Copy {
     const { keys } = this.#copy;
     const changes: KeyChange[] = [];
     for (const key of keys.keys.keys()) if (!state.keys.has(key)) changes.push({ key, value: undefined });
-    for (const [key, entry] of state.keys) if (keys.keys.get(key)?.value !== entry.value) changes.push({ key, value: entry.value });
+    for (const [key, entry] of state.keys)
+      if (keys.keys.get(key)?.value !== entry.value) changes.push({ key, value: entry.value });
     keys.keys.clear();
     for (const [key, entry] of state.keys) keys.keys.set(key, entry);
     keys.revision = state.revision;

@@ -22,7 +22,11 @@ export class SimDisk {
 
   /** Another disk with the same on it. */
   copy(): SimDisk {
-    return new SimDisk(new Map([...this.#files].map(([name, { bytes, synced }]) => [name, { bytes: Buffer.from(bytes), synced }])));
+    return new SimDisk(
+      new Map(
+        [...this.#files].map(([name, { bytes, synced }]) => [name, { bytes: Buffer.from(bytes), synced }]),
+      ),
+    );
   }
 
   crash(chance: Chance): void {

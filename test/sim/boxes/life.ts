@@ -39,8 +39,12 @@ export class TownLife {
   readonly #branches: Branch[];
   readonly #options: TownOptions;
   readonly #violations: string[] = [];
-  readonly #payments: { readonly id: CommandId; readonly user: (typeof people)[number]; readonly amount: number; readonly at: Branch }[] =
-    [];
+  readonly #payments: {
+    readonly id: CommandId;
+    readonly user: (typeof people)[number];
+    readonly amount: number;
+    readonly at: Branch;
+  }[] = [];
   #copied = false;
   #cuts = 0;
 
@@ -49,7 +53,14 @@ export class TownLife {
     this.#chance = new Chance(options.seed);
     const bug: BugReplacements = options.bug === undefined ? {} : bugs[options.bug];
     const cluster = new SimCluster(this.#time, this.#chance, bug.decide?.(decideOnKeys) ?? decideOnKeys);
-    this.#town = { time: this.#time, chance: this.#chance, cluster, wallets: new Wallets(), bug, calm: false };
+    this.#town = {
+      time: this.#time,
+      chance: this.#chance,
+      cluster,
+      wallets: new Wallets(),
+      bug,
+      calm: false,
+    };
     this.#town.wallets.hasQuotas = options.seed % 2 === 0;
     const names = ["north", "south", "west"].slice(0, 2 + this.#chance.below(2));
     this.#branches = names.map((name) => new Branch(this.#town, name as BoxId, name));
@@ -78,18 +89,31 @@ export class TownLife {
     const { cluster } = this.#town;
     const [first] = this.#branches as [Branch];
     cluster.calm = true;
-    const say = (command: Parameters<SimCluster["decide"]>[1]): void => void cluster.decide(first.box, command);
-    for (const { box } of this.#branches) say({ name: "init-box", by, box, boxName: box, incarnation: "i", currency: "EUR" });
-    say({ name: "set-price", by, profile: { name: price, mono: money(sidePrice), color: money(2_000), sizes: {} } });
+    const say = (command: Parameters<SimCluster["decide"]>[1]): void =>
+      void cluster.decide(first.box, command);
+    for (const { box } of this.#branches)
+      say({ name: "init-box", by, box, boxName: box, incarnation: "i", currency: "EUR" });
+    say({
+      name: "set-price",
+      by,
+      profile: { name: price, mono: money(sidePrice), color: money(2_000), sizes: {} },
+    });
     say({ name: "set-printer", by, printer: hall, uri: "sim:hall" });
-    const queue = { name: pages, mode: "pull", printers: [hall], leastStrength: "named", tell: "auto" } as const;
+    const queue = {
+      name: pages,
+      mode: "pull",
+      printers: [hall],
+      leastStrength: "named",
+      tell: "auto",
+    } as const;
     say({ name: "set-queue", by, makeDefault: true, queue });
     // An observer takes money too, and proves by the cashier's browser that it may.
     const observer = this.#branches.at(-1) as Branch;
     say({ name: "claim-box", by, user: "u-desk" as UserId, login: desk, displayName: desk, password: "-" });
     say({ name: "open-session", by, user: "u-desk" as UserId, hash: desk, address: "", agent: "" });
     say({ name: "report-box", by, box: observer.box, role: "observer" });
-    for (const user of people) say({ name: "add-user", by, user, login: user.slice(2), displayName: user, limited: true });
+    for (const user of people)
+      say({ name: "add-user", by, user, login: user.slice(2), displayName: user, limited: true });
     if (this.#options.seed % 2 === 0) for (const command of limiting(people)) say(command);
     await this.#time.pass(200);
     for (const branch of this.#branches) void branch.start();
@@ -120,7 +144,9 @@ export class TownLife {
   /** Makes a backup that holds the box's journal, which may then be trimmed. */
   #backUp({ box }: Branch): void {
     const held = this.#chance.below(10);
-    this.#town.cluster.decide(box, { name: "record-backup", by, boxes: [{ box, held, safe: held }] }).catch(() => {});
+    this.#town.cluster
+      .decide(box, { name: "record-backup", by, boxes: [{ box, held, safe: held }] })
+      .catch(() => {});
   }
 
   #pay(branch: Branch): void {
@@ -194,18 +220,21 @@ export class TownLife {
       if (!offline) yield `${box} never came back`;
       const status = offline?.status;
       if (status?.quarantine && this.#copied) continue;
-      if (status?.works !== "everything" || status.undrained > 0) yield `${box} is not linked: ${JSON.stringify(status)} ${link.up}`;
+      if (status?.works !== "everything" || status.undrained > 0)
+        yield `${box} is not linked: ${JSON.stringify(status)} ${link.up}`;
       for (const [key, { value }] of durable.keys)
         if (!key.startsWith("/q/account/") && offline?.replica.get(key)?.value !== value)
           yield `${box} shows ${key} as ${offline?.replica.get(key)?.value}`;
-      for (const { key } of offline?.replica.scan("") ?? []) if (!durable.keys.has(key)) yield `${box} shows ${key}, which is gone`;
+      for (const { key } of offline?.replica.scan("") ?? [])
+        if (!durable.keys.has(key)) yield `${box} shows ${key}, which is gone`;
     }
   }
 
   /** Checks that users with money can print for it, wherever it was set aside. */
   async #everybodyPrints(): Promise<void> {
     const { wallets, cluster } = this.#town;
-    if (wallets.hasQuotas) for (const command of unlimiting()) void cluster.decide((this.#branches[0] as Branch).box, command);
+    if (wallets.hasQuotas)
+      for (const command of unlimiting()) void cluster.decide((this.#branches[0] as Branch).box, command);
     wallets.hasQuotas = false;
     await this.#time.pass(2_000);
     for (const user of people) {

@@ -29,7 +29,8 @@ for (const bug of Object.keys(bugs) as Bug[]) {
 }
 
 test("whatever is cut, lost, late, doubled or dies: nothing is overspent, each entry is booked once, and all is exact after the heal", async () => {
-  for (let seed = 1; seed <= fewSeeds; seed++) assert.deepEqual((await new TownLife({ seed }).run()).violations, [], `life ${seed}`);
+  for (let seed = 1; seed <= fewSeeds; seed++)
+    assert.deepEqual((await new TownLife({ seed }).run()).violations, [], `life ${seed}`);
 });
 
 test("of a copied disk one goes on and the other is found", async () => {

@@ -1,6 +1,13 @@
 // Independent accounts of payments and paper at all boxes; and the invariants of the cluster's state.
 import { type Account, left } from "../../../daemon/domain/account.ts";
-import type { CommandId, PriceName, PrinterName, QueueName, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
+import type {
+  CommandId,
+  PriceName,
+  PrinterName,
+  QueueName,
+  ReservationId,
+  UserId,
+} from "../../../daemon/domain/ids.ts";
 import { userAccount } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow, type Row } from "../../../daemon/domain/ledger.ts";
 import type { QuotaOwner } from "../../../daemon/domain/quota.ts";
@@ -74,7 +81,8 @@ export class Wallets {
     }
     if (!this.hasQuotas || copied) return;
     for (const { owner, pages: most } of quotas)
-      if (this.#sidesIn(owner) > most) yield `${this.#sidesIn(owner)} sides were printed for ${owner.name}, which has ${most}`;
+      if (this.#sidesIn(owner) > most)
+        yield `${this.#sidesIn(owner)} sides were printed for ${owner.name}, which has ${most}`;
   }
 
   *atRest(durable: DurableKeys, copied: boolean): Generator<string> {
@@ -83,7 +91,8 @@ export class Wallets {
     for (const { key } of recordsUnder(durable, "/q/reservation/")) yield `${key} is still open`;
     for (const [id, { fate }] of this.#payments) {
       const there = rows.filter((row) => row.id === `${id}/0`).length;
-      if (there > 1 || (fate === "paid" && there === 0 && !copied)) yield `payment ${id} was ${fate} and stands ${there} times`;
+      if (there > 1 || (fate === "paid" && there === 0 && !copied))
+        yield `payment ${id} was ${fate} and stands ${there} times`;
     }
     for (const [id, { sides, of }] of this.#paper) {
       const charges = rows.filter((row) => row.kind === "charge" && row.reservation === id);
@@ -106,7 +115,8 @@ export class Wallets {
     const booked = this.#sum(user, (_, id) => rows.some((row) => row.id === `${id}/0`));
     if (account.balance !== booked - this.#printed(user))
       yield `${user} has ${account.balance}, paid ${booked} and printed for ${this.#printed(user)}`;
-    if (left(account) + account.allowances !== account.balance) yield `${user} has ${account.reserved} reserved`;
+    if (left(account) + account.allowances !== account.balance)
+      yield `${user} has ${account.reserved} reserved`;
   }
 
   #sum(user: UserId, counts: (payment: Payment, id: CommandId) => boolean): number {
@@ -116,11 +126,15 @@ export class Wallets {
   }
 
   #sidesIn({ kind, name }: QuotaOwner): number {
-    return [...this.#paper.values()].filter(({ user }) => kind !== "user" || user === name).reduce((sum, { sides }) => sum + sides, 0);
+    return [...this.#paper.values()]
+      .filter(({ user }) => kind !== "user" || user === name)
+      .reduce((sum, { sides }) => sum + sides, 0);
   }
 
   #printed(user: UserId): number {
-    return [...this.#paper.values()].filter((paper) => paper.user === user).reduce((sum, { sides }) => sum + sides * sidePrice, 0);
+    return [...this.#paper.values()]
+      .filter((paper) => paper.user === user)
+      .reduce((sum, { sides }) => sum + sides * sidePrice, 0);
   }
 }
 
@@ -128,7 +142,9 @@ export const accountOf = (durable: DurableKeys, user: UserId): Account =>
   JSON.parse(durable.keys.get(keys.account(userAccount(user)))?.value as string) as Account;
 
 const amountOf = (row: Row): number =>
-  isMoneyRow(row) ? row.legs.filter(({ amount }) => amount < 0).reduce((sum, { amount }) => sum - amount, 0) : 0;
+  isMoneyRow(row)
+    ? row.legs.filter(({ amount }) => amount < 0).reduce((sum, { amount }) => sum - amount, 0)
+    : 0;
 
 const wholeOf = (durable: DurableKeys) => ({
   get: (key: string): unknown => {

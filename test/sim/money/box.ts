@@ -52,7 +52,12 @@ export class SiteBox {
   /** The box runs, has booked its journal and shows the newest state. */
   get isLinked(): boolean {
     const isCurrent = this.#copy.applied === this.#site.cluster.history.length;
-    return this.link.up && isCurrent && this.run?.offline.status.works === "everything" && this.run.offline.status.undrained === 0;
+    return (
+      this.link.up &&
+      isCurrent &&
+      this.run?.offline.status.works === "everything" &&
+      this.run.offline.status.undrained === 0
+    );
   }
 
   async start(): Promise<void> {
@@ -92,7 +97,11 @@ export class SiteBox {
     });
     const openFolder = (directory: string) => this.#paymentDisk.folder(directory, step);
     const books = ledger.booksUpTo(() => copy.revision);
-    this.run = { offline, accounting, payments: startPayments(this.#site, this, { accounting, books, openFolder, clock, log }) };
+    this.run = {
+      offline,
+      accounting,
+      payments: startPayments(this.#site, this, { accounting, books, openFolder, clock, log }),
+    };
   }
 
   /** Loses power, and starts again within some seconds. */
@@ -140,7 +149,12 @@ export class SiteBox {
   /** Sends a command, and shows the auditor its answer. */
   async execute<N extends CommandName>(command: Command<N>): Promise<Outcome<N> | undefined> {
     const site = this.#site;
-    const request = { box: this.id, command: command as Command, sentAt: site.now, knownAt: this.#staleSince ?? site.now };
+    const request = {
+      box: this.id,
+      command: command as Command,
+      sentAt: site.now,
+      knownAt: this.#staleSince ?? site.now,
+    };
     const wasCutOff = !this.isLinked;
     site.auditor.observe({ kind: "request", ...request });
     const outcome = await this.request(({ accounting }) => accounting.propose(command));
@@ -160,14 +174,17 @@ export class SiteBox {
     const { time, chance, cluster } = this.#site;
     return async () => {
       if (life.alive && !cluster.calm && chance.is(0.002)) this.crash();
-      await new Promise<void>((resolve) => life.alive && time.at(chance.below(4), () => life.alive && resolve()));
+      await new Promise<void>(
+        (resolve) => life.alive && time.at(chance.below(4), () => life.alive && resolve()),
+      );
     };
   }
 
   /** An error in the log that is no fault of disk or line is a defect. */
   #log(): Log {
     const error: Log["error"] = (_message, fields) => {
-      if (fields?.["error"] !== undefined && !isFault(fields["error"])) this.#site.auditor.reportError(fields["error"]);
+      if (fields?.["error"] !== undefined && !isFault(fields["error"]))
+        this.#site.auditor.reportError(fields["error"]);
     };
     const log: Log = { debug: () => {}, info: () => {}, warn: () => {}, error, child: () => log };
     return log;

@@ -11,7 +11,8 @@ interface PlantedBug {
 type Fields = Readonly<Record<string, unknown>>;
 type ReadFields = (key: string) => Fields | undefined;
 
-const parse = (text: string | undefined): Fields | undefined => (text === undefined ? undefined : (JSON.parse(text) as Fields));
+const parse = (text: string | undefined): Fields | undefined =>
+  text === undefined ? undefined : (JSON.parse(text) as Fields);
 
 /** A command reads the records under a prefix changed. undefined hides one. */
 const misreading =
@@ -28,13 +29,20 @@ const misreading =
 
 /** A command writes the records under a prefix changed. */
 const miswriting =
-  (name: CommandName, prefix: string, change: (record: Fields, read: ReadFields, key: string) => Fields | undefined): PlantedBug["plant"] =>
+  (
+    name: CommandName,
+    prefix: string,
+    change: (record: Fields, read: ReadFields, key: string) => Fields | undefined,
+  ): PlantedBug["plant"] =>
   (decide) =>
   (command, read, stamp, past) => {
     const decision = decide(command, read, stamp, past);
     if (command.name !== name) return decision;
     const writes = [...decision.writes].map(([key, value]) => {
-      const changed = value !== undefined && key.startsWith(prefix) && change(JSON.parse(value), (other) => parse(read(other)?.value), key);
+      const changed =
+        value !== undefined &&
+        key.startsWith(prefix) &&
+        change(JSON.parse(value), (other) => parse(read(other)?.value), key);
       return [key, changed ? JSON.stringify(changed) : value] as const;
     });
     return { ...decision, writes: new Map(writes) };
@@ -56,8 +64,14 @@ export const moneyBugs = {
       return { ...account, granted, grants };
     }),
   },
-  "a provider's refund is taken out of a grant": { rule: 38, plant: misreading("reverse-payment", "/q/account/user.", withoutGrants) },
-  "a payment on the web carries no VAT": { rule: 39, plant: misreading("credit-payment", "/q/vat", (rule) => ({ ...rule, due: "print" })) },
+  "a provider's refund is taken out of a grant": {
+    rule: 38,
+    plant: misreading("reverse-payment", "/q/account/user.", withoutGrants),
+  },
+  "a payment on the web carries no VAT": {
+    rule: 39,
+    plant: misreading("credit-payment", "/q/vat", (rule) => ({ ...rule, due: "print" })),
+  },
   "a take-back has the rate of its own day": {
     rule: 39,
     plant: miswriting("take-back", "/k/row/", (row, read) =>
@@ -74,38 +88,61 @@ export const moneyBugs = {
       if (command.name !== "drain" || stamp.preview) return decide(command, read, stamp, past);
       const nothing = { kind: "act", command: { name: "see-session", by: command.by, hash: "" } } as const;
       const entries = command.entries.map((entry) =>
-        entry.fact.kind === "act" && entry.fact.command.name === "close-till" ? { ...entry, fact: nothing } : entry,
+        entry.fact.kind === "act" && entry.fact.command.name === "close-till"
+          ? { ...entry, fact: nothing }
+          : entry,
       );
       return decide({ ...command, entries }, read, stamp, past);
     },
   },
-  "a refund gives no pages back": { rule: 41, plant: miswriting("refund", "/q/usage/", (_usage, read, key) => read(key)) },
+  "a refund gives no pages back": {
+    rule: 41,
+    plant: miswriting("refund", "/q/usage/", (_usage, read, key) => read(key)),
+  },
   "a change of group forgets what was used": {
     rule: 42,
     plant: (decide) => (command, read, stamp, past) => {
       const decision = decide(command, read, stamp, past);
       if (command.name !== "change-user" || !command.change.groups) return decision;
       const usage = parse(read(`/q/usage/user/${command.user}`)?.value);
-      const forgotten = usage ? [[`/q/usage/user/${command.user}`, JSON.stringify({ ...usage, periods: {} })] as const] : [];
+      const forgotten = usage
+        ? [[`/q/usage/user/${command.user}`, JSON.stringify({ ...usage, periods: {} })] as const]
+        : [];
       return { ...decision, writes: new Map([...decision.writes, ...forgotten]) };
     },
   },
   "a regular grant is given again after a change of plan": {
     rule: 42,
-    plant: misreading("book-grants", "/q/account/user.", ({ nextGrant: _nextGrant, regular: _regular, ...account }) => account),
+    plant: misreading(
+      "book-grants",
+      "/q/account/user.",
+      ({ nextGrant: _nextGrant, regular: _regular, ...account }) => account,
+    ),
   },
   "a payment that the store has forgotten is not taken back": {
     rule: 43,
-    plant: forgetting((command, read) => command.name === "reverse-payment" && !read(`/q/paid/${command.user}/${command.payment}`)),
+    plant: forgetting(
+      (command, read) =>
+        command.name === "reverse-payment" && !read(`/q/paid/${command.user}/${command.payment}`),
+    ),
   },
-  "a transfer recalls nothing": { rule: 44, plant: forgetting((command) => command.name === "recall-allowance") },
+  "a transfer recalls nothing": {
+    rule: 44,
+    plant: forgetting((command) => command.name === "recall-allowance"),
+  },
   "a row names the activity that the client sent": {
     rule: 45,
-    plant: miswriting("cancel-job", "/k/row/", (row, read) => ({ ...row, activity: read(`/q/job/${row["job"]}`)?.["activity"] })),
+    plant: miswriting("cancel-job", "/k/row/", (row, read) => ({
+      ...row,
+      activity: read(`/q/job/${row["job"]}`)?.["activity"],
+    })),
   },
   "a charge names the department of the day, and not the one that was checked": {
     rule: 45,
-    plant: miswriting("settle", "/k/row/", (row, read) => ({ ...row, department: read(`/q/user/${row["user"]}`)?.["department"] })),
+    plant: miswriting("settle", "/k/row/", (row, read) => ({
+      ...row,
+      department: read(`/q/user/${row["user"]}`)?.["department"],
+    })),
   },
 } as const satisfies Readonly<Record<string, PlantedBug>>;
 

@@ -78,7 +78,8 @@ const otherEvents = [
 const eventNames = [...Object.values(commandEvents), ...Object.values(tillEvents), ...otherEvents];
 export type EventName = (typeof eventNames)[number];
 
-const lookUp = (events: Readonly<Record<string, EventName>>, key: string): EventName | undefined => events[key];
+const lookUp = (events: Readonly<Record<string, EventName>>, key: string): EventName | undefined =>
+  events[key];
 
 export class EventCounts {
   readonly #counts = new Map<EventName, number>(eventNames.map((name) => [name, 0]));
@@ -95,8 +96,12 @@ export class EventCounts {
         this.count(row.charged === 0 ? "print that cost nothing" : "print");
         if (wasCutOff) this.count("print at a box that was cut off");
       }
-      if (row.kind === "charge" && row.legs.some(({ balance = 0 }) => balance < 0)) this.count("print on overdraft");
-      const granted = row.kind === "adjustment" && row.by.kind === "box" ? row.legs.find(({ account }) => account === "grants") : undefined;
+      if (row.kind === "charge" && row.legs.some(({ balance = 0 }) => balance < 0))
+        this.count("print on overdraft");
+      const granted =
+        row.kind === "adjustment" && row.by.kind === "box"
+          ? row.legs.find(({ account }) => account === "grants")
+          : undefined;
       if (granted) this.count(granted.amount < 0 ? "regular grant" : "grant that lapsed");
       if (row.kind !== "job" && "means" in row && command.name === "reverse-payment")
         this.count(creditIn(row) < 0 ? "web payment taken back" : "web payment given back after a dispute");

@@ -28,21 +28,30 @@ export class SimLedger {
 
   /** The ledger of a box whose copy of the state has reached a revision. */
   upTo(revision: () => number): EarlierRows {
-    return (id) => (this.#rowsByAct.get(id) ?? []).filter((entry) => entry.revision <= revision()).map(({ row }) => row);
+    return (id) =>
+      (this.#rowsByAct.get(id) ?? []).filter((entry) => entry.revision <= revision()).map(({ row }) => row);
   }
 
   /** The questions that payments ask of such a ledger. */
   booksUpTo(revision: () => number): RecordParts["books"] {
     const findCommand = this.upTo(revision);
     const credits = (): readonly MoneyRow[] =>
-      [...this.#rowsByAct.keys()].filter((act) => act.startsWith("payment.")).flatMap((act) => findCommand(act as CommandId) as MoneyRow[]);
+      [...this.#rowsByAct.keys()]
+        .filter((act) => act.startsWith("payment."))
+        .flatMap((act) => findCommand(act as CommandId) as MoneyRow[]);
     return {
       findCommand,
       countPayments: () => credits().length,
       paymentIds: ({ from = "", before = "~", user, reference, limit }) =>
         credits()
-          .filter((row) => (user ?? row.user) === row.user && (reference === undefined || reference === row.provider?.reference))
-          .flatMap(({ payment }) => (payment !== undefined && payment >= from && payment < before ? [payment] : []))
+          .filter(
+            (row) =>
+              (user ?? row.user) === row.user &&
+              (reference === undefined || reference === row.provider?.reference),
+          )
+          .flatMap(({ payment }) =>
+            payment !== undefined && payment >= from && payment < before ? [payment] : [],
+          )
           .toSorted()
           .toReversed()
           .slice(0, limit),
@@ -60,7 +69,10 @@ export class SimLedger {
       const act = row.id.slice(0, row.id.lastIndexOf("/"));
       this.#rowsByAct.set(act, [...(this.#rowsByAct.get(act) ?? []), { row, revision }]);
     }
-    const byDecision = Map.groupBy(written, ({ id }) => this.#decisions.get(`${outbox}${id}`) as Omit<Booking, "rows">);
+    const byDecision = Map.groupBy(
+      written,
+      ({ id }) => this.#decisions.get(`${outbox}${id}`) as Omit<Booking, "rows">,
+    );
     return [...byDecision].map(([source, rows]) => ({ ...source, rows }));
   }
 }

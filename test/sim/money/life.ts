@@ -104,7 +104,8 @@ export class MoneyLife {
   async #work(): Promise<void> {
     const { site } = this;
     await this.#finish(async () => {
-      for (const person of [{ id: "u-admin" as UserId, login: admin.name }, ...site.people]) await signIn(site, person);
+      for (const person of [{ id: "u-admin" as UserId, login: admin.name }, ...site.people])
+        await signIn(site, person);
     });
     site.cluster.calm = false;
     for (let i = 0; i < actionsEachDay; i++) {
@@ -172,7 +173,8 @@ export class MoneyLife {
   /** Lets time pass until every action has ended, and every box whose line is up is linked. */
   #settle(): Promise<void> {
     const { boxes, provider } = this.site;
-    const isSettled = (): boolean => this.#running === 0 && provider.isIdle && boxes.every((box) => (box.link.up ? box.isLinked : box.run));
+    const isSettled = (): boolean =>
+      this.#running === 0 && provider.isIdle && boxes.every((box) => (box.link.up ? box.isLinked : box.run));
     return this.#waitUntil("a box never books its journal", isSettled);
   }
 

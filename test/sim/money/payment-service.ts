@@ -21,7 +21,10 @@ export interface PaymentWorld extends World {
   readonly voters: readonly PaymentHost[];
 }
 
-type ServiceParts = Pick<ConstructorParameters<typeof OnlinePayments>[0], "accounting" | "books" | "openFolder" | "clock" | "log">;
+type ServiceParts = Pick<
+  ConstructorParameters<typeof OnlinePayments>[0],
+  "accounting" | "books" | "openFolder" | "clock" | "log"
+>;
 
 /** Files are written whole or not at all, and a box may crash before or after each write. */
 export class PaymentDisk {
@@ -37,7 +40,10 @@ export class PaymentDisk {
     };
     return {
       names: async () => [...files.keys()].toSorted(),
-      read: (name) => (files.has(name) ? Promise.resolve(files.get(name) ?? "") : Promise.reject(new Error(`no file ${name}`))),
+      read: (name) =>
+        files.has(name)
+          ? Promise.resolve(files.get(name) ?? "")
+          : Promise.reject(new Error(`no file ${name}`)),
       replace: (name, text) => write(() => files.set(name, text)),
       append: (name, text) => write(() => files.set(name, (files.get(name) ?? "") + text)),
       remove: (name) => write(() => files.delete(name)),

@@ -37,7 +37,9 @@ test("each rule has a planted bug", () => {
 
 test("the auditor imports nothing of the product but types", () => {
   const folder = join(import.meta.dirname, "audit");
-  const imports = readdirSync(folder).flatMap((name) => readFileSync(join(folder, name), "utf8").match(/^import [^;]+;/gm) ?? []);
+  const imports = readdirSync(folder).flatMap(
+    (name) => readFileSync(join(folder, name), "utf8").match(/^import [^;]+;/gm) ?? [],
+  );
   assert.ok(imports.length > 0);
   assert.deepEqual(
     imports.filter((line) => !line.startsWith("import type ") && !/ from "\.\/[\w-]+\.ts";$/.test(line)),

@@ -24,7 +24,10 @@ const debitMs = 14 * dayMs;
 
 /** Cents that the school keeps of a payment. */
 export const keptOf = ({ end, cents, refunds = [], disputes = [] }: ProviderPayment): number =>
-  end === "paid" ? cents - sum([...refunds, ...disputes.filter(({ status }) => status !== "won")].map((each) => each.cents)) : 0;
+  end === "paid"
+    ? cents -
+      sum([...refunds, ...disputes.filter(({ status }) => status !== "won")].map((each) => each.cents))
+    : 0;
 
 export class SimProvider {
   readonly events: ProviderEvent[] = [];
@@ -68,7 +71,8 @@ export class SimProvider {
         this.#requests -= 1;
       });
       await clock.sleep(ms);
-      if (!cluster.calm && chance.is(0.03)) throw Object.assign(new Error("no answer"), { code: "ETIMEDOUT" });
+      if (!cluster.calm && chance.is(0.03))
+        throw Object.assign(new Error("no answer"), { code: "ETIMEDOUT" });
     };
     return {
       open: () => Promise.reject(new Error("providers read whole answers")),
@@ -76,7 +80,8 @@ export class SimProvider {
         await travel();
         const open = this.payments.filter(({ end }) => end === undefined);
         const answer = this.#api.answer({ method, headers }, new URL(address), String(body), this.#server);
-        for (const payment of open) if (payment.end !== undefined) this.record(payment, "checkout.session.expired");
+        for (const payment of open)
+          if (payment.end !== undefined) this.record(payment, "checkout.session.expired");
         await travel();
         return { status: answer.status ?? 200, headers: {}, text: answer.body };
       },
@@ -97,7 +102,13 @@ export class SimProvider {
     const history = this.#histories.get(payment) as { user: UserId; changes: number };
     history.changes += 1;
     this.#show(payment, history.user);
-    const event = { payment: structuredClone(payment), type, change: history.changes, at: this.#world.now, wasAcknowledged: false };
+    const event = {
+      payment: structuredClone(payment),
+      type,
+      change: history.changes,
+      at: this.#world.now,
+      wasAcknowledged: false,
+    };
     this.events.push(event);
     return event;
   }
@@ -112,6 +123,12 @@ export class SimProvider {
     const { auditor, now } = this.#world;
     const pageEnd = Number(payment.asked["expires_at"]) * 1_000;
     const openUntil = payment.end === undefined ? pageEnd : payment.end === "pending" ? now + debitMs : 0;
-    auditor.observe({ kind: "provider", payment: payment.order, user, kept: keptOf(payment) * 100, openUntil });
+    auditor.observe({
+      kind: "provider",
+      payment: payment.order,
+      user,
+      kept: keptOf(payment) * 100,
+      openUntil,
+    });
   }
 }

@@ -1,6 +1,13 @@
 // The school that every life begins with: its people, prices, printer, tills and print room.
 import { stripeEndpoint, stripeKey } from "../../../daemon/demo/payments/stripe-server.ts";
-import type { BoxId, ContractName, CopierName, PriceName, TillName, UserId } from "../../../daemon/domain/ids.ts";
+import type {
+  BoxId,
+  ContractName,
+  CopierName,
+  PriceName,
+  TillName,
+  UserId,
+} from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { hall, pages } from "../boxes/wallets.ts";
@@ -51,8 +58,16 @@ export function enrolment(chance: Chance, { id, login }: Person): Command<"add-u
 
 export function* founding(chance: Chance, boxes: readonly BoxId[], observer: BoxId): Generator<Command> {
   const by = admin;
-  for (const box of boxes) yield { name: "init-box", by, box, boxName: box, incarnation: "i", currency: "EUR" };
-  yield { name: "claim-box", by, user: "u-admin" as UserId, login: admin.name, displayName: "Administrator", password: "-" };
+  for (const box of boxes)
+    yield { name: "init-box", by, box, boxName: box, incarnation: "i", currency: "EUR" };
+  yield {
+    name: "claim-box",
+    by,
+    user: "u-admin" as UserId,
+    login: admin.name,
+    displayName: "Administrator",
+    password: "-",
+  };
   yield { name: "report-box", by, box: observer, role: "observer" };
   yield { name: "set-price", by, profile: prices };
   yield { name: "set-printer", by, printer: hall, uri: "sim:hall" };
@@ -65,7 +80,16 @@ export function* founding(chance: Chance, boxes: readonly BoxId[], observer: Box
   yield { name: "set-transfers", by, open: true };
   yield { name: "set-print-room", by, room: { open: true, papers: [], bindings: [] } };
   const cards = { name: contract, provider: "stripe", mode: "live", offered: true } as const;
-  yield { name: "set-payment-contract", by, contract: cards, secrets: { key: stripeKey, endpoint: stripeEndpoint } };
+  yield {
+    name: "set-payment-contract",
+    by,
+    contract: cards,
+    secrets: { key: stripeKey, endpoint: stripeEndpoint },
+  };
   for (const name of tills)
-    yield { name: "set-till", by, till: { name, box: chance.pick(boxes), mostADay: euros(500), paysOut: true, zone } };
+    yield {
+      name: "set-till",
+      by,
+      till: { name, box: chance.pick(boxes), mostADay: euros(500), paysOut: true, zone },
+    };
 }

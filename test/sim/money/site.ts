@@ -50,7 +50,11 @@ export class Site implements PaymentWorld {
     this.decide = decide;
     const onCommit = (changes: RevisionChanges): void => this.#publish(changes);
     this.cluster = new SimCluster(this.time, this.chance, this.ledger.attach(decide), { lateMs, onCommit });
-    this.boxes = [new SiteBox(this, "main" as BoxId), new SiteBox(this, "annex" as BoxId), new SiteBox(this, "kiosk" as BoxId)];
+    this.boxes = [
+      new SiteBox(this, "main" as BoxId),
+      new SiteBox(this, "annex" as BoxId),
+      new SiteBox(this, "kiosk" as BoxId),
+    ];
     this.office = this.#openOffice();
   }
 

@@ -20,13 +20,20 @@ export async function runUpkeep(site: Site): Promise<void> {
       if (till.box === box.id && state && isPeriodOver(state, till, site.now))
         await box.execute({ name: "close-till-periods", by: boxActor(box), till: till.name });
   await office.trimRows(office.rows(Number.POSITIVE_INFINITY));
-  await trimStore({ accounting: office, books: { findCommand: ledger.upTo(() => Number.POSITIVE_INFINITY) }, clock });
+  await trimStore({
+    accounting: office,
+    books: { findCommand: ledger.upTo(() => Number.POSITIVE_INFINITY) },
+    clock,
+  });
 }
 
 /** Voids the reservations of a box for which nothing was sent, and cancels the documents that still wait there. */
 export async function clearJobs(box: SiteBox): Promise<void> {
-  const jobs = () => box.run?.accounting.ask({ name: "jobs" }).filter(({ spoolBox }) => spoolBox === box.id) ?? [];
+  const jobs = () =>
+    box.run?.accounting.ask({ name: "jobs" }).filter(({ spoolBox }) => spoolBox === box.id) ?? [];
   for (const { id: job, reservation } of jobs())
-    if (reservation !== undefined) await box.execute({ name: "void", by: boxActor(box), reservation, job, reason: "nothing was sent" });
-  for (const { id: job } of jobs()) await box.execute({ name: "cancel-job", by: admin, job, reason: "unwanted" });
+    if (reservation !== undefined)
+      await box.execute({ name: "void", by: boxActor(box), reservation, job, reason: "nothing was sent" });
+  for (const { id: job } of jobs())
+    await box.execute({ name: "cancel-job", by: admin, job, reason: "unwanted" });
 }

@@ -62,7 +62,8 @@ function Body({ document, content, isAnswer = false }: BodyProps) {
   const { say } = words;
   const [[type, { schema }] = ["", { schema: {} }]] = Object.entries(content);
   // Bytes have a type, and no shape.
-  if (Object.keys(schema).length === 0) return <Text size="sm">{say("api.file", { types: Object.keys(content).join(", ") })}</Text>;
+  if (Object.keys(schema).length === 0)
+    return <Text size="sm">{say("api.file", { types: Object.keys(content).join(", ") })}</Text>;
   return (
     <>
       {type === "application/x-ndjson" && <Text size="sm">{say("api.lines")}</Text>}

@@ -24,7 +24,9 @@ const samples: Readonly<Record<string, unknown>> = {
 /** Writes a call as a curl command. `origin`: where the pages come from, with https or not; the cookie's name hangs on it. */
 export function exampleOf(document: ApiDocument, call: Call, origin: string): string {
   const isOwners = call.servers !== undefined;
-  const path = call.path.replaceAll(/\{(\w+)\}/g, (_, name: string) => encodeURIComponent(String(samples[name] ?? "1")));
+  const path = call.path.replaceAll(/\{(\w+)\}/g, (_, name: string) =>
+    encodeURIComponent(String(samples[name] ?? "1")),
+  );
   const query = call.parameters
     .filter((one) => one.in === "query" && one.required)
     .map(({ name, schema }) => `${name}=${encodeURIComponent(String(sampleOf(document, schema, name)))}`);
@@ -35,9 +37,13 @@ export function exampleOf(document: ApiDocument, call: Call, origin: string): st
     ...(isOwners ? ['--unix-socket "$QUOIN_DATA/quoin.sock"'] : []),
     ...(call.method === "GET" || (call.method === "POST" && content) ? [] : [`-X ${call.method}`]),
     ...shown(document, call, origin),
-    ...(call.parameters.some(({ name }) => name === "Idempotency-Key") ? ['-H "Idempotency-Key: $(date +%s%N)"'] : []),
+    ...(call.parameters.some(({ name }) => name === "Idempotency-Key")
+      ? ['-H "Idempotency-Key: $(date +%s%N)"']
+      : []),
     ...(type === undefined ? [] : [`-H 'Content-Type: ${type}'`]),
-    ...(type === "application/json" && content ? [`-d '${JSON.stringify(sampleOf(document, content.schema))}'`] : []),
+    ...(type === "application/json" && content
+      ? [`-d '${JSON.stringify(sampleOf(document, content.schema))}'`]
+      : []),
     ...(type !== undefined && type !== "application/json"
       ? [`--data-binary @${type === "application/pdf" ? "document.pdf" : "quoin.backup"}`]
       : []),
@@ -56,7 +62,9 @@ function shown({ components }: ApiDocument, { security }: Call, origin: string):
     const scheme = components.securitySchemes[name];
     if (!scheme) return [];
     if (scheme.type === "http") return ['-H "Authorization: Bearer $QUOIN_TOKEN"'];
-    return scheme.in === "cookie" ? [`-b "${scheme.name}=$QUOIN_COOKIE"`] : [`-H "${scheme.name}: $QUOIN_CSRF"`];
+    return scheme.in === "cookie"
+      ? [`-b "${scheme.name}=$QUOIN_COOKIE"`]
+      : [`-H "${scheme.name}: $QUOIN_CSRF"`];
   });
 }
 
@@ -67,10 +75,16 @@ function sampleOf(document: ApiDocument, shape: Schema, name = ""): unknown {
   if (first) return sampleOf(document, first, name);
   if (schema.const !== undefined) return schema.const;
   if (schema.enum) return schema.enum[0];
-  if (name in samples && typeof samples[name] === (schema.type === "integer" ? "number" : schema.type)) return samples[name];
+  if (name in samples && typeof samples[name] === (schema.type === "integer" ? "number" : schema.type))
+    return samples[name];
   switch (schema.type) {
     case "object":
-      return Object.fromEntries((schema.required ?? []).map((each) => [each, sampleOf(document, schema.properties?.[each] ?? {}, each)]));
+      return Object.fromEntries(
+        (schema.required ?? []).map((each) => [
+          each,
+          sampleOf(document, schema.properties?.[each] ?? {}, each),
+        ]),
+      );
     case "array":
       return [sampleOf(document, schema.items ?? {}, name.replace(/s$/, ""))];
     case "integer":

@@ -22,7 +22,8 @@ export function Fields({ document, schema: given, within = [], isAnswer = false 
   const { schema, name } = resolved(document, given);
   if (name !== undefined && within.includes(name)) return null;
   const inside = name === undefined ? within : [...within, name];
-  if (schema.items) return <Fields document={document} schema={schema.items} within={inside} isAnswer={isAnswer} />;
+  if (schema.items)
+    return <Fields document={document} schema={schema.items} within={inside} isAnswer={isAnswer} />;
   const choice = choiceOf(schema)?.filter((one) => resolved(document, one).schema.properties);
   if (choice && choice.length > 0)
     return (
@@ -57,7 +58,13 @@ export function Fields({ document, schema: given, within = [], isAnswer = false 
 }
 
 /** Parameters in the address or a header. */
-export function Parameters({ document, parameters }: { readonly document: ApiDocument; readonly parameters: readonly Parameter[] }) {
+export function Parameters({
+  document,
+  parameters,
+}: {
+  readonly document: ApiDocument;
+  readonly parameters: readonly Parameter[];
+}) {
   const { say } = useWords();
   return (
     <ul className={classes.fields}>
@@ -75,7 +82,12 @@ export function Parameters({ document, parameters }: { readonly document: ApiDoc
   );
 }
 
-function Field({ name, place, required, ...of }: Props & { readonly name: string; readonly place?: string; readonly required: boolean }) {
+function Field({
+  name,
+  place,
+  required,
+  ...of
+}: Props & { readonly name: string; readonly place?: string; readonly required: boolean }) {
   const words = useWords();
   const note = of.schema.description ?? resolved(of.document, of.schema).schema.description;
   return (
@@ -109,9 +121,11 @@ export function typeOf(words: Words, document: ApiDocument, given: Schema): stri
   const { schema, name } = resolved(document, given);
   if (name !== undefined) return name;
   const choice = choiceOf(schema);
-  if (choice) return [...new Set(choice.map((one) => typeOf(words, document, one)))].join(` ${say("api.or")} `);
+  if (choice)
+    return [...new Set(choice.map((one) => typeOf(words, document, one)))].join(` ${say("api.or")} `);
   if (schema.const !== undefined) return JSON.stringify(schema.const);
-  const left = schema.default === undefined ? undefined : say("api.default", { value: JSON.stringify(schema.default) });
+  const left =
+    schema.default === undefined ? undefined : say("api.default", { value: JSON.stringify(schema.default) });
   return [...holds(words, document, schema), left].filter((part) => part !== undefined).join(", ");
 }
 
@@ -125,7 +139,10 @@ function holds(words: Words, document: ApiDocument, schema: Schema): (string | u
     }
     case "integer":
     case "number":
-      return [say(schema.type === "integer" ? "api.whole" : "api.number"), range(schema.minimum, schema.maximum)];
+      return [
+        say(schema.type === "integer" ? "api.whole" : "api.number"),
+        range(schema.minimum, schema.maximum),
+      ];
     case "boolean":
       return [say("api.yes")];
     case "array": {

@@ -30,7 +30,10 @@ const scopeName = ({ say }: Pick<Words, "say">, scope: Scope): string => {
 export function ApiKeys() {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery({ queryKey: ["api-keys"], queryFn: () => ask("GET /api/v1/api-keys") });
+  const { data, error, refetch } = useQuery({
+    queryKey: ["api-keys"],
+    queryFn: () => ask("GET /api/v1/api-keys"),
+  });
   const end = useAct((key: string) => ask("DELETE /api/v1/api-keys/{key}", { params: { key } }));
   const { mutate } = end;
   const columns = useMemo(() => columnsIn(words, mutate), [words, mutate]);
@@ -57,7 +60,11 @@ function columnsIn(words: Words, end: (key: string) => void): Column<ApiKeyView>
   const { say, date } = words;
   return [
     { key: "name", head: say("key.name"), text: ({ name }) => name },
-    { key: "scopes", head: say("key.scopes"), text: ({ scopes }) => scopes.map((scope) => scopeName(words, scope)).join(", ") },
+    {
+      key: "scopes",
+      head: say("key.scopes"),
+      text: ({ scopes }) => scopes.map((scope) => scopeName(words, scope)).join(", "),
+    },
     {
       key: "seen",
       head: say("key.seen"),
@@ -109,7 +116,11 @@ function NewKey() {
         <EndInput label={say("key.end")} description={say("key.end.hint")} change={setEnd} />
       </SimpleGrid>
       <Group>
-        <Button loading={add.isPending} disabled={name.trim() === "" || scopes.length === 0} onClick={() => add.mutate()}>
+        <Button
+          loading={add.isPending}
+          disabled={name.trim() === "" || scopes.length === 0}
+          onClick={() => add.mutate()}
+        >
           {say("key.add")}
         </Button>
       </Group>

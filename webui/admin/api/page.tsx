@@ -22,9 +22,11 @@ const address = "/api/openapi.json";
 const documentAsked = {
   queryKey: ["openapi"],
   queryFn: async ({ signal }: { readonly signal: AbortSignal }) => {
-    const answer = await fetch(address, { credentials: "same-origin", headers: headers(), signal }).catch((cause: unknown) => {
-      throw new OutOfReach("no answer", { cause });
-    });
+    const answer = await fetch(address, { credentials: "same-origin", headers: headers(), signal }).catch(
+      (cause: unknown) => {
+        throw new OutOfReach("no answer", { cause });
+      },
+    );
     return (await heard(answer)) as ApiDocument;
   },
   // The description changes with the program, and then the page begins anew.
@@ -41,7 +43,8 @@ export function Api() {
   const { data: document, error, refetch } = useQuery(documentAsked);
   if (error && !document) return <Failed error={error} again={() => void refetch()} />;
   const whoSays = (call: Call): string => say(`api.who.${call["x-quoin-who"]}`);
-  const found = document && callsBySubject(document, filter, (call) => `${summaryIn(words, call)} ${whoSays(call)}`);
+  const found =
+    document && callsBySubject(document, filter, (call) => `${summaryIn(words, call)} ${whoSays(call)}`);
   return (
     <>
       <PageHead title={say("admin.page.api")} hint={say("api.hint")}>
@@ -68,7 +71,8 @@ export function Api() {
         {filter === "" && <Token />}
         {!found && <Skeleton h={640} />}
         {found?.length === 0 && <Empty title={say("table.none")}>{say("table.none.hint")}</Empty>}
-        {document && found?.map((each) => <Calls key={each.subject} document={document} whoSays={whoSays} {...each} />)}
+        {document &&
+          found?.map((each) => <Calls key={each.subject} document={document} whoSays={whoSays} {...each} />)}
       </Stack>
     </>
   );
@@ -115,7 +119,9 @@ function Calls({
                 <span className={classes.who}>{whoSays(call)}</span>
               </span>
             </Accordion.Control>
-            <Accordion.Panel>{beside.open === call.operationId && <Detail document={document} call={call} />}</Accordion.Panel>
+            <Accordion.Panel>
+              {beside.open === call.operationId && <Detail document={document} call={call} />}
+            </Accordion.Panel>
           </Accordion.Item>
         ))}
       </Accordion>

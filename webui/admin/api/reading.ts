@@ -32,7 +32,11 @@ const callsOf = ({ paths }: ApiDocument): Call[] =>
  * Finds the calls that match a search, grouped by subject.
  * `text` is what a reader sees of a call besides its method and path; every word of the search has to be in one of these.
  */
-export function callsBySubject(document: ApiDocument, search: string, text: (call: Call) => string): SubjectCalls[] {
+export function callsBySubject(
+  document: ApiDocument,
+  search: string,
+  text: (call: Call) => string,
+): SubjectCalls[] {
   const words = plain(search).split(" ");
   const found = callsOf(document).filter((call) => {
     const all = plain(`${call.name} ${text(call)}`);
@@ -44,7 +48,10 @@ export function callsBySubject(document: ApiDocument, search: string, text: (cal
 }
 
 /** Schema behind a name; `name` is absent where it has none. */
-export function resolved(document: ApiDocument, schema: Schema): { readonly schema: Schema; readonly name?: string } {
+export function resolved(
+  document: ApiDocument,
+  schema: Schema,
+): { readonly schema: Schema; readonly name?: string } {
   const name = schema.$ref?.split("/").at(-1);
   const found = name === undefined ? undefined : document.components.schemas[name];
   return name !== undefined && found ? { schema: found, name } : { schema };

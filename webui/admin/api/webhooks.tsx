@@ -69,7 +69,11 @@ function NewWebhook() {
         </Group>
       </Checkbox.Group>
       <Group>
-        <Button loading={add.isPending} disabled={url.trim() === "" || chosen.length === 0} onClick={() => add.mutate()}>
+        <Button
+          loading={add.isPending}
+          disabled={url.trim() === "" || chosen.length === 0}
+          onClick={() => add.mutate()}
+        >
           {say("hook.add")}
         </Button>
       </Group>
@@ -92,26 +96,46 @@ function Receiver({ hook }: { readonly hook: WebhookView }) {
   const remove = useAct(() => ask("DELETE /api/v1/webhooks/{hook}", { params }));
   const { failure, last } = hook;
   const whyOf = ({ status, problem }: { readonly status?: number; readonly problem?: string }): string =>
-    status !== undefined ? `HTTP ${status}` : problem === undefined ? say("hook.no-answer") : say("hook.no-answer.why", { problem });
+    status !== undefined
+      ? `HTTP ${status}`
+      : problem === undefined
+        ? say("hook.no-answer")
+        : say("hook.no-answer.why", { problem });
   return (
     <Section
       title={hook.url}
-      aside={<State tone={failure ? "needs" : "ready"}>{failure ? say("hook.no-delivery") : say("hook.works")}</State>}
+      aside={
+        <State tone={failure ? "needs" : "ready"}>
+          {failure ? say("hook.no-delivery") : say("hook.works")}
+        </State>
+      }
     >
       <Text size="sm" c="dimmed">
         {hook.topics.map((topic) => say(`hook.topic.${topic}`)).join(" · ")}
       </Text>
-      {failure && <Text>{say("hook.fails", { at: moment(failure.since), why: whyOf(failure), next: moment(failure.next) })}</Text>}
+      {failure && (
+        <Text>
+          {say("hook.fails", { at: moment(failure.since), why: whyOf(failure), next: moment(failure.next) })}
+        </Text>
+      )}
       <Group>
         <Button size="xs" variant="default" loading={send.isPending} onClick={() => send.mutate(undefined)}>
           {say("hook.test")}
         </Button>
-        <Button size="xs" variant="default" c="var(--quoin-danger)" loading={remove.isPending} onClick={() => remove.mutate()}>
+        <Button
+          size="xs"
+          variant="default"
+          c="var(--quoin-danger)"
+          loading={remove.isPending}
+          onClick={() => remove.mutate()}
+        >
           {say("hook.remove")}
         </Button>
         {send.data && (
           <Text size="sm" role="status">
-            {send.data.taken ? say("hook.taken", { status: send.data.status ?? "" }) : say("hook.not-taken", { why: whyOf(send.data) })}
+            {send.data.taken
+              ? say("hook.taken", { status: send.data.status ?? "" })
+              : say("hook.not-taken", { why: whyOf(send.data) })}
           </Text>
         )}
       </Group>
@@ -123,7 +147,12 @@ function Receiver({ hook }: { readonly hook: WebhookView }) {
             <When at={at} />
             <Text c="dimmed">HTTP {status}</Text>
           </Group>
-          <Button size="xs" variant="subtle" loading={send.isPending && send.variables === id} onClick={() => send.mutate(id)}>
+          <Button
+            size="xs"
+            variant="subtle"
+            loading={send.isPending && send.variables === id}
+            onClick={() => send.mutate(id)}
+          >
             {say("hook.again")}
           </Button>
         </Group>

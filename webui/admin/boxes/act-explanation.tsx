@@ -21,7 +21,17 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-export function Telling({ what, needs, takes, act, back, doing, ready = true, final = false, children }: Props) {
+export function Telling({
+  what,
+  needs,
+  takes,
+  act,
+  back,
+  doing,
+  ready = true,
+  final = false,
+  children,
+}: Props) {
   const { say } = useWords();
   return (
     <form
@@ -54,7 +64,15 @@ export function Telling({ what, needs, takes, act, back, doing, ready = true, fi
   );
 }
 
-function Part({ Icon, title, lines }: { readonly Icon: typeof IconClock; readonly title: string; readonly lines: readonly string[] }) {
+function Part({
+  Icon,
+  title,
+  lines,
+}: {
+  readonly Icon: typeof IconClock;
+  readonly title: string;
+  readonly lines: readonly string[];
+}) {
   return (
     <section aria-label={title}>
       <Group gap="xs" wrap="nowrap" mb={4} c="var(--mantine-color-dimmed)">

@@ -31,7 +31,15 @@ export function Beside({ cluster, chosen, restarts }: Props) {
   return (
     <Aside title={title} opened={shown !== undefined || box !== undefined} close={chosen.close}>
       {shown ? (
-        <Act key={`${shown} ${box?.id}`} act={shown} box={box} chosen={chosen} cluster={cluster} back={chosen.back} restarts={restarts} />
+        <Act
+          key={`${shown} ${box?.id}`}
+          act={shown}
+          box={box}
+          chosen={chosen}
+          cluster={cluster}
+          back={chosen.back}
+          restarts={restarts}
+        />
       ) : (
         box && <BoxRecord box={box} cluster={cluster} read={chosen.read} />
       )}
@@ -59,7 +67,11 @@ function Act({
   box,
   chosen,
   ...props
-}: ActProps & { readonly act: BoxAct; readonly box: ClusterBoxView | undefined; readonly chosen: BoxSelection }): ReactNode {
+}: ActProps & {
+  readonly act: BoxAct;
+  readonly box: ClusterBoxView | undefined;
+  readonly chosen: BoxSelection;
+}): ReactNode {
   if (act === "begin") return <Begin {...props} />;
   if (act === "join") return <Join {...props} />;
   if (act === "token") return <LetIn {...props} show={chosen.show} />;

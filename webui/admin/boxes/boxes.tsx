@@ -34,7 +34,11 @@ export function Boxes() {
     <>
       <PageHead title={say("admin.page.boxes")} hint={say("boxes.hint")}>
         {mayLetIn && (
-          <Button variant="default" leftSection={<IconList size={18} aria-hidden />} onClick={() => chosen.read("invite")}>
+          <Button
+            variant="default"
+            leftSection={<IconList size={18} aria-hidden />}
+            onClick={() => chosen.read("invite")}
+          >
             {say("boxes.invite")}
           </Button>
         )}
@@ -50,12 +54,19 @@ export function Boxes() {
             {say(`boxes.${restart.act}.waits`)}
           </Alert>
         )}
-        {restart?.act === "begin" && coming === "back" && cluster?.role === "voter" && cluster.boxes.length === 1 && (
-          <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
-            {say("boxes.begin.done")}
-          </Alert>
+        {restart?.act === "begin" &&
+          coming === "back" &&
+          cluster?.role === "voter" &&
+          cluster.boxes.length === 1 && (
+            <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
+              {say("boxes.begin.done")}
+            </Alert>
+          )}
+        {cluster ? (
+          <Shown cluster={cluster} isWaiting={coming === "coming"} chosen={chosen} />
+        ) : (
+          <Skeleton h={320} />
         )}
-        {cluster ? <Shown cluster={cluster} isWaiting={coming === "coming"} chosen={chosen} /> : <Skeleton h={320} />}
       </Stack>
       {cluster && (
         <Beside

@@ -16,7 +16,11 @@ export function Free({ box, back }: ActProps & { readonly box: ClusterBoxView })
   const [reason, setReason] = useState("");
   const { id, name } = box;
   const doing = useAct(
-    () => ask("DELETE /api/v1/cluster/boxes/{box}/holdings", { params: { box: id }, query: { reason: reason.trim() } }),
+    () =>
+      ask("DELETE /api/v1/cluster/boxes/{box}/holdings", {
+        params: { box: id },
+        query: { reason: reason.trim() },
+      }),
     ({ freed }) => {
       back();
       tell({ sentence: say("boxes.free.done", { name, amount: money(freed) }) });
@@ -25,7 +29,11 @@ export function Free({ box, back }: ActProps & { readonly box: ClusterBoxView })
   const amount = money(heldOf(box));
   return (
     <Telling
-      what={[say("boxes.free.what", { name, amount }), say("boxes.free.risk", { name, amount }), say("boxes.free.late", { name })]}
+      what={[
+        say("boxes.free.what", { name, amount }),
+        say("boxes.free.risk", { name, amount }),
+        say("boxes.free.late", { name }),
+      ]}
       needs={[say("boxes.free.needs")]}
       takes={say("boxes.free.takes")}
       act={say("boxes.free")}

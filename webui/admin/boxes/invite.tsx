@@ -16,12 +16,23 @@ type InvitationsAnswer = ClientAnswer<Contract["POST /api/v1/cluster/invitations
 
 export function Invite() {
   const { say, date } = useWords();
-  const { data } = useQuery({ queryKey: ["cluster", "invitations"], queryFn: () => ask("GET /api/v1/cluster/invitations") });
+  const { data } = useQuery({
+    queryKey: ["cluster", "invitations"],
+    queryFn: () => ask("GET /api/v1/cluster/invitations"),
+  });
   const bring = useAct(async (list: File) => {
     const type = { "content-type": "application/octet-stream" };
-    return (await sendFile(new XMLHttpRequest(), "/api/v1/cluster/invitations", list, () => undefined, type)) as InvitationsAnswer;
+    return (await sendFile(
+      new XMLHttpRequest(),
+      "/api/v1/cluster/invitations",
+      list,
+      () => undefined,
+      type,
+    )) as InvitationsAnswer;
   });
-  const end = useAct((name: string) => ask("DELETE /api/v1/cluster/invitations/{name}", { params: { name } }));
+  const end = useAct((name: string) =>
+    ask("DELETE /api/v1/cluster/invitations/{name}", { params: { name } }),
+  );
   return (
     <Stack>
       <Text>{say("boxes.invite.what")}</Text>
@@ -42,7 +53,9 @@ export function Invite() {
           <div>
             <Text fw={550}>{name}</Text>
             <Text size="sm" c="dimmed">
-              {[place, say("boxes.invite.expected", { until: date(until) })].filter((part) => part !== undefined).join(" · ")}
+              {[place, say("boxes.invite.expected", { until: date(until) })]
+                .filter((part) => part !== undefined)
+                .join(" · ")}
             </Text>
           </div>
           <Button
@@ -64,12 +77,16 @@ export function Invite() {
 function Made({ invited: { boxes, until } }: { readonly invited: InvitationsAnswer }) {
   const { say, date, language } = useWords();
   const head = [say("admin.name"), say("boxes.invite.place"), say("boxes.invite.token")];
-  const file = (): string => csvOf(language, [head, ...boxes.map(({ name, place = "", token }) => [name, place, token])]);
+  const file = (): string =>
+    csvOf(language, [head, ...boxes.map(({ name, place = "", token }) => [name, place, token])]);
   return (
     <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
       <Stack gap="sm" align="flex-start">
         <Text>{say("boxes.invite.made", { n: boxes.length, until: date(until) })}</Text>
-        <Button leftSection={<IconDownload size={18} aria-hidden />} onClick={() => download("quoin-boxes.csv", file())}>
+        <Button
+          leftSection={<IconDownload size={18} aria-hidden />}
+          onClick={() => download("quoin-boxes.csv", file())}
+        >
           {say("boxes.invite.save")}
         </Button>
       </Stack>

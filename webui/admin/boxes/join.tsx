@@ -8,7 +8,8 @@ import type { ActProps } from "./act.ts";
 import { Telling } from "./act-explanation.tsx";
 
 /** Also out of the command that was shown beside it, and from a mail that broke the line. */
-const tokenIn = (text: string): string => /quoin1\.[\s\S]*/.exec(text)?.[0].replaceAll(/\s/g, "") ?? text.trim();
+const tokenIn = (text: string): string =>
+  /quoin1\.[\s\S]*/.exec(text)?.[0].replaceAll(/\s/g, "") ?? text.trim();
 
 export function Join({ back, restarts }: ActProps) {
   const { say } = useWords();

@@ -12,7 +12,13 @@ import type { BoxSelection } from "./selection.ts";
 import { isMember, stateOf, toneOfState, wordOfState } from "./words.ts";
 
 /** Table of the cluster's boxes, with a switch that shows removed ones. */
-export function BoxList({ cluster, addressOf }: { readonly cluster: ClusterView; readonly addressOf: BoxSelection["addressOf"] }) {
+export function BoxList({
+  cluster,
+  addressOf,
+}: {
+  readonly cluster: ClusterView;
+  readonly addressOf: BoxSelection["addressOf"];
+}) {
   const words = useWords();
   const { say } = words;
   const [all, setAll] = useState(false);
@@ -38,7 +44,11 @@ export function BoxList({ cluster, addressOf }: { readonly cluster: ClusterView;
   );
 }
 
-function columnsIn(words: Words, cluster: ClusterView, addressOf: BoxSelection["addressOf"]): Column<ClusterBoxView>[] {
+function columnsIn(
+  words: Words,
+  cluster: ClusterView,
+  addressOf: BoxSelection["addressOf"],
+): Column<ClusterBoxView>[] {
   return [named(words, addressOf), ...stands(words, cluster), ...measured(words)];
 }
 
@@ -67,7 +77,8 @@ const stands = (words: Words, cluster: ClusterView): Column<ClusterBoxView>[] =>
     {
       key: "role",
       head: say("boxes.role"),
-      text: ({ role, executor }) => [say(`cluster.role.${role}`), ...(executor ? [say("boxes.decides")] : [])].join(", "),
+      text: ({ role, executor }) =>
+        [say(`cluster.role.${role}`), ...(executor ? [say("boxes.decides")] : [])].join(", "),
       show: ({ role, executor }) => (
         <div>
           <Text style={{ whiteSpace: "nowrap" }}>{say(`cluster.role.${role}`)}</Text>
@@ -145,10 +156,22 @@ export const versionOf = ({ say }: Words, { version, late }: ClusterBoxView): st
   version !== undefined && late ? say("boxes.version.late", { version }) : version;
 /** Use of a voter's store. undefined: it has none, or it is unknown. */
 export const storageOf = ({ say, language }: Words, { storage }: ClusterBoxView): string | undefined =>
-  storage && say("boxes.storage.of", { size: formatBytes(language, storage.file), limit: formatBytes(language, storage.limit) });
+  storage &&
+  say("boxes.storage.of", {
+    size: formatBytes(language, storage.file),
+    limit: formatBytes(language, storage.limit),
+  });
 /** Changes that a box has not seen. undefined: unknown. */
 export const behindOf = ({ say }: Words, { behind }: ClusterBoxView): string | undefined =>
-  behind === undefined ? undefined : behind === 0 ? say("boxes.behind.none") : say("boxes.behind.of", { n: behind });
+  behind === undefined
+    ? undefined
+    : behind === 0
+      ? say("boxes.behind.none")
+      : say("boxes.behind.of", { n: behind });
 /** Says how much of a box's journal is not booked yet; undefined where that is not known. */
 export const undrainedOf = ({ say }: Words, { undrained }: ClusterBoxView): string | undefined =>
-  undrained === undefined ? undefined : undrained === 0 ? say("boxes.undrained.none") : say("boxes.undrained.of", { n: undrained });
+  undrained === undefined
+    ? undefined
+    : undrained === 0
+      ? say("boxes.undrained.none")
+      : say("boxes.undrained.of", { n: undrained });

@@ -52,7 +52,8 @@ export function Leave({ box, back, restarts }: ActProps & { readonly box: Cluste
 }
 
 /** Says whether a typed text is the name of a box, ignoring case and outer blanks. */
-export const isName = (typed: string, { name }: ClusterBoxView): boolean => typed.trim().toLowerCase() === name.trim().toLowerCase();
+export const isName = (typed: string, { name }: ClusterBoxView): boolean =>
+  typed.trim().toLowerCase() === name.trim().toLowerCase();
 
 /** Field in which the name of a box is typed to confirm an act. */
 export function TypedName({

@@ -1,6 +1,14 @@
 // Record of one box: its condition and its acts.
 import { Button, Group, Stack, Text, Title } from "@mantine/core";
-import { IconArrowDown, IconArrowUp, IconDoorExit, IconPlayerTrackNext, IconReplace, IconTrash, IconWallet } from "@tabler/icons-react";
+import {
+  IconArrowDown,
+  IconArrowUp,
+  IconDoorExit,
+  IconPlayerTrackNext,
+  IconReplace,
+  IconTrash,
+  IconWallet,
+} from "@tabler/icons-react";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/api/contract/cluster.ts";
 import { State } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";

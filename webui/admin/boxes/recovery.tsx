@@ -21,7 +21,13 @@ export function remedyOf({ role, cutOffSince, boxes }: ClusterView): "resume" | 
 }
 
 /** Offers the remedy below the list of boxes. */
-export function Recovery({ cluster, read }: { readonly cluster: ClusterView; readonly read: BoxSelection["read"] }) {
+export function Recovery({
+  cluster,
+  read,
+}: {
+  readonly cluster: ClusterView;
+  readonly read: BoxSelection["read"];
+}) {
   const { say } = useWords();
   const remedy = remedyOf(cluster);
   if (remedy === undefined) return null;

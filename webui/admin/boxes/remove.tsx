@@ -11,14 +11,19 @@ import { isName, TypedName } from "./own-acts.tsx";
 import { Telling } from "./act-explanation.tsx";
 import { heldOf } from "./words.ts";
 
-export function Remove({ box, back, done }: ActProps & { readonly box: ClusterBoxView; readonly done: () => void }) {
+export function Remove({
+  box,
+  back,
+  done,
+}: ActProps & { readonly box: ClusterBoxView; readonly done: () => void }) {
   const { say, money } = useWords();
   const tell = useUndo();
   const [reason, setReason] = useState("");
   const [typed, setTyped] = useState("");
   const { id, name } = box;
   const doing = useAct(
-    () => ask("DELETE /api/v1/cluster/boxes/{box}", { params: { box: id }, query: { reason: reason.trim() } }),
+    () =>
+      ask("DELETE /api/v1/cluster/boxes/{box}", { params: { box: id }, query: { reason: reason.trim() } }),
     () => {
       done();
       tell({ sentence: say("boxes.remove.done", { name }) });

@@ -26,7 +26,9 @@ export function ChangeRole({
   const params = { box: box.id };
   const doing = useAct(
     () =>
-      promotes ? ask("POST /api/v1/cluster/boxes/{box}/vote", { params }) : ask("DELETE /api/v1/cluster/boxes/{box}/vote", { params }),
+      promotes
+        ? ask("POST /api/v1/cluster/boxes/{box}/vote", { params })
+        : ask("DELETE /api/v1/cluster/boxes/{box}/vote", { params }),
     () => {
       if (here && status) restarts({ act: "demote", since: status.startedAt });
       else back();
@@ -36,7 +38,11 @@ export function ChangeRole({
   return (
     <Telling
       what={[say(`boxes.${act}.what`, { name }), thenOf(words, votersOf(cluster) + (promotes ? 1 : -1))]}
-      needs={promotes ? [say("boxes.promote.needs.etcd", { name }), say("boxes.promote.needs.place")] : [say("boxes.demote.needs")]}
+      needs={
+        promotes
+          ? [say("boxes.promote.needs.etcd", { name }), say("boxes.promote.needs.place")]
+          : [say("boxes.demote.needs")]
+      }
       takes={say(`boxes.${act}.takes`, { name })}
       act={say(`boxes.${act}.of`, { name })}
       back={back}

@@ -20,7 +20,11 @@ export function Alone({ chosen }: { readonly chosen: BoxSelection }) {
           <Button leftSection={<IconServer2 size={18} aria-hidden />} onClick={() => chosen.read("begin")}>
             {say("boxes.begin")}
           </Button>
-          <Button variant="default" leftSection={<IconArrowsJoin size={18} aria-hidden />} onClick={() => chosen.read("join")}>
+          <Button
+            variant="default"
+            leftSection={<IconArrowsJoin size={18} aria-hidden />}
+            onClick={() => chosen.read("join")}
+          >
             {say("boxes.join")}
           </Button>
         </Group>

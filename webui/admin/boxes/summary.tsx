@@ -27,11 +27,21 @@ export function Now({ cluster }: { readonly cluster: ClusterView }) {
   return (
     <Card bg="var(--quoin-card)" shadow="sm" p="md" component="section" role="status">
       <Group wrap="nowrap" align="flex-start" gap="sm">
-        <Icon size={28} color={`var(--mantine-color-${toneColor[tone]}-text)`} style={{ flex: "none" }} aria-hidden />
+        <Icon
+          size={28}
+          color={`var(--mantine-color-${toneColor[tone]}-text)`}
+          style={{ flex: "none" }}
+          aria-hidden
+        />
         <div>
           <Text fw={600}>{sentence}</Text>
           {exposure.setAside + exposure.overdraft > 0 && (
-            <Text>{say("boxes.exposure", { setAside: money(exposure.setAside), overdraft: money(exposure.overdraft) })}</Text>
+            <Text>
+              {say("boxes.exposure", {
+                setAside: money(exposure.setAside),
+                overdraft: money(exposure.overdraft),
+              })}
+            </Text>
           )}
           {upgrade !== undefined && <Text>{upgrade}</Text>}
           <Text size="sm" c="dimmed" className="figures">

@@ -58,7 +58,13 @@ export function LetIn({ replaces, cluster, back, show }: Props) {
   );
 }
 
-function Token({ made: { token, until }, again }: { readonly made: NewToken; readonly again: { mutate: () => void; isPending: boolean } }) {
+function Token({
+  made: { token, until },
+  again,
+}: {
+  readonly made: NewToken;
+  readonly again: { mutate: () => void; isPending: boolean };
+}) {
   const { say, language } = useWords();
   const left = useLeft(until);
   if (left <= 0)
@@ -86,7 +92,13 @@ function Token({ made: { token, until }, again }: { readonly made: NewToken; rea
   );
 }
 
-function Came({ box: { id, name }, show }: { readonly box: ClusterBoxView; readonly show: (box: string) => void }) {
+function Came({
+  box: { id, name },
+  show,
+}: {
+  readonly box: ClusterBoxView;
+  readonly show: (box: string) => void;
+}) {
   const { say } = useWords();
   return (
     <Stack>

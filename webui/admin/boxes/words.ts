@@ -27,7 +27,8 @@ export const wordOfState = (state: State): Extract<Key, `boxes.state.${string}`>
 /** Says whether a box still belongs to the cluster: it was not removed. */
 export const isMember = ({ state }: ClusterBoxView): boolean => state !== "removed";
 /** Counts the voters that were not removed. */
-export const votersOf = ({ boxes }: ClusterView): number => boxes.filter((box) => isMember(box) && box.role === "voter").length;
+export const votersOf = ({ boxes }: ClusterView): number =>
+  boxes.filter((box) => isMember(box) && box.role === "voter").length;
 /** Amount that would be free again without the box. */
 export const heldOf = ({ setAside = 0, open = 0 }: ClusterBoxView): number => setAside + open;
 /** Number of voters that may fail, of so many. */

@@ -65,7 +65,11 @@ export function BookMistakes() {
 const vatOf = ({ vat }: MistakeView): number | undefined => vat?.reduce((sum, { amount }) => sum + amount, 0);
 
 function columnsIn({ say, money, moment }: Words): Column<MistakeView>[] {
-  const amountColumn = (key: string, head: string, of: (mistake: MistakeView) => number | undefined): Column<MistakeView> => ({
+  const amountColumn = (
+    key: string,
+    head: string,
+    of: (mistake: MistakeView) => number | undefined,
+  ): Column<MistakeView> => ({
     key,
     head,
     figures: true,
@@ -74,10 +78,20 @@ function columnsIn({ say, money, moment }: Words): Column<MistakeView>[] {
     cell: (mistake) => (of(mistake) === undefined ? "" : (of(mistake) ?? 0) / 10_000),
   });
   return [
-    { key: "what", head: say("mistakes.what"), text: ({ kind, receipt = "", till = "" }) => say(`mistakes.${kind}`, { receipt, till }) },
+    {
+      key: "what",
+      head: say("mistakes.what"),
+      text: ({ kind, receipt = "", till = "" }) => say(`mistakes.${kind}`, { receipt, till }),
+    },
     { key: "at", head: say("portal.receipt.at"), text: ({ at }) => moment(at), sort: ({ at }) => at },
     { key: "login", head: say("admin.job.user"), text: ({ login = "" }) => login },
-    { key: "row", head: say("mistakes.row"), figures: true, text: ({ number }) => String(number), sort: ({ number }) => number },
+    {
+      key: "row",
+      head: say("mistakes.row"),
+      figures: true,
+      text: ({ number }) => String(number),
+      sort: ({ number }) => number,
+    },
     amountColumn("amount", say("portal.receipt.total"), ({ amount }) => amount),
     amountColumn("vat", say("mistakes.vat"), vatOf),
   ];

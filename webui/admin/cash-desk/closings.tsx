@@ -22,7 +22,11 @@ export function Closings() {
   const till = search.get("till") ?? known?.tills[0]?.name;
   const { data, error, refetch } = useQuery({
     queryKey: ["tills", till, "closings"],
-    queryFn: () => ask("GET /api/v1/tills/{till}/lines", { params: { till: till ?? "" }, query: { closings: "true", limit: 1_000 } }),
+    queryFn: () =>
+      ask("GET /api/v1/tills/{till}/lines", {
+        params: { till: till ?? "" },
+        query: { closings: "true", limit: 1_000 },
+      }),
     enabled: till !== undefined,
   });
   const columns = useMemo(() => columnsIn(words), [words]);
@@ -70,7 +74,12 @@ const ever = ({ closing }: TillLineView): number => (closing ? closing.ever.take
 
 function columnsIn({ say, money, count, moment, language }: Words): Column<TillLineView>[] {
   const amount = (key: string, head: string, of: (line: TillLineView) => number): Column<TillLineView> => ({
-    ...{ key, head, figures: true, text: (line) => money(of(line)), sort: of, cell: (line) => of(line) / 10_000 },
+    key,
+    head,
+    figures: true,
+    text: (line) => money(of(line)),
+    sort: of,
+    cell: (line) => of(line) / 10_000,
   });
   return [
     {
@@ -84,13 +93,19 @@ function columnsIn({ say, money, count, moment, language }: Words): Column<TillL
     },
     { key: "by", head: say("till.cashier"), text: ({ closing, by }) => (closing ? "" : by) },
     {
-      ...{ key: "receipts", head: say("till.receipts.count"), figures: true, text: (line) => count(sums(line).receipts) },
+      key: "receipts",
+      head: say("till.receipts.count"),
+      figures: true,
+      text: (line) => count(sums(line).receipts),
       sort: (line) => sums(line).receipts,
     },
     amount("taken", say("till.taken"), (line) => sums(line).taken),
     amount("back", say("till.back"), (line) => sums(line).back),
     {
-      ...{ key: "ever", head: say("till.ever"), figures: true, sort: ever },
+      key: "ever",
+      head: say("till.ever"),
+      figures: true,
+      sort: ever,
       text: (line) => (line.closing ? money(ever(line)) : ""),
       cell: (line) => (line.closing ? ever(line) / 10_000 : ""),
     },

@@ -20,7 +20,9 @@ export function CoinAcceptors({ tills }: { readonly tills: readonly TillView[] }
       {tills.map((till) => (
         <Stack key={till.name} gap={4}>
           <Group justify="space-between">
-            <Text size="sm">{[till.title, till.box, say("till.holds", { amount: money(till.held.cash) })].join(" · ")}</Text>
+            <Text size="sm">
+              {[till.title, till.box, say("till.holds", { amount: money(till.held.cash) })].join(" · ")}
+            </Text>
             <Button size="xs" variant="default" disabled={!till.here} onClick={() => choose(till.name)}>
               {say("coins.count")}
             </Button>
@@ -58,7 +60,8 @@ function CountForm({ till, close }: { readonly till: TillView; readonly close: (
   const [left, setLeft] = useState<number | undefined>(0);
   const [sure, setSure] = useState(false);
   const { mutate, error, isPending } = useMoneyAct(
-    (body: { cash: number; left: number }, key) => ask("POST /api/v1/tills/{till}/count", { params: { till: till.name }, body, key }),
+    (body: { cash: number; left: number }, key) =>
+      ask("POST /api/v1/tills/{till}/count", { params: { till: till.name }, body, key }),
     close,
   );
   const difference = (cash ?? 0) - till.held.cash;
@@ -81,7 +84,12 @@ function CountForm({ till, close }: { readonly till: TillView; readonly close: (
           }}
           data-autofocus
         />
-        <MoneyInput label={say("coins.left")} description={say("coins.left.hint")} first={0} onAmount={setLeft} />
+        <MoneyInput
+          label={say("coins.left")}
+          description={say("coins.left.hint")}
+          first={0}
+          onAmount={setLeft}
+        />
         {sure && (
           <Alert color="yellow" role="alert">
             {say(difference > 0 ? "till.too-much" : "till.missing", { amount: money(Math.abs(difference)) })}

@@ -37,7 +37,8 @@ function EmptyForm({ till, close }: Omit<Props, "opened">) {
   const first: Amounts = { cash: till.beyond, cheque: till.held.cheque, card: till.held.card };
   const [amounts, setAmounts] = useState(first);
   const { mutate, error, isPending } = useMoneyAct(
-    (body: Amounts, key) => ask("POST /api/v1/tills/{till}/deposits", { params: { till: till.name }, body: given(body), key }),
+    (body: Amounts, key) =>
+      ask("POST /api/v1/tills/{till}/deposits", { params: { till: till.name }, body: given(body), key }),
     close,
   );
   return (
@@ -117,7 +118,12 @@ function CountForm({ till }: Pick<Props, "till">) {
             {...(i === 0 ? { "data-autofocus": true } : {})}
           />
         ))}
-        <MoneyInput label={say("till.left")} description={say("till.left.hint")} first={float} onAmount={setLeft} />
+        <MoneyInput
+          label={say("till.left")}
+          description={say("till.left.hint")}
+          first={float}
+          onAmount={setLeft}
+        />
         {sure && (
           <Alert color="yellow" role="alert">
             {say(difference > 0 ? "till.too-much" : "till.missing", { amount: money(Math.abs(difference)) })}

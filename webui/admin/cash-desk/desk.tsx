@@ -31,9 +31,14 @@ export function CashDesk() {
   const [search, setSearch] = useSearchParams();
   const { data, error, refetch } = useQuery(tillsAsked);
   if (error && !data) return <Failed error={error} again={() => void refetch()} />;
-  const [automatic, manned] = [true, false].map((is) => (data?.tills ?? []).filter((till) => till.automatic === is));
+  const [automatic, manned] = [true, false].map((is) =>
+    (data?.tills ?? []).filter((till) => till.automatic === is),
+  );
   const here = (manned ?? []).filter((till) => till.here);
-  const till = here.find(({ name }) => name === search.get("till")) ?? here.find(({ open }) => open?.by === login) ?? here[0];
+  const till =
+    here.find(({ name }) => name === search.get("till")) ??
+    here.find(({ open }) => open?.by === login) ??
+    here[0];
   return (
     <>
       <PageHead title={till ? say("till.named", { name: till.title }) : say("admin.page.cash-desk")}>
@@ -87,7 +92,11 @@ function Closing({ till }: { readonly till: TillView }) {
       <Button variant="default" onClick={() => open("empty")}>
         {say("till.empty")}
       </Button>
-      <Button variant="default" leftSection={<IconCashRegister size={18} aria-hidden />} onClick={() => open("count")}>
+      <Button
+        variant="default"
+        leftSection={<IconCashRegister size={18} aria-hidden />}
+        onClick={() => open("count")}
+      >
         {say("till.count")}
       </Button>
       <EmptyTill till={till} opened={form === "empty"} close={() => open(undefined)} />
@@ -105,7 +114,11 @@ function Opening({ till }: { readonly till: TillView }) {
   const topped = isMore ? typedTopped : undefined;
   const difference = left === 0 || float === undefined ? 0 : float - left - (topped ?? 0);
   const { mutate, error, isPending } = useMoneyAct((amount: number, key) =>
-    ask("POST /api/v1/tills/{till}/opening", { params: { till: till.name }, body: { float: amount, ...(topped ? { topped } : {}) }, key }),
+    ask("POST /api/v1/tills/{till}/opening", {
+      params: { till: till.name },
+      body: { float: amount, ...(topped ? { topped } : {}) },
+      key,
+    }),
   );
   return (
     <Section title={say("till.open")}>
@@ -126,11 +139,18 @@ function Opening({ till }: { readonly till: TillView }) {
             autoFocus
           />
           {isMore && (
-            <MoneyInput w={220} label={say("till.topped")} onAmount={setTopped} {...(typedTopped ? { first: typedTopped } : {})} />
+            <MoneyInput
+              w={220}
+              label={say("till.topped")}
+              onAmount={setTopped}
+              {...(typedTopped ? { first: typedTopped } : {})}
+            />
           )}
           <div role="status">
             {difference !== 0 && (
-              <Alert color="yellow">{say("till.float.differs", { left: money(left), amount: money(difference) })}</Alert>
+              <Alert color="yellow">
+                {say("till.float.differs", { left: money(left), amount: money(difference) })}
+              </Alert>
             )}
           </div>
           <ProblemNotice error={error} />

@@ -23,7 +23,10 @@ interface ListChoices {
 type ImportedBatch = ClientAnswer<Contract["POST /api/v1/vouchers/file"]>;
 
 const send = (to: string, { file, columns, dates }: ListChoices): Promise<unknown> =>
-  sendList(to, file, { ...(columns === undefined ? {} : { columns }), ...(dates === "list" ? {} : { dates }) });
+  sendList(to, file, {
+    ...(columns === undefined ? {} : { columns }),
+    ...(dates === "list" ? {} : { dates }),
+  });
 
 export function ImportVouchers() {
   const { say } = useWords();
@@ -32,7 +35,9 @@ export function ImportVouchers() {
     mutationFn: async (choices: ListChoices) =>
       setRead({ choices, preview: (await send("/api/v1/vouchers/preview", choices)) as VoucherListPreview }),
   });
-  const bring = useAct(async (choices: ListChoices) => (await send("/api/v1/vouchers/file", choices)) as ImportedBatch);
+  const bring = useAct(
+    async (choices: ListChoices) => (await send("/api/v1/vouchers/file", choices)) as ImportedBatch,
+  );
   if (bring.data)
     return (
       <Alert color="green" role="status">
@@ -68,7 +73,11 @@ export function ImportVouchers() {
       <RefusedRows rows={preview.problems} count={preview.refusedInAll} />
       <ProblemNotice error={look.error ?? bring.error} />
       <Group>
-        <Button disabled={preview.count === 0 || look.isPending} loading={bring.isPending} onClick={() => bring.mutate(choices)}>
+        <Button
+          disabled={preview.count === 0 || look.isPending}
+          loading={bring.isPending}
+          onClick={() => bring.mutate(choices)}
+        >
           {say("voucher.bring.go", { n: preview.count })}
         </Button>
       </Group>
@@ -78,7 +87,10 @@ export function ImportVouchers() {
 
 function Sums({ preview }: { readonly preview: VoucherListPreview }) {
   const { say, money, count, language } = useWords();
-  const days = new Intl.DateTimeFormat(language === "fr" ? "fr-FR" : "en-GB", { dateStyle: "long", timeZone: "UTC" });
+  const days = new Intl.DateTimeFormat(language === "fr" ? "fr-FR" : "en-GB", {
+    dateStyle: "long",
+    timeZone: "UTC",
+  });
   return (
     <Table>
       <Table.Thead>
@@ -91,7 +103,9 @@ function Sums({ preview }: { readonly preview: VoucherListPreview }) {
       <Table.Tbody>
         {preview.kinds.map(({ amount, ends, count: cards }) => (
           <Table.Tr key={`${amount} ${ends}`}>
-            <Table.Td>{ends === undefined ? say("import.voucher.no-end") : days.format(Date.parse(ends))}</Table.Td>
+            <Table.Td>
+              {ends === undefined ? say("import.voucher.no-end") : days.format(Date.parse(ends))}
+            </Table.Td>
             <Table.Td ta="right">{count(cards)}</Table.Td>
             <Table.Td ta="right">{money(amount)}</Table.Td>
           </Table.Tr>

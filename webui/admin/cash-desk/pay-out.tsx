@@ -26,7 +26,9 @@ export function PayOut({ till, person, done }: Props) {
         key,
       }),
     ({ receipt, balance }, given) =>
-      done(say("till.paid-out", { name: person.name, amount: money(given), balance: money(balance), receipt })),
+      done(
+        say("till.paid-out", { name: person.name, amount: money(given), balance: money(balance), receipt }),
+      ),
   );
   const ready = amount !== undefined && amount > 0 && reason.trim() !== "";
   return (

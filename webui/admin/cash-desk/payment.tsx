@@ -1,5 +1,14 @@
 // One payment: a card reader types the number and Enter, the cashier the amount and Enter. The next person can come at once.
-import { Alert, Button, Group, SegmentedControl, Stack, Text, TextInput, UnstyledButton } from "@mantine/core";
+import {
+  Alert,
+  Button,
+  Group,
+  SegmentedControl,
+  Stack,
+  Text,
+  TextInput,
+  UnstyledButton,
+} from "@mantine/core";
 import { IconArrowLeft, IconCircleCheck, IconSearch } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -62,12 +71,22 @@ const peopleOf = (till: string, search: string) => ({
   queryFn: () => ask("GET /api/v1/tills/{till}/people", { params: { till }, query: { search } }),
 });
 
-function Person({ till, choose }: { readonly till: TillView; readonly choose: (person: TillPersonView) => void }) {
+function Person({
+  till,
+  choose,
+}: {
+  readonly till: TillView;
+  readonly choose: (person: TillPersonView) => void;
+}) {
   const { say, money } = useWords();
   const [typed, setTyped] = useState("");
   const [isNobody, setNobody] = useState(false);
   const search = typed.trim();
-  const { data, error } = useQuery({ ...peopleOf(till.name, search), enabled: search.length > 1, placeholderData: (before) => before });
+  const { data, error } = useQuery({
+    ...peopleOf(till.name, search),
+    enabled: search.length > 1,
+    placeholderData: (before) => before,
+  });
   const people = search.length > 1 ? (data?.people ?? []) : [];
   // A card reader types faster than the box answers: its Enter asks for just this number.
   const enter = async (): Promise<void> => {
@@ -104,7 +123,9 @@ function Person({ till, choose }: { readonly till: TillView; readonly choose: (p
             <span className={classes.name}>
               {person.name}
               <Text component="span" c="dimmed" size="sm">
-                {[person.login === person.name ? undefined : person.login, person.department].filter(Boolean).join(" · ")}
+                {[person.login === person.name ? undefined : person.login, person.department]
+                  .filter(Boolean)
+                  .join(" · ")}
               </Text>
             </span>
             <span className="figures">{money(person.spendable)}</span>
@@ -144,7 +165,12 @@ function Chosen({ till, person, back, done }: ChosenProps) {
               {say("till.credit", { amount: money(person.spendable) })}
             </Text>
           </div>
-          <Button variant="subtle" px="xs" leftSection={<IconArrowLeft size={18} aria-hidden />} onClick={back}>
+          <Button
+            variant="subtle"
+            px="xs"
+            leftSection={<IconArrowLeft size={18} aria-hidden />}
+            onClick={back}
+          >
             {say("till.other")}
           </Button>
         </Group>
@@ -178,9 +204,18 @@ function Amount({ till, person, done }: Omit<ChosenProps, "back">) {
   const [chosen, setChosen] = useState<{ readonly times: number; readonly first?: number }>({ times: 0 });
   const { mutate, error, isPending, failureCount } = useMoneyAct(
     (given: number, key) =>
-      ask("POST /api/v1/tills/{till}/payments", { params: { till: till.name }, body: { login: person.login, amount: given, form }, key }),
+      ask("POST /api/v1/tills/{till}/payments", {
+        params: { till: till.name },
+        body: { login: person.login, amount: given, form },
+        key,
+      }),
     ({ receipt, balance, alone }, given) => {
-      const told = say("till.paid", { name: person.name, amount: money(given), balance: money(balance), receipt });
+      const told = say("till.paid", {
+        name: person.name,
+        amount: money(given),
+        balance: money(balance),
+        receipt,
+      });
       done(alone ? `${told} ${say("cluster.paid-in-alone")}` : told);
     },
   );
@@ -227,8 +262,15 @@ function Amount({ till, person, done }: Omit<ChosenProps, "back">) {
           data={forms.map((value) => ({ value, label: say(`till.form.${value}`) }))}
         />
         <ProblemNotice error={failureCount > 0 && isPending ? undefined : error} />
-        {failureCount > 0 && isPending && <Text role="status">{`${say("page.lost")}. ${say("page.lost.hint")}`}</Text>}
-        <Button type="submit" size="lg" loading={isPending && failureCount === 0} disabled={!ready || isPending}>
+        {failureCount > 0 && isPending && (
+          <Text role="status">{`${say("page.lost")}. ${say("page.lost.hint")}`}</Text>
+        )}
+        <Button
+          type="submit"
+          size="lg"
+          loading={isPending && failureCount === 0}
+          disabled={!ready || isPending}
+        >
           {ready ? say("till.pay.act", { amount: money(amount) }) : say("till.pay")}
         </Button>
       </Stack>

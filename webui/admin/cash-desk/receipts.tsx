@@ -35,8 +35,13 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
     enabled: sought !== "",
     retry: false,
   });
-  const give = useAct((payment: string) => ask("POST /api/v1/tills/{till}/receipts", { params, body: { payment } }), hand);
-  const mail = useAct((payment: string) => ask("POST /api/v1/tills/{till}/receipts", { params, body: { payment, mail: true } }));
+  const give = useAct(
+    (payment: string) => ask("POST /api/v1/tills/{till}/receipts", { params, body: { payment } }),
+    hand,
+  );
+  const mail = useAct((payment: string) =>
+    ask("POST /api/v1/tills/{till}/receipts", { params, body: { payment, mail: true } }),
+  );
   const undo = useAct(
     ({ payment, reason }: { payment: string; reason?: string }) =>
       ask("POST /api/v1/tills/{till}/reversals", { params, body: { payment, ...defined({ reason }) } }),
@@ -148,7 +153,13 @@ function Line({ receipt: { receipt, name, amount, form, at, back }, give, mail, 
   );
 }
 
-function Reason({ receipt, undo }: { readonly receipt: TillReceiptView; readonly undo: (reason: string) => void }) {
+function Reason({
+  receipt,
+  undo,
+}: {
+  readonly receipt: TillReceiptView;
+  readonly undo: (reason: string) => void;
+}) {
   const { say, money } = useWords();
   const [reason, setReason] = useState("");
   return (
@@ -179,7 +190,21 @@ function Reason({ receipt, undo }: { readonly receipt: TillReceiptView; readonly
 
 function Receipt({ receipt }: { readonly receipt: HandedReceiptView }) {
   const { say, money, date, language } = useWords();
-  const { receipt: number, duplicate, till, issuer, name, login, amount, form, at, by, balance, vat, moreVat = [] } = receipt;
+  const {
+    receipt: number,
+    duplicate,
+    till,
+    issuer,
+    name,
+    login,
+    amount,
+    form,
+    at,
+    by,
+    balance,
+    vat,
+    moreVat = [],
+  } = receipt;
   const rates = vat ? [vat, ...moreVat] : [];
   return (
     <Stack>
@@ -196,9 +221,20 @@ function Receipt({ receipt }: { readonly receipt: HandedReceiptView }) {
               [say("portal.receipt.for"), name === login ? name : `${name} (${login})`],
               [say("till.form"), say(`till.form.${form}`)],
               [say("portal.receipt.by"), `${by}, ${till}`],
-              ...(vat ? [[say("portal.receipt.net"), money(amount - rates.reduce((sum, each) => sum + each.amount, 0))] as const] : []),
+              ...(vat
+                ? [
+                    [
+                      say("portal.receipt.net"),
+                      money(amount - rates.reduce((sum, each) => sum + each.amount, 0)),
+                    ] as const,
+                  ]
+                : []),
               ...rates.map(
-                (each) => [say("portal.receipt.vat", { percent: formatPercent(language, each.permille) }), money(each.amount)] as const,
+                (each) =>
+                  [
+                    say("portal.receipt.vat", { percent: formatPercent(language, each.permille) }),
+                    money(each.amount),
+                  ] as const,
               ),
               [say("portal.receipt.total"), <strong key="total">{money(amount)}</strong>],
               [say("till.balance"), money(balance)],
@@ -207,7 +243,11 @@ function Receipt({ receipt }: { readonly receipt: HandedReceiptView }) {
         </Stack>
       </article>
       <Group>
-        <Button leftSection={<IconPrinter size={18} aria-hidden />} onClick={() => window.print()} data-autofocus>
+        <Button
+          leftSection={<IconPrinter size={18} aria-hidden />}
+          onClick={() => window.print()}
+          data-autofocus
+        >
           {say("till.print")}
         </Button>
       </Group>

@@ -25,15 +25,25 @@ export function Tills({ tills }: { readonly tills: readonly TillView[] }) {
       {tills.map((till) => (
         <Group key={till.name} justify="space-between">
           <Text size="sm">
-            {[till.title, till.box, say("till.holds", { amount: money(till.held.cash + till.held.cheque + till.held.card) })].join(" · ")}
+            {[
+              till.title,
+              till.box,
+              say("till.holds", { amount: money(till.held.cash + till.held.cheque + till.held.card) }),
+            ].join(" · ")}
           </Text>
           <Button size="xs" variant="default" onClick={() => choose(till)}>
             {say("till.change")}
           </Button>
         </Group>
       ))}
-      <Aside title={say(chosen === "new" ? "till.add" : "till.change")} opened={chosen !== undefined} close={() => choose(undefined)}>
-        {chosen !== undefined && <TillForm till={chosen === "new" ? undefined : chosen} close={() => choose(undefined)} />}
+      <Aside
+        title={say(chosen === "new" ? "till.add" : "till.change")}
+        opened={chosen !== undefined}
+        close={() => choose(undefined)}
+      >
+        {chosen !== undefined && (
+          <TillForm till={chosen === "new" ? undefined : chosen} close={() => choose(undefined)} />
+        )}
       </Aside>
     </Section>
   );
@@ -58,7 +68,10 @@ function TillForm({ till, close }: { readonly till: TillView | undefined; readon
   const version = till?.version ?? 0;
   const save = useAct(
     () =>
-      ask("PUT /api/v1/tills/{till}", { params: { till: name }, body: { title: title.trim(), mostHeld: mostHeld ?? 0, paysOut, version } }),
+      ask("PUT /api/v1/tills/{till}", {
+        params: { till: name },
+        body: { title: title.trim(), mostHeld: mostHeld ?? 0, paysOut, version },
+      }),
     close,
   );
   const remove = useAct(() => ask("DELETE /api/v1/tills/{till}", { params: { till: name } }), close);

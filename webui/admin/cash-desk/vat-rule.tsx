@@ -20,14 +20,24 @@ function RuleForm({ rule }: { readonly rule: ClientAnswer<Contract["GET /api/v1/
   const [due, setDue] = useState(rule.due);
   const [percent, setPercent] = useState<number | string>(rule.permille / 10);
   const permille = Math.round(Number(percent) * 10);
-  const save = useAct(() => ask("PUT /api/v1/ledger/vat-rule", { body: { due, permille, version: rule.version ?? 0 } }));
+  const save = useAct(() =>
+    ask("PUT /api/v1/ledger/vat-rule", { body: { due, permille, version: rule.version ?? 0 } }),
+  );
   return (
     <Section title={say("vat.due")}>
       <Stack gap="sm">
-        <Radio.Group aria-label={say("vat.due")} value={due} onChange={(value) => setDue(value === "payment" ? "payment" : "print")}>
+        <Radio.Group
+          aria-label={say("vat.due")}
+          value={due}
+          onChange={(value) => setDue(value === "payment" ? "payment" : "print")}
+        >
           <Stack gap="xs">
             <Radio value="print" label={say("vat.with-print")} description={say("vat.with-print.hint")} />
-            <Radio value="payment" label={say("vat.with-payment")} description={say("vat.with-payment.hint")} />
+            <Radio
+              value="payment"
+              label={say("vat.with-payment")}
+              description={say("vat.with-payment.hint")}
+            />
           </Stack>
         </Radio.Group>
         {due === "payment" && (
@@ -44,7 +54,11 @@ function RuleForm({ rule }: { readonly rule: ClientAnswer<Contract["GET /api/v1/
         )}
         <ProblemNotice error={save.error} />
         <Group>
-          <Button loading={save.isPending} disabled={due === rule.due && permille === rule.permille} onClick={() => save.mutate()}>
+          <Button
+            loading={save.isPending}
+            disabled={due === rule.due && permille === rule.permille}
+            onClick={() => save.mutate()}
+          >
             {say("page.save")}
           </Button>
         </Group>

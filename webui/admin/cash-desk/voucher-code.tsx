@@ -16,8 +16,16 @@ export function VoucherCode({ person, done }: Props) {
   const { say, money } = useWords();
   const [code, setCode] = useState("");
   const { mutate, error, isPending } = useMoneyAct(
-    (typed: string, key) => ask("POST /api/v1/users/{login}/vouchers", { params: { login: person.login }, body: { code: typed }, key }),
-    ({ amount, balance }) => done(say("voucher.redeemed-for", { name: person.name, amount: money(amount), balance: money(balance) })),
+    (typed: string, key) =>
+      ask("POST /api/v1/users/{login}/vouchers", {
+        params: { login: person.login },
+        body: { code: typed },
+        key,
+      }),
+    ({ amount, balance }) =>
+      done(
+        say("voucher.redeemed-for", { name: person.name, amount: money(amount), balance: money(balance) }),
+      ),
   );
   return (
     <form

@@ -23,7 +23,10 @@ export function Vouchers() {
   const words = useWords();
   const { say } = words;
   const beside = useBeside();
-  const { data, error, refetch } = useQuery({ queryKey: ["vouchers"], queryFn: () => ask("GET /api/v1/vouchers") });
+  const { data, error, refetch } = useQuery({
+    queryKey: ["vouchers"],
+    queryFn: () => ask("GET /api/v1/vouchers"),
+  });
   const end = useAct((batch: string) => ask("DELETE /api/v1/vouchers/{batch}", { params: { batch } }));
   const [isImporting, setImporting] = useState(false);
   const columns = useMemo(() => columnsIn(words, (batch) => end.mutate(batch)), [words, end.mutate]);
@@ -31,7 +34,11 @@ export function Vouchers() {
   return (
     <>
       <PageHead title={say("admin.page.vouchers")} hint={say("voucher.hint")}>
-        <Button variant="default" leftSection={<IconUpload size={18} aria-hidden />} onClick={() => setImporting(true)}>
+        <Button
+          variant="default"
+          leftSection={<IconUpload size={18} aria-hidden />}
+          onClick={() => setImporting(true)}
+        >
           {say("voucher.bring")}
         </Button>
         <Button onClick={beside.add}>{say("voucher.add")}</Button>
@@ -71,7 +78,11 @@ function BatchForm() {
         <Alert color="green" role="status">
           {say("voucher.made", { n: make.data.batch.count })}
         </Alert>
-        <Button component="a" href={sheetsOf(make.data.batch.id)} leftSection={<IconDownload size={18} aria-hidden />}>
+        <Button
+          component="a"
+          href={sheetsOf(make.data.batch.id)}
+          leftSection={<IconDownload size={18} aria-hidden />}
+        >
           {say("voucher.sheets")}
         </Button>
       </Stack>
@@ -93,7 +104,14 @@ function BatchForm() {
           data-autofocus
         />
         <MoneyInput label={say("voucher.value")} onAmount={setAmount} />
-        <NumberInput label={say("voucher.count")} value={count} onChange={setCount} min={1} max={5_000} allowDecimal={false} />
+        <NumberInput
+          label={say("voucher.count")}
+          value={count}
+          onChange={setCount}
+          min={1}
+          max={5_000}
+          allowDecimal={false}
+        />
         <EndInput label={say("voucher.until")} change={setEnd} />
         <ProblemNotice error={make.error} />
         <Group>
@@ -106,20 +124,33 @@ function BatchForm() {
   );
 }
 
-function columnsIn({ say, money, count, when }: Words, end: (batch: string) => void): Column<VoucherBatchView>[] {
+function columnsIn(
+  { say, money, count, when }: Words,
+  end: (batch: string) => void,
+): Column<VoucherBatchView>[] {
   return [
     { key: "title", head: say("voucher.purpose"), text: ({ title }) => title },
     {
-      ...{ key: "amount", head: say("voucher.value"), figures: true },
+      key: "amount",
+      head: say("voucher.value"),
+      figures: true,
       text: ({ amount }) => (amount === undefined ? say("voucher.mixed") : money(amount)),
       sort: ({ amount = 0 }) => amount,
     },
     {
-      ...{ key: "used", head: say("voucher.used"), figures: true },
+      key: "used",
+      head: say("voucher.used"),
+      figures: true,
       text: ({ used, count: all }) => `${count(used)} / ${count(all)}`,
       sort: ({ used }) => used,
     },
-    { ...{ key: "open", head: say("voucher.open"), figures: true }, text: ({ open }) => money(open), sort: ({ open }) => open },
+    {
+      key: "open",
+      head: say("voucher.open"),
+      figures: true,
+      text: ({ open }) => money(open),
+      sort: ({ open }) => open,
+    },
     {
       key: "until",
       head: say("voucher.until"),

@@ -42,10 +42,18 @@ export function topUp({ say, money }: Words, user: UserView, amount: Amount, giv
       reason,
     }),
     act: async (key) => {
-      const now = await ask("POST /api/v1/users/{login}/top-ups", { params, body: { amount, reason } as never, key });
+      const now = await ask("POST /api/v1/users/{login}/top-ups", {
+        params,
+        body: { amount, reason } as never,
+        key,
+      });
       const undoing = newKey();
       return {
-        sentence: say("admin.credit.top-up.done", { name, amount: money(amount), balance: money(now.balance) }),
+        sentence: say("admin.credit.top-up.done", {
+          name,
+          amount: money(amount),
+          balance: money(now.balance),
+        }),
         // Rows of the ledger stay: the undo is a row of its own.
         undo: () =>
           ask("POST /api/v1/users/{login}/adjustments", {
@@ -61,7 +69,12 @@ export function topUp({ say, money }: Words, user: UserView, amount: Amount, giv
 export type PricedPlace = JobPlace & { readonly price: number };
 
 /** Builds the command that releases a job at a printer, for the price shown. */
-export function release(words: Words, job: JobView & { readonly login: string }, place: PricedPlace, state: string): PaletteCommand {
+export function release(
+  words: Words,
+  job: JobView & { readonly login: string },
+  place: PricedPlace,
+  state: string,
+): PaletteCommand {
   const { say, money, printerName } = words;
   const number = numberOf(job);
   const { printer, price: shown } = place;
@@ -79,8 +92,14 @@ export function release(words: Words, job: JobView & { readonly login: string },
     }),
     act: async (key) => {
       const body = { printer, shown };
-      const { reserved } = await ask("POST /api/v1/jobs/{job}/release", { params: { job: job.id }, body, key });
-      return { sentence: say("acts.jobs.released", { n: 1, printer: printerName(printer), amount: money(reserved) }) };
+      const { reserved } = await ask("POST /api/v1/jobs/{job}/release", {
+        params: { job: job.id },
+        body,
+        key,
+      });
+      return {
+        sentence: say("acts.jobs.released", { n: 1, printer: printerName(printer), amount: money(reserved) }),
+      };
     },
   };
 }
@@ -94,12 +113,20 @@ export function remove(words: Words, job: JobView, reason: string): PaletteComma
     id: `delete ${job.id}`,
     name: say("admin.find.delete.it", { number }),
     more: job.login ?? job.named,
-    sentence: say("admin.find.delete.sure", { number, title: titleOf(words, job), login: job.login ?? job.named, reason }),
+    sentence: say("admin.find.delete.sure", {
+      number,
+      title: titleOf(words, job),
+      login: job.login ?? job.named,
+      reason,
+    }),
     act: async () => {
-      const { pending, sentence = say("acts.jobs.deleted", { n: 1 }) } = await ask("DELETE /api/v1/jobs/{job}", {
-        params,
-        query: { reason, undo: undoWithinS },
-      });
+      const { pending, sentence = say("acts.jobs.deleted", { n: 1 }) } = await ask(
+        "DELETE /api/v1/jobs/{job}",
+        {
+          params,
+          query: { reason, undo: undoWithinS },
+        },
+      );
       if (!pending) return { sentence };
       return {
         sentence,

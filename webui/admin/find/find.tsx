@@ -27,7 +27,13 @@ export function Find() {
     else if (!event.repeat) doing.act(deed);
   };
   return (
-    <Combobox store={box} onOptionSubmit={choose} withinPortal={false} width="min(480px, calc(100vw - 32px))" position="bottom-start">
+    <Combobox
+      store={box}
+      onOptionSubmit={choose}
+      withinPortal={false}
+      width="min(480px, calc(100vw - 32px))"
+      position="bottom-start"
+    >
       <Combobox.Target withExpandedAttribute>
         <TextInput
           ref={field}
@@ -55,8 +61,12 @@ export function Find() {
         />
       </Combobox.Target>
       {/* Said while the hands stay in the field. */}
-      <VisuallyHidden role="status">{deed ? `${deed.sentence} ${say("admin.find.enter")}` : (finding.says ?? "")}</VisuallyHidden>
-      <Combobox.Dropdown>{deed ? <Confirm deed={deed} doing={doing} back={back} /> : <Choices {...finding} />}</Combobox.Dropdown>
+      <VisuallyHidden role="status">
+        {deed ? `${deed.sentence} ${say("admin.find.enter")}` : (finding.says ?? "")}
+      </VisuallyHidden>
+      <Combobox.Dropdown>
+        {deed ? <Confirm deed={deed} doing={doing} back={back} /> : <Choices {...finding} />}
+      </Combobox.Dropdown>
     </Combobox>
   );
 }
@@ -107,7 +117,8 @@ const idOf = (found: SearchResult): string =>
 
 function Choices({ groups, says }: Finding) {
   const { say } = useWords();
-  if (groups.length === 0) return <Combobox.Empty className={classes.says}>{says ?? say("admin.find.none")}</Combobox.Empty>;
+  if (groups.length === 0)
+    return <Combobox.Empty className={classes.says}>{says ?? say("admin.find.none")}</Combobox.Empty>;
   return (
     <Combobox.Options mah={420} style={{ overflowY: "auto" }} aria-label={say("admin.find")}>
       {groups.map(({ title, found }) => (

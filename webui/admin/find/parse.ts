@@ -15,7 +15,15 @@ export type ParsedCommand =
   | { readonly act: "why"; readonly who: string }
   | {
       readonly act: Act;
-      readonly lacks: "who" | "amount" | "wrong" | "positive" | "number" | "number-wrong" | "reason" | "person";
+      readonly lacks:
+        | "who"
+        | "amount"
+        | "wrong"
+        | "positive"
+        | "number"
+        | "number-wrong"
+        | "reason"
+        | "person";
       readonly typed: string;
     };
 
@@ -31,7 +39,8 @@ export function readWish(verbs: Verbs, typed: string): ParsedCommand | undefined
     const verb = verbs[act].find((each) => plain(text).startsWith(`${plain(each)} `));
     if (verb === undefined) continue;
     const words = text.slice(verb.length).trim().split(/\s+/).filter(Boolean);
-    if (act === "why") return words.length === 0 ? { act, lacks: "person", typed: "" } : { act, who: words.join(" ") };
+    if (act === "why")
+      return words.length === 0 ? { act, lacks: "person", typed: "" } : { act, who: words.join(" ") };
     return act === "top-up" ? topUp(words) : ofJob(act, words);
   }
   return undefined;
@@ -44,7 +53,10 @@ function topUp(words: readonly string[]): ParsedCommand {
   // The user comes first, and a login may be digits.
   const at = words.findIndex((word, i) => i > 0 && readFactor(word) !== undefined);
   const last = words.at(-1) ?? "";
-  if (at === -1) return words.length > 1 && /\d/.test(last) ? { act, lacks: "wrong", typed: last } : { act, lacks: "amount", typed: "" };
+  if (at === -1)
+    return words.length > 1 && /\d/.test(last)
+      ? { act, lacks: "wrong", typed: last }
+      : { act, lacks: "amount", typed: "" };
   // "1 234,50 €" is one amount.
   let end = at + 1;
   while (/^\d{3}([.,]\d{1,4})?$/.test(words[end] ?? "") && /^\d{1,3}$/.test(words[at] ?? "")) end += 1;
@@ -52,7 +64,12 @@ function topUp(words: readonly string[]): ParsedCommand {
   if (amount === undefined) return { act, lacks: "wrong", typed: words.slice(at, end).join(" ") };
   if (amount <= 0) return { act, lacks: "positive", typed: words[at] ?? "" };
   if (/^\p{Sc}$/u.test(words[end] ?? "")) end += 1;
-  return { act, who: words.slice(0, at).join(" "), amount, reason: words.slice(end).join(" ").slice(0, longestReason) };
+  return {
+    act,
+    who: words.slice(0, at).join(" "),
+    amount,
+    reason: words.slice(end).join(" ").slice(0, longestReason),
+  };
 }
 
 function ofJob(act: "release" | "delete", words: readonly string[]): ParsedCommand {
@@ -62,5 +79,7 @@ function ofJob(act: "release" | "delete", words: readonly string[]): ParsedComma
   if (!jobNumber.test(number) || (act === "delete" && jobNumber.test(rest[0] ?? "")))
     return { act, lacks: "number-wrong", typed: words.join(" ") };
   if (act === "release") return { act, number, printer: rest.join(" ") };
-  return rest.length === 0 ? { act, lacks: "reason", typed: "" } : { act, number, reason: rest.join(" ").slice(0, longestReason) };
+  return rest.length === 0
+    ? { act, lacks: "reason", typed: "" }
+    : { act, number, reason: rest.join(" ").slice(0, longestReason) };
 }

@@ -41,7 +41,11 @@ export function useFound(typed: string): Finding {
   const told = useTold(typed);
   const things = useThings(told ? "" : typed.trim());
   if (!told) return { groups: things };
-  const people = told.people?.map(({ login, name }) => ({ at: accountAt(login), name: say("admin.find.why.of", { name }), more: login }));
+  const people = told.people?.map(({ login, name }) => ({
+    at: accountAt(login),
+    name: say("admin.find.why.of", { name }),
+    more: login,
+  }));
   if (people) return { groups: [{ title: say("timeline.title"), found: people }] };
   const found = told.deeds.map((deed) => ({ name: deed.name, more: deed.more, deed }));
   return { groups: found.length > 0 ? [{ title: say("admin.find.acts"), found }] : [], says: told.says };
@@ -50,7 +54,8 @@ export function useFound(typed: string): Finding {
 const headingsAsked = (language: string) =>
   queryOptions({
     queryKey: ["manual", language],
-    queryFn: async ({ signal }) => (await (await fetch(`/help/${language}/words.json`, { signal })).json()) as readonly Entry[],
+    queryFn: async ({ signal }) =>
+      (await (await fetch(`/help/${language}/words.json`, { signal })).json()) as readonly Entry[],
     staleTime: Number.POSITIVE_INFINITY,
   });
 
@@ -70,9 +75,19 @@ function useLists(search: string) {
   const { data: printers = [] } = useQuery({ ...printersAsked, enabled: seesPrinters });
   const { data: queues = [] } = useQuery({ ...queuesAsked, enabled: changesPrinters });
   const { data: terminals = [] } = useQuery({ ...terminalsAsked, enabled: changesPrinters });
-  const { data: settings } = useQuery({ ...settingsAsked(language), enabled: isLong && may("settings.change") });
+  const { data: settings } = useQuery({
+    ...settingsAsked(language),
+    enabled: isLong && may("settings.change"),
+  });
   const { data: headings = [] } = useQuery({ ...headingsAsked(language), enabled: isLong });
-  return { users: data?.users ?? [], printers, queues, terminals, settings: settings?.settings ?? [], headings };
+  return {
+    users: data?.users ?? [],
+    printers,
+    queues,
+    terminals,
+    settings: settings?.settings ?? [],
+    headings,
+  };
 }
 
 function useThings(text: string): readonly FoundGroup[] {
@@ -82,7 +97,8 @@ function useThings(text: string): readonly FoundGroup[] {
   const verbs = useVerbs();
   const [search] = useDebouncedValue(text.slice(0, 64), 120);
   const { users, printers, queues, terminals, settings, headings } = useLists(search);
-  const has = (...of: (string | undefined)[]): boolean => of.some((one) => plain(one ?? "").includes(plain(text)));
+  const has = (...of: (string | undefined)[]): boolean =>
+    of.some((one) => plain(one ?? "").includes(plain(text)));
   const matching = <T>(all: readonly T[], of: (one: T) => (string | undefined)[]): T[] =>
     text === "" ? [] : all.filter((one) => has(...of(one))).slice(0, most);
   const wanted = text.length < leastLetters ? [] : plainWords(text).split(" ").filter(Boolean);
@@ -104,7 +120,11 @@ function useThings(text: string): readonly FoundGroup[] {
     },
     {
       title: say("admin.page.queues"),
-      found: matching(queues, ({ name }) => [name]).map(({ name, mode }) => ({ at: queueAt(name), name, more: say(`mode.${mode}`) })),
+      found: matching(queues, ({ name }) => [name]).map(({ name, mode }) => ({
+        at: queueAt(name),
+        name,
+        more: say(`mode.${mode}`),
+      })),
     },
     {
       title: say("admin.page.terminals"),
@@ -116,7 +136,10 @@ function useThings(text: string): readonly FoundGroup[] {
     },
     {
       title: say("admin.page.jobs"),
-      found: jobNumber.test(text) && may("jobs.see") ? [{ at: jobAt(text), name: say("admin.job", { number: text }) }] : [],
+      found:
+        jobNumber.test(text) && may("jobs.see")
+          ? [{ at: jobAt(text), name: say("admin.job", { number: text }) }]
+          : [],
     },
     {
       title: say("admin.find.pages"),
@@ -127,11 +150,13 @@ function useThings(text: string): readonly FoundGroup[] {
     },
     {
       title: say("admin.page.settings"),
-      found: (text.length < leastLetters ? [] : matching(settings, ({ name, label }) => [name, label])).map(({ name, label, section }) => ({
-        at: settingAt(name),
-        name: label,
-        more: section,
-      })),
+      found: (text.length < leastLetters ? [] : matching(settings, ({ name, label }) => [name, label])).map(
+        ({ name, label, section }) => ({
+          at: settingAt(name),
+          name: label,
+          more: section,
+        }),
+      ),
     },
     {
       title: say("admin.find.help"),
@@ -151,6 +176,8 @@ function hintsFor(words: Words, verbs: Verbs, text: string): SearchResult[] {
   return acts.flatMap((act) => {
     const verb = verbs[act].find((each) => plain(each).startsWith(plain(text)));
     const example = words.say(`admin.find.${act}.example`);
-    return verb === undefined ? [] : [{ type: `${verb} `, name: example, more: words.say(`admin.find.${act}.what`) }];
+    return verb === undefined
+      ? []
+      : [{ type: `${verb} `, name: example, more: words.say(`admin.find.${act}.what`) }];
   });
 }

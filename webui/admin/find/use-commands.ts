@@ -27,14 +27,25 @@ const most = 8;
 /** Pause in typing before the box is asked. */
 const pauseMs = 120;
 
-const permissionFor = { why: "people.see", "top-up": "money.add", release: "jobs.release", delete: "jobs.change" } as const;
+const permissionFor = {
+  why: "people.see",
+  "top-up": "money.add",
+  release: "jobs.release",
+  delete: "jobs.change",
+} as const;
 
 /** Words for the acts that the user may do. */
 export function useVerbs(): Verbs {
   const { say } = useWords();
   const may = usePermissions();
-  const verbsOf = (act: Act): readonly string[] => (may(permissionFor[act]) ? say(`admin.find.${act}`).split(", ") : []);
-  return { why: verbsOf("why"), "top-up": verbsOf("top-up"), release: verbsOf("release"), delete: verbsOf("delete") };
+  const verbsOf = (act: Act): readonly string[] =>
+    may(permissionFor[act]) ? say(`admin.find.${act}`).split(", ") : [];
+  return {
+    why: verbsOf("why"),
+    "top-up": verbsOf("top-up"),
+    release: verbsOf("release"),
+    delete: verbsOf("delete"),
+  };
 }
 
 /** Finds the commands that typed text means; undefined where it names no act. */
@@ -61,37 +72,60 @@ export function useTold(typed: string): CommandMatches | undefined {
   if (wish.act === "top-up" || wish.act === "why") {
     // Until the box was asked about this very name no other user is offered in its place.
     if (who !== wish.who.slice(0, 64) || people.isPlaceholderData || !people.data) return { deeds: [] };
-    const found = people.data.users.toSorted((a, b) => Number(b.login === plain(who)) - Number(a.login === plain(who)));
+    const found = people.data.users.toSorted(
+      (a, b) => Number(b.login === plain(who)) - Number(a.login === plain(who)),
+    );
     if (wish.act === "why")
-      return found.length > 0 ? { deeds: [], people: found } : { deeds: [], says: words.say("admin.find.nobody", { who: wish.who }) };
+      return found.length > 0
+        ? { deeds: [], people: found }
+        : { deeds: [], says: words.say("admin.find.nobody", { who: wish.who }) };
     const deeds = found.map((user) => topUp(words, user, wish.amount, wish.reason));
     return deeds.length > 0 ? { deeds } : { deeds, says: words.say("admin.find.nobody", { who: wish.who }) };
   }
   if (number !== wish.number) return { deeds: [] };
-  if (job.error && !job.data) return { deeds: [], says: job.error instanceof Problem ? job.error.message : words.say("page.lost") };
+  if (job.error && !job.data)
+    return { deeds: [], says: job.error instanceof Problem ? job.error.message : words.say("page.lost") };
   if (!job.data) return { deeds: [] };
-  if (!job.data.held) return { deeds: [], says: words.say("admin.find.over", { number, word: stateLabelOf(words, job.data).word }) };
-  return wish.act === "delete" ? { deeds: [remove(words, job.data, wish.reason)] } : released(words, job.data, wish.printer, wordOf);
+  if (!job.data.held)
+    return {
+      deeds: [],
+      says: words.say("admin.find.over", { number, word: stateLabelOf(words, job.data).word }),
+    };
+  return wish.act === "delete"
+    ? { deeds: [remove(words, job.data, wish.reason)] }
+    : released(words, job.data, wish.printer, wordOf);
 }
 
 type Job = JobView & { readonly places?: readonly JobPlace[] };
 
-function released(words: Words, job: Job, printer: string, wordOf: (state: string) => string): CommandMatches {
+function released(
+  words: Words,
+  job: Job,
+  printer: string,
+  wordOf: (state: string) => string,
+): CommandMatches {
   const { say, money, printerName } = words;
   const { login } = job;
   const number = numberOf(job);
   const no = (says: string): CommandMatches => ({ deeds: [], says });
   if (login === undefined) return no(say("admin.find.unclaimed", { number }));
   if (!job.places) return no(job.sentence ?? say("admin.find.checking", { number }));
-  const wanted = job.places.filter((place) => plain(`${place.printer} ${printerName(place.printer)}`).includes(plain(printer)));
-  if (wanted.length === 0) return no(say(printer === "" ? "admin.find.nowhere" : "admin.find.nowhere.of", { number, printer }));
+  const wanted = job.places.filter((place) =>
+    plain(`${place.printer} ${printerName(place.printer)}`).includes(plain(printer)),
+  );
+  if (wanted.length === 0)
+    return no(say(printer === "" ? "admin.find.nowhere" : "admin.find.nowhere.of", { number, printer }));
   const owned = { ...job, login };
   const deeds = wanted
-    .filter((place): place is PricedPlace => place.price !== undefined && place.missing === undefined && place.sentence === undefined)
+    .filter(
+      (place): place is PricedPlace =>
+        place.price !== undefined && place.missing === undefined && place.sentence === undefined,
+    )
     .map((place) => release(words, owned, place, wordOf(place.state)));
   if (deeds.length > 0) return { deeds };
   const [nearest] = wanted;
-  if (nearest?.missing !== undefined) return no(say("admin.find.short", { login, missing: money(nearest.missing), number }));
+  if (nearest?.missing !== undefined)
+    return no(say("admin.find.short", { login, missing: money(nearest.missing), number }));
   return no(nearest?.sentence ?? say("admin.find.nowhere", { number }));
 }
 

@@ -12,7 +12,9 @@ import type { StepProps } from "./step-props.ts";
 export function Calibration({ run, step, next, back }: StepProps) {
   const { say } = useWords();
   const printer = run.printer ?? "";
-  const { mutate, data, error, isPending } = useAct(() => ask("POST /api/v1/printers/{printer}/calibration", { params: { printer } }));
+  const { mutate, data, error, isPending } = useAct(() =>
+    ask("POST /api/v1/printers/{printer}/calibration", { params: { printer } }),
+  );
   const seconds = useSeconds(isPending);
   return (
     <Step title={say("first-run.calibration", { printer })} step={step} {...(back ? { back } : {})}>
@@ -36,7 +38,9 @@ export function Calibration({ run, step, next, back }: StepProps) {
           )}
           {data && (
             <Alert role="status" color="green" icon={<IconCircleCheck aria-hidden />}>
-              {say(data.countsNothing ? "first-run.calibration.nothing" : "first-run.calibration.done", { printer })}
+              {say(data.countsNothing ? "first-run.calibration.nothing" : "first-run.calibration.done", {
+                printer,
+              })}
             </Alert>
           )}
           <ProblemNotice error={error} />

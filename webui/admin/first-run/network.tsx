@@ -7,7 +7,12 @@ import type { StepProps } from "./step-props.ts";
 export function Network({ step, next, back }: StepProps) {
   const { say } = useWords();
   return (
-    <Step title={say("first-run.network")} hint={say("first-run.network.hint")} step={step} {...(back ? { back } : {})}>
+    <Step
+      title={say("first-run.network")}
+      hint={say("first-run.network.hint")}
+      step={step}
+      {...(back ? { back } : {})}
+    >
       <NetworkPanel brief />
       <form
         onSubmit={(event) => {

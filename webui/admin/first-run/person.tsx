@@ -15,7 +15,12 @@ const creditFirst = 50_000;
 export function Person({ run, step, next, back }: StepProps) {
   const { say } = useWords();
   return (
-    <Step title={say("first-run.person")} hint={say("first-run.person.hint")} step={step} {...(back ? { back } : {})}>
+    <Step
+      title={say("first-run.person")}
+      hint={say("first-run.person.hint")}
+      step={step}
+      {...(back ? { back } : {})}
+    >
       <Form run={run} next={next} />
     </Step>
   );
@@ -28,7 +33,9 @@ function Form({ run, next }: Pick<StepProps, "run" | "next">) {
   const [credit, setCredit] = useState<number | undefined>(creditFirst);
   const [card, setCard] = useState("");
   const login = typedLogin ?? loginOf(name);
-  const { mutate, error, isPending } = useAdding({ name, login, credit, card }, () => next({ person: login }));
+  const { mutate, error, isPending } = useAdding({ name, login, credit, card }, () =>
+    next({ person: login }),
+  );
   return (
     <form
       onSubmit={(event) => {
@@ -100,7 +107,9 @@ function CardInput({ reader, card, change }: CardProps) {
         autoComplete="off"
         autoCapitalize="none"
         spellCheck={false}
-        rightSection={isRead ? <IconCircleCheck color="var(--mantine-color-green-text)" aria-hidden /> : undefined}
+        rightSection={
+          isRead ? <IconCircleCheck color="var(--mantine-color-green-text)" aria-hidden /> : undefined
+        }
       />
       {isRead && <Text role="status">{say("first-run.person.card.read")}</Text>}
     </>
@@ -131,7 +140,8 @@ function useAdding({ name, login, credit = 0, card }: NewPerson, done: () => voi
         key: key.current,
         body: { amount: credit, reason: say("first-run.person.reason") },
       });
-    if (card.trim() !== "") await ask("POST /api/v1/users/{login}/cards", { params, body: { number: card.trim() } });
+    if (card.trim() !== "")
+      await ask("POST /api/v1/users/{login}/cards", { params, body: { number: card.trim() } });
   }, done);
 }
 
@@ -154,7 +164,10 @@ function useReader(terminal: string | undefined, read: (number: string) => void)
     const leaving = new AbortController();
     const listen = async (): Promise<void> => {
       while (!leaving.signal.aborted) {
-        const { number } = await ask("POST /api/v1/terminals/{terminal}/card-readings", { params: { terminal }, signal: leaving.signal });
+        const { number } = await ask("POST /api/v1/terminals/{terminal}/card-readings", {
+          params: { terminal },
+          signal: leaving.signal,
+        });
         if (number !== undefined && !leaving.signal.aborted) tell.current(number);
       }
     };

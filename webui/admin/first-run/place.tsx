@@ -19,7 +19,12 @@ export function Place(props: StepProps) {
   const { data: place } = useQuery(placeAsked);
   const { step, back } = props;
   return (
-    <Step title={say("first-run.place")} hint={say("first-run.place.hint")} step={step} {...(back ? { back } : {})}>
+    <Step
+      title={say("first-run.place")}
+      hint={say("first-run.place.hint")}
+      step={step}
+      {...(back ? { back } : {})}
+    >
       {place ? <Form place={place} {...props} /> : <Opening />}
     </Step>
   );
@@ -31,7 +36,9 @@ function Form({ place, run, next }: StepProps & { readonly place: LocaleView }) 
   const isFirst = run.step === "place";
   const [language, setLanguage] = useState(isFirst ? read : place.language);
   const [currency, setCurrency] = useState(place.currency);
-  const [zone, setZone] = useState(isFirst ? (Intl.DateTimeFormat().resolvedOptions().timeZone ?? place.zone) : place.zone);
+  const [zone, setZone] = useState(
+    isFirst ? (Intl.DateTimeFormat().resolvedOptions().timeZone ?? place.zone) : place.zone,
+  );
   const currencies = useCurrencies(read);
   const zones = useMemo(() => [...new Set([zone, ...Intl.supportedValuesOf("timeZone")])], [zone]);
   const { mutate, error, isPending } = useAct(
@@ -58,7 +65,11 @@ function Form({ place, run, next }: StepProps & { readonly place: LocaleView }) 
         />
         <Select
           label={say("first-run.currency")}
-          description={place.currencyFixed ? say("first-run.currency.fixed", { currency: place.currency }) : say("first-run.currency.free")}
+          description={
+            place.currencyFixed
+              ? say("first-run.currency.fixed", { currency: place.currency })
+              : say("first-run.currency.free")
+          }
           value={currency}
           onChange={(value) => setCurrency(value ?? currency)}
           data={currencies}
@@ -77,7 +88,11 @@ function Form({ place, run, next }: StepProps & { readonly place: LocaleView }) 
         />
         <ProblemNotice error={error} />
         {isPending && <Text role="status">{say("first-run.waits")}</Text>}
-        <Acts act={say("first-run.next")} loading={isPending} skip={{ word: say("first-run.skip"), go: () => next() }} />
+        <Acts
+          act={say("first-run.next")}
+          loading={isPending}
+          skip={{ word: say("first-run.skip"), go: () => next() }}
+        />
       </Stack>
     </form>
   );

@@ -15,14 +15,20 @@ import type { StepProps } from "./step-props.ts";
 /** The one every printer has that names no other. */
 const usual = "default";
 /** Usual prices of schools, in ten-thousandths. */
-const [monoFirst, colorFirst] = [500, 2000];
+const monoFirst = 500;
+const colorFirst = 2000;
 
 export function Prices(props: StepProps) {
   const { say } = useWords();
   const { data: prices } = useQuery(pricesAsked);
   const { step, back } = props;
   return (
-    <Step title={say("first-run.prices")} hint={say("first-run.prices.hint")} step={step} {...(back ? { back } : {})}>
+    <Step
+      title={say("first-run.prices")}
+      hint={say("first-run.prices.hint")}
+      step={step}
+      {...(back ? { back } : {})}
+    >
       {prices ? <Form price={prices.find(({ name }) => name === usual)} {...props} /> : <Opening />}
     </Step>
   );
@@ -34,7 +40,8 @@ function Form({ price, next }: StepProps & { readonly price: PriceView | undefin
   const [color, setColor] = useState<number | undefined>(price?.color ?? colorFirst);
   const isReady = mono !== undefined && color !== undefined && mono >= 0 && color >= 0;
   const { mutate, error, isPending } = useAct(
-    () => ask("PUT /api/v1/prices/{price}", { params: { price: usual }, body: isReady ? { mono, color } : {} }),
+    () =>
+      ask("PUT /api/v1/prices/{price}", { params: { price: usual }, body: isReady ? { mono, color } : {} }),
     () => next(),
   );
   return (
@@ -46,8 +53,18 @@ function Form({ price, next }: StepProps & { readonly price: PriceView | undefin
     >
       <Stack>
         <SimpleGrid cols={{ base: 1, xs: 2 }}>
-          <MoneyInput label={say("admin.price.mono")} first={price?.mono ?? monoFirst} onAmount={setMono} size="md" />
-          <MoneyInput label={say("admin.price.color")} first={price?.color ?? colorFirst} onAmount={setColor} size="md" />
+          <MoneyInput
+            label={say("admin.price.mono")}
+            first={price?.mono ?? monoFirst}
+            onAmount={setMono}
+            size="md"
+          />
+          <MoneyInput
+            label={say("admin.price.color")}
+            first={price?.color ?? colorFirst}
+            onAmount={setColor}
+            size="md"
+          />
         </SimpleGrid>
         <Text size="sm" c="dimmed">
           {say("first-run.prices.free")}

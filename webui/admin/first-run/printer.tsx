@@ -18,13 +18,19 @@ export function Printer({ run, step, next, back }: StepProps) {
   const { name } = naming;
   const { mutate, data, error, isPending } = useAct(
     async () => {
-      const added = await ask("PUT /api/v1/printers/{printer}", { params: { printer: name }, body: { uri, title: titleOf(naming) } });
+      const added = await ask("PUT /api/v1/printers/{printer}", {
+        params: { printer: name },
+        body: { uri, title: titleOf(naming) },
+      });
       const { queues } = await ask("GET /api/v1/queues");
       const usual = queues.find((queue) => queue.default);
       // One queue for the house: a second printer joins it.
       const printers = [...new Set([...(usual?.mode === "pull" ? usual.printers : []), name])];
       const queue = usual?.mode === "pull" ? usual.name : say("first-run.queue");
-      await ask("PUT /api/v1/queues/{queue}", { params: { queue }, body: { mode: "pull", printers, makeDefault: true } });
+      await ask("PUT /api/v1/queues/{queue}", {
+        params: { queue },
+        body: { mode: "pull", printers, makeDefault: true },
+      });
       await ask("POST /api/v1/first-run/terminal", { body: { printer: name } });
       return added;
     },
@@ -33,7 +39,12 @@ export function Printer({ run, step, next, back }: StepProps) {
   const skip = () => (data ? next({ printer: name }) : next());
   const word = run.printer === undefined && !data ? say("first-run.printer.without") : say("first-run.next");
   return (
-    <Step title={say("first-run.printer")} hint={say("first-run.printer.hint")} step={step} {...(back ? { back } : {})}>
+    <Step
+      title={say("first-run.printer")}
+      hint={say("first-run.printer.hint")}
+      step={step}
+      {...(back ? { back } : {})}
+    >
       <FindPrinter
         chosen={uri}
         choose={(found) => {
@@ -63,7 +74,12 @@ export function Printer({ run, step, next, back }: StepProps) {
               <Text>{say("first-run.printer.anyway")}</Text>
             </>
           )}
-          <Acts act={say("first-run.printer.add")} loading={isPending} disabled={uri === ""} skip={{ word, go: skip }} />
+          <Acts
+            act={say("first-run.printer.add")}
+            loading={isPending}
+            disabled={uri === ""}
+            skip={{ word, go: skip }}
+          />
         </Stack>
       </form>
     </Step>

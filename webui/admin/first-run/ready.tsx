@@ -23,7 +23,9 @@ export function Ready({ run, step, next, back }: StepProps) {
     <Step title={say("first-run.ready")} step={step} {...(back ? { back } : {})}>
       <Works run={run} status={status} />
       {usual && <How status={status} uri={usual.uri} />}
-      {usual && run.person !== undefined && run.printer !== undefined && <TestPrint person={run.person} printer={run.printer} />}
+      {usual && run.person !== undefined && run.printer !== undefined && (
+        <TestPrint person={run.person} printer={run.printer} />
+      )}
       <div>
         <Title order={2} size="h4" mb={4}>
           {say("first-run.more")}
@@ -63,12 +65,18 @@ function Works({ run, status }: { readonly run: StepProps["run"]; readonly statu
   const price = prices.find(({ name }) => name === "default") ?? prices[0];
   const served = terminals.find(({ name }) => name === reader);
   const lines: readonly (readonly [works: boolean, sentence: string])[] = [
-    printer === undefined ? [false, say("first-run.ready.no-printer")] : [true, say("first-run.ready.printer", { printer })],
+    printer === undefined
+      ? [false, say("first-run.ready.no-printer")]
+      : [true, say("first-run.ready.printer", { printer })],
     price
       ? [true, say("first-run.ready.price", { mono: money(price.mono), color: money(price.color) })]
       : [false, say("first-run.ready.no-price")],
-    person === undefined ? [false, say("first-run.ready.no-person")] : [true, say("first-run.ready.person", { person })],
-    served ? [true, say("first-run.ready.terminal", { terminal: served.name })] : [false, say("first-run.ready.no-reader")],
+    person === undefined
+      ? [false, say("first-run.ready.no-person")]
+      : [true, say("first-run.ready.person", { person })],
+    served
+      ? [true, say("first-run.ready.terminal", { terminal: served.name })]
+      : [false, say("first-run.ready.no-reader")],
     [status.clock.trusted, say(status.clock.trusted ? "first-run.ready.time" : "first-run.ready.no-time")],
   ];
   return (

@@ -60,7 +60,12 @@ export function Step({ title, hint, step, back, children }: Props) {
       </Card>
       {back && (
         <Group>
-          <Button variant="subtle" color="gray" leftSection={<IconArrowLeft size={18} aria-hidden />} onClick={back}>
+          <Button
+            variant="subtle"
+            color="gray"
+            leftSection={<IconArrowLeft size={18} aria-hidden />}
+            onClick={back}
+          >
             {say("first-run.back")}
           </Button>
         </Group>

@@ -25,7 +25,11 @@ export function TestPrint({ person, printer }: { readonly person: string; readon
     refetchInterval: ({ state }) => (state.data?.endedAt === undefined ? lookEveryMs : false),
   });
   const release = useAct((shown: number) =>
-    ask("POST /api/v1/jobs/{job}/release", { params: { job: job ?? "" }, key: key.current, body: { printer, shown } }),
+    ask("POST /api/v1/jobs/{job}/release", {
+      params: { job: job ?? "" },
+      key: key.current,
+      body: { printer, shown },
+    }),
   );
   const { mutate, isIdle } = release;
   const price = now?.held === true ? now.price : undefined;
@@ -60,7 +64,9 @@ export function TestPrint({ person, printer }: { readonly person: string; readon
         <Alert
           role="status"
           color={(now.impressions ?? 0) > 0 && now.review === undefined ? "green" : "red"}
-          icon={now.review === undefined ? <IconCircleCheck aria-hidden /> : <IconAlertTriangle aria-hidden />}
+          icon={
+            now.review === undefined ? <IconCircleCheck aria-hidden /> : <IconAlertTriangle aria-hidden />
+          }
         >
           {now.sentence ?? say("first-run.test.printed", { amount: money(now.charged ?? 0) })}
         </Alert>

@@ -48,7 +48,8 @@ function Walk({ run }: { readonly run: FirstRunView }) {
     steps.findIndex(({ name }) => name === run.step),
   );
   const { mutate } = useMutation({
-    mutationFn: (body: { step: StepName | "done"; printer?: string; person?: string }) => ask("PUT /api/v1/first-run", { body }),
+    mutationFn: (body: { step: StepName | "done"; printer?: string; person?: string }) =>
+      ask("PUT /api/v1/first-run", { body }),
     onSuccess: async (after) => {
       // An answer on its way tells where the box was before.
       await client.cancelQueries({ queryKey: firstRunAsked.queryKey });
@@ -63,7 +64,8 @@ function Walk({ run }: { readonly run: FirstRunView }) {
   }, [run, lost, go]);
   const here = steps[index];
   if (!run.open || lost || here === undefined) return <Opening />;
-  const passes = ({ name }: { readonly name: StepName }, printer = run.printer): boolean => name === "calibration" && printer === undefined;
+  const passes = ({ name }: { readonly name: StepName }, printer = run.printer): boolean =>
+    name === "calibration" && printer === undefined;
   const before = steps.slice(0, index).findLast((step) => !passes(step));
   return (
     <here.Page

@@ -33,7 +33,9 @@ function PlanForm({ group, plan }: { readonly group: string; readonly plan: Gran
   const [span, setSpan] = useState<GrantPlanView["span"]>(plan?.span ?? "month");
   const [adds, setAdds] = useState(plan?.adds ?? false);
   const params = { group };
-  const setting = useAct(() => ask("PUT /api/v1/grants/{group}", { params, body: { amount: amount ?? 0, span, adds } }));
+  const setting = useAct(() =>
+    ask("PUT /api/v1/grants/{group}", { params, body: { amount: amount ?? 0, span, adds } }),
+  );
   const removing = useAct(() => ask("DELETE /api/v1/grants/{group}", { params }));
   const isReady = amount !== undefined && amount > 0;
   return (
@@ -45,7 +47,12 @@ function PlanForm({ group, plan }: { readonly group: string; readonly plan: Gran
     >
       <Stack gap="sm">
         <Group gap="sm" align="flex-end">
-          <MoneyInput w={160} label={say("grant.amount")} {...defined({ first: amount })} onAmount={setAmount} />
+          <MoneyInput
+            w={160}
+            label={say("grant.amount")}
+            {...defined({ first: amount })}
+            onAmount={setAmount}
+          />
           <Select
             w={160}
             label={say("grant.span")}
@@ -55,15 +62,28 @@ function PlanForm({ group, plan }: { readonly group: string; readonly plan: Gran
             onChange={(value) => setSpan(spans.find((each) => each === value) ?? span)}
           />
         </Group>
-        <Switch label={say("grant.adds")} checked={adds} onChange={(event) => setAdds(event.currentTarget.checked)} />
-        {plan && <Text size="sm">{say("grant.next", { day: formatDay(language, Date.parse(plan.next), "UTC") })}</Text>}
+        <Switch
+          label={say("grant.adds")}
+          checked={adds}
+          onChange={(event) => setAdds(event.currentTarget.checked)}
+        />
+        {plan && (
+          <Text size="sm">
+            {say("grant.next", { day: formatDay(language, Date.parse(plan.next), "UTC") })}
+          </Text>
+        )}
         <ProblemNotice error={setting.error ?? removing.error} />
         <Group>
           <Button type="submit" variant="default" loading={setting.isPending} disabled={!isReady}>
             {say("grant.set")}
           </Button>
           {plan && (
-            <Button variant="subtle" color="red" loading={removing.isPending} onClick={() => removing.mutate()}>
+            <Button
+              variant="subtle"
+              color="red"
+              loading={removing.isPending}
+              onClick={() => removing.mutate()}
+            >
               {say("grant.remove")}
             </Button>
           )}

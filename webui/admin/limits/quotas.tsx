@@ -1,5 +1,16 @@
 // Quota of a person, a group, a department or an activity: what is left, and the form that sets it.
-import { Button, Group, NumberInput, Progress, Select, SimpleGrid, Skeleton, Stack, Switch, Text } from "@mantine/core";
+import {
+  Button,
+  Group,
+  NumberInput,
+  Progress,
+  Select,
+  SimpleGrid,
+  Skeleton,
+  Stack,
+  Switch,
+  Text,
+} from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { QuotaLineView, QuotaView } from "../../../daemon/api/contract/limits.ts";
@@ -25,7 +36,11 @@ export interface QuotaOwnerProps {
 export function Quotas({ kind, name }: QuotaOwnerProps) {
   const { say } = useWords();
   const mayChange = usePermissions()("prices.change");
-  const { data: quotas } = useQuery({ queryKey: ["quotas"], queryFn: () => ask("GET /api/v1/quotas"), enabled: mayChange });
+  const { data: quotas } = useQuery({
+    queryKey: ["quotas"],
+    queryFn: () => ask("GET /api/v1/quotas"),
+    enabled: mayChange,
+  });
   const own = quotas?.quotas.find((quota) => quota.kind === kind && quota.name === name);
   return (
     <Section id="quota" title={say("quota.title")}>
@@ -46,8 +61,13 @@ function Lines({ kind, name }: QuotaOwnerProps) {
   const { say } = useWords();
   const mayChange = usePermissions()("prices.change");
   const params = { kind, name };
-  const { data } = useQuery({ queryKey: ["quota", kind, name], queryFn: () => ask("GET /api/v1/quotas/{kind}/{name}", { params }) });
-  const { mutate, error, isPending } = useAct(() => ask("POST /api/v1/quotas/{kind}/{name}/reset", { params }));
+  const { data } = useQuery({
+    queryKey: ["quota", kind, name],
+    queryFn: () => ask("GET /api/v1/quotas/{kind}/{name}", { params }),
+  });
+  const { mutate, error, isPending } = useAct(() =>
+    ask("POST /api/v1/quotas/{kind}/{name}/reset", { params }),
+  );
   if (!data) return <Skeleton h={48} />;
   if (data.lines.length === 0)
     return (
@@ -115,7 +135,10 @@ function QuotaForm({ kind, name, quota }: QuotaOwnerProps & { readonly quota: Qu
       params,
       body: {
         ...defined({ pages, color, amount }),
-        ...{ span, sheets, now, version: quota?.version ?? 0 },
+        span,
+        sheets,
+        now,
+        version: quota?.version ?? 0,
       },
     }),
   );
@@ -141,15 +164,30 @@ function QuotaForm({ kind, name, quota }: QuotaOwnerProps & { readonly quota: Qu
             onChange={(value) => setSpan(spans.find((each) => each === value) ?? span)}
           />
         </SimpleGrid>
-        <Switch label={say("quota.sheets")} checked={sheets} onChange={(event) => setSheets(event.currentTarget.checked)} />
-        {quota && <Switch label={say("quota.now")} checked={now} onChange={(event) => setNow(event.currentTarget.checked)} />}
+        <Switch
+          label={say("quota.sheets")}
+          checked={sheets}
+          onChange={(event) => setSheets(event.currentTarget.checked)}
+        />
+        {quota && (
+          <Switch
+            label={say("quota.now")}
+            checked={now}
+            onChange={(event) => setNow(event.currentTarget.checked)}
+          />
+        )}
         <ProblemNotice error={error ?? removing.error} />
         <Group>
           <Button type="submit" variant="default" loading={isPending} disabled={isEmpty}>
             {say("quota.set")}
           </Button>
           {quota && (
-            <Button variant="subtle" color="red" loading={removing.isPending} onClick={() => removing.mutate()}>
+            <Button
+              variant="subtle"
+              color="red"
+              loading={removing.isPending}
+              onClick={() => removing.mutate()}
+            >
               {say("quota.remove")}
             </Button>
           )}

@@ -28,7 +28,12 @@ export function RightsOf({ login }: { readonly login: string }) {
             ) : (
               <IconX size={18} color="var(--mantine-color-red-text)" aria-label={say("right.no")} />
             )}
-            <Text size="sm">{say("right.by", { right: say(`right.${name}`), group: group === "*" ? say("right.everybody") : group })}</Text>
+            <Text size="sm">
+              {say("right.by", {
+                right: say(`right.${name}`),
+                group: group === "*" ? say("right.everybody") : group,
+              })}
+            </Text>
           </Group>
         ))}
       <Allowed to="prices.change">

@@ -34,9 +34,15 @@ export function Rights() {
   const { say } = useWords();
   const { data: printers = [] } = useQuery(printersAsked);
   const [chosen, choose] = useState<string | null>(null);
-  const printerGroups = [...new Set(printers.flatMap(({ groups = [] }) => groups))].sort((a, b) => a.localeCompare(b));
+  const printerGroups = [...new Set(printers.flatMap(({ groups = [] }) => groups))].sort((a, b) =>
+    a.localeCompare(b),
+  );
   const place: PrinterSelection =
-    chosen === null ? {} : chosen.startsWith(groupMark) ? { printerGroup: chosen.slice(groupMark.length) } : { printer: chosen };
+    chosen === null
+      ? {}
+      : chosen.startsWith(groupMark)
+        ? { printerGroup: chosen.slice(groupMark.length) }
+        : { printer: chosen };
   return (
     <>
       <PageHead title={say("admin.page.rights")} hint={say("right.hint")}>
@@ -48,8 +54,16 @@ export function Rights() {
           data={[
             ...(printerGroups.length === 0
               ? []
-              : [{ group: say("right.printer.groups"), items: printerGroups.map((name) => ({ value: groupMark + name, label: name })) }]),
-            { group: say("right.printer.one"), items: printers.map(({ name, title }) => ({ value: name, label: title ?? name })) },
+              : [
+                  {
+                    group: say("right.printer.groups"),
+                    items: printerGroups.map((name) => ({ value: groupMark + name, label: name })),
+                  },
+                ]),
+            {
+              group: say("right.printer.one"),
+              items: printers.map(({ name, title }) => ({ value: name, label: title ?? name })),
+            },
           ]}
           clearable
           clearButtonProps={{ "aria-label": say("right.printer.all") }}
@@ -67,7 +81,10 @@ const groupMark = "/";
 export function RightsTable(place: PrinterSelection) {
   const { printer, printerGroup } = place;
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({ queryKey: ["rights"], queryFn: () => ask("GET /api/v1/rights") });
+  const { data, error, refetch } = useQuery({
+    queryKey: ["rights"],
+    queryFn: () => ask("GET /api/v1/rights"),
+  });
   const { data: printers = [] } = useQuery(printersAsked);
   const { data: groups } = useQuery(unitsAsked("group"));
   const [filter, setFilter] = useState("");
@@ -81,7 +98,9 @@ export function RightsTable(place: PrinterSelection) {
   const tickIn = ({ group, all, printers: each, printerGroups = {} }: Row, name: PrinterFunction): Tick => {
     const own = pressed(group, name);
     if (own !== undefined) return own ?? undefined;
-    return (printer !== undefined ? each[printer] : printerGroup !== undefined ? printerGroups[printerGroup] : all)?.[name];
+    return (
+      printer !== undefined ? each[printer] : printerGroup !== undefined ? printerGroups[printerGroup] : all
+    )?.[name];
   };
   const belowIn = ({ all, printerGroups = {} }: Row, name: PrinterFunction): Tick =>
     anyOf(itsGroups.map((one) => printerGroups[one]?.[name])) ?? all[name];
@@ -121,7 +140,12 @@ export function RightsTable(place: PrinterSelection) {
                       <Cell
                         label={`${title} · ${say(`right.${name}`)}`}
                         tick={tickIn(row, name)}
-                        below={belowIn(row, name) ?? (row.follows && others ? (tickIn(others, name) ?? belowIn(others, name)) : undefined)}
+                        below={
+                          belowIn(row, name) ??
+                          (row.follows && others
+                            ? (tickIn(others, name) ?? belowIn(others, name))
+                            : undefined)
+                        }
                         change={(tick) => change(row.group, name, tick)}
                       />
                     </Table.Td>
@@ -133,12 +157,17 @@ export function RightsTable(place: PrinterSelection) {
         </Table>
       </Table.ScrollContainer>
       {found.length === 0 && <Text size="sm">{say("table.none")}</Text>}
-      {found.length > mostRows && <Text size="sm">{say("table.capped", { n: mostRows, total: found.length })}</Text>}
+      {found.length > mostRows && (
+        <Text size="sm">{say("table.capped", { n: mostRows, total: found.length })}</Text>
+      )}
       <Text size="sm" c="dimmed">
         {say("right.ifax.hint")}
       </Text>
       <ProblemNotice error={act.error} />
-      <AddGroup isAdding={act.isPending} add={(group, done) => act.mutate({ group, name: "print", tick: true }, { onSuccess: done })} />
+      <AddGroup
+        isAdding={act.isPending}
+        add={(group, done) => act.mutate({ group, name: "print", tick: true }, { onSuccess: done })}
+      />
     </>
   );
 }
@@ -146,7 +175,8 @@ export function RightsTable(place: PrinterSelection) {
 /** Row for everybody who is in no other group of the matrix. */
 const everybody = "*";
 /** Number of rows from which on a search helps, and of those that are drawn: a university has hundreds of groups. */
-const [fewRows, mostRows] = [20, 50];
+const fewRows = 20;
+const mostRows = 50;
 
 interface Row extends GroupRights {
   /** Absent: the row of everybody else. */
@@ -171,9 +201,16 @@ function rowsOf(rights: readonly GroupRights[], units: readonly UnitView[]): rea
 }
 
 /** One yes is enough. */
-const anyOf = (ticks: readonly Tick[]): Tick => (ticks.includes(true) ? true : ticks.find((tick) => tick !== undefined));
+const anyOf = (ticks: readonly Tick[]): Tick =>
+  ticks.includes(true) ? true : ticks.find((tick) => tick !== undefined);
 
-function AddGroup({ isAdding, add }: { readonly isAdding: boolean; readonly add: (group: string, done: () => void) => void }) {
+function AddGroup({
+  isAdding,
+  add,
+}: {
+  readonly isAdding: boolean;
+  readonly add: (group: string, done: () => void) => void;
+}) {
   const { say } = useWords();
   const [group, setGroup] = useState("");
   return (
@@ -184,7 +221,12 @@ function AddGroup({ isAdding, add }: { readonly isAdding: boolean; readonly add:
       }}
     >
       <Group align="flex-end" mt="md">
-        <TextInput label={say("right.add.group")} value={group} onChange={(event) => setGroup(event.currentTarget.value)} maxLength={64} />
+        <TextInput
+          label={say("right.add.group")}
+          value={group}
+          onChange={(event) => setGroup(event.currentTarget.value)}
+          maxLength={64}
+        />
         <Button type="submit" variant="default" disabled={group.trim() === ""} loading={isAdding}>
           {say("right.add")}
         </Button>

@@ -32,7 +32,11 @@ export function Conditions({ when, change }: ConditionsProps) {
     />
   );
   const names = (key: "groups" | "departments", label: string) => (
-    <TagsInput label={label} value={[...(when[key] ?? [])]} onChange={(list) => put(key, list.length === 0 ? undefined : list)} />
+    <TagsInput
+      label={label}
+      value={[...(when[key] ?? [])]}
+      onChange={(list) => put(key, list.length === 0 ? undefined : list)}
+    />
   );
   const yesNo = (key: "color" | "twoSided", label: string, yes: string, no: string) => (
     <Select
@@ -59,16 +63,25 @@ export function Conditions({ when, change }: ConditionsProps) {
         label={say("rule.title-like")}
         description={say("rule.title-like.hint")}
         value={when.title ?? ""}
-        onChange={(event) => put("title", event.currentTarget.value === "" ? undefined : event.currentTarget.value)}
+        onChange={(event) =>
+          put("title", event.currentTarget.value === "" ? undefined : event.currentTarget.value)
+        }
         maxLength={200}
       />
-      <MoneyInput label={say("rule.cost-over")} {...defined({ first: when.costOver })} onAmount={(amount) => put("costOver", amount)} />
+      <MoneyInput
+        label={say("rule.cost-over")}
+        {...defined({ first: when.costOver })}
+        onAmount={(amount) => put("costOver", amount)}
+      />
       <Select
         label={say("rule.size")}
         placeholder={say("rule.any")}
         value={when.size ?? null}
         clearable
-        data={sizes.map((size) => ({ value: size, label: size === "letter" ? "Letter" : size.toUpperCase() }))}
+        data={sizes.map((size) => ({
+          value: size,
+          label: size === "letter" ? "Letter" : size.toUpperCase(),
+        }))}
         onChange={(value) =>
           put(
             "size",
@@ -99,14 +112,19 @@ export function Conditions({ when, change }: ConditionsProps) {
 type RuleHours = NonNullable<Rule["when"]["hours"]>;
 
 /** Emptied, the rule holds at any hour. */
-function Hours({ when: { hours }, put }: Pick<ConditionsProps, "when"> & { readonly put: (hours: RuleHours | undefined) => void }) {
+function Hours({
+  when: { hours },
+  put,
+}: Pick<ConditionsProps, "when"> & { readonly put: (hours: RuleHours | undefined) => void }) {
   const { say } = useWords();
   const time = (field: "from" | "to", label: string) => (
     <TextInput
       type="time"
       label={label}
       value={hours?.[field] ?? ""}
-      onChange={({ currentTarget: { value } }) => put(value === "" ? undefined : { from: "08:00", to: "18:00", ...hours, [field]: value })}
+      onChange={({ currentTarget: { value } }) =>
+        put(value === "" ? undefined : { from: "08:00", to: "18:00", ...hours, [field]: value })
+      }
     />
   );
   return (

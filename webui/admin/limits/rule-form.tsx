@@ -10,7 +10,18 @@ import { Conditions } from "./rule-conditions.tsx";
 import { RuleTrial } from "./rule-trial.tsx";
 import { actionIn, conditionsOf, type Rule } from "./rule-words.ts";
 
-const actions = ["black", "two-sided", "refuse", "ask", "suggest", "redirect", "activity", "confidential", "price", "mail"] as const;
+const actions = [
+  "black",
+  "two-sided",
+  "refuse",
+  "ask",
+  "suggest",
+  "redirect",
+  "activity",
+  "confidential",
+  "price",
+  "mail",
+] as const;
 type Act = (typeof actions)[number];
 
 interface Props {
@@ -29,7 +40,9 @@ export function RuleForm({ rule, isSaving, error, save }: Props) {
   const [value, setValue] = useState(textOf(rule?.action));
   const action = actionWith(act, value.trim());
   const made: Rule | undefined = action && {
-    ...{ id: rule?.id ?? newKey(), when, action },
+    id: rule?.id ?? newKey(),
+    when,
+    action,
     ...(title.trim() === "" ? {} : { title: title.trim() }),
     ...(rule?.off ? { off: true } : {}),
   };
@@ -41,7 +54,12 @@ export function RuleForm({ rule, isSaving, error, save }: Props) {
       }}
     >
       <Stack>
-        <TextInput label={say("rule.title")} value={title} onChange={(event) => setTitle(event.currentTarget.value)} maxLength={200} />
+        <TextInput
+          label={say("rule.title")}
+          value={title}
+          onChange={(event) => setTitle(event.currentTarget.value)}
+          maxLength={200}
+        />
         <Conditions when={when} change={setWhen} />
         <Select
           label={say("rule.then")}
@@ -54,7 +72,11 @@ export function RuleForm({ rule, isSaving, error, save }: Props) {
           }}
         />
         <ActionValue act={act} value={value} change={setValue} />
-        {made && <Text role="status">{say("rule.sentence", { when: conditionsOf(words, made), act: actionIn(words, made) })}</Text>}
+        {made && (
+          <Text role="status">
+            {say("rule.sentence", { when: conditionsOf(words, made), act: actionIn(words, made) })}
+          </Text>
+        )}
         {made && <RuleTrial rule={made} />}
         <ProblemNotice error={error} />
         <Group>
@@ -96,7 +118,15 @@ function actionWith(act: Act, value: string): Rule["action"] | undefined {
   }
 }
 
-function ActionValue({ act, value, change }: { readonly act: Act; readonly value: string; readonly change: (value: string) => void }) {
+function ActionValue({
+  act,
+  value,
+  change,
+}: {
+  readonly act: Act;
+  readonly value: string;
+  readonly change: (value: string) => void;
+}) {
   const { say } = useWords();
   const { data: printers = [] } = useQuery(printersAsked);
   if (act === "suggest" || act === "redirect")

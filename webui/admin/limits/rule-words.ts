@@ -26,28 +26,31 @@ type Formats = Pick<Words, "say" | "money">;
 const listed = (_: Formats, names: readonly string[]): string => names.join(", ");
 
 /** Words of each condition, in the order in which they are read. */
-const conditions: { readonly [Name in keyof Condition]: (words: Formats, value: Condition[Name]) => string } = {
-  groups: listed,
-  departments: listed,
-  logins: listed,
-  queues: ({ say }, names) => say("rule.if.queues", { names: names.join(", ") }),
-  printers: ({ say }, names) => say("rule.if.printers", { names: names.join(", ") }),
-  pagesOver: ({ say }, n) => say("rule.if.pages", { n }),
-  colorPagesOver: ({ say }, n) => say("rule.if.color-pages", { n }),
-  costOver: ({ say, money }, cost) => say("rule.if.cost", { amount: money(cost) }),
-  color: ({ say }, is) => say(is ? "rule.if.color" : "rule.if.black"),
-  twoSided: ({ say }, is) => say(is ? "rule.if.two-sided" : "rule.if.one-sided"),
-  size: ({ say }, size) => say("rule.if.size", { size: size.toUpperCase() }),
-  title: ({ say }, title) => say("rule.if.title", { title }),
-  format: formatName,
-  hours: ({ say }, { from, to }) => say("rule.if.hours", { from, to }),
-};
+const conditions: { readonly [Name in keyof Condition]: (words: Formats, value: Condition[Name]) => string } =
+  {
+    groups: listed,
+    departments: listed,
+    logins: listed,
+    queues: ({ say }, names) => say("rule.if.queues", { names: names.join(", ") }),
+    printers: ({ say }, names) => say("rule.if.printers", { names: names.join(", ") }),
+    pagesOver: ({ say }, n) => say("rule.if.pages", { n }),
+    colorPagesOver: ({ say }, n) => say("rule.if.color-pages", { n }),
+    costOver: ({ say, money }, cost) => say("rule.if.cost", { amount: money(cost) }),
+    color: ({ say }, is) => say(is ? "rule.if.color" : "rule.if.black"),
+    twoSided: ({ say }, is) => say(is ? "rule.if.two-sided" : "rule.if.one-sided"),
+    size: ({ say }, size) => say("rule.if.size", { size: size.toUpperCase() }),
+    title: ({ say }, title) => say("rule.if.title", { title }),
+    format: formatName,
+    hours: ({ say }, { from, to }) => say("rule.if.hours", { from, to }),
+  };
 
 /** Conditions as people read them; every print where there is none. */
 export function conditionsOf(words: Formats, { when }: Pick<Rule, "when">): string {
   const parts = (Object.keys(conditions) as (keyof Condition)[]).flatMap((name) => {
     const value = when[name];
-    return value === undefined ? [] : [(conditions[name] as (words: Formats, value: unknown) => string)(words, value)];
+    return value === undefined
+      ? []
+      : [(conditions[name] as (words: Formats, value: unknown) => string)(words, value)];
   });
   const text = parts.length === 0 ? words.say("rule.if.always") : parts.join(" · ");
   return text.slice(0, 1).toUpperCase() + text.slice(1);

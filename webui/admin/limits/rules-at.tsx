@@ -26,7 +26,10 @@ export function RulesAt({ printer }: { readonly printer: string }) {
     <Stack>
       {here.length === 0 && <Text c="dimmed">{say("printer.rules.none")}</Text>}
       {here.map((rule) => {
-        const sentence = say("rule.sentence", { when: conditionsOf(words, rule), act: actionIn(words, rule) });
+        const sentence = say("rule.sentence", {
+          when: conditionsOf(words, rule),
+          act: actionIn(words, rule),
+        });
         return (
           <Group key={rule.id} justify="space-between" wrap="nowrap">
             <Anchor
@@ -37,7 +40,11 @@ export function RulesAt({ printer }: { readonly printer: string }) {
             >
               {rule.title ?? sentence}
             </Anchor>
-            <Switch aria-label={say("rule.on", { name: rule.title ?? sentence })} checked={!rule.off} onChange={() => turn(rule)} />
+            <Switch
+              aria-label={say("rule.on", { name: rule.title ?? sentence })}
+              checked={!rule.off}
+              onChange={() => turn(rule)}
+            />
           </Group>
         );
       })}

@@ -24,9 +24,14 @@ export function Rules() {
   const rules = data?.now.rules ?? [];
   const open = rules.find(({ id }) => id === beside.open);
   const save = (rule: Rule): void =>
-    act.mutate(rules.some(({ id }) => id === rule.id) ? rules.map((each) => (each.id === rule.id ? rule : each)) : [...rules, rule], {
-      onSuccess: beside.close,
-    });
+    act.mutate(
+      rules.some(({ id }) => id === rule.id)
+        ? rules.map((each) => (each.id === rule.id ? rule : each))
+        : [...rules, rule],
+      {
+        onSuccess: beside.close,
+      },
+    );
   return (
     <>
       <PageHead title={say("admin.page.rules")} hint={say("rule.hint")}>
@@ -42,7 +47,9 @@ export function Rules() {
             <RuleCard
               rule={rule}
               href={beside.addressOf(rule.id)}
-              change={(changed) => act.mutate(rules.flatMap((each) => (each.id === rule.id ? (changed ?? []) : [each])))}
+              change={(changed) =>
+                act.mutate(rules.flatMap((each) => (each.id === rule.id ? (changed ?? []) : [each])))
+              }
               {...(at > 0 ? { up: () => act.mutate(swapped(rules, at - 1)) } : {})}
               {...(at < rules.length - 1 ? { down: () => act.mutate(swapped(rules, at)) } : {})}
             />
@@ -55,7 +62,9 @@ export function Rules() {
         <RuleForm isSaving={act.isPending} error={act.error} save={save} />
       </Aside>
       <Aside title={open?.title ?? say("rule.change")} opened={open !== undefined} close={beside.close}>
-        {open && <RuleForm key={open.id} rule={open} isSaving={act.isPending} error={act.error} save={save} />}
+        {open && (
+          <RuleForm key={open.id} rule={open} isSaving={act.isPending} error={act.error} save={save} />
+        )}
       </Aside>
     </>
   );
@@ -99,13 +108,31 @@ function RuleCard({ rule, href, change, up, down }: CardProps) {
             checked={!off}
             onChange={(event) => change(event.currentTarget.checked ? on : { ...rule, off: true })}
           />
-          <ActionIcon variant="subtle" size="lg" aria-label={say("rule.up", { name })} disabled={!up} onClick={up}>
+          <ActionIcon
+            variant="subtle"
+            size="lg"
+            aria-label={say("rule.up", { name })}
+            disabled={!up}
+            onClick={up}
+          >
             <IconArrowUp size={18} aria-hidden />
           </ActionIcon>
-          <ActionIcon variant="subtle" size="lg" aria-label={say("rule.down", { name })} disabled={!down} onClick={down}>
+          <ActionIcon
+            variant="subtle"
+            size="lg"
+            aria-label={say("rule.down", { name })}
+            disabled={!down}
+            onClick={down}
+          >
             <IconArrowDown size={18} aria-hidden />
           </ActionIcon>
-          <ActionIcon variant="subtle" size="lg" color="red" aria-label={say("rule.remove", { name })} onClick={() => change(undefined)}>
+          <ActionIcon
+            variant="subtle"
+            size="lg"
+            color="red"
+            aria-label={say("rule.remove", { name })}
+            onClick={() => change(undefined)}
+          >
             <IconTrash size={18} aria-hidden />
           </ActionIcon>
         </Group>
@@ -115,7 +142,13 @@ function RuleCard({ rule, href, change, up, down }: CardProps) {
 }
 
 /** Earlier versions, each brought back with one click. */
-function Before({ versions, restore }: { readonly versions: readonly RulesView[]; readonly restore: (version: RulesView) => void }) {
+function Before({
+  versions,
+  restore,
+}: {
+  readonly versions: readonly RulesView[];
+  readonly restore: (version: RulesView) => void;
+}) {
   const { say, when } = useWords();
   if (versions.length === 0) return null;
   return (
@@ -124,7 +157,11 @@ function Before({ versions, restore }: { readonly versions: readonly RulesView[]
       {versions.slice(0, 5).map((version) => (
         <Group key={version.version} gap="sm">
           <Text size="sm" className="figures">
-            {say("rule.version", { n: version.rules.length, at: version.at === undefined ? "" : when(version.at), by: version.by ?? "" })}
+            {say("rule.version", {
+              n: version.rules.length,
+              at: version.at === undefined ? "" : when(version.at),
+              by: version.by ?? "",
+            })}
           </Text>
           <Button size="compact-sm" variant="default" onClick={() => restore(version)}>
             {say("rule.restore")}

@@ -37,7 +37,9 @@ export function useTicks(place: PrinterSelection) {
     await act.mutateAsync(change).catch(() => {});
     await client.refetchQueries({ queryKey: ["rights"] });
     const cell = cellOf(change);
-    setPressed((all) => (all.get(cell) === change ? new Map([...all].filter(([other]) => other !== cell)) : all));
+    setPressed((all) =>
+      all.get(cell) === change ? new Map([...all].filter(([other]) => other !== cell)) : all,
+    );
   };
   return {
     act,
@@ -46,6 +48,7 @@ export function useTicks(place: PrinterSelection) {
       setPressed((all) => new Map(all).set(cellOf(change), change));
       before.current = before.current.then(() => send(change));
     },
-    pressed: (group: string, name: PrinterFunction): boolean | null | undefined => pressed.get(cellOf({ group, name, ...place }))?.tick,
+    pressed: (group: string, name: PrinterFunction): boolean | null | undefined =>
+      pressed.get(cellOf({ group, name, ...place }))?.tick,
   };
 }

@@ -33,10 +33,15 @@ const amountsIn = (typed: string): (number | undefined)[] =>
 
 export function ContractForm({ contract, providers, done, added, anew }: Props) {
   const { say, money, language } = useWords();
-  const [naming, setNaming] = useState<NameAndTitle>({ name: contract?.name ?? "", title: contract?.title ?? "" });
+  const [naming, setNaming] = useState<NameAndTitle>({
+    name: contract?.name ?? "",
+    title: contract?.title ?? "",
+  });
   const [chosen, choose] = useState(contract?.provider ?? providers[0]?.name ?? "");
   const [fields, setFields] = useState<Readonly<Record<string, string>>>(contract?.fields ?? {});
-  const [amounts, setAmounts] = useState((contract?.amounts ?? []).map((amount) => formatAmount(language, amount)).join(" "));
+  const [amounts, setAmounts] = useState(
+    (contract?.amounts ?? []).map((amount) => formatAmount(language, amount)).join(" "),
+  );
   const [site, setSite] = useState(contract?.site ?? "");
   const [offered, setOffered] = useState(contract?.offered ?? false);
   const [version] = useState(contract?.version ?? 0);
@@ -47,7 +52,12 @@ export function ContractForm({ contract, providers, done, added, anew }: Props) 
       ask("PUT /api/v1/payment-contracts/{contract}", {
         params: { contract: naming.name },
         body: {
-          ...{ provider: chosen, title: titleOf(naming), fields, site, offered, version: seen },
+          provider: chosen,
+          title: titleOf(naming),
+          fields,
+          site,
+          offered,
+          version: seen,
           amounts: typed.flatMap((amount) => amount ?? []),
         },
       }),
@@ -61,7 +71,14 @@ export function ContractForm({ contract, providers, done, added, anew }: Props) 
       }}
     >
       <Stack>
-        <Name contract={contract} providers={providers} naming={naming} setNaming={setNaming} chosen={chosen} choose={choose} />
+        <Name
+          contract={contract}
+          providers={providers}
+          naming={naming}
+          setNaming={setNaming}
+          chosen={chosen}
+          choose={choose}
+        />
         {provider && <Fields provider={provider} contract={contract} fields={fields} set={setFields} />}
         <TextInput
           label={say("contracts.amounts")}
@@ -74,8 +91,17 @@ export function ContractForm({ contract, providers, done, added, anew }: Props) 
         />
         <Sites value={site} change={setSite} />
         {contract && <Register contract={contract} isNeeded={provider?.registersAddress ?? false} />}
-        <Switch label={say("contracts.offered")} checked={offered} onChange={(event) => setOffered(event.currentTarget.checked)} />
-        <ToldOrConflict error={error} fields={[]} keep={() => mutate(contract?.version ?? 0)} take={() => anew?.()} />
+        <Switch
+          label={say("contracts.offered")}
+          checked={offered}
+          onChange={(event) => setOffered(event.currentTarget.checked)}
+        />
+        <ToldOrConflict
+          error={error}
+          fields={[]}
+          keep={() => mutate(contract?.version ?? 0)}
+          take={() => anew?.()}
+        />
         <Group>
           <Button type="submit" loading={isPending} disabled={typed.includes(undefined)}>
             {say(contract ? "page.save" : "contracts.add")}
@@ -178,13 +204,22 @@ function Sites({ value, change }: { readonly value: string; readonly change: (si
       value={value}
       onChange={(site) => change(site ?? "")}
       allowDeselect={false}
-      data={[{ value: "", label: say("contracts.site.all") }, ...sites.map(({ name, title = name }) => ({ value: name, label: title }))]}
+      data={[
+        { value: "", label: say("contracts.site.all") },
+        ...sites.map(({ name, title = name }) => ({ value: name, label: title })),
+      ]}
     />
   );
 }
 
 /** Addresses of the boxes, to be copied to the provider. */
-function Register({ contract: { notification, back }, isNeeded }: { readonly contract: PaymentContractView; readonly isNeeded: boolean }) {
+function Register({
+  contract: { notification, back },
+  isNeeded,
+}: {
+  readonly contract: PaymentContractView;
+  readonly isNeeded: boolean;
+}) {
   const { say } = useWords();
   if (!isNeeded) return null;
   if (notification === undefined || back === undefined)
@@ -204,7 +239,13 @@ function Register({ contract: { notification, back }, isNeeded }: { readonly con
 }
 
 /** Test of the connection, and removal of a contract that is closed: its secrets cannot be brought back. */
-function Acts({ contract: { name, offered, problem }, done }: { readonly contract: PaymentContractView; readonly done: () => void }) {
+function Acts({
+  contract: { name, offered, problem },
+  done,
+}: {
+  readonly contract: PaymentContractView;
+  readonly done: () => void;
+}) {
   const { say } = useWords();
   const params = { contract: name };
   const trial = useAct(() => ask("POST /api/v1/payment-contracts/{contract}/trial", { params }));
@@ -216,13 +257,20 @@ function Acts({ contract: { name, offered, problem }, done }: { readonly contrac
           {say("contracts.test")}
         </Button>
         {!offered && (
-          <Button variant="default" c="var(--quoin-danger)" loading={removal.isPending} onClick={() => removal.mutate()}>
+          <Button
+            variant="default"
+            c="var(--quoin-danger)"
+            loading={removal.isPending}
+            onClick={() => removal.mutate()}
+          >
             {say("admin.remove")}
           </Button>
         )}
       </Group>
       {trial.data && <TrialChecks trial={trial.data} />}
-      {!trial.data && !trial.error && problem !== undefined && <Text size="sm">{say("contracts.problem", { problem })}</Text>}
+      {!trial.data && !trial.error && problem !== undefined && (
+        <Text size="sm">{say("contracts.problem", { problem })}</Text>
+      )}
       <ProblemNotice error={trial.error ?? removal.error} />
     </>
   );

@@ -15,7 +15,10 @@ import { Failed } from "../failed.tsx";
 import { PageHead } from "../page-head.tsx";
 import { ContractForm } from "./contract-form.tsx";
 
-const contractsAsked = queryOptions({ queryKey: ["payment-contracts"], queryFn: () => ask("GET /api/v1/payment-contracts") });
+const contractsAsked = queryOptions({
+  queryKey: ["payment-contracts"],
+  queryFn: () => ask("GET /api/v1/payment-contracts"),
+});
 
 export function PaymentContracts() {
   const words = useWords();
@@ -41,13 +44,25 @@ export function PaymentContracts() {
         keyOf={({ name }) => name}
         empty={{ title: say("contracts.none"), hint: say("contracts.none.hint") }}
       />
-      <Aside title={say("contracts.add")} opened={beside.adding && providers.length > 0} close={beside.close} size={600}>
+      <Aside
+        title={say("contracts.add")}
+        opened={beside.adding && providers.length > 0}
+        close={beside.close}
+        size={600}
+      >
         <ContractForm providers={providers} done={beside.close} added={({ name }) => beside.show(name)} />
       </Aside>
-      <Aside title={chosen?.title ?? chosen?.name ?? ""} opened={chosen !== undefined} close={beside.close} size={600}>
+      <Aside
+        title={chosen?.title ?? chosen?.name ?? ""}
+        opened={chosen !== undefined}
+        close={beside.close}
+        size={600}
+      >
         {chosen && (
           <Anew key={chosen.name}>
-            {(anew) => <ContractForm contract={chosen} providers={providers} done={beside.close} anew={anew} />}
+            {(anew) => (
+              <ContractForm contract={chosen} providers={providers} done={beside.close} anew={anew} />
+            )}
           </Anew>
         )}
       </Aside>

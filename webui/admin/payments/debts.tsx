@@ -19,7 +19,10 @@ export function Debts() {
   const words = useWords();
   const { say, money } = words;
   const [all, setAll] = useState(false);
-  const { data, error, refetch } = useQuery({ queryKey: ["debts", all], queryFn: () => ask("GET /api/v1/debts", { query: { all } }) });
+  const { data, error, refetch } = useQuery({
+    queryKey: ["debts", all],
+    queryFn: () => ask("GET /api/v1/debts", { query: { all } }),
+  });
   const [selected, select] = useState<ReadonlySet<string>>(new Set());
   const columns = useMemo(() => columnsIn(words), [words]);
   if (error && !data) return <Failed error={error} again={() => void refetch()} />;
@@ -29,8 +32,16 @@ export function Debts() {
       <PageHead title={say("admin.page.debts")} hint={say("debts.hint")} />
       <Stack>
         <Group justify="space-between">
-          <Switch label={say("debts.all")} checked={all} onChange={(event) => setAll(event.currentTarget.checked)} />
-          {data && data.count > 0 && <Text className="figures">{say("debts.total", { n: data.count, amount: money(data.total) })}</Text>}
+          <Switch
+            label={say("debts.all")}
+            checked={all}
+            onChange={(event) => setAll(event.currentTarget.checked)}
+          />
+          {data && data.count > 0 && (
+            <Text className="figures">
+              {say("debts.total", { n: data.count, amount: money(data.total) })}
+            </Text>
+          )}
         </Group>
         <Settlement chosen={chosen} done={() => select(new Set())} />
         <DataTable
@@ -38,7 +49,11 @@ export function Debts() {
           columns={columns}
           rows={data?.people}
           keyOf={({ id }) => id}
-          selection={{ selected, select, label: (id) => data?.people.find((debtor) => debtor.id === id)?.name ?? id }}
+          selection={{
+            selected,
+            select,
+            label: (id) => data?.people.find((debtor) => debtor.id === id)?.name ?? id,
+          }}
           empty={{ title: say("debts.none"), hint: say("debts.none.hint") }}
         />
       </Stack>
@@ -78,10 +93,19 @@ function Settlement({ chosen, done }: { readonly chosen: readonly DebtorView[]; 
             onChange={(event) => setReason(event.currentTarget.value)}
             maxLength={200}
           />
-          <Button className="figures" disabled={disabled} onClick={() => mutate({ people, how: "paid", reason })}>
+          <Button
+            className="figures"
+            disabled={disabled}
+            onClick={() => mutate({ people, how: "paid", reason })}
+          >
             {say("debts.paid.act", { amount })}
           </Button>
-          <Button className="figures" variant="default" disabled={disabled} onClick={() => mutate({ people, how: "written-off", reason })}>
+          <Button
+            className="figures"
+            variant="default"
+            disabled={disabled}
+            onClick={() => mutate({ people, how: "written-off", reason })}
+          >
             {say("debts.written-off.act", { amount })}
           </Button>
         </Group>
@@ -106,7 +130,8 @@ const columnsIn = ({ say, money }: Words): Column<DebtorView>[] => [
   {
     key: "standing",
     head: say("debts.standing"),
-    text: ({ standing, limited }) => `${say(`debts.standing.${standing}`)}${limited ? "" : ` · ${say("portal.unlimited")}`}`,
+    text: ({ standing, limited }) =>
+      `${say(`debts.standing.${standing}`)}${limited ? "" : ` · ${say("portal.unlimited")}`}`,
   },
   {
     key: "amount",

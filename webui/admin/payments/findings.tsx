@@ -20,7 +20,11 @@ import { ReasonInput } from "../reason-input.tsx";
 const maxShown = 20;
 
 const amountText = ({ say, money }: Words, { amount, reversed, detail = "" }: PaymentFindingView): string =>
-  amount === undefined ? detail : [money(amount), ...(reversed ? [say("payments.reversed", { amount: money(reversed) })] : [])].join(", ");
+  amount === undefined
+    ? detail
+    : [money(amount), ...(reversed ? [say("payments.reversed", { amount: money(reversed) })] : [])].join(
+        ", ",
+      );
 
 export function Findings() {
   const words = useWords();
@@ -50,7 +54,9 @@ export function Findings() {
                   <Table.Td>
                     <State tone="needs">{say(`payments.finding.${finding.kind}`)}</State>
                   </Table.Td>
-                  <Table.Td title={date(finding.at)}>{[when(finding.at), finding.login].filter(Boolean).join(" · ")}</Table.Td>
+                  <Table.Td title={date(finding.at)}>
+                    {[when(finding.at), finding.login].filter(Boolean).join(" · ")}
+                  </Table.Td>
                   <Table.Td ta="right" className="figures">
                     {amountText(words, finding)}
                   </Table.Td>
@@ -65,7 +71,11 @@ export function Findings() {
           </Table>
         </Stack>
       )}
-      <Aside title={chosen ? say(`payments.finding.${chosen.kind}`) : ""} opened={chosen !== undefined} close={beside.close}>
+      <Aside
+        title={chosen ? say(`payments.finding.${chosen.kind}`) : ""}
+        opened={chosen !== undefined}
+        close={beside.close}
+      >
         {chosen && <OneFinding key={chosen.id} finding={chosen} onSettled={showOutcome} />}
       </Aside>
     </>
@@ -107,7 +117,9 @@ function SettlementForm({ finding, onSettled }: FindingProps) {
   const [reason, setReason] = useState("");
   // The difference to the provider's total can only go back to the payer.
   const isFixed = finding.kind === "reinstated";
-  const credit = isCredit ? { login: login.trim(), ...(isFixed || amount === undefined ? {} : { amount }) } : {};
+  const credit = isCredit
+    ? { login: login.trim(), ...(isFixed || amount === undefined ? {} : { amount }) }
+    : {};
   const request = { params: { finding: finding.id }, body: { reason, ...credit } };
   const { mutate, error, isPending } = useAct(
     () => withProof(() => ask("POST /api/v1/payment-findings/{finding}/settlement", request)),
@@ -125,14 +137,26 @@ function SettlementForm({ finding, onSettled }: FindingProps) {
     >
       <Divider mb="xs" />
       {finding.creditable && (
-        <Radio.Group label={say("payments.settle.how")} value={String(isCredit)} onChange={(value) => setCredit(value === "true")}>
+        <Radio.Group
+          label={say("payments.settle.how")}
+          value={String(isCredit)}
+          onChange={(value) => setCredit(value === "true")}
+        >
           <Radio mt="xs" value="true" label={say("payments.settle.credit")} />
           <Radio mt="xs" value="false" label={say("payments.settle.dismiss")} />
         </Radio.Group>
       )}
       <Stack gap="xs" display={isCredit && !isFixed ? "flex" : "none"}>
-        <TextInput label={say("payments.settle.login")} value={login} onChange={(event) => setLogin(event.currentTarget.value)} />
-        <MoneyInput label={say("payments.amount")} {...(finding.amount ? { first: finding.amount } : {})} onAmount={setAmount} />
+        <TextInput
+          label={say("payments.settle.login")}
+          value={login}
+          onChange={(event) => setLogin(event.currentTarget.value)}
+        />
+        <MoneyInput
+          label={say("payments.amount")}
+          {...(finding.amount ? { first: finding.amount } : {})}
+          onAmount={setAmount}
+        />
       </Stack>
       <ReasonInput value={reason} change={setReason} disabled={isPending} />
       <ProblemNotice error={error} />

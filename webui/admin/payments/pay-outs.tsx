@@ -15,14 +15,18 @@ import { PageHead } from "../page-head.tsx";
 export function PayOuts() {
   const words = useWords();
   const { say, money } = words;
-  const { data, error, refetch } = useQuery({ queryKey: ["pay-outs"], queryFn: () => ask("GET /api/v1/pay-outs") });
+  const { data, error, refetch } = useQuery({
+    queryKey: ["pay-outs"],
+    queryFn: () => ask("GET /api/v1/pay-outs"),
+  });
   const [selected, select] = useState<ReadonlySet<string>>(new Set());
   const [reference, setReference] = useState("");
   const columns = useMemo(() => columnsIn(words), [words]);
   const chosen = (data?.people ?? []).filter(({ id }) => selected.has(id));
   const total = chosen.reduce((sum, { amount }) => sum + amount, 0);
   const pay = useMoneyAct(
-    (people: { id: string; amount: number }[], key) => ask("POST /api/v1/pay-outs", { body: { people, reference }, key }),
+    (people: { id: string; amount: number }[], key) =>
+      ask("POST /api/v1/pay-outs", { body: { people, reference }, key }),
     () => {
       select(new Set());
       setReference("");
@@ -49,7 +53,12 @@ export function PayOuts() {
               onChange={(event) => setReference(event.currentTarget.value)}
               maxLength={200}
             />
-            <Button type="submit" className="figures" loading={pay.isPending} disabled={reference.trim() === ""}>
+            <Button
+              type="submit"
+              className="figures"
+              loading={pay.isPending}
+              disabled={reference.trim() === ""}
+            >
               {say("payouts.act", { amount: money(total) })}
             </Button>
           </Group>
@@ -68,7 +77,11 @@ export function PayOuts() {
           columns={columns}
           rows={data?.people}
           keyOf={({ id }) => id}
-          selection={{ selected, select, label: (id) => data?.people.find((leaver) => leaver.id === id)?.name ?? id }}
+          selection={{
+            selected,
+            select,
+            label: (id) => data?.people.find((leaver) => leaver.id === id)?.name ?? id,
+          }}
           empty={{ title: say("payouts.none"), hint: say("payouts.none.hint") }}
         />
       </Stack>

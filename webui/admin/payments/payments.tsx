@@ -41,7 +41,8 @@ export function Payments() {
   const [after, setAfter] = useState<string>();
   const { data, error, refetch } = useQuery({
     queryKey: ["payments", after],
-    queryFn: () => ask("GET /api/v1/payments", { query: { limit: pageSize, ...(after === undefined ? {} : { after }) } }),
+    queryFn: () =>
+      ask("GET /api/v1/payments", { query: { limit: pageSize, ...(after === undefined ? {} : { after }) } }),
     placeholderData: keepPreviousData,
   });
   const beside = useBeside();
@@ -77,7 +78,11 @@ export function Payments() {
           </Button>
         )}
       </Group>
-      <Aside title={chosen ? words.money(chosen.amount) : ""} opened={chosen !== undefined} close={beside.close}>
+      <Aside
+        title={chosen ? words.money(chosen.amount) : ""}
+        opened={chosen !== undefined}
+        close={beside.close}
+      >
         {chosen && <OnePayment key={chosen.id} payment={chosen} />}
       </Aside>
     </Stack>
@@ -94,7 +99,10 @@ function usePaymentNamed(search: string): PaymentView | undefined {
 }
 
 /** State of a payment, with its doubt in words. */
-export function stateOf({ say, money }: Pick<Words, "say" | "money">, { state, doubt, reported, reversed, trial }: PaymentView): string {
+export function stateOf(
+  { say, money }: Pick<Words, "say" | "money">,
+  { state, doubt, reported, reversed, trial }: PaymentView,
+): string {
   const doubts: readonly string[] = ["amount", "currency", "mode", "payment", "account"];
   return [
     say(`pay.state.${state}`),
@@ -120,7 +128,11 @@ const columnsIn = (words: Words, addressOf: AsideControls["addressOf"]): Column<
       ),
       sort: ({ at }) => at,
     },
-    { key: "person", head: say("payments.person"), text: ({ name, login }) => name || login || say("payments.payer-gone") },
+    {
+      key: "person",
+      head: say("payments.person"),
+      text: ({ name, login }) => name || login || say("payments.payer-gone"),
+    },
     {
       key: "state",
       head: say("payments.state"),

@@ -21,14 +21,18 @@ import { ReasonInput } from "../reason-input.tsx";
 export function RefundRequests() {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery({ queryKey: ["refund-requests"], queryFn: () => ask("GET /api/v1/refund-requests") });
+  const { data, error, refetch } = useQuery({
+    queryKey: ["refund-requests"],
+    queryFn: () => ask("GET /api/v1/refund-requests"),
+  });
   const beside = useBeside();
   const { addressOf } = beside;
   const columns = useMemo(() => columnsIn(words, addressOf), [words, addressOf]);
   const chosen = data?.requests.find(({ reservation }) => reservation === beside.open);
   // Open requests come first.
   const rows = useMemo(
-    () => data?.requests.toSorted((a, b) => Number(a.decision !== undefined) - Number(b.decision !== undefined)),
+    () =>
+      data?.requests.toSorted((a, b) => Number(a.decision !== undefined) - Number(b.decision !== undefined)),
     [data],
   );
   if (error && !data) return <Failed error={error} again={() => void refetch()} />;
@@ -68,7 +72,10 @@ function Transfers() {
   );
 }
 
-const columnsIn = ({ say, money, date, when }: Words, addressOf: AsideControls["addressOf"]): Column<RefundRequestView>[] => [
+const columnsIn = (
+  { say, money, date, when }: Words,
+  addressOf: AsideControls["addressOf"],
+): Column<RefundRequestView>[] => [
   {
     key: "name",
     head: say("payments.person"),
@@ -87,7 +94,11 @@ const columnsIn = ({ say, money, date, when }: Words, addressOf: AsideControls["
     sort: ({ at }) => at,
   },
   { key: "title", head: say("refunds.document"), text: ({ title }) => title },
-  { key: "pages", head: say("pay.refund.pages"), text: ({ pages, printed }) => say("refunds.pages", { n: pages, printed }) },
+  {
+    key: "pages",
+    head: say("pay.refund.pages"),
+    text: ({ pages, printed }) => say("refunds.pages", { n: pages, printed }),
+  },
   { key: "reason", head: say("refunds.reason"), text: ({ reason }) => reason },
   {
     key: "state",
@@ -109,7 +120,10 @@ const columnsIn = ({ say, money, date, when }: Words, addressOf: AsideControls["
   },
 ];
 
-const stateOf = ({ say, money }: Pick<Words, "say" | "money">, decision: RefundRequestView["decision"]): string =>
+const stateOf = (
+  { say, money }: Pick<Words, "say" | "money">,
+  decision: RefundRequestView["decision"],
+): string =>
   !decision
     ? say("refunds.waiting")
     : decision.amount > 0
@@ -124,7 +138,12 @@ function Decision({ request, done }: { readonly request: RefundRequestView; read
   const [reason, setReason] = useState("");
   const { mutate, error, isPending } = useAct(
     (given: { pages: number } | { amount: 0 }) =>
-      withProof(() => ask("PUT /api/v1/refund-requests/{reservation}", { params: { reservation }, body: { ...given, reason } })),
+      withProof(() =>
+        ask("PUT /api/v1/refund-requests/{reservation}", {
+          params: { reservation },
+          body: { ...given, reason },
+        }),
+      ),
     done,
   );
   const chosen = typeof pages === "number" ? pages : 0;
@@ -148,16 +167,32 @@ function Decision({ request, done }: { readonly request: RefundRequestView; read
       />
       {!decision && (
         <>
-          <NumberInput label={say("refunds.decide.pages")} value={pages} onChange={setPages} min={1} max={printed} allowDecimal={false} />
+          <NumberInput
+            label={say("refunds.decide.pages")}
+            value={pages}
+            onChange={setPages}
+            min={1}
+            max={printed}
+            allowDecimal={false}
+          />
           <ReasonInput value={reason} change={setReason} disabled={isPending} />
           <ProblemNotice error={error} />
           <Group>
-            <Button className="figures" loading={isPending} disabled={!isAnswered || chosen < 1} onClick={() => mutate({ pages: chosen })}>
+            <Button
+              className="figures"
+              loading={isPending}
+              disabled={!isAnswered || chosen < 1}
+              onClick={() => mutate({ pages: chosen })}
+            >
               {price === 0
                 ? say("admin.job.refund.pages", { n: chosen })
                 : say("refunds.give", { amount: money(Math.round((price * chosen) / Math.max(1, asked))) })}
             </Button>
-            <Button variant="default" disabled={!isAnswered || isPending} onClick={() => mutate({ amount: 0 })}>
+            <Button
+              variant="default"
+              disabled={!isAnswered || isPending}
+              onClick={() => mutate({ amount: 0 })}
+            >
               {say("refunds.refuse")}
             </Button>
           </Group>

@@ -24,7 +24,9 @@ function Form({ payment: { id, amount: paid, reversed = 0 } }: { readonly paymen
   const [amount, setAmount] = useState<number | undefined>(paid - reversed);
   const [reason, setReason] = useState("");
   const { mutate, error, isPending } = useAct((total: number) =>
-    withProof(() => ask("POST /api/v1/payments/{payment}/reversal", { params: { payment: id }, body: { total, reason } })),
+    withProof(() =>
+      ask("POST /api/v1/payments/{payment}/reversal", { params: { payment: id }, body: { total, reason } }),
+    ),
   );
   const isReady = amount !== undefined && amount > 0 && amount + reversed <= paid && reason.trim() !== "";
   if (reversed >= paid) return null;
@@ -44,7 +46,13 @@ function Form({ payment: { id, amount: paid, reversed = 0 } }: { readonly paymen
       <MoneyInput label={say("payments.amount")} first={paid - reversed} onAmount={setAmount} />
       <ReasonInput value={reason} change={setReason} disabled={isPending} />
       <ProblemNotice error={error} />
-      <Button type="submit" variant="default" loading={isPending} disabled={!isReady} style={{ alignSelf: "flex-start" }}>
+      <Button
+        type="submit"
+        variant="default"
+        loading={isPending}
+        disabled={!isReady}
+        style={{ alignSelf: "flex-start" }}
+      >
         {say("payments.reverse")}
       </Button>
     </Stack>

@@ -27,19 +27,36 @@ export function Statement() {
     isPending,
   } = useAct(
     ({ contract, file }: { contract: string; file: File }) =>
-      sendFile(new XMLHttpRequest(), address("POST /api/v1/payment-contracts/{contract}/statement", { contract }), file, () => undefined, {
-        "content-type": "text/csv",
-      }) as Promise<StatementComparison>,
+      sendFile(
+        new XMLHttpRequest(),
+        address("POST /api/v1/payment-contracts/{contract}/statement", { contract }),
+        file,
+        () => undefined,
+        {
+          "content-type": "text/csv",
+        },
+      ) as Promise<StatementComparison>,
   );
   if (!data || data.contracts.length === 0) return null;
   return (
     <>
       <Group gap="sm">
         {data.contracts.map(({ name, title = name }) => (
-          <FileButton key={name} accept=".csv,.txt,.tsv,.xlsx,text/csv" onChange={(file) => file && mutate({ contract: name, file })}>
+          <FileButton
+            key={name}
+            accept=".csv,.txt,.tsv,.xlsx,text/csv"
+            onChange={(file) => file && mutate({ contract: name, file })}
+          >
             {(props) => (
-              <Button {...props} variant="default" loading={isPending} leftSection={<IconFileSpreadsheet size={18} aria-hidden />}>
-                {data.contracts.length === 1 ? say("payments.statement") : `${say("payments.statement")} · ${title}`}
+              <Button
+                {...props}
+                variant="default"
+                loading={isPending}
+                leftSection={<IconFileSpreadsheet size={18} aria-hidden />}
+              >
+                {data.contracts.length === 1
+                  ? say("payments.statement")
+                  : `${say("payments.statement")} · ${title}`}
               </Button>
             )}
           </FileButton>
@@ -58,9 +75,13 @@ function Comparison({ lines, total, differences, refused, others, inCents }: Sta
   const words = useWords();
   const { say, money } = words;
   const verdict =
-    differences.length === 0 ? say("payments.statement.same", { n: lines }) : say("payments.statement.differs", { n: differences.length });
+    differences.length === 0
+      ? say("payments.statement.same", { n: lines })
+      : say("payments.statement.differs", { n: differences.length });
   const sentences = [
-    ...(lines === 0 ? [say("payments.statement.none")] : [verdict, say("payments.statement.total", { total: money(total) })]),
+    ...(lines === 0
+      ? [say("payments.statement.none")]
+      : [verdict, say("payments.statement.total", { total: money(total) })]),
     ...(inCents ? [say("payments.statement.cents")] : []),
     ...(others > 0 ? [say("payments.statement.others", { n: others })] : []),
   ];
@@ -70,7 +91,9 @@ function Comparison({ lines, total, differences, refused, others, inCents }: Sta
         {sentences.join(" ")}
         <List size="sm">
           {differences.map((difference) => (
-            <List.Item key={`${difference.kind} ${difference.payment}`}>{differenceIn(words, difference)}</List.Item>
+            <List.Item key={`${difference.kind} ${difference.payment}`}>
+              {differenceIn(words, difference)}
+            </List.Item>
           ))}
         </List>
       </Alert>
@@ -79,7 +102,10 @@ function Comparison({ lines, total, differences, refused, others, inCents }: Sta
   );
 }
 
-const differenceIn = ({ say, money }: Words, { kind, payment, login, here, there }: PaymentDifferenceView): string =>
+const differenceIn = (
+  { say, money }: Words,
+  { kind, payment, login, here, there }: PaymentDifferenceView,
+): string =>
   [
     say(`payments.difference.${kind}`),
     login,

@@ -23,7 +23,10 @@ export function Orders() {
   const words = useWords();
   const { say } = words;
   const beside = useBeside();
-  const { data, error, refetch } = useQuery({ queryKey: ["orders"], queryFn: () => ask("GET /api/v1/orders") });
+  const { data, error, refetch } = useQuery({
+    queryKey: ["orders"],
+    queryFn: () => ask("GET /api/v1/orders"),
+  });
   const { addressOf } = beside;
   const columns = useMemo(() => columnsIn(words, addressOf), [words, addressOf]);
   const chosen = data?.orders.find(({ id }) => id === beside.open);
@@ -55,11 +58,19 @@ export function Orders() {
 }
 
 const tones: Readonly<Record<OrderView["state"], Tone>> = {
-  ...{ asked: "needs", quoted: "waiting", accepted: "needs", printed: "ready" },
-  ...{ collected: "unknown", refused: "unknown", canceled: "unknown" },
+  asked: "needs",
+  quoted: "waiting",
+  accepted: "needs",
+  printed: "ready",
+  collected: "unknown",
+  refused: "unknown",
+  canceled: "unknown",
 };
 
-const columnsIn = ({ say, money, date, when }: Words, addressOf: AsideControls["addressOf"]): Column<OrderView>[] => [
+const columnsIn = (
+  { say, money, date, when }: Words,
+  addressOf: AsideControls["addressOf"],
+): Column<OrderView>[] => [
   {
     key: "title",
     head: say("orders.document"),
@@ -71,7 +82,13 @@ const columnsIn = ({ say, money, date, when }: Words, addressOf: AsideControls["
     ),
   },
   { key: "name", head: say("payments.person"), text: ({ name }) => name },
-  { key: "copies", head: say("portal.copies"), text: ({ copies }) => String(copies), sort: ({ copies }) => copies, figures: true },
+  {
+    key: "copies",
+    head: say("portal.copies"),
+    text: ({ copies }) => String(copies),
+    sort: ({ copies }) => copies,
+    figures: true,
+  },
   { key: "due", head: say("orders.due"), text: ({ due = "" }) => due },
   {
     key: "at",
@@ -129,7 +146,10 @@ function Quote({ order: { id, price, estimate } }: { readonly order: OrderView }
   const [amount, setAmount] = useState(price ?? estimate);
   const [answer, setAnswer] = useState("");
   const { mutate, error, isPending } = useAct((given: { readonly price?: number }) =>
-    ask("PUT /api/v1/orders/{order}/quote", { params: { order: id }, body: { ...given, ...(answer === "" ? {} : { answer }) } }),
+    ask("PUT /api/v1/orders/{order}/quote", {
+      params: { order: id },
+      body: { ...given, ...(answer === "" ? {} : { answer }) },
+    }),
   );
   return (
     <>
@@ -191,7 +211,11 @@ function Next({ order: { id }, to }: { readonly order: OrderView; readonly to: "
     <>
       <ProblemNotice error={error} />
       <Group>
-        <Button variant={to === "printed" ? "default" : "filled"} loading={isPending} onClick={() => mutate()}>
+        <Button
+          variant={to === "printed" ? "default" : "filled"}
+          loading={isPending}
+          onClick={() => mutate()}
+        >
           {say(`orders.mark.${to}`)}
         </Button>
       </Group>

@@ -26,7 +26,10 @@ function Form({ room, done }: { readonly room: PrintRoom; readonly done: () => v
   const [bindings, setBindings] = useState<readonly Option[]>(room.bindings);
   const named = (options: readonly Option[]): Option[] => options.filter(({ name }) => name.trim() !== "");
   const { mutate, error, isPending } = useAct(
-    () => ask("PUT /api/v1/print-room", { body: { open, papers: named(papers), bindings: named(bindings), version: room.version } }),
+    () =>
+      ask("PUT /api/v1/print-room", {
+        body: { open, papers: named(papers), bindings: named(bindings), version: room.version },
+      }),
     done,
   );
   return (
@@ -37,9 +40,23 @@ function Form({ room, done }: { readonly room: PrintRoom; readonly done: () => v
       }}
     >
       <Stack>
-        <Switch label={say("orders.open")} checked={open} onChange={(event) => setOpen(event.currentTarget.checked)} />
-        <Options label={say("orders.papers")} price={say("orders.papers.price")} options={papers} change={setPapers} />
-        <Options label={say("orders.bindings")} price={say("orders.bindings.price")} options={bindings} change={setBindings} />
+        <Switch
+          label={say("orders.open")}
+          checked={open}
+          onChange={(event) => setOpen(event.currentTarget.checked)}
+        />
+        <Options
+          label={say("orders.papers")}
+          price={say("orders.papers.price")}
+          options={papers}
+          change={setPapers}
+        />
+        <Options
+          label={say("orders.bindings")}
+          price={say("orders.bindings.price")}
+          options={bindings}
+          change={setBindings}
+        />
         <ProblemNotice error={error} />
         <Group>
           <Button type="submit" loading={isPending}>
@@ -60,7 +77,8 @@ interface OptionsProps {
 
 function Options({ label, price, options, change }: OptionsProps) {
   const { say } = useWords();
-  const put = (at: number, part: Partial<Option>): void => change(options.map((option, i) => (i === at ? { ...option, ...part } : option)));
+  const put = (at: number, part: Partial<Option>): void =>
+    change(options.map((option, i) => (i === at ? { ...option, ...part } : option)));
   return (
     <Fieldset legend={label}>
       <Stack gap="xs">
@@ -79,7 +97,12 @@ function Options({ label, price, options, change }: OptionsProps) {
               onChange={(event) => put(i, { name: event.currentTarget.value })}
               maxLength={100}
             />
-            <MoneyInput w={130} aria-label={price} first={option.price} onAmount={(amount) => put(i, { price: amount ?? 0 })} />
+            <MoneyInput
+              w={130}
+              aria-label={price}
+              first={option.price}
+              onAmount={(amount) => put(i, { price: amount ?? 0 })}
+            />
             <ActionIcon
               variant="subtle"
               color="gray"

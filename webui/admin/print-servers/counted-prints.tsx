@@ -11,16 +11,23 @@ import { useWords } from "../../shared/words.tsx";
 import { BringList, sendList } from "../bring-list.tsx";
 
 /** Debian leaves this setting empty, which turns the log off. */
-const pageLogFormat = "PageLogFormat %p %u %j %T %P %C %{job-billing} %{job-originating-host-name} %{job-name} %{media} %{sides}";
+const pageLogFormat =
+  "PageLogFormat %p %u %j %T %P %C %{job-billing} %{job-originating-host-name} %{job-name} %{media} %{sides}";
 
 /** Upload of a log, and the scripts that send theirs. */
 export function CountedPrints() {
   const { say } = useWords();
-  const { mutate, data, error } = useAct(async (log: Blob) => (await sendList("/api/v1/print-logs", log, {})) as PrintLogAnswer);
+  const { mutate, data, error } = useAct(
+    async (log: Blob) => (await sendList("/api/v1/print-logs", log, {})) as PrintLogAnswer,
+  );
   const script = useAct(
-    (_system: "windows" | "linux") => ask("POST /api/v1/print-logs/script", { body: { address: location.origin } }),
+    (_system: "windows" | "linux") =>
+      ask("POST /api/v1/print-logs/script", { body: { address: location.origin } }),
     (answer, system) =>
-      save(system === "windows" ? "quoin-count.ps1" : "quoin-count.sh", new Blob([answer[system]], { type: "text/plain;charset=utf-8" })),
+      save(
+        system === "windows" ? "quoin-count.ps1" : "quoin-count.sh",
+        new Blob([answer[system]], { type: "text/plain;charset=utf-8" }),
+      ),
   );
   return (
     <Stack>
@@ -31,7 +38,11 @@ export function CountedPrints() {
         <Text role="status">
           {data.found === 0
             ? say("print-servers.counted.none")
-            : say("print-servers.counted.done", { n: data.counted, found: data.found, pages: data.impressions })}
+            : say("print-servers.counted.done", {
+                n: data.counted,
+                found: data.found,
+                pages: data.impressions,
+              })}
         </Text>
       )}
       {data && data.skipped.length > 0 && <SkippedLines skipped={data.skipped} />}
@@ -67,7 +78,10 @@ function SkippedLines({ skipped }: Pick<PrintLogAnswer, "skipped">) {
         <details key={reason} open={reason === "not-understood"}>
           <summary>{sentence}</summary>
           <Code block mt="xs" style={{ whiteSpace: "pre-wrap", overflowWrap: "anywhere" }}>
-            {[...lines.map(({ line, text }) => `${line}: ${text}`), ...(count > lines.length ? ["…"] : [])].join("\n")}
+            {[
+              ...lines.map(({ line, text }) => `${line}: ${text}`),
+              ...(count > lines.length ? ["…"] : []),
+            ].join("\n")}
           </Code>
         </details>
       ))}

@@ -33,19 +33,34 @@ export function PrintServers() {
 function CupsCommands() {
   const { say } = useWords();
   const isSecure = location.protocol === "https:";
-  const { data } = useQuery({ queryKey: ["certificate"], queryFn: () => ask("GET /api/v1/certificate"), enabled: isSecure });
+  const { data } = useQuery({
+    queryKey: ["certificate"],
+    queryFn: () => ask("GET /api/v1/certificate"),
+    enabled: isSecure,
+  });
   const shown = isSecure && data?.inForce?.end !== "public" ? data?.inForce?.fingerprint : undefined;
   const box = `--box ${location.origin} --token KEY${shown === undefined ? "" : ` --fingerprint ${shown}`}`;
   return (
     <>
       <Copied label={say("print-servers.command.list")} value="quoin print-server list" />
-      <Copied label={say("print-servers.command.redirect")} value={`quoin print-server redirect --all ${box}`} />
+      <Copied
+        label={say("print-servers.command.redirect")}
+        value={`quoin print-server redirect --all ${box}`}
+      />
       <Copied label={say("print-servers.command.undo")} value={`quoin print-server undo --all ${box}`} />
     </>
   );
 }
 
-function Part({ title, hint, children }: { readonly title: string; readonly hint?: string; readonly children: ReactNode }) {
+function Part({
+  title,
+  hint,
+  children,
+}: {
+  readonly title: string;
+  readonly hint?: string;
+  readonly children: ReactNode;
+}) {
   return (
     <Stack component="section" gap="sm">
       <Title order={2} size="h4">

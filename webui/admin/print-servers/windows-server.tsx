@@ -31,7 +31,8 @@ const listing = [
 export function WindowsServer() {
   const { say } = useWords();
   const { mutate, data, error } = useMutation({
-    mutationFn: async (list: Blob) => (await sendList("/api/v1/print-servers/windows/preview", list, {})) as Preview,
+    mutationFn: async (list: Blob) =>
+      (await sendList("/api/v1/print-servers/windows/preview", list, {})) as Preview,
   });
   return (
     <Stack>
@@ -97,7 +98,11 @@ function Choice({ preview: { queues, lpdPort } }: { readonly preview: Preview })
           data={modes.map((value) => ({ value, label: say(`mode.${value}`) }))}
           onChange={(event) => setMode(modes.find((each) => each === event.currentTarget.value) ?? mode)}
         />
-        <Button disabled={chosen.length === 0 || lpdPort === undefined || !isServerFit} loading={isPending} onClick={() => mutate()}>
+        <Button
+          disabled={chosen.length === 0 || lpdPort === undefined || !isServerFit}
+          loading={isPending}
+          onClick={() => mutate()}
+        >
           {say("print-servers.windows.go", { n: chosen.length })}
         </Button>
       </Group>
@@ -109,7 +114,9 @@ function Choice({ preview: { queues, lpdPort } }: { readonly preview: Preview })
 
 const isIpAddress = (text: string): boolean =>
   /^[\da-f:.]+$/i.test(text) &&
-  (text.includes(":") ? URL.canParse(`http://[${text}]`) : URL.canParse(`http://[::ffff:${text}]`) && text.includes("."));
+  (text.includes(":")
+    ? URL.canParse(`http://[${text}]`)
+    : URL.canParse(`http://[::ffff:${text}]`) && text.includes("."));
 
 /** Lists what each kind of port tells of the sender. */
 function Senders() {
@@ -128,16 +135,28 @@ function Senders() {
 
 function Scripts({ redirect, undo }: { readonly redirect: string; readonly undo: string }) {
   const { say } = useWords();
-  const file = (name: string, text: string) => () => save(name, new Blob([text], { type: "text/plain;charset=utf-8" }));
+  const file = (name: string, text: string) => () =>
+    save(name, new Blob([text], { type: "text/plain;charset=utf-8" }));
   return (
-    <Alert role="status" title={say("print-servers.windows.done")} styles={{ title: { color: "var(--mantine-color-text)" } }}>
+    <Alert
+      role="status"
+      title={say("print-servers.windows.done")}
+      styles={{ title: { color: "var(--mantine-color-text)" } }}
+    >
       <Stack gap="sm">
         <Text>{say("print-servers.windows.run")}</Text>
         <Group>
-          <Button leftSection={<IconDownload size={18} aria-hidden />} onClick={file("quoin-redirect.ps1", redirect)}>
+          <Button
+            leftSection={<IconDownload size={18} aria-hidden />}
+            onClick={file("quoin-redirect.ps1", redirect)}
+          >
             {say("print-servers.script.redirect")}
           </Button>
-          <Button variant="default" leftSection={<IconDownload size={18} aria-hidden />} onClick={file("quoin-undo.ps1", undo)}>
+          <Button
+            variant="default"
+            leftSection={<IconDownload size={18} aria-hidden />}
+            onClick={file("quoin-undo.ps1", undo)}
+          >
             {say("print-servers.script.undo")}
           </Button>
         </Group>
@@ -162,15 +181,29 @@ async function setUp(queues: readonly WindowsQueueView[], settings: QueueSetting
   return ask("POST /api/v1/print-servers/windows/scripts", { body: { host: location.hostname, printers } });
 }
 
-async function addQueue({ name, uri = "", location: comment, suggested, added }: WindowsQueueView, settings: QueueSettings): Promise<void> {
+async function addQueue(
+  { name, uri = "", location: comment, suggested, added }: WindowsQueueView,
+  settings: QueueSettings,
+): Promise<void> {
   const title = name.slice(0, 64);
-  if (added === undefined) await ask("PUT /api/v1/printers/{printer}", { params: { printer: suggested }, body: { uri, title, comment } });
-  await ask("PUT /api/v1/queues/{queue}", { params: { queue: suggested }, body: { ...settings, printers: [added ?? suggested], title } });
+  if (added === undefined)
+    await ask("PUT /api/v1/printers/{printer}", {
+      params: { printer: suggested },
+      body: { uri, title, comment },
+    });
+  await ask("PUT /api/v1/queues/{queue}", {
+    params: { queue: suggested },
+    body: { ...settings, printers: [added ?? suggested], title },
+  });
 }
 
 const columnsIn = ({ say }: Words): Column<WindowsQueueView>[] => [
   { key: "name", head: say("admin.name"), text: ({ name }) => name },
   { key: "uri", head: say("admin.printer.uri"), text: ({ uri, sentence = "" }) => uri ?? sentence },
   { key: "driver", head: say("print-servers.driver"), text: ({ driver }) => driver },
-  { key: "suggested", head: say("admin.printer.queue"), text: ({ suggested, uri }) => (uri === undefined ? "" : suggested) },
+  {
+    key: "suggested",
+    head: say("admin.printer.queue"),
+    text: ({ suggested, uri }) => (uri === undefined ? "" : suggested),
+  },
 ];

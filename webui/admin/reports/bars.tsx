@@ -9,10 +9,17 @@ type Row = ReportView["rows"][number];
 const mostBars = 10;
 
 /** Bars of the largest lines; black pages come before colour pages. */
-export function Bars({ report, most: mostShown = mostBars }: { readonly report: ReportView; readonly most?: number }) {
+export function Bars({
+  report,
+  most: mostShown = mostBars,
+}: {
+  readonly report: ReportView;
+  readonly most?: number;
+}) {
   const words = useWords();
   const [first = 0, second] = report.bars;
-  const partOf = ({ values }: Row, at: number | undefined): number => (at === undefined ? 0 : (values[at] ?? 0));
+  const partOf = ({ values }: Row, at: number | undefined): number =>
+    at === undefined ? 0 : (values[at] ?? 0);
   const wholeOf = (row: Row): number => partOf(row, first) + partOf(row, second);
   const most = Math.max(1, ...report.rows.map(wholeOf));
   const isMixed = second !== undefined;
@@ -24,8 +31,13 @@ export function Bars({ report, most: mostShown = mostBars }: { readonly report: 
             {row.name}
           </Text>
           <div className={classes.track} aria-hidden>
-            <span className={isMixed ? classes.mono : classes.color} style={{ width: `${(100 * partOf(row, first)) / most}%` }} />
-            {isMixed && <span className={classes.color} style={{ width: `${(100 * partOf(row, second)) / most}%` }} />}
+            <span
+              className={isMixed ? classes.mono : classes.color}
+              style={{ width: `${(100 * partOf(row, first)) / most}%` }}
+            />
+            {isMixed && (
+              <span className={classes.color} style={{ width: `${(100 * partOf(row, second)) / most}%` }} />
+            )}
           </div>
           <Text size="sm" className="figures" ta="right">
             {shown(words, wholeOf(row), report.columns[first + 1]?.kind)}
@@ -47,12 +59,27 @@ export function Bars({ report, most: mostShown = mostBars }: { readonly report: 
 }
 
 /** A figure as people read it. */
-export function shown({ count, money, language }: Words, value: number | null, kind: string | undefined): string {
+export function shown(
+  { count, money, language }: Words,
+  value: number | null,
+  kind: string | undefined,
+): string {
   if (value === null) return "";
   if (kind === "money") return money(Math.round(value));
-  if (kind === "date") return new Intl.DateTimeFormat(language, { dateStyle: "medium", timeZone: "UTC" }).format(value);
-  if (kind === "time") return new Intl.DateTimeFormat(language, { dateStyle: "medium", timeStyle: "short", timeZone: "UTC" }).format(value);
-  if (kind === "decimal") return value.toLocaleString(language, { minimumFractionDigits: 2, maximumFractionDigits: 2 });
+  if (kind === "date")
+    return new Intl.DateTimeFormat(language, { dateStyle: "medium", timeZone: "UTC" }).format(value);
+  if (kind === "time")
+    return new Intl.DateTimeFormat(language, {
+      dateStyle: "medium",
+      timeStyle: "short",
+      timeZone: "UTC",
+    }).format(value);
+  if (kind === "decimal")
+    return value.toLocaleString(language, { minimumFractionDigits: 2, maximumFractionDigits: 2 });
   if (kind !== "percent") return count(value);
-  return value.toLocaleString(language, { style: "percent", minimumFractionDigits: 2, maximumFractionDigits: 2 });
+  return value.toLocaleString(language, {
+    style: "percent",
+    minimumFractionDigits: 2,
+    maximumFractionDigits: 2,
+  });
 }

@@ -30,6 +30,11 @@ export function addressBehind(
     return isTotal ? undefined : `/admin/ledger?${new URLSearchParams({ kind, from, to })}`;
   }
   if (!isTotal && row.key === "" && !mayLack.has(by)) return undefined;
-  const narrowed = Object.fromEntries(facts.flatMap((fact) => (query[fact] === undefined ? [] : [[fact, query[fact]]])));
-  return jobsBehind({ ...narrowed, ...(isTotal ? {} : { [by]: row.key }), ...defined({ saved }) }, { from, to });
+  const narrowed = Object.fromEntries(
+    facts.flatMap((fact) => (query[fact] === undefined ? [] : [[fact, query[fact]]])),
+  );
+  return jobsBehind(
+    { ...narrowed, ...(isTotal ? {} : { [by]: row.key }), ...defined({ saved }) },
+    { from, to },
+  );
 }

@@ -7,7 +7,14 @@ import { Narrow } from "./narrow.tsx";
 import { isAboutDevices } from "./report-address.ts";
 import classes from "./report.module.css";
 
-const subjects: readonly Exclude<ReportKey, "source">[] = ["department", "user", "printer", "activity", "group", "format"];
+const subjects: readonly Exclude<ReportKey, "source">[] = [
+  "department",
+  "user",
+  "printer",
+  "activity",
+  "group",
+  "format",
+];
 const filters = ["department", "printer", "activity", "group", "box", "cause"] as const;
 
 type Cause = NonNullable<ReportView["columns"][number]["cause"]>;
@@ -27,7 +34,9 @@ export function Choices({ name, query, put }: Props) {
   const { say, printerName } = useWords();
   const nameOf = (filter: (typeof filters)[number], value: string): string => {
     if (filter === "printer") return printerName(value);
-    return causes.some((cause) => cause === value) && filter === "cause" ? say(`report.column.alert-${value as Cause}`) : value;
+    return causes.some((cause) => cause === value) && filter === "cause"
+      ? say(`report.column.alert-${value as Cause}`)
+      : value;
   };
   const narrowed = filters.filter((filter) => query[filter] !== undefined);
   const hasPerson = name === "statement" || name === "transactions" || query["user"] !== undefined;
@@ -53,7 +62,9 @@ export function Choices({ name, query, put }: Props) {
         />
       )}
       {canNarrow && <Narrow put={put} />}
-      {hasPerson && <PersonSelect label={say("report.person")} chosen={query["user"]} choose={(user) => put({ user })} />}
+      {hasPerson && (
+        <PersonSelect label={say("report.person")} chosen={query["user"]} choose={(user) => put({ user })} />
+      )}
       {narrowed.map((filter) => (
         <Pill
           key={filter}

@@ -32,7 +32,11 @@ export function FileButton({ as, name, query, isLong }: FileProps) {
       </>
     );
   return (
-    <Button {...look} component="a" href={`/api/v1/reports/${name}/file?${new URLSearchParams({ ...query, as })}`}>
+    <Button
+      {...look}
+      component="a"
+      href={`/api/v1/reports/${name}/file?${new URLSearchParams({ ...query, as })}`}
+    >
       {say(`report.file.${as}`)}
     </Button>
   );

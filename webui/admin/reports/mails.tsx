@@ -87,7 +87,9 @@ function MailForm({ name }: { readonly name: ReportMailView["report"] }) {
   const [span, setSpan] = useState<ReportMailView["span"]>("month");
   const [as, setAs] = useState<ReportMailView["as"]>("xlsx");
   const [heads, setHeads] = useState(false);
-  const add = useAct(() => ask("POST /api/v1/report-mails", { body: { report: name, span, as, to: to.map(recipientOf), heads } }));
+  const add = useAct(() =>
+    ask("POST /api/v1/report-mails", { body: { report: name, span, as, to: to.map(recipientOf), heads } }),
+  );
   const choices = <T extends string>(all: readonly T[], key: "report.mail.span" | "report.file") =>
     all.map((value) => ({ value, label: say(`${key}.${value}` as "report.file.csv") }));
   return (
@@ -118,7 +120,11 @@ function MailForm({ name }: { readonly name: ReportMailView["report"] }) {
           allowDeselect={false}
         />
       </SimpleGrid>
-      <Switch label={say("report.mail.heads")} checked={heads} onChange={(event) => setHeads(event.currentTarget.checked)} />
+      <Switch
+        label={say("report.mail.heads")}
+        checked={heads}
+        onChange={(event) => setHeads(event.currentTarget.checked)}
+      />
       <Group>
         <Button
           disabled={to.length === 0 && !heads}

@@ -15,11 +15,18 @@ interface Props {
 export function Narrow({ put }: Props) {
   const { say, printerName } = useWords();
   const may = usePermissions();
-  const units = { department: useUnitNames("department"), activity: useUnitNames("activity"), group: useUnitNames("group") };
+  const units = {
+    department: useUnitNames("department"),
+    activity: useUnitNames("activity"),
+    group: useUnitNames("group"),
+  };
   const { data: printers = [] } = useQuery({ ...printersAsked, enabled: may("printers.see") });
   const data = [
     { kind: "printer", items: printers.map(({ name }) => ({ name, label: printerName(name) })) } as const,
-    ...kinds.map((kind) => ({ kind, items: units[kind].choices.map((label) => ({ name: units[kind].wordOf(label), label })) })),
+    ...kinds.map((kind) => ({
+      kind,
+      items: units[kind].choices.map((label) => ({ name: units[kind].wordOf(label), label })),
+    })),
   ];
   return (
     <Select

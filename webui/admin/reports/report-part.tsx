@@ -20,7 +20,11 @@ export function ReportPart({ name, query = {} }: Props) {
   const { say, language } = useWords();
   const { data } = useQuery({
     queryKey: ["report", name, query, language],
-    queryFn: () => ask("GET /api/v1/reports/{report}", { params: { report: name }, query: { ...query, limit: mostShown } }),
+    queryFn: () =>
+      ask("GET /api/v1/reports/{report}", {
+        params: { report: name },
+        query: { ...query, limit: mostShown },
+      }),
     placeholderData: keepPreviousData,
   });
   if (!data || data.rows.length === 0) return null;

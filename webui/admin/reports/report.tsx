@@ -29,7 +29,11 @@ const mostShown = 1_000;
 
 /** Says what an empty report means: of some, not that nothing was printed. */
 const emptyText = (name: ReportName) =>
-  name === "alerts" ? "report.alert.none" : name === "rarely-used" ? "report.rarely-used.none" : "report.empty";
+  name === "alerts"
+    ? "report.alert.none"
+    : name === "rarely-used"
+      ? "report.rarely-used.none"
+      : "report.empty";
 
 export function ReportPage() {
   const name = reportOf(useLocation()[0]);
@@ -43,22 +47,42 @@ function Report({ name }: { readonly name: ReportName }) {
   const query = Object.fromEntries(search);
   const { data, error, refetch } = useQuery({
     queryKey: ["report", name, query, language],
-    queryFn: () => ask("GET /api/v1/reports/{report}", { params: { report: name }, query: { ...query, limit: mostShown } }),
+    queryFn: () =>
+      ask("GET /api/v1/reports/{report}", {
+        params: { report: name },
+        query: { ...query, limit: mostShown },
+      }),
     placeholderData: keepPreviousData,
     enabled: name !== "statement" || query["user"] !== undefined,
   });
   if (error && !data) return <Failed error={error} again={() => void refetch()} />;
   const put = (change: Readonly<Record<string, string | undefined>>): void =>
-    setSearch(Object.fromEntries(Object.entries({ ...query, ...change }).filter((entry): entry is [string, string] => Boolean(entry[1]))));
+    setSearch(
+      Object.fromEntries(
+        Object.entries({ ...query, ...change }).filter((entry): entry is [string, string] =>
+          Boolean(entry[1]),
+        ),
+      ),
+    );
   const isAsked = name === "statement" && query["user"] === undefined;
   return (
     <>
       <PageHead title={say(`admin.page.report-${name}`)}>
         <Group gap="xs" className={classes.screen}>
           {formats.map((as) => (
-            <FileButton key={as} as={as} name={name} query={query} isLong={data?.left !== undefined && !isAboutDevices(name)} />
+            <FileButton
+              key={as}
+              as={as}
+              name={name}
+              query={query}
+              isLong={data?.left !== undefined && !isAboutDevices(name)}
+            />
           ))}
-          <Button variant="default" leftSection={<IconPrinter size={18} aria-hidden />} onClick={() => window.print()}>
+          <Button
+            variant="default"
+            leftSection={<IconPrinter size={18} aria-hidden />}
+            onClick={() => window.print()}
+          >
             {say("report.print")}
           </Button>
         </Group>
@@ -76,7 +100,9 @@ function Report({ name }: { readonly name: ReportName }) {
       {data && data.rows.length > 0 && (
         <Stack>
           {data.bars.length > 0 && (
-            <Section title={(data.bars.length === 1 && data.columns[(data.bars[0] ?? 0) + 1]?.head) || data.title}>
+            <Section
+              title={(data.bars.length === 1 && data.columns[(data.bars[0] ?? 0) + 1]?.head) || data.title}
+            >
               <Bars report={data} />
             </Section>
           )}
@@ -104,7 +130,9 @@ function Paper({ report: { site, from, to } }: { readonly report: ReportView }) 
   const dayText = (day: string): string => formatDay(language, Date.parse(day), "UTC");
   return (
     <Text className={classes.paper ?? ""} mb="md">
-      {[site, say("report.period", { from: dayText(from), to: dayText(to) })].filter((part) => part !== "").join(" · ")}
+      {[site, say("report.period", { from: dayText(from), to: dayText(to) })]
+        .filter((part) => part !== "")
+        .join(" · ")}
     </Text>
   );
 }
@@ -116,12 +144,15 @@ interface PeriodProps {
 }
 
 /** Days as `2026-12-01`: the same everywhere in UTC. */
-const dayOf = (year: number, month: number, day: number): string => new Date(Date.UTC(year, month, day)).toISOString().slice(0, 10);
+const dayOf = (year: number, month: number, day: number): string =>
+  new Date(Date.UTC(year, month, day)).toISOString().slice(0, 10);
 
 function Period({ from, to, put }: PeriodProps) {
   const { say } = useWords();
   const now = new Date();
-  const [year, month, day] = [now.getFullYear(), now.getMonth(), now.getDate()];
+  const year = now.getFullYear();
+  const month = now.getMonth();
+  const day = now.getDate();
   const presets = [
     ["report.month", dayOf(year, month, 1), dayOf(year, month, day)],
     ["report.last-month", dayOf(year, month - 1, 1), dayOf(year, month, 0)],
@@ -143,7 +174,11 @@ function Period({ from, to, put }: PeriodProps) {
       {field(say("report.to"), to, (last) => put({ from, to: last }))}
       <Button.Group>
         {presets.map(([key, first, last]) => (
-          <Button key={key} variant={first === from && last === to ? "light" : "default"} onClick={() => put({ from: first, to: last })}>
+          <Button
+            key={key}
+            variant={first === from && last === to ? "light" : "default"}
+            onClick={() => put({ from: first, to: last })}
+          >
             {say(key)}
           </Button>
         ))}
@@ -187,8 +222,18 @@ function Figures({ report, query }: FiguresProps) {
     go(address);
   };
   return (
-    <Table.ScrollContainer type="native" minWidth={Math.min(760, 110 * columns.length)} className={classes.figures ?? ""}>
-      <Table className="figures" highlightOnHover verticalSpacing={8} aria-label={report.title} onClick={follow}>
+    <Table.ScrollContainer
+      type="native"
+      minWidth={Math.min(760, 110 * columns.length)}
+      className={classes.figures ?? ""}
+    >
+      <Table
+        className="figures"
+        highlightOnHover
+        verticalSpacing={8}
+        aria-label={report.title}
+        onClick={follow}
+      >
         <Table.Thead>
           <Table.Tr>
             {columns.map(({ head, kind }) => (

@@ -1,5 +1,16 @@
 // Form for where scans go: for everybody, for groups, and the shared folder with its test.
-import { ActionIcon, Button, Fieldset, Group, NativeSelect, NumberInput, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
+import {
+  ActionIcon,
+  Button,
+  Fieldset,
+  Group,
+  NativeSelect,
+  NumberInput,
+  PasswordInput,
+  Stack,
+  Text,
+  TextInput,
+} from "@mantine/core";
 import { IconTrash } from "@tabler/icons-react";
 import { useState } from "react";
 import type { ScanningView } from "../../../daemon/api/contract/scans.ts";
@@ -15,20 +26,29 @@ export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
   const { say } = useWords();
   const [to, setTo] = useState(scanning.to);
   const [groups, setGroups] = useState(() => Object.entries(scanning.groups));
-  const [folder, setFolder] = useState({ path: scanning.folder?.path ?? "", user: scanning.folder?.user ?? "", password: "" });
+  const [folder, setFolder] = useState({
+    path: scanning.folder?.path ?? "",
+    user: scanning.folder?.user ?? "",
+    password: "",
+  });
   const [mail, setMail] = useState(scanning.mailBytes / MB);
   const { mutate, error, isPending } = useAct(() => {
     const { password, ...place } = folder;
     const body = {
-      ...{ to, mailBytes: Math.round(mail * MB), version: scanning.version },
+      to,
+      mailBytes: Math.round(mail * MB),
+      version: scanning.version,
       groups: Object.fromEntries(groups.filter(([group]) => group.trim() !== "")),
-      ...(folder.path === "" && !scanning.folder ? {} : { folder: { ...place, ...(password === "" ? {} : { password }) } }),
+      ...(folder.path === "" && !scanning.folder
+        ? {}
+        : { folder: { ...place, ...(password === "" ? {} : { password }) } }),
     };
     return ask("PUT /api/v1/scanning", { body });
   });
   const typed = (key: keyof typeof folder) => ({
     value: folder[key],
-    onChange: (event: { readonly currentTarget: { readonly value: string } }) => setFolder({ ...folder, [key]: event.currentTarget.value }),
+    onChange: (event: { readonly currentTarget: { readonly value: string } }) =>
+      setFolder({ ...folder, [key]: event.currentTarget.value }),
   });
   return (
     <Stack>
@@ -54,7 +74,13 @@ export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
             autoComplete="new-password"
             {...typed("password")}
           />
-          <NumberInput label={say("admin.scans.mail")} min={1} max={50} value={mail} onChange={(value) => setMail(Number(value))} />
+          <NumberInput
+            label={say("admin.scans.mail")}
+            min={1}
+            max={50}
+            value={mail}
+            onChange={(value) => setMail(Number(value))}
+          />
           <ProblemNotice error={error} />
           <Group>
             <Button type="submit" loading={isPending}>
@@ -77,7 +103,10 @@ interface TargetSelectProps {
 
 function TargetSelect({ label, hidden = false, value, change }: TargetSelectProps) {
   const { say } = useWords();
-  const data = (["portal", "mail", "folder"] as const).map((target) => ({ value: target, label: say(`admin.scans.to.${target}`) }));
+  const data = (["portal", "mail", "folder"] as const).map((target) => ({
+    value: target,
+    label: say(`admin.scans.to.${target}`),
+  }));
   return (
     <NativeSelect
       {...(hidden ? { "aria-label": label, flex: 1 } : { label })}
@@ -90,9 +119,16 @@ function TargetSelect({ label, hidden = false, value, change }: TargetSelectProp
 
 type GroupTargets = readonly [group: string, target: Target][];
 
-function Groups({ groups, change }: { readonly groups: GroupTargets; readonly change: (groups: [string, Target][]) => void }) {
+function Groups({
+  groups,
+  change,
+}: {
+  readonly groups: GroupTargets;
+  readonly change: (groups: [string, Target][]) => void;
+}) {
   const { say } = useWords();
-  const put = (at: number, changed: [string, Target]): void => change(groups.map((each, i) => (i === at ? changed : each)));
+  const put = (at: number, changed: [string, Target]): void =>
+    change(groups.map((each, i) => (i === at ? changed : each)));
   return (
     <Fieldset legend={say("admin.scans.groups")}>
       <Stack gap="xs">
@@ -106,7 +142,12 @@ function Groups({ groups, change }: { readonly groups: GroupTargets; readonly ch
               value={group}
               onChange={(event) => put(i, [event.currentTarget.value, target])}
             />
-            <TargetSelect hidden label={say("admin.scans.to")} value={target} change={(next) => put(i, [group, next])} />
+            <TargetSelect
+              hidden
+              label={say("admin.scans.to")}
+              value={target}
+              change={(next) => put(i, [group, next])}
+            />
             <ActionIcon
               variant="subtle"
               color="gray"
@@ -132,7 +173,9 @@ function Groups({ groups, change }: { readonly groups: GroupTargets; readonly ch
 function FolderTrial() {
   const { say } = useWords();
   const [login, setLogin] = useState("");
-  const { mutate, data, error, isPending } = useAct(() => ask("POST /api/v1/scanning/trial", { body: { login } }));
+  const { mutate, data, error, isPending } = useAct(() =>
+    ask("POST /api/v1/scanning/trial", { body: { login } }),
+  );
   return (
     <Stack gap="xs">
       <Group align="flex-end" wrap="nowrap">

@@ -10,25 +10,38 @@ import { useWords } from "../../shared/words.tsx";
 import { terminalsAsked } from "../asking.ts";
 import { NameInput } from "../name-input.tsx";
 
-export function ScannerForm({ scanner, done }: { readonly scanner?: ScannerView; readonly done: () => void }) {
+export function ScannerForm({
+  scanner,
+  done,
+}: {
+  readonly scanner?: ScannerView;
+  readonly done: () => void;
+}) {
   const { say } = useWords();
   const { data: terminals = [] } = useQuery(terminalsAsked);
   const [name, setName] = useState(scanner?.name ?? "");
   const [typed, setTyped] = useState({
-    ...{ address: scanner?.address ?? "", terminal: scanner?.terminal ?? "", escl: scanner?.escl ?? "", mail: scanner?.mail ?? "" },
+    address: scanner?.address ?? "",
+    terminal: scanner?.terminal ?? "",
+    escl: scanner?.escl ?? "",
+    mail: scanner?.mail ?? "",
     password: "",
   });
   const [ifax, setIfax] = useState(scanner?.ifax ?? false);
   const field = (key: keyof typeof typed) => ({
     value: typed[key],
-    onChange: (event: { readonly currentTarget: { readonly value: string } }) => setTyped({ ...typed, [key]: event.currentTarget.value }),
+    onChange: (event: { readonly currentTarget: { readonly value: string } }) =>
+      setTyped({ ...typed, [key]: event.currentTarget.value }),
   });
   const saving = useAct(() => {
     const { password, ...rest } = typed;
     const body = { ...rest, ifax, ...(password === "" ? {} : { password }) };
     return ask("PUT /api/v1/scanning/scanners/{scanner}", { params: { scanner: name }, body });
   }, done);
-  const removing = useAct(() => ask("DELETE /api/v1/scanning/scanners/{scanner}", { params: { scanner: name } }), done);
+  const removing = useAct(
+    () => ask("DELETE /api/v1/scanning/scanners/{scanner}", { params: { scanner: name } }),
+    done,
+  );
   return (
     <form
       onSubmit={(event) => {
@@ -41,18 +54,34 @@ export function ScannerForm({ scanner, done }: { readonly scanner?: ScannerView;
         <NativeSelect
           label={say("admin.scanner.terminal")}
           description={say("admin.scanner.terminal.hint")}
-          data={[{ value: "", label: say("admin.scanner.terminal.none") }, ...terminals.map((terminal) => terminal.name)]}
+          data={[
+            { value: "", label: say("admin.scanner.terminal.none") },
+            ...terminals.map((terminal) => terminal.name),
+          ]}
           {...field("terminal")}
         />
-        <TextInput label={say("admin.scanner.escl")} description={say("admin.scanner.escl.hint")} {...field("escl")} />
-        <TextInput label={say("admin.scanner.address")} description={say("admin.scanner.address.hint")} {...field("address")} />
+        <TextInput
+          label={say("admin.scanner.escl")}
+          description={say("admin.scanner.escl.hint")}
+          {...field("escl")}
+        />
+        <TextInput
+          label={say("admin.scanner.address")}
+          description={say("admin.scanner.address.hint")}
+          {...field("address")}
+        />
         <PasswordInput
           label={say("admin.scanner.password")}
           description={say(scanner?.ftp ? "admin.scans.password.kept" : "admin.scanner.password.hint")}
           autoComplete="new-password"
           {...field("password")}
         />
-        <TextInput label={say("admin.scanner.mail")} description={say("admin.scanner.mail.hint")} type="email" {...field("mail")} />
+        <TextInput
+          label={say("admin.scanner.mail")}
+          description={say("admin.scanner.mail.hint")}
+          type="email"
+          {...field("mail")}
+        />
         <Checkbox
           label={say("admin.scanner.ifax")}
           description={say("admin.scanner.ifax.hint")}
@@ -65,7 +94,12 @@ export function ScannerForm({ scanner, done }: { readonly scanner?: ScannerView;
             {say(scanner ? "page.save" : "admin.scanner.add")}
           </Button>
           {scanner && (
-            <Button variant="default" c="var(--quoin-danger)" loading={removing.isPending} onClick={() => removing.mutate()}>
+            <Button
+              variant="default"
+              c="var(--quoin-danger)"
+              loading={removing.isPending}
+              onClick={() => removing.mutate()}
+            >
               {say("admin.remove")}
             </Button>
           )}

@@ -24,7 +24,10 @@ type Scan = ClientAnswer<Contract["GET /api/v1/scans"]>["scans"][number];
 export function Scans() {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery({ queryKey: ["scanning"], queryFn: () => ask("GET /api/v1/scanning") });
+  const { data, error, refetch } = useQuery({
+    queryKey: ["scanning"],
+    queryFn: () => ask("GET /api/v1/scanning"),
+  });
   const beside = useBeside();
   const { addressOf } = beside;
   const [isChoosing, setChoosing] = useState(false);
@@ -50,7 +53,9 @@ export function Scans() {
       />
       {data && data.scanners.length > 0 && (
         <Text size="sm" c="dimmed" mt="xs">
-          {data.ftp === undefined ? say("admin.scanner.ftp.off") : say("admin.scanner.ftp", { address: data.ftp })}
+          {data.ftp === undefined
+            ? say("admin.scanner.ftp.off")
+            : say("admin.scanner.ftp", { address: data.ftp })}
         </Text>
       )}
       <LatestScans />
@@ -88,7 +93,11 @@ const refreshMs = 10_000;
 function LatestScans() {
   const words = useWords();
   const { say } = words;
-  const { data } = useQuery({ queryKey: ["scans"], queryFn: () => ask("GET /api/v1/scans"), refetchInterval: refreshMs });
+  const { data } = useQuery({
+    queryKey: ["scans"],
+    queryFn: () => ask("GET /api/v1/scans"),
+    refetchInterval: refreshMs,
+  });
   const [assigning, setAssigning] = useState<Scan>();
   const columns = useMemo(() => scanColumns(words, setAssigning), [words]);
   return (
@@ -103,7 +112,11 @@ function LatestScans() {
         keyOf={({ id }) => id}
         empty={{ title: say("admin.scans.list.none"), hint: null }}
       />
-      <Aside title={say("admin.scans.assign")} opened={assigning !== undefined} close={() => setAssigning(undefined)}>
+      <Aside
+        title={say("admin.scans.assign")}
+        opened={assigning !== undefined}
+        close={() => setAssigning(undefined)}
+      >
         {assigning && <AssignScan scan={assigning.id} done={() => setAssigning(undefined)} />}
       </Aside>
     </Stack>
@@ -131,7 +144,9 @@ const scanColumns = ({ say, when, language }: Words, assign: (scan: Scan) => voi
     key: "size",
     head: say("admin.scans.size"),
     text: ({ pages, bytes }) =>
-      pages === undefined ? formatBytes(language, bytes) : say("portal.scans.facts", { n: pages, size: formatBytes(language, bytes) }),
+      pages === undefined
+        ? formatBytes(language, bytes)
+        : say("portal.scans.facts", { n: pages, size: formatBytes(language, bytes) }),
     sort: ({ bytes }) => bytes,
   },
   {
@@ -140,7 +155,15 @@ const scanColumns = ({ say, when, language }: Words, assign: (scan: Scan) => voi
     text: (scan) => say(`admin.scans.state.${stateOf(scan)}`),
     show: (scan) => (
       <div>
-        <State tone={scan.problem !== undefined || stateOf(scan) === "cut" ? "needs" : stateOf(scan) === "arrived" ? "ready" : "waiting"}>
+        <State
+          tone={
+            scan.problem !== undefined || stateOf(scan) === "cut"
+              ? "needs"
+              : stateOf(scan) === "arrived"
+                ? "ready"
+                : "waiting"
+          }
+        >
           {say(`admin.scans.state.${stateOf(scan)}`)}
         </State>
         {scan.problem !== undefined && (

@@ -10,7 +10,9 @@ self.addEventListener("activate", (event) => event.waitUntil(self.clients.claim(
 /** A message of the box while no page is open. */
 self.addEventListener("push", (event) => {
   const { title, text, page } = event.data.json();
-  event.waitUntil(self.registration.showNotification(title, { body: text, icon: "/pages/icon-192.png", data: page }));
+  event.waitUntil(
+    self.registration.showNotification(title, { body: text, icon: "/pages/icon-192.png", data: page }),
+  );
 });
 self.addEventListener("notificationclick", (event) => {
   event.notification.close();

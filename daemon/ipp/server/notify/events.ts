@@ -9,8 +9,15 @@ import type { QueueCount } from "../queue-counts.ts";
 import { type QueueState, queueState } from "../queue-state.ts";
 
 export const events = [
-  ...(["job-created", "job-completed", "job-stopped", "job-state-changed", "job-config-changed"] as const),
-  ...(["printer-restarted", "printer-stopped", "printer-state-changed", "printer-config-changed"] as const),
+  "job-created",
+  "job-completed",
+  "job-stopped",
+  "job-state-changed",
+  "job-config-changed",
+  "printer-restarted",
+  "printer-stopped",
+  "printer-state-changed",
+  "printer-config-changed",
 ] as const;
 export type EventName = (typeof events)[number];
 
@@ -60,7 +67,10 @@ export class QueueEvents {
   /** Jobs are compared with their former state only while there are subscribers. */
   listen(wanted: boolean): void {
     if (!wanted) this.#jobs = undefined;
-    else this.#jobs ??= new Map(this.#parts.service.list({ ended: false }).map((view) => [view.job.number, view]));
+    else
+      this.#jobs ??= new Map(
+        this.#parts.service.list({ ended: false }).map((view) => [view.job.number, view]),
+      );
   }
 
   /** Since when a queue is as it is, ms since 1970. */
@@ -102,7 +112,9 @@ export class QueueEvents {
     const before = this.#queues.get(queue.name);
     const at = clock.now();
     const same =
-      before && before.printerState.state === printerState.state && before.printerState.reasons.join() === printerState.reasons.join();
+      before &&
+      before.printerState.state === printerState.state &&
+      before.printerState.reasons.join() === printerState.reasons.join();
     const [stateAt, configAt] = before
       ? [same ? before.stateAt : at, before.offer === offer ? before.configAt : at]
       : [this.#since, this.#since];
@@ -110,7 +122,13 @@ export class QueueEvents {
     if (!before) return;
     const what = { at, queue: queue.name, printerState };
     if (!same)
-      tell({ ...what, events: [...(printerState.state === "stopped" ? (["printer-stopped"] as const) : []), "printer-state-changed"] });
+      tell({
+        ...what,
+        events: [
+          ...(printerState.state === "stopped" ? (["printer-stopped"] as const) : []),
+          "printer-state-changed",
+        ],
+      });
     if (before.offer !== offer) tell({ ...what, events: ["printer-config-changed"] });
   }
 
@@ -131,7 +149,9 @@ export class QueueEvents {
 
 function eventsOf(before: JobView | undefined, now: JobView): readonly EventName[] {
   if (before?.state === now.state) {
-    const same = before.job.title === now.job.title && JSON.stringify(before.job.ticket) === JSON.stringify(now.job.ticket);
+    const same =
+      before.job.title === now.job.title &&
+      JSON.stringify(before.job.ticket) === JSON.stringify(now.job.ticket);
     return same ? [] : ["job-config-changed"];
   }
   // The end of a job that is not known any more was reported before.

@@ -3,7 +3,18 @@ import { isEnded } from "../../../domain/job.ts";
 import type { Queue } from "../../../domain/printing.ts";
 import { fill, type Key, languageOf } from "../../../words/index.ts";
 import { shorten } from "../answer.ts";
-import { attribute, boolean, dateTime, enumeration, group, integer, keyword, setOf, text, uri } from "../../protocol/build.ts";
+import {
+  attribute,
+  boolean,
+  dateTime,
+  enumeration,
+  group,
+  integer,
+  keyword,
+  setOf,
+  text,
+  uri,
+} from "../../protocol/build.ts";
 import { jobStates, printerStates } from "../../protocol/codes.ts";
 import { type Attribute, type Group, tags } from "../../protocol/message.ts";
 import { queuePath } from "../target.ts";
@@ -12,7 +23,12 @@ import type { QueueEvent } from "./events.ts";
 import type { Notice, Subscription } from "./subscriptions.ts";
 
 /** Builds the event notification group for a subscriber. `base`: `ipp://host:port`, as this client reaches the box. */
-export function noticeGroup(subscription: Subscription, { sequence, event, queueEvent }: Notice, base: string, queue: Queue): Group {
+export function noticeGroup(
+  subscription: Subscription,
+  { sequence, event, queueEvent }: Notice,
+  base: string,
+  queue: Queue,
+): Group {
   const language = languageOf(subscription.language);
   const { at, job, printerState } = queueEvent;
   // A subscriber to any change of state hears which one it was.
@@ -31,13 +47,21 @@ export function noticeGroup(subscription: Subscription, { sequence, event, queue
     integer("printer-up-time", Math.floor(at / 1000)),
     dateTime("printer-current-time", at),
     enumeration("printer-state", printerStates[printerState.state]),
-    setOf("printer-state-reasons", tags.keyword, printerState.reasons.length > 0 ? printerState.reasons : ["none"]),
+    setOf(
+      "printer-state-reasons",
+      tags.keyword,
+      printerState.reasons.length > 0 ? printerState.reasons : ["none"],
+    ),
     boolean("printer-is-accepting-jobs", !queue.closed),
     ...jobAttributes(queueEvent, queue, subscription.userAgent),
   ]);
 }
 
-function jobAttributes({ job }: QueueEvent, queue: Queue, userAgent: string | undefined): readonly (Attribute | undefined)[] {
+function jobAttributes(
+  { job }: QueueEvent,
+  queue: Queue,
+  userAgent: string | undefined,
+): readonly (Attribute | undefined)[] {
   if (job === undefined) return [];
   const { state, reasons } = stateForClient(job, queue, userAgent);
   return [

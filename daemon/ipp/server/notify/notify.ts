@@ -19,7 +19,12 @@ export interface Notify {
 export function openNotify(service: PrintService, clock: Clock, keeping?: SubscriptionStorage): Notify {
   const jobsOf = queueCounts(service, clock);
   const subscriptions = new Subscriptions(clock, service, keeping);
-  const queueEvents = new QueueEvents({ service, clock, jobsOf, tell: (queueEvent) => subscriptions.tell(queueEvent) });
+  const queueEvents = new QueueEvents({
+    service,
+    clock,
+    jobsOf,
+    tell: (queueEvent) => subscriptions.tell(queueEvent),
+  });
   if (subscriptions.any) {
     queueEvents.listen(true);
     queueEvents.restarted();

@@ -41,7 +41,11 @@ export interface SubscriptionStorage {
 export async function keepSubscriptions(path: string, log: Log): Promise<SubscriptionStorage> {
   const text = await readFile(path, "utf8").catch(() => "[]");
   const file = writeBehind(path, (error) => log.warn("subscriptions cannot be written", { error }));
-  return { earlier: read(text, log), keep: (all) => file.write(() => JSON.stringify(all())), close: () => file.written() };
+  return {
+    earlier: read(text, log),
+    keep: (all) => file.write(() => JSON.stringify(all())),
+    close: () => file.written(),
+  };
 }
 
 function read(text: string, log: Log): readonly StoredSubscription[] {

@@ -91,7 +91,15 @@ export class Subscriptions {
     if (own.length >= mostEach || this.#kept.size >= mostInAll) return undefined;
     const granted = wish.job === undefined ? grant(wish.lease) : 0;
     const endsAt = this.#after(wish.job === undefined ? granted : longestJob);
-    const kept: MutableSubscription = { ...wish, id: this.#next++, by, granted, endsAt, sequence: 0, notices: [] };
+    const kept: MutableSubscription = {
+      ...wish,
+      id: this.#next++,
+      by,
+      granted,
+      endsAt,
+      sequence: 0,
+      notices: [],
+    };
     this.#kept.set(kept.id, kept);
     this.#keep();
     return kept;
@@ -106,7 +114,9 @@ export class Subscriptions {
 
   all(by: Caller, queue: QueueName, job?: number): readonly Subscription[] {
     this.#forget();
-    return [...this.#kept.values()].filter((each) => isSame(each.by, by) && each.queue === queue && each.job === job);
+    return [...this.#kept.values()].filter(
+      (each) => isSame(each.by, by) && each.queue === queue && each.job === job,
+    );
   }
 
   renew({ id }: Subscription, lease: number | undefined): number {
@@ -130,7 +140,8 @@ export class Subscriptions {
       if (kept.queue !== queue || (kept.job !== undefined && kept.job !== job?.job.number)) continue;
       if (job && !mayTouchAs(kept.by, job.job, this.#service)) continue;
       const event = events.find((each) => kept.events.includes(each));
-      if (event !== undefined) kept.notices.push({ sequence: ++kept.sequence, event, queueEvent, until: this.#after(eventLife) });
+      if (event !== undefined)
+        kept.notices.push({ sequence: ++kept.sequence, event, queueEvent, until: this.#after(eventLife) });
       if (kept.notices.length > mostNotices) kept.notices.shift();
       const isLast = kept.job !== undefined && job !== undefined && isEnded(job.state);
       if (isLast) kept.endsAt = this.#after(eventLife);
@@ -160,13 +171,17 @@ export class Subscriptions {
     const now = this.#clock.monotonic();
     for (const kept of this.#kept.values()) {
       if (kept.endsAt <= now) this.cancel(kept);
-      else if ((kept.notices[0]?.until ?? now) < now) kept.notices = kept.notices.filter(({ until }) => until >= now);
+      else if ((kept.notices[0]?.until ?? now) < now)
+        kept.notices = kept.notices.filter(({ until }) => until >= now);
     }
   }
 }
 
 /** 0 asks for an endless lease, which is never granted. */
-const grant = (lease: number = leases.usual): number => (lease === 0 ? leases.most : Math.min(leases.most, Math.max(leases.least, lease)));
+const grant = (lease: number = leases.usual): number =>
+  lease === 0 ? leases.most : Math.min(leases.most, Math.max(leases.least, lease));
 
 const isSame = (a: Caller, b: Caller): boolean =>
-  a.user !== undefined || b.user !== undefined ? a.user === b.user : a.address === b.address && a.named === b.named;
+  a.user !== undefined || b.user !== undefined
+    ? a.user === b.user
+    : a.address === b.address && a.named === b.named;

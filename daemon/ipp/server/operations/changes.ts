@@ -32,14 +32,23 @@ export async function cancelMyJobs(call: Call, context: IppContext): Promise<Ans
     .list({ ended: false })
     .filter(({ job }) => (call.box || job.queue === queue.name) && isMine(call, job, context.service));
   const mine = new Map(
-    live.filter((view) => !isEnded(stateFor(call, view, queueOf(view, context)).state)).map((view) => [view.job.number, view]),
+    live
+      .filter((view) => !isEnded(stateFor(call, view, queueOf(view, context)).state))
+      .map((view) => [view.job.number, view]),
   );
   const ids = numbersOf(operation, "job-ids");
   if (ids.some((id) => !mine.has(id))) {
-    return unsupportedOf(statuses.notPossible, call.operation, "job-ids", "One of the jobs is not yours, or is over.");
+    return unsupportedOf(
+      statuses.notPossible,
+      call.operation,
+      "job-ids",
+      "One of the jobs is not yours, or is over.",
+    );
   }
   const chosen: readonly JobView[] =
-    ids.length === 0 ? [...mine.values()] : ids.map((id) => mine.get(id)).filter((view) => view !== undefined);
+    ids.length === 0
+      ? [...mine.values()]
+      : ids.map((id) => mine.get(id)).filter((view) => view !== undefined);
   return cancelAll(chosen, call, context);
 }
 
@@ -54,8 +63,13 @@ export async function cancelJobs(call: Call, context: IppContext): Promise<Answe
       .map((view) => [view.job.number, view]),
   );
   const ids = numbersOf(call.operation, "job-ids");
-  if (ids.some((id) => !live.has(id))) return unsupportedOf(statuses.notPossible, call.operation, "job-ids", "One of the jobs is over.");
-  return cancelAll(ids.length === 0 ? [...live.values()] : ids.flatMap((id) => live.get(id) ?? []), call, context);
+  if (ids.some((id) => !live.has(id)))
+    return unsupportedOf(statuses.notPossible, call.operation, "job-ids", "One of the jobs is over.");
+  return cancelAll(
+    ids.length === 0 ? [...live.values()] : ids.flatMap((id) => live.get(id) ?? []),
+    call,
+    context,
+  );
 }
 
 async function cancelAll(views: readonly JobView[], call: Call, context: IppContext): Promise<Answer> {
@@ -86,16 +100,21 @@ export async function holdJob(call: Call, context: IppContext): Promise<Answer> 
 }
 
 /** Lifts the client's own job-hold-until; `job-release-wait` stays until a card. */
-export const releaseJob = (call: Call, context: IppContext): Promise<Answer> => changeHold(call, context, "no-hold");
+export const releaseJob = (call: Call, context: IppContext): Promise<Answer> =>
+  changeHold(call, context, "no-hold");
 
 async function changeHold(call: Call, context: IppContext, hold: Hold): Promise<Answer> {
   const found = owned(call, context);
   if (!isAddressed(found)) return found;
   const { job, state } = found.view;
-  if (isEnded(found.state.state) || state === "processing" || state === "processing-stopped") return over(found);
+  if (isEnded(found.state.state) || state === "processing" || state === "processing-stopped")
+    return over(found);
   const now = holdOf(job);
   if (hold === "no-hold" && now === hold)
-    return say(statuses.notPossible, "The job is not held by its client; its owner releases it at the printer.");
+    return say(
+      statuses.notPossible,
+      "The job is not held by its client; its owner releases it at the printer.",
+    );
   if (hold === now) return tellJob(call, context, job);
   return tellJob(call, context, await context.service.change(job.id, heldFor(hold), actorOf(call)));
 }

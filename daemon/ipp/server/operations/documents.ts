@@ -2,7 +2,19 @@
 import { impressionsInCopy } from "../../../domain/document.ts";
 import type { JobState } from "../../../domain/job.ts";
 import { type Answer, ok, say, shorten, unsupported } from "../answer.ts";
-import { enumeration, group, groupOf, integer, keyword, mime, nameValue, numberOf, outOfBand, textOf, uri } from "../../protocol/build.ts";
+import {
+  enumeration,
+  group,
+  groupOf,
+  integer,
+  keyword,
+  mime,
+  nameValue,
+  numberOf,
+  outOfBand,
+  textOf,
+  uri,
+} from "../../protocol/build.ts";
 import { documentStates, statuses } from "../../protocol/codes.ts";
 import type { JobView } from "../print-service.ts";
 import { baseOf } from "../job-attributes.ts";
@@ -21,14 +33,18 @@ interface DocumentSubject {
   readonly base: string;
 }
 
-const description = (name: string, tell: AttributeDeclaration<DocumentSubject, "document-description">["tell"]) =>
-  ({ name, kind: "document-description", tell }) as const;
+const description = (
+  name: string,
+  tell: AttributeDeclaration<DocumentSubject, "document-description">["tell"],
+) => ({ name, kind: "document-description", tell }) as const;
 
 /** A job has one. */
 const only = 1;
 
 const stateOf = (state: JobState): number =>
-  state === "pending-held" ? documentStates.pending : documentStates[state === "processing-stopped" ? "processing" : state];
+  state === "pending-held"
+    ? documentStates.pending
+    : documentStates[state === "processing-stopped" ? "processing" : state];
 
 const open: readonly AttributeDeclaration<DocumentSubject, "document-description">[] = [
   description("document-number", () => integer("document-number", only)),
@@ -39,12 +55,20 @@ const closed: readonly AttributeDeclaration<DocumentSubject, "document-descripti
   description("document-state-reasons", () => keyword("document-state-reasons", "none")),
   description("document-job-id", ({ job }) => integer("document-job-id", job.number)),
   description("document-job-uri", ({ job, base }) => uri("document-job-uri", base + jobPath(job.number))),
-  description("document-printer-uri", ({ job, base }) => uri("document-printer-uri", base + queuePath(job.queue))),
+  description("document-printer-uri", ({ job, base }) =>
+    uri("document-printer-uri", base + queuePath(job.queue)),
+  ),
   description("document-name", ({ job }) => nameValue("document-name", shorten(job.title, 255))),
   description("document-format", ({ document }) => mime("document-format", document.format)),
   description("k-octets", ({ document }) => integer("k-octets", Math.ceil(document.bytes / 1024))),
-  description("impressions", ({ job, document: { facts } }) => facts && integer("impressions", impressionsInCopy(facts, job.ticket))),
-  description("last-document", () => ({ name: "last-document", values: [{ tag: tags.boolean, value: true }] })),
+  description(
+    "impressions",
+    ({ job, document: { facts } }) => facts && integer("impressions", impressionsInCopy(facts, job.ticket)),
+  ),
+  description("last-document", () => ({
+    name: "last-document",
+    values: [{ tag: tags.boolean, value: true }],
+  })),
 ];
 
 function documentGroup(
@@ -57,7 +81,12 @@ function documentGroup(
   const subject = { job, document: job.document, state: state.state, base: baseOf(call) };
   return group(
     tags.document,
-    selectAttributes(call.operation, absent, mayTouch(call, job, context.service) ? [...open, ...closed] : open, subject),
+    selectAttributes(
+      call.operation,
+      absent,
+      mayTouch(call, job, context.service) ? [...open, ...closed] : open,
+      subject,
+    ),
   );
 }
 
@@ -87,7 +116,8 @@ export async function setDocumentAttributes(call: Call, context: IppContext): Pr
 export function getDocuments(call: Call, context: IppContext): Answer {
   const found = addressed(call, context);
   if (!isAddressed(found)) return found;
-  if ((numberOf(call.operation, "limit") ?? only) < 1) return say(statuses.badRequest, "The limit is not at least 1.");
+  if ((numberOf(call.operation, "limit") ?? only) < 1)
+    return say(statuses.badRequest, "The limit is not at least 1.");
   const document = documentGroup(call, context, found, ["document-number"]);
   return document === undefined ? ok() : ok(document);
 }

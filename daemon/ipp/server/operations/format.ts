@@ -11,7 +11,8 @@ import type { Call, IppContext } from "../ipp-context.ts";
 import { type RecognizedDocument, recognize } from "../../../printing/documents/sniff.ts";
 
 /** Normalises a declared format: lower case, without parameters. */
-export const formatOf = (declared: string | undefined): string | undefined => declared?.split(";")[0]?.trim().toLowerCase();
+export const formatOf = (declared: string | undefined): string | undefined =>
+  declared?.split(";")[0]?.trim().toLowerCase();
 
 export interface DeclaredFormat {
   readonly compression: Compression;
@@ -24,11 +25,17 @@ export function declaredOf(call: Call, offer: QueueOffer): DeclaredFormat | Answ
   const { operation } = call;
   const compression = textOf(operation, "compression") ?? "none";
   if (!isCompression(compression)) {
-    return unsupportedOf(statuses.compressionNotSupported, operation, "compression", "Documents come as they are, or as gzip or deflate.");
+    return unsupportedOf(
+      statuses.compressionNotSupported,
+      operation,
+      "compression",
+      "Documents come as they are, or as gzip or deflate.",
+    );
   }
   const wanted = formatOf(textOf(operation, "document-format")) ?? "application/octet-stream";
   // Print servers name the files of drivers in many ways; the bytes decide.
-  if (offer.queue.raw || (offer.queue.driver && /postscript|pcl|cups-/.test(wanted))) return { compression, format: undefined };
+  if (offer.queue.raw || (offer.queue.driver && /postscript|pcl|cups-/.test(wanted)))
+    return { compression, format: undefined };
   const format = offer.formats.find((each) => each.toLowerCase() === wanted);
   if (format === undefined) return refuse(printedElsewhere[wanted] ?? unknownFormat.refused);
   return { compression, format: format === "application/octet-stream" ? undefined : heldAs(format) };
@@ -46,7 +53,8 @@ const printedElsewhere: Readonly<Record<string, RefusalCode>> = {
 };
 
 /** PCLm is PDF with a comment, written for printers that read no other (PWG 5102.3 is its elder kin). */
-const heldAs = (format: DocumentFormat): DocumentFormat => (format === "application/PCLm" ? "application/pdf" : format);
+const heldAs = (format: DocumentFormat): DocumentFormat =>
+  format === "application/PCLm" ? "application/pdf" : format;
 
 export interface IncomingDocument extends RecognizedDocument {
   readonly format: DocumentFormat;
@@ -59,7 +67,10 @@ export async function arriving(
   declared: DeclaredFormat,
   offer: QueueOffer,
 ): Promise<IncomingDocument | Refusal> {
-  const { format, ...found } = await recognize(unpack(call.document, declared.compression, context.unpack), declared);
+  const { format, ...found } = await recognize(
+    unpack(call.document, declared.compression, context.unpack),
+    declared,
+  );
   if (found.isEmpty) return { ...found, format: declared.format ?? "application/octet-stream" };
   const original = formatAsOriginal(offer.queue, format);
   if (original) return { ...found, format: original };

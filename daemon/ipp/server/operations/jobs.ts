@@ -25,10 +25,9 @@ const chosen: Readonly<Record<string, (state: JobState) => boolean>> = {
   completed: isEnded,
   "not-completed": (state) => !isEnded(state),
   ...Object.fromEntries(
-    (["aborted", "canceled", "pending", "pending-held", "processing", "processing-stopped"] as const).map((each) => [
-      each,
-      (state: JobState) => state === each,
-    ]),
+    (["aborted", "canceled", "pending", "pending-held", "processing", "processing-stopped"] as const).map(
+      (each) => [each, (state: JobState) => state === each],
+    ),
   ),
 };
 
@@ -39,7 +38,12 @@ export function getJobs(call: Call, context: IppContext): Answer {
   const which = textOf(operation, "which-jobs") ?? "not-completed";
   const wanted = Object.hasOwn(chosen, which) ? chosen[which] : undefined;
   if (wanted === undefined) {
-    return unsupportedOf(statuses.attributesOrValuesNotSupported, call.operation, "which-jobs", "Jobs are not listed by that.");
+    return unsupportedOf(
+      statuses.attributesOrValuesNotSupported,
+      call.operation,
+      "which-jobs",
+      "Jobs are not listed by that.",
+    );
   }
   const limit = numberOf(operation, "limit") ?? mostListed;
   if (limit < 1) return say(statuses.badRequest, "The limit is not at least 1.");
@@ -63,7 +67,8 @@ export function getJobs(call: Call, context: IppContext): Answer {
 function* candidates(call: Call, context: IppContext, queue: Queue, which: string): Generator<JobView> {
   const mine = booleanOf(call.operation, "my-jobs") === true;
   const first = numberOf(call.operation, "first-job-id") ?? 1;
-  const ids = find(call.operation, "job-ids") === undefined ? undefined : new Set(numbersOf(call.operation, "job-ids"));
+  const ids =
+    find(call.operation, "job-ids") === undefined ? undefined : new Set(numbersOf(call.operation, "job-ids"));
   for (const ended of which === "not-completed" ? [false] : [false, true]) {
     const views = context.service.list({ ended });
     for (const view of mine && !ended && queue.mode === "pull" ? views.toReversed() : views) {

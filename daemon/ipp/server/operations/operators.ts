@@ -21,11 +21,17 @@ const operatorOf = ({ proven }: Call): Actor => ({ kind: "operator", name: prove
 const atQueue =
   (act: AtQueue): Act =>
   (call, context) =>
-    call.queue === undefined ? say(statuses.badRequest, "There is no printer-uri.") : act(call.queue, call, context);
+    call.queue === undefined
+      ? say(statuses.badRequest, "There is no printer-uri.")
+      : act(call.queue, call, context);
 
 const changing = (change: (now: number) => QueueChange): Act =>
   atQueue(async (queue, call, context) => {
-    const changed = await context.service.operators.change(queue, change(context.clock.now()), operatorOf(call));
+    const changed = await context.service.operators.change(
+      queue,
+      change(context.clock.now()),
+      operatorOf(call),
+    );
     return isRefusal(changed) ? refused(changed, call.language, context.currency) : ok();
   });
 
@@ -61,7 +67,9 @@ export const setPrinterAttributes = atQueue(async (queue, call, context) => {
     return unsupported(statuses.attributesNotSettable, named, "The rest of a queue is set in the console.");
   }
   if (wanted.length === 0) return say(statuses.badRequest, "There are no printer attributes.");
-  const change = Object.fromEntries(wanted.map(({ name }) => [settable[name], shorten(clean(textOf(wanted, name) ?? ""), mostBytes)]));
+  const change = Object.fromEntries(
+    wanted.map(({ name }) => [settable[name], shorten(clean(textOf(wanted, name) ?? ""), mostBytes)]),
+  );
   return changing(() => change)({ ...call, queue }, context);
 });
 
@@ -89,7 +97,9 @@ export const cancelCurrentJob = atQueue(async (queue, call, context) => {
 
 export const suspendCurrentJob = atQueue(async (queue, call, context) => {
   const [current] = jobsAt(queue, context, "processing");
-  return current ? tellJob(call, context, await context.service.operators.suspend(current.job.id, operatorOf(call))) : idle;
+  return current
+    ? tellJob(call, context, await context.service.operators.suspend(current.job.id, operatorOf(call)))
+    : idle;
 });
 
 export const resumeJob: Act = async (call, context) => {
@@ -105,7 +115,8 @@ export const promoteJob: Act = (call, context) => {
   if (!isAddressed(found)) return found;
   const number = numberOf(call.operation, "predecessor-job-id");
   const before = number === undefined ? undefined : context.service.find(number);
-  if (number !== undefined && before === undefined) return say(statuses.notFound, "There is no such job to come after.");
+  if (number !== undefined && before === undefined)
+    return say(statuses.notFound, "There is no such job to come after.");
   return context.service.operators.next(found.view.job.id, before?.job.id)
     ? ok()
     : say(statuses.notPossible, "The job does not wait for a busy printer, or not for the same one.");

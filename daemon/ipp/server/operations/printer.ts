@@ -21,7 +21,14 @@ import { queuePath } from "../target.ts";
 import { formatOf } from "./format.ts";
 
 /** Attributes of a queue as IPP's Printer object, one line of data for each (RFC 8011 §5.4, PWG 5100.1, .7, .11, .13, .14). */
-const printerAttributes: readonly PrinterAttribute[] = [...identity, ...state, ...abilities, ...notify, ...raster, ...templates];
+const printerAttributes: readonly PrinterAttribute[] = [
+  ...identity,
+  ...state,
+  ...abilities,
+  ...notify,
+  ...raster,
+  ...templates,
+];
 
 /** Get-Printer-Attributes: describes a queue; refuses a `document-format` that it does not take. */
 export function getPrinterAttributes(call: Call, context: IppContext): Answer {
@@ -30,7 +37,12 @@ export function getPrinterAttributes(call: Call, context: IppContext): Answer {
   const offer = offerOf(queue, context.service);
   const format = formatOf(textOf(call.operation, "document-format"));
   if (format !== undefined && !offer.formats.some((each) => each.toLowerCase() === format)) {
-    return unsupportedOf(statuses.documentFormatNotSupported, call.operation, "document-format", "This queue does not take that format.");
+    return unsupportedOf(
+      statuses.documentFormatNotSupported,
+      call.operation,
+      "document-format",
+      "This queue does not take that format.",
+    );
   }
   return ok(printerGroup(call, context, queue));
 }
@@ -38,12 +50,16 @@ export function getPrinterAttributes(call: Call, context: IppContext): Answer {
 /** CUPS-Get-Default: describes the default queue. */
 export function getDefaultPrinter(call: Call, context: IppContext): Answer {
   const queue = context.service.ask({ name: "default-queue" });
-  return queue === undefined ? say(statuses.notFound, "No queue is the default.") : ok(printerGroup(call, context, queue));
+  return queue === undefined
+    ? say(statuses.notFound, "No queue is the default.")
+    : ok(printerGroup(call, context, queue));
 }
 
 /** CUPS-Get-Printers: lists the queues. By `printer-type` classes, faxes and the like are asked for, too: there are none. */
 export async function getPrinters(call: Call, context: IppContext): Promise<Answer> {
-  const [type = 0, mask = 0] = ["printer-type", "printer-type-mask"].map((name) => numberOf(call.operation, name));
+  const [type = 0, mask = 0] = ["printer-type", "printer-type-mask"].map((name) =>
+    numberOf(call.operation, name),
+  );
   const queues = (type & mask) === 0 ? context.service.ask({ name: "queues" }) : [];
   const told: Group[] = [];
   for (const queue of queues.slice(0, numberOf(call.operation, "limit"))) {
@@ -80,11 +96,22 @@ function urisOf(call: Call, context: IppContext, queue: Queue): PrinterSubject["
   const path = queuePath(queue.name, call.token);
   const asks = queue.leastStrength === "proven" && !trustsNamesFrom(queue, call.connection.address);
   const authentication = (secure: boolean) => (secure && asks ? "basic" : "requesting-user-name");
-  const own = { uri: baseOf(call) + path, secure: call.connection.secure, authentication: authentication(call.connection.secure) } as const;
+  const own = {
+    uri: baseOf(call) + path,
+    secure: call.connection.secure,
+    authentication: authentication(call.connection.secure),
+  } as const;
   const sibling = context.sibling();
   if (sibling === undefined) return [own];
   const secure = sibling.scheme === "ipps";
-  return [own, { uri: `${sibling.scheme}://${hostOf(call)}:${sibling.port}${path}`, secure, authentication: authentication(secure) }];
+  return [
+    own,
+    {
+      uri: `${sibling.scheme}://${hostOf(call)}:${sibling.port}${path}`,
+      secure,
+      authentication: authentication(secure),
+    },
+  ];
 }
 
 function webOf(call: Call, context: IppContext): string | undefined {

@@ -24,5 +24,8 @@ export const byReference =
         "document-uri",
         "A document is fetched by http or ftp, from the device that asks for it.",
       );
-    return act({ ...call, document: fetchDocument(reference, context.clock.timeout(fetchWithinMs)) }, context);
+    return act(
+      { ...call, document: fetchDocument(reference, context.clock.timeout(fetchWithinMs)) },
+      context,
+    );
   };

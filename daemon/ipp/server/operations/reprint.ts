@@ -14,7 +14,8 @@ import { isAddressed, owned, tellJob } from "./target-job.ts";
 const again =
   ({ asks }: { readonly asks: boolean }) =>
   async (call: Call, context: IppContext): Promise<Answer> => {
-    if (!context.service.reprints) return say(statuses.operationNotSupported, "Documents are destroyed here once they are printed.");
+    if (!context.service.reprints)
+      return say(statuses.operationNotSupported, "Documents are destroyed here once they are printed.");
     const found = owned(call, context);
     if (!isAddressed(found)) return found;
     const { view, queue } = found;
@@ -22,7 +23,8 @@ const again =
     if (!isEnded(view.state)) return say(statuses.notPossible, "The job has not ended yet.");
     const sender = queue && senderOf(call, queue, context.service);
     // At a shared computer the caller may be another user, who would get the document as their own.
-    if (sender && sender.user !== job.sender.user) return say(statuses.notAuthorized, "This job is somebody else's.");
+    if (sender && sender.user !== job.sender.user)
+      return say(statuses.notAuthorized, "This job is somebody else's.");
     const document = context.service.printed(job.id);
     if (queue === undefined || sender === undefined || document === undefined || job.document === undefined)
       return say(statuses.notPossible, "The document is gone: it was destroyed after it was printed.");
@@ -34,11 +36,20 @@ const again =
     // A time that was asked for the first one is over.
     const { holdUntil: _, ...along } = alongWith(job);
     const submission = {
-      ...{ queue, sender, ticket, heldByClient, title: job.title },
+      queue,
+      sender,
+      ticket,
+      heldByClient,
+      title: job.title,
       ...along,
       ...alongWith(wanted),
     };
-    return tellJob(call, context, await context.service.submit(submission, job.document.format, document), ignored);
+    return tellJob(
+      call,
+      context,
+      await context.service.submit(submission, job.document.format, document),
+      ignored,
+    );
   };
 
 export const resubmitJob = again({ asks: true });

@@ -49,9 +49,14 @@ export async function setJobAttributes(call: Call, context: IppContext): Promise
   const fixed = call.template.filter(({ name }) => !settable.includes(name));
   if (fixed.length > 0) {
     const named = fixed.map(({ name }) => outOfBand(name, tags.notSettable));
-    return unsupported(statuses.attributesNotSettable, named, "Not all of these can be changed once the job is made.");
+    return unsupported(
+      statuses.attributesNotSettable,
+      named,
+      "Not all of these can be changed once the job is made.",
+    );
   }
-  if (isEnded(state.state) || view.state !== "pending-held") return say(statuses.notPossible, `The job is ${state.state}.`);
+  if (isEnded(state.state) || view.state !== "pending-held")
+    return say(statuses.notPossible, `The job is ${state.state}.`);
   const deleted = call.template.filter(isDeletion);
   const wanted = call.template.filter((each) => !isDeletion(each) && each.name !== "job-name");
   const offer = offerOf(queue, context.service);
@@ -60,7 +65,12 @@ export async function setJobAttributes(call: Call, context: IppContext): Promise
     ...heldFor(deleted.some(({ name }) => name === "job-hold-until") ? "no-hold" : holdOf(view.job)),
   };
   const { ticket, heldByClient, holdUntil, unsupported: impossible } = readTicket(wanted, offer, before);
-  if (impossible.length > 0) return unsupported(statuses.attributesOrValuesNotSupported, impossible, "This queue cannot do all of it.");
+  if (impossible.length > 0)
+    return unsupported(
+      statuses.attributesOrValuesNotSupported,
+      impossible,
+      "This queue cannot do all of it.",
+    );
   const title = clean(textOf(call.template, "job-name") ?? "");
   const change: JobChange = {
     ticket,

@@ -26,7 +26,8 @@ export function validateJob(call: Call, context: IppContext): Answer {
   if (isAnswer(declared)) return declared;
   if (isRefusal(declared)) return notTaken(call, context, declared);
   const { queue } = asked.submission;
-  if (queue.closed) return refused(refuse("queue-closed", { name: queue.name }), call.language, context.currency);
+  if (queue.closed)
+    return refused(refuse("queue-closed", { name: queue.name }), call.language, context.currency);
   if (asked.ignored.length === 0) return ok();
   return { status: statuses.okIgnoredOrSubstituted, groups: [group(tags.unsupported, asked.ignored)] };
 }
@@ -96,7 +97,11 @@ export async function sendDocument(call: Call, context: IppContext): Promise<Ans
   try {
     if (found.view.job.document !== undefined && !document.isEmpty)
       return await another(call, context, found.view.job, found.queue, document, last);
-    return tellJob(call, context, await context.service.receive(found.view.job.id, document.format, document.document, last));
+    return tellJob(
+      call,
+      context,
+      await context.service.receive(found.view.job.id, document.format, document.document, last),
+    );
   } finally {
     document.close();
   }
@@ -117,7 +122,15 @@ async function another(
   const { sender, ticket, heldByClient } = job;
   // One cover sheet comes before all of them.
   const { coverSheet: _sheet, ...carried } = alongWith(job);
-  const submission = { queue, sender, ticket, heldByClient, title: titleOf(call, queue), partOf: job.id, ...carried };
+  const submission = {
+    queue,
+    sender,
+    ticket,
+    heldByClient,
+    title: titleOf(call, queue),
+    partOf: job.id,
+    ...carried,
+  };
   const outcome = await context.service.submit(submission, document.format, document.document);
   if (isRefusal(outcome)) return tellJob(call, context, outcome);
   return tellJob(call, context, last ? await context.service.closeJob(job.id) : job);
@@ -126,7 +139,9 @@ async function another(
 /** Close-Job: ends an open job's wait for further documents. */
 export async function closeJob(call: Call, context: IppContext): Promise<Answer> {
   const found = fillable(call, context);
-  return isAddressed(found) ? tellJob(call, context, await context.service.closeJob(found.view.job.id)) : found;
+  return isAddressed(found)
+    ? tellJob(call, context, await context.service.closeJob(found.view.job.id))
+    : found;
 }
 
 interface SubmissionRequest {
@@ -169,14 +184,17 @@ function readSubmission(call: Call, context: IppContext): SubmissionRequest | An
  * Ticket as it is meant: clients ask for colour where no user chose anything: CUPS (seen in 2.4.2), Android and Windows know only grey and
  * colour. As a condition it would refuse each of their jobs at every printer without colour.
  */
-const asMeant = (ticket: Ticket): Ticket => (ticket.color === "color" ? { ...ticket, color: "auto" } : ticket);
+const asMeant = (ticket: Ticket): Ticket =>
+  ticket.color === "color" ? { ...ticket, color: "auto" } : ticket;
 
 /** RFC 8011 §5.1.3: a name has at most 255 bytes. */
 const titleBytes = 255;
 
 function titleOf({ operation }: Call, queue: Queue): string {
   for (const name of ["job-name", "document-name"]) {
-    const title = hasTag(operation, name, tags.name, tags.nameWithLanguage) ? clean(textOf(operation, name) ?? "") : "";
+    const title = hasTag(operation, name, tags.name, tags.nameWithLanguage)
+      ? clean(textOf(operation, name) ?? "")
+      : "";
     if (title !== "") return shorten(title, titleBytes);
   }
   return queue.name;

@@ -3,7 +3,18 @@ import { defined } from "../../../domain/defined.ts";
 import { isEnded } from "../../../domain/job.ts";
 import type { Queue } from "../../../domain/printing.ts";
 import { type Answer, ok, say } from "../answer.ts";
-import { attribute, enumeration, group, groupsOf, integer, keyword, numberOf, numbersOf, setOf, uri } from "../../protocol/build.ts";
+import {
+  attribute,
+  enumeration,
+  group,
+  groupsOf,
+  integer,
+  keyword,
+  numberOf,
+  numbersOf,
+  setOf,
+  uri,
+} from "../../protocol/build.ts";
 import { statuses } from "../../protocol/codes.ts";
 import { baseOf } from "../job-attributes.ts";
 import { type Group, tags } from "../../protocol/message.ts";
@@ -35,10 +46,14 @@ export function createJobSubscriptions(call: Call, context: IppContext): Answer 
 
 function answerFor(made: readonly Group[], call: Call): Answer {
   if (made.length === 0) return say(statuses.badRequest, "There are no subscription attributes.");
-  const refused = made.filter(({ attributes }) => attributes.some(({ name }) => name === "notify-status-code")).length;
+  const refused = made.filter(({ attributes }) =>
+    attributes.some(({ name }) => name === "notify-status-code"),
+  ).length;
   if (refused === 0) return ok(...made);
   const status =
-    refused === groupsOf(call.message, tags.subscription).length ? statuses.ignoredAllSubscriptions : statuses.okIgnoredSubscriptions;
+    refused === groupsOf(call.message, tags.subscription).length
+      ? statuses.ignoredAllSubscriptions
+      : statuses.okIgnoredSubscriptions;
   return { status, groups: made };
 }
 
@@ -46,13 +61,22 @@ function answerFor(made: readonly Group[], call: Call): Answer {
  * Makes the subscriptions of a request, and answers a group for each: its number, or why it is none.
  * A job may bring its subscriptions along.
  */
-export function subscribe(call: Call, { queueEvents, subscriptions }: IppContext, queue: Queue, job?: number): readonly Group[] {
+export function subscribe(
+  call: Call,
+  { queueEvents, subscriptions }: IppContext,
+  queue: Queue,
+  job?: number,
+): readonly Group[] {
   const { userAgent } = call.connection;
   const about = { queue: queue.name, ...defined({ job, userAgent }) };
   const made = groupsOf(call.message, tags.subscription).map((each) => {
     const wish = readWish(each, about, call.language);
-    const subscription = typeof wish === "number" ? wish : (subscriptions.add(callerOf(call), wish) ?? statuses.tooManySubscriptions);
-    if (typeof subscription === "number") return group(tags.subscription, [enumeration("notify-status-code", subscription)]);
+    const subscription =
+      typeof wish === "number"
+        ? wish
+        : (subscriptions.add(callerOf(call), wish) ?? statuses.tooManySubscriptions);
+    if (typeof subscription === "number")
+      return group(tags.subscription, [enumeration("notify-status-code", subscription)]);
     const lease = job === undefined ? integer("notify-lease-duration", subscription.granted) : undefined;
     return group(tags.subscription, [integer("notify-subscription-id", subscription.id), lease]);
   });
@@ -71,18 +95,32 @@ interface SubscriptionSubject {
 
 type Line = AttributeDeclaration<SubscriptionSubject, "subscription-template" | "subscription-description">;
 const wished = (name: string, tell: Line["tell"]): Line => ({ name, kind: "subscription-template", tell });
-const described = (name: string, tell: Line["tell"]): Line => ({ name, kind: "subscription-description", tell });
+const described = (name: string, tell: Line["tell"]): Line => ({
+  name,
+  kind: "subscription-description",
+  tell,
+});
 
 const lines: readonly Line[] = [
-  described("notify-subscription-id", ({ subscription }) => integer("notify-subscription-id", subscription.id)),
-  described("notify-printer-uri", ({ subscription, base }) => uri("notify-printer-uri", base + queuePath(subscription.queue))),
-  described("notify-job-id", ({ subscription: { job } }) => (job === undefined ? undefined : integer("notify-job-id", job))),
-  described("notify-sequence-number", ({ subscription }) => integer("notify-sequence-number", subscription.sequence)),
+  described("notify-subscription-id", ({ subscription }) =>
+    integer("notify-subscription-id", subscription.id),
+  ),
+  described("notify-printer-uri", ({ subscription, base }) =>
+    uri("notify-printer-uri", base + queuePath(subscription.queue)),
+  ),
+  described("notify-job-id", ({ subscription: { job } }) =>
+    job === undefined ? undefined : integer("notify-job-id", job),
+  ),
+  described("notify-sequence-number", ({ subscription }) =>
+    integer("notify-sequence-number", subscription.sequence),
+  ),
   described("notify-subscriber-user-name", ({ subscription }) =>
     attribute("notify-subscriber-user-name", tags.name, subscription.by.named || "anonymous"),
   ),
   described("notify-lease-expiration-time", ({ subscription: { job, endsAt }, now, monotonic }) =>
-    job === undefined ? integer("notify-lease-expiration-time", now + Math.round((endsAt - monotonic) / 1000)) : undefined,
+    job === undefined
+      ? integer("notify-lease-expiration-time", now + Math.round((endsAt - monotonic) / 1000))
+      : undefined,
   ),
   described("notify-printer-up-time", ({ now }) => integer("notify-printer-up-time", now)),
   wished("notify-pull-method", () => keyword("notify-pull-method", "ippget")),
@@ -94,20 +132,41 @@ const lines: readonly Line[] = [
   wished("notify-natural-language", ({ subscription }) =>
     attribute("notify-natural-language", tags.naturalLanguage, subscription.language),
   ),
-  wished("notify-user-data", ({ subscription: { userData } }) => userData && attribute("notify-user-data", tags.octetString, userData)),
+  wished(
+    "notify-user-data",
+    ({ subscription: { userData } }) => userData && attribute("notify-user-data", tags.octetString, userData),
+  ),
 ];
 
-function tellOf(call: Call, { clock }: IppContext, subscription: Subscription, absent: readonly string[]): Group {
-  const subject = { subscription, base: baseOf(call), now: Math.floor(clock.now() / 1000), monotonic: clock.monotonic() };
+function tellOf(
+  call: Call,
+  { clock }: IppContext,
+  subscription: Subscription,
+  absent: readonly string[],
+): Group {
+  const subject = {
+    subscription,
+    base: baseOf(call),
+    now: Math.floor(clock.now() / 1000),
+    monotonic: clock.monotonic(),
+  };
   return group(tags.subscription, selectAttributes(call.operation, absent, lines, subject));
 }
 
 /** Get-Subscriptions: lists the caller's subscriptions at a queue, or for one job. */
 export function getSubscriptions(call: Call, context: IppContext): Answer {
   if (call.queue === undefined) return nowhere;
-  const all = context.subscriptions.all(callerOf(call), call.queue.name, numberOf(call.operation, "notify-job-id"));
+  const all = context.subscriptions.all(
+    callerOf(call),
+    call.queue.name,
+    numberOf(call.operation, "notify-job-id"),
+  );
   const limit = numberOf(call.operation, "limit") ?? all.length;
-  return ok(...all.slice(0, Math.max(0, limit)).map((each) => tellOf(call, context, each, ["notify-subscription-id"])));
+  return ok(
+    ...all
+      .slice(0, Math.max(0, limit))
+      .map((each) => tellOf(call, context, each, ["notify-subscription-id"])),
+  );
 }
 
 /** The one that is named, if it is the caller's. */
@@ -125,11 +184,17 @@ export function getSubscriptionAttributes(call: Call, context: IppContext): Answ
 export function renewSubscription(call: Call, context: IppContext): Answer {
   const subscription = named(call, context);
   if (subscription === undefined) return unknown;
-  if (subscription.job !== undefined) return say(statuses.notPossible, "A job's subscription lives as long as the job.");
+  if (subscription.job !== undefined)
+    return say(statuses.notPossible, "A job's subscription lives as long as the job.");
   const [asked] = groupsOf(call.message, tags.subscription);
   const lease = numberOf(asked, "notify-lease-duration") ?? numberOf(call.operation, "notify-lease-duration");
-  if (lease !== undefined && lease < 0) return say(statuses.badRequest, "The notify-lease-duration is less than 0.");
-  return ok(group(tags.subscription, [integer("notify-lease-duration", context.subscriptions.renew(subscription, lease))]));
+  if (lease !== undefined && lease < 0)
+    return say(statuses.badRequest, "The notify-lease-duration is less than 0.");
+  return ok(
+    group(tags.subscription, [
+      integer("notify-lease-duration", context.subscriptions.renew(subscription, lease)),
+    ]),
+  );
 }
 
 /** Cancel-Subscription: ends one of the caller's subscriptions. */
@@ -153,7 +218,10 @@ export function getNotifications(call: Call, context: IppContext): Answer {
   const ids = numbersOf(call.operation, "notify-subscription-ids");
   if (ids.length === 0) return say(statuses.badRequest, "There are no notify-subscription-ids.");
   const from = numbersOf(call.operation, "notify-sequence-numbers");
-  const found = ids.map((id, i) => ({ subscription: context.subscriptions.of(callerOf(call), id), from: from[i] ?? 1 }));
+  const found = ids.map((id, i) => ({
+    subscription: context.subscriptions.of(callerOf(call), id),
+    from: from[i] ?? 1,
+  }));
   if (found.every(({ subscription }) => subscription === undefined)) return unknown;
   const heard = found.flatMap(({ subscription, from: first }) => {
     const queue = subscription && context.service.ask({ name: "queue", queue: subscription.queue });
@@ -163,7 +231,9 @@ export function getNotifications(call: Call, context: IppContext): Answer {
       .filter(({ sequence }) => sequence >= first)
       .map((notice) => noticeGroup(subscription, notice, baseOf(call), queue));
   });
-  const complete = found.every(({ subscription }) => subscription === undefined || isOver(subscription, context));
+  const complete = found.every(
+    ({ subscription }) => subscription === undefined || isOver(subscription, context),
+  );
   return {
     status: complete ? statuses.okEventsComplete : statuses.ok,
     operation: [

@@ -45,17 +45,30 @@ export function owned(call: Call, context: IppContext): AddressedJob | Answer {
  */
 export function fillable(call: Call, context: IppContext): AddressedJob | Answer {
   const found = owned(call, context);
-  if (!isAddressed(found) || !needsProof(found.view.job) || call.proven?.id === found.view.job.sender.user) return found;
-  return say(statuses.notAuthenticated, "Its sender signed in for this job; its document comes the same way.");
+  if (!isAddressed(found) || !needsProof(found.view.job) || call.proven?.id === found.view.job.sender.user)
+    return found;
+  return say(
+    statuses.notAuthenticated,
+    "Its sender signed in for this job; its document comes the same way.",
+  );
 }
 
 /** Says whether a job's sender signed in for it: its document then needs a sign-in, too. */
 export const needsProof = ({ sender }: Job): boolean => sender.strength === "proven";
 
 /** The answer after a job was made or changed. What could not be had is named, and the job goes on without it. */
-export function tellJob(call: Call, context: IppContext, outcome: Job | Refusal, ignored: readonly Attribute[] = []): Answer {
+export function tellJob(
+  call: Call,
+  context: IppContext,
+  outcome: Job | Refusal,
+  ignored: readonly Attribute[] = [],
+): Answer {
   if (isRefusal(outcome)) return refused(outcome, call.language, context.currency);
-  const view = context.service.find(outcome.number) ?? { job: outcome, state: outcome.state, reasons: outcome.reasons };
+  const view = context.service.find(outcome.number) ?? {
+    job: outcome,
+    state: outcome.state,
+    reasons: outcome.reasons,
+  };
   const job = jobBriefly(call, view, stateFor(call, view, queueOf(view, context)));
   if (ignored.length === 0) return ok(job);
   return {

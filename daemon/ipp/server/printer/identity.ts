@@ -16,8 +16,12 @@ export const identity: readonly PrinterAttribute[] = [
   description("printer-organization", () => text("printer-organization", "")),
   description("printer-organizational-unit", () => text("printer-organizational-unit", "")),
   description("printer-geo-location", () => outOfBand("printer-geo-location", tags.unknown)),
-  description("printer-make-and-model", ({ offer }) => text("printer-make-and-model", shorten(offer.makeModel, 127))),
-  description("printer-more-info", ({ web }) => (web === undefined ? undefined : uri("printer-more-info", web))),
+  description("printer-make-and-model", ({ offer }) =>
+    text("printer-make-and-model", shorten(offer.makeModel, 127)),
+  ),
+  description("printer-more-info", ({ web }) =>
+    web === undefined ? undefined : uri("printer-more-info", web),
+  ),
   description("printer-icons", ({ web }) =>
     web === undefined ? undefined : uri("printer-icons", `${web}${icons[0]}`, `${web}${icons[1]}`),
   ),
@@ -25,8 +29,12 @@ export const identity: readonly PrinterAttribute[] = [
   // Windows' IPP Class Driver asks for these, and fails without. There is no certification.
   description("mopria-certified", () => text("mopria-certified", "")),
   description("printer-firmware-name", () => nameValue("printer-firmware-name", "Quoin")),
-  description("printer-firmware-string-version", ({ version }) => text("printer-firmware-string-version", version)),
-  description("printer-firmware-version", ({ version }) => attribute("printer-firmware-version", tags.octetString, versionBytes(version))),
+  description("printer-firmware-string-version", ({ version }) =>
+    text("printer-firmware-string-version", version),
+  ),
+  description("printer-firmware-version", ({ version }) =>
+    attribute("printer-firmware-version", tags.octetString, versionBytes(version)),
+  ),
   description("printer-uuid", ({ uuid }) => uri("printer-uuid", `urn:uuid:${uuid}`)),
   description("printer-uri-supported", ({ uris }) =>
     setOf(
@@ -63,7 +71,8 @@ export const deviceCommands = ({ formats }: { readonly formats: readonly string[
   commandSets.filter(([format]) => formats.includes(format)).map(([, name]) => name);
 
 /** IEEE 1284 device id; Windows' class driver needs one. */
-const deviceId = ({ offer }: PrinterSubject): string => `MFG:Quoin;MDL:${offer.queue.name};CMD:${deviceCommands(offer).join(",")};`;
+const deviceId = ({ offer }: PrinterSubject): string =>
+  `MFG:Quoin;MDL:${offer.queue.name};CMD:${deviceCommands(offer).join(",")};`;
 
 /** PWG 5100.13 §6.6.15: for comparing; a byte a part. */
 const versionBytes = (version: string): Uint8Array => Uint8Array.from(version.split(/\D+/, 3), Number);

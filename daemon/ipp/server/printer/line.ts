@@ -12,7 +12,11 @@ export interface PrinterSubject {
   /** The client's, for sentences that people read. */
   readonly language: Language;
   /** Addresses of the queue, each with its encryption and the proof it asks of senders. */
-  readonly uris: readonly { readonly uri: string; readonly secure: boolean; readonly authentication: "basic" | "requesting-user-name" }[];
+  readonly uris: readonly {
+    readonly uri: string;
+    readonly secure: boolean;
+    readonly authentication: "basic" | "requesting-user-name";
+  }[];
   /** Quoin's own, such as 1.2.3. */
   readonly version: string;
   /** ms since 1970. */
@@ -32,7 +36,11 @@ type Kind = "job-template" | "printer-description";
 export type PrinterAttribute = AttributeDeclaration<PrinterSubject, Kind | "explicit">;
 
 /** Declares an attribute of the group `job-template`; `tell` computes its value. */
-export const template = (name: string, tell: PrinterAttribute["tell"]): PrinterAttribute => ({ name, kind: "job-template", tell });
+export const template = (name: string, tell: PrinterAttribute["tell"]): PrinterAttribute => ({
+  name,
+  kind: "job-template",
+  tell,
+});
 /** Declares an attribute of the group `printer-description`; `tell` computes its value. */
 export const description = (name: string, tell: PrinterAttribute["tell"]): PrinterAttribute => ({
   name,
@@ -42,7 +50,10 @@ export const description = (name: string, tell: PrinterAttribute["tell"]): Print
 /** A template attribute with its default and what it may be. */
 export const choice = (
   name: string,
-  tell: (suffixed: string) => { readonly default: PrinterAttribute["tell"]; readonly supported: PrinterAttribute["tell"] },
+  tell: (suffixed: string) => {
+    readonly default: PrinterAttribute["tell"];
+    readonly supported: PrinterAttribute["tell"];
+  },
 ): readonly PrinterAttribute[] => [
   template(`${name}-default`, tell(`${name}-default`).default),
   template(`${name}-supported`, tell(`${name}-supported`).supported),

@@ -12,6 +12,8 @@ export const notify: readonly PrinterAttribute[] = [
   description("notify-events-supported", () => setOf("notify-events-supported", tags.keyword, events)),
   description("notify-max-events-supported", () => integer("notify-max-events-supported", mostEvents)),
   description("notify-lease-duration-default", () => integer("notify-lease-duration-default", leases.usual)),
-  description("notify-lease-duration-supported", () => range("notify-lease-duration-supported", leases.least, leases.most)),
+  description("notify-lease-duration-supported", () =>
+    range("notify-lease-duration-supported", leases.least, leases.most),
+  ),
   description("ippget-event-life", () => integer("ippget-event-life", eventLife)),
 ];

@@ -20,15 +20,24 @@ export const raster: readonly PrinterAttribute[] = [
       offer: {
         raster: { dpi },
       },
-    }) => attribute("printer-resolution-default", tags.resolution, inDots(dpi.includes(usual) ? usual : (dpi[0] ?? usual))),
+    }) =>
+      attribute(
+        "printer-resolution-default",
+        tags.resolution,
+        inDots(dpi.includes(usual) ? usual : (dpi[0] ?? usual)),
+      ),
   ),
   template("printer-resolution-supported", (subject) => resolutions("printer-resolution-supported", subject)),
   description("pwg-raster-document-resolution-supported", (subject) =>
     ifPwg(subject, () => resolutions("pwg-raster-document-resolution-supported", subject)),
   ),
-  description("pwg-raster-document-sheet-back", (subject) => ifPwg(subject, () => keyword("pwg-raster-document-sheet-back", "normal"))),
+  description("pwg-raster-document-sheet-back", (subject) =>
+    ifPwg(subject, () => keyword("pwg-raster-document-sheet-back", "normal")),
+  ),
   description("pwg-raster-document-type-supported", (subject) =>
-    ifPwg(subject, () => setOf("pwg-raster-document-type-supported", tags.keyword, subject.offer.raster.types)),
+    ifPwg(subject, () =>
+      setOf("pwg-raster-document-type-supported", tags.keyword, subject.offer.raster.types),
+    ),
   ),
   description("urf-supported", ({ offer }) =>
     offer.formats.includes("image/urf") ? setOf("urf-supported", tags.keyword, urf(offer)) : undefined,

@@ -8,34 +8,54 @@ import { type Attribute, tags } from "../../protocol/message.ts";
 import { queueState } from "../queue-state.ts";
 import { description, type PrinterAttribute, type PrinterSubject } from "./line.ts";
 
-const stateOfQueue = ({ offer, conditions, jobs }: PrinterSubject) => queueState(offer.queue, conditions, jobs().processing);
+const stateOfQueue = ({ offer, conditions, jobs }: PrinterSubject) =>
+  queueState(offer.queue, conditions, jobs().processing);
 const seconds = (ms: number): number => Math.floor(ms / 1000);
 
 const status: readonly PrinterAttribute[] = [
-  description("printer-state", (subject) => enumeration("printer-state", printerStates[stateOfQueue(subject).state])),
+  description("printer-state", (subject) =>
+    enumeration("printer-state", printerStates[stateOfQueue(subject).state]),
+  ),
   description("printer-state-reasons", (subject) => {
     const [first = "none", ...more] = stateOfQueue(subject).reasons;
     return keyword("printer-state-reasons", first, ...more);
   }),
   description("printer-state-message", (subject) =>
-    text("printer-state-message", shorten(reasonsSentence(subject.language, stateOfQueue(subject).reasons), 1_023)),
+    text(
+      "printer-state-message",
+      shorten(reasonsSentence(subject.language, stateOfQueue(subject).reasons), 1_023),
+    ),
   ),
-  description("printer-is-accepting-jobs", ({ offer }) => boolean("printer-is-accepting-jobs", !offer.queue.closed)),
-  description("printer-message-from-operator", ({ offer }) => text("printer-message-from-operator", offer.queue.notice ?? "")),
+  description("printer-is-accepting-jobs", ({ offer }) =>
+    boolean("printer-is-accepting-jobs", !offer.queue.closed),
+  ),
+  description("printer-message-from-operator", ({ offer }) =>
+    text("printer-message-from-operator", offer.queue.notice ?? ""),
+  ),
   description("queued-job-count", ({ jobs }) => integer("queued-job-count", jobs().queued)),
   // Seconds since 1970, as CUPS counts: a job's times stay true over a restart.
   description("printer-up-time", ({ now }) => integer("printer-up-time", seconds(now))),
   description("printer-current-time", ({ now }) => dateTime("printer-current-time", now)),
-  description("printer-state-change-time", ({ changes }) => integer("printer-state-change-time", seconds(changes.stateAt))),
-  description("printer-state-change-date-time", ({ changes }) => dateTime("printer-state-change-date-time", changes.stateAt)),
-  description("printer-config-change-time", ({ changes }) => integer("printer-config-change-time", seconds(changes.configAt))),
-  description("printer-config-change-date-time", ({ changes }) => dateTime("printer-config-change-date-time", changes.configAt)),
+  description("printer-state-change-time", ({ changes }) =>
+    integer("printer-state-change-time", seconds(changes.stateAt)),
+  ),
+  description("printer-state-change-date-time", ({ changes }) =>
+    dateTime("printer-state-change-date-time", changes.stateAt),
+  ),
+  description("printer-config-change-time", ({ changes }) =>
+    integer("printer-config-change-time", seconds(changes.configAt)),
+  ),
+  description("printer-config-change-date-time", ({ changes }) =>
+    dateTime("printer-config-change-date-time", changes.configAt),
+  ),
 ];
 
 /** Lists the supplies of a queue's printers; with several printers each supply says where it is. */
 const suppliesOf = ({ conditions }: PrinterSubject): readonly Supply[] =>
   conditions.flatMap(({ name, supplies = [] }) =>
-    conditions.length === 1 ? supplies : supplies.map((supply) => ({ ...supply, name: `${name}: ${supply.name}` })),
+    conditions.length === 1
+      ? supplies
+      : supplies.map((supply) => ({ ...supply, name: `${name}: ${supply.name}` })),
   );
 
 /** RFC 3805: -2 unknown, -3 some is left. */
@@ -45,7 +65,8 @@ const levelOf = ({ level, some }: Supply): number => level ?? (some ? -3 : -2);
 const each = (name: string, tell: (supply: Supply, index: number) => string): PrinterAttribute =>
   description(name, (subject) => setOf(name, tags.name, suppliesOf(subject).map(tell)));
 
-const colored = ({ colors }: Supply): string => (colors.length === 0 ? "none" : colors.join("").toUpperCase());
+const colored = ({ colors }: Supply): string =>
+  colors.length === 0 ? "none" : colors.join("").toUpperCase();
 const ascii = new TextEncoder();
 
 const machineReadable = (supply: Supply, index: number): Uint8Array =>
@@ -71,7 +92,9 @@ function alertsOf({ conditions, offer }: PrinterSubject): readonly Alert[] {
       sentence: `${name}: ${reasonSentence("en", reason) ?? reason}`,
     })),
   );
-  return alerts.length > 0 ? alerts : [{ code: "powerUp", severity: "other", sentence: `${offer.queue.name} is in service.` }];
+  return alerts.length > 0
+    ? alerts
+    : [{ code: "powerUp", severity: "other", sentence: `${offer.queue.name} is in service.` }];
 }
 
 const alerts: readonly PrinterAttribute[] = [
@@ -101,8 +124,12 @@ const supplies: readonly PrinterAttribute[] = [
       suppliesOf(subject).map(({ waste }) => (waste ? "waste-toner" : "toner")),
     ),
   ),
-  description("marker-levels", (subject) => setOf("marker-levels", tags.integer, suppliesOf(subject).map(levelOf))),
-  description("printer-supply", (subject) => setOf("printer-supply", tags.octetString, suppliesOf(subject).map(machineReadable))),
+  description("marker-levels", (subject) =>
+    setOf("marker-levels", tags.integer, suppliesOf(subject).map(levelOf)),
+  ),
+  description("printer-supply", (subject) =>
+    setOf("printer-supply", tags.octetString, suppliesOf(subject).map(machineReadable)),
+  ),
   description("printer-supply-description", (subject) =>
     setOf(
       "printer-supply-description",

@@ -8,7 +8,11 @@ import { fetchByFtp } from "./ftp.ts";
 import type { Reference } from "./reference.ts";
 
 const accessTrouble = (cause?: unknown): DocumentTrouble =>
-  new DocumentTrouble(statuses.documentAccessError, "The document could not be fetched from the device that asked for it.", { cause });
+  new DocumentTrouble(
+    statuses.documentAccessError,
+    "The document could not be fetched from the device that asked for it.",
+    { cause },
+  );
 
 /** Streams the document at an FTP or HTTP address. Throws DocumentTrouble, also while it is read. */
 export async function* fetchDocument(reference: Reference, signal: AbortSignal): AsyncGenerator<Uint8Array> {
@@ -19,7 +23,10 @@ export async function* fetchDocument(reference: Reference, signal: AbortSignal):
   }
 }
 
-async function* fetchByHttp({ address, port, host, path }: Reference, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+async function* fetchByHttp(
+  { address, port, host, path }: Reference,
+  signal: AbortSignal,
+): AsyncGenerator<Uint8Array> {
   const answer = await new Promise<IncomingMessage>((resolve, reject) => {
     request({ host: address, port, path, signal, agent: false, headers: { host, accept: "*/*" } }, resolve)
       .on("error", reject)

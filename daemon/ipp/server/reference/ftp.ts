@@ -7,7 +7,10 @@ import type { Reference } from "./reference.ts";
 /** A server says a line or two; a longer one is none. */
 const mostLines = 200;
 
-export async function* fetchByFtp({ address, port, path }: Reference, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+export async function* fetchByFtp(
+  { address, port, path }: Reference,
+  signal: AbortSignal,
+): AsyncGenerator<Uint8Array> {
   const name = decodeURIComponent(path).replace(/^\//, "");
   if (name === "" || /\p{Cc}/u.test(name)) throw new Error("no name of a file");
   const control = await open(address, port, signal);

@@ -26,5 +26,11 @@ export function readReference(uri: string, address: string): Reference | number 
   if (scheme === undefined) return statuses.uriSchemeNotSupported;
   const literal = hostname.replace(/^\[|\]$/g, "");
   if (isIP(literal) !== 0 && literal !== address) return statuses.documentAccessError;
-  return { scheme, address, host, port: port === "" ? usualPorts[scheme] : Number(port), path: pathname + search };
+  return {
+    scheme,
+    address,
+    host,
+    port: port === "" ? usualPorts[scheme] : Number(port),
+    path: pathname + search,
+  };
 }

@@ -24,7 +24,8 @@ export function openCompoundFile(source: ByteSource): CompoundFile | undefined {
   const sector = 2 ** header.readUInt16LE(30);
   const smallSector = 2 ** header.readUInt16LE(32);
   if (sector < 512 || sector > 4096 || smallSector > sector) return undefined;
-  const numberAt = (at: number): number => (at + 4 <= source.length ? bytes(at, 4).readUInt32LE() : endOfChain);
+  const numberAt = (at: number): number =>
+    at + 4 <= source.length ? bytes(at, 4).readUInt32LE() : endOfChain;
   const placeOf = (number: number): number => (number + 1) * sector;
 
   /** Place of the table's own sector of that order: beyond those in the header they are listed in a chain of sectors. */
@@ -46,7 +47,11 @@ export function openCompoundFile(source: ByteSource): CompoundFile | undefined {
   /** A chain that runs in a circle ends where enough is read. */
   const chain = (first: number, length: number): Buffer => {
     const parts: Buffer[] = [];
-    for (let number = first, read = 0; read < length && number < endOfChain && placeOf(number) < source.length; number = next(number)) {
+    for (
+      let number = first, read = 0;
+      read < length && number < endOfChain && placeOf(number) < source.length;
+      number = next(number)
+    ) {
       parts.push(bytes(placeOf(number), sector));
       read += sector;
     }
@@ -57,7 +62,12 @@ export function openCompoundFile(source: ByteSource): CompoundFile | undefined {
   const entries = Array.from({ length: Math.floor(directory.length / entryBytes) }, (_, i) => {
     const entry = directory.subarray(i * entryBytes, (i + 1) * entryBytes);
     const name = entry.toString("utf16le", 0, Math.max(0, Math.min(64, entry.readUInt16LE(64)) - 2));
-    return { name, type: entry.readUInt8(66), first: entry.readUInt32LE(116), length: entry.readUInt32LE(120) };
+    return {
+      name,
+      type: entry.readUInt8(66),
+      first: entry.readUInt32LE(116),
+      length: entry.readUInt32LE(120),
+    };
   }).filter(({ type }) => type !== 0);
   const [root] = entries;
   const cutoff = header.readUInt32LE(56);
@@ -67,7 +77,11 @@ export function openCompoundFile(source: ByteSource): CompoundFile | undefined {
     const table = chain(header.readUInt32LE(60), mostDirectoryBytes);
     const all = root ? chain(root.first, Math.min(root.length, mostDirectoryBytes)) : Buffer.alloc(0);
     const parts: Buffer[] = [];
-    for (let number = first, read = 0; read < length && 4 * number + 4 <= table.length; number = table.readUInt32LE(4 * number)) {
+    for (
+      let number = first, read = 0;
+      read < length && 4 * number + 4 <= table.length;
+      number = table.readUInt32LE(4 * number)
+    ) {
       parts.push(all.subarray(number * smallSector, (number + 1) * smallSector));
       read += smallSector;
     }

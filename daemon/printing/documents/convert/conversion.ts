@@ -61,7 +61,8 @@ const mostMadeBytes = 8 * 1024 * 1024 * 1024;
 
 async function hold(document: AsyncIterable<Uint8Array>): Promise<HeldDocument> {
   const held = await holdDocument(document, { mostBytes, directory: memoryFiles });
-  if (isRefusal(held)) throw new Fault("engine-failed", "the document is too large to be made anew", { retry: "never" });
+  if (isRefusal(held))
+    throw new Fault("engine-failed", "the document is too large to be made anew", { retry: "never" });
   return held;
 }
 
@@ -70,24 +71,39 @@ const asOrdered = (making: ConversionOrder, made: AsyncIterable<Uint8Array>): As
   const { target, gray, sides } = making;
   if (target !== "application/vnd.hp-PCL") return made;
   const isJoined = !gray && sides !== "one-sided";
-  return orderPcl5(made, { sides, ...(isJoined ? { isJoined } : {}), ...(liesAcross(making) ? { liesAcross: true } : {}) });
+  return orderPcl5(made, {
+    sides,
+    ...(isJoined ? { isJoined } : {}),
+    ...(liesAcross(making) ? { liesAcross: true } : {}),
+  });
 };
 
 /** Creates the converter: a bounded queue of conversions, each into a sealed scratch file. */
 export function createConversion(parts: ConversionParts): Conversion {
   const { clock, random, directory, keepFreeBytes } = parts;
-  const queue = createBoundedQueue({ name: "conversion", clock, mostRunning: mostAtOnce, mostWaiting, patienceMs: 0 });
+  const queue = createBoundedQueue({
+    name: "conversion",
+    clock,
+    mostRunning: mostAtOnce,
+    mostWaiting,
+    patienceMs: 0,
+  });
   const closing = new AbortController();
   let machine: Promise<ConversionTools> | undefined;
 
   /** Ghostscript's result; its last run is read while it draws. */
-  async function* draw(making: ConversionOrder, { document }: Original, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+  async function* draw(
+    making: ConversionOrder,
+    { document }: Original,
+    signal: AbortSignal,
+  ): AsyncGenerator<Uint8Array> {
     machine ??= parts.machine ? Promise.resolve(parts.machine) : findMachine();
     const { gs, sandbox } = await machine;
     if (gs === undefined) throw new Fault("engine-failed", "Ghostscript is gone", { retry: "later" });
     const runs = [...runsFor(making, input)];
     const last = runs.pop() as GhostscriptRun;
-    const run = (each: GhostscriptRun, of: HeldDocument) => runGhostscript({ gs, sandbox, clock }, each, of.file(), signal);
+    const run = (each: GhostscriptRun, of: HeldDocument) =>
+      runGhostscript({ gs, sandbox, clock }, each, of.file(), signal);
     let held = await hold(document());
     try {
       for (const each of runs) {
@@ -101,7 +117,11 @@ export function createConversion(parts: ConversionParts): Conversion {
     }
   }
 
-  const make = async (making: ConversionOrder, original: Original, signal: AbortSignal): Promise<ConvertedDocument> => {
+  const make = async (
+    making: ConversionOrder,
+    original: Original,
+    signal: AbortSignal,
+  ): Promise<ConvertedDocument> => {
     const { target, copies, impressions, pageRanges: _, ...drawn } = making;
     if (!isRaster(target)) return keep(draw(making, original, signal));
     // One copy of a raster is kept, and repeated while it is sent.
@@ -110,7 +130,12 @@ export function createConversion(parts: ConversionParts): Conversion {
     const oneCopy = { ...making, copies: 1, impressions: impressions / copies };
     const pages = isRasterRewrite(making, original.format ?? "")
       ? rewriteRaster(original.document(), original.format as RasterFormat, making, parts)
-      : rewriteRaster(draw(oneCopy, original, signal), target, { ...drawn, target, copies, impressions }, parts);
+      : rewriteRaster(
+          draw(oneCopy, original, signal),
+          target,
+          { ...drawn, target, copies, impressions },
+          parts,
+        );
     return rasterCopies(await keep(pages), pageEnds, making);
   };
 

@@ -16,4 +16,5 @@ export async function findMachine(): Promise<ConversionTools> {
 }
 
 /** Lists the engines that these tools give: rasters always, Ghostscript where it is usable. */
-export const enginesOf = ({ gs }: ConversionTools): readonly Engine[] => (gs === undefined ? ["rasters"] : ["rasters", "ghostscript"]);
+export const enginesOf = ({ gs }: ConversionTools): readonly Engine[] =>
+  gs === undefined ? ["rasters"] : ["rasters", "ghostscript"];

@@ -68,13 +68,18 @@ export async function* runGhostscript(
 const failed = (why: string): Fault => new Fault("engine-failed", why, { retry: "later" });
 
 function listen(output: NodeJS.ReadableStream | null): { sides(): number; words(): string } {
-  let [sides, rest, words] = [0, "", ""];
+  let sides = 0;
+  let rest = "";
+  let words = "";
   output?.setEncoding("latin1");
   output?.on("data", (text: string) => {
     const lines = (rest + text).split("\n");
     rest = (lines.pop() ?? "").slice(-mostWords);
     sides += lines.filter((line) => line === sideDone).length;
-    words = `${words}${lines.filter((line) => line !== sideDone && !line.startsWith("INFO:")).join("\n")}`.slice(-mostWords);
+    words =
+      `${words}${lines.filter((line) => line !== sideDone && !line.startsWith("INFO:")).join("\n")}`.slice(
+        -mostWords,
+      );
   });
   return { sides: () => sides, words: () => words };
 }

@@ -24,7 +24,10 @@ const raster = (making: ConversionOrder): string[] => [
 const finePcl = "-r600";
 
 const devices: Readonly<Record<Target, (making: ConversionOrder) => readonly string[]>> = {
-  "application/pdf": ({ gray }) => ["pdfwrite", ...(gray ? ["-sColorConversionStrategy=Gray", "-sProcessColorModel=DeviceGray"] : [])],
+  "application/pdf": ({ gray }) => [
+    "pdfwrite",
+    ...(gray ? ["-sColorConversionStrategy=Gray", "-sProcessColorModel=DeviceGray"] : []),
+  ],
   "image/pwg-raster": (making) => ["pwgraster", ...raster(making)],
   "image/urf": (making) => ["appleraster", ...raster(making)],
   "application/vnd.hp-PCLXL": ({ gray }) => [gray ? "pxlmono" : "pxlcolor", finePcl],
@@ -32,9 +35,14 @@ const devices: Readonly<Record<Target, (making: ConversionOrder) => readonly str
     "ps2write",
     ...(gray ? ["-sColorConversionStrategy=Gray", "-sProcessColorModel=DeviceGray"] : []),
   ],
-  "application/PCLm": (making) => [making.gray ? "pclm8" : "pclm", resolution(making), `-dStripHeight=${making.stripHeight ?? 16}`],
+  "application/PCLm": (making) => [
+    making.gray ? "pclm8" : "pclm",
+    resolution(making),
+    `-dStripHeight=${making.stripHeight ?? 16}`,
+  ],
   // Colour in PCL 5 is a picture of 300 dpi that lies across the paper (see lyingSheet). Only ljet4d leaves the size of the paper unsaid on backs, which would begin a new sheet.
-  "application/vnd.hp-PCL": ({ gray, sides }) => (gray ? [sides === "one-sided" ? "ljet4" : "ljet4d", finePcl] : ["cljet5pr", "-r300"]),
+  "application/vnd.hp-PCL": ({ gray, sides }) =>
+    gray ? [sides === "one-sided" ? "ljet4" : "ljet4d", finePcl] : ["cljet5pr", "-r300"],
 };
 
 /** One start of Ghostscript. */
@@ -45,8 +53,15 @@ export interface GhostscriptRun {
 }
 
 const common = [
-  ...["-q", "-dSAFER", "-dBATCH", "-dNOPAUSE", "-dNOPROMPT", "-sstdout=%stderr", "-sOutputFile=-"],
-  ...["-dUseCropBox", `-dMaxBitmap=${mostBitmapBytes}`],
+  "-q",
+  "-dSAFER",
+  "-dBATCH",
+  "-dNOPAUSE",
+  "-dNOPROMPT",
+  "-sstdout=%stderr",
+  "-sOutputFile=-",
+  "-dUseCropBox",
+  `-dMaxBitmap=${mostBitmapBytes}`,
 ];
 
 /**
@@ -57,10 +72,17 @@ export function runsFor(making: ConversionOrder, document: string): readonly Gho
   const { layout, pageRanges: _, ...rest } = making;
   if (!layout) return [{ args: finalArguments(making, document), sides: making.impressions }];
   const paper = sheetArguments(making);
-  const flat = ["-sDEVICE=ps2write", "-dPSFitPage", ...(layout.order ? [`--permit-file-read=${document}`] : rangeArguments(making))];
+  const flat = [
+    "-sDEVICE=ps2write",
+    "-dPSFitPage",
+    ...(layout.order ? [`--permit-file-read=${document}`] : rangeArguments(making)),
+  ];
   const pages = layout.order ? inOrder(layout.order, document) : ["-f", document];
   return [
-    { args: [...common, ...flat, ...paper, "-c", `<< ${counting} >> setpagedevice`, ...pages], sides: layout.pages },
+    {
+      args: [...common, ...flat, ...paper, "-c", `<< ${counting} >> setpagedevice`, ...pages],
+      sides: layout.pages,
+    },
     {
       args: [...common, "-sDEVICE=pdfwrite", ...paper, "-c", layoutLine(making, sideDone), "-f", document],
       sides: making.impressions / making.copies,
@@ -85,9 +107,11 @@ const sheetArguments = ({ sheet }: Pick<ConversionOrder, "sheet">): string[] =>
  * Says whether pages lie across. The driver for colour in PCL 5 takes paper with its long edge first only: pages are turned to the left,
  * and the document says so (conversion.ts).
  */
-export const liesAcross = ({ target, gray }: ConversionOrder): boolean => target === "application/vnd.hp-PCL" && !gray;
+export const liesAcross = ({ target, gray }: ConversionOrder): boolean =>
+  target === "application/vnd.hp-PCL" && !gray;
 
-const lyingSheet = ({ sheet }: ConversionOrder): string[] => sheetArguments(sheet ? { sheet: [sheet[1], sheet[0]] } : {});
+const lyingSheet = ({ sheet }: ConversionOrder): string[] =>
+  sheetArguments(sheet ? { sheet: [sheet[1], sheet[0]] } : {});
 
 /** Makes pages a little smaller: that driver leaves out 109 dots at the head of a page, where printers leave out 50, and 68 at its left. */
 const whole = "/BeginPage { pop matrix currentmatrix [ 0.98 0 0 0.98 58 0 ] matrix concatmatrix setmatrix }";
@@ -99,17 +123,20 @@ function finalArguments(making: ConversionOrder, document: string): readonly str
   const { target, sheet, sides, copies } = making;
   const [device, ...options] = devices[target](making);
   return [
-    ...[...common, `-sDEVICE=${device}`, ...options],
+    ...common,
+    `-sDEVICE=${device}`,
+    ...options,
     `-dDuplex=${sides !== "one-sided"}`,
     // With Tumble the device for PCLm turns backs by itself, whatever the printer wants.
     `-dTumble=${sides === "two-sided-short-edge" && target !== "application/PCLm"}`,
     // The page is turned and shrunk to fit: what lies across comes out of a printer that takes upright sheets only.
-    ...[
-      ...(liesAcross(making) ? lyingSheet(making) : sheetArguments(making)),
-      ...(sheet ? ["-dPSFitPage"] : []),
-      ...rangeArguments(making),
-    ],
-    ...["-c", `<< ${counting} ${liesAcross(making) ? whole : turnBacks(making)} >> setpagedevice`, "-f"],
+
+    ...(liesAcross(making) ? lyingSheet(making) : sheetArguments(making)),
+    ...(sheet ? ["-dPSFitPage"] : []),
+    ...rangeArguments(making),
+    "-c",
+    `<< ${counting} ${liesAcross(making) ? whole : turnBacks(making)} >> setpagedevice`,
+    "-f",
     ...Array.from({ length: copies }, () => document),
   ];
 }
@@ -120,7 +147,9 @@ function turnBacks({ target, sides, back }: ConversionOrder): string {
   if (isRaster(target) || transform === upright) return "";
   const [across, down] = transform;
   // The edges are in the sheet's own dots, whichever way the page lies on it.
-  const [right, bottom] = [across, down].map((way, i) => (way === 1 ? "0" : `currentpagedevice /HWSize get ${i} get`));
+  const [right, bottom] = [across, down].map((way, i) =>
+    way === 1 ? "0" : `currentpagedevice /HWSize get ${i} get`,
+  );
   const turned = `matrix currentmatrix [ ${across} 0 0 ${down} ${right} ${bottom} ] matrix concatmatrix setmatrix`;
   return `/BeginPage { 2 mod 1 eq { ${turned} } if }`;
 }

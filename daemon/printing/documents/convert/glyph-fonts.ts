@@ -17,7 +17,12 @@ export class GlyphFonts {
   readonly #codes = new Map<string, number>();
 
   /** The name of the font and the code in it under which a glyph is drawn. */
-  place(font: Font, number: number, glyph: number, text: string): { readonly name: string; readonly code: number } {
+  place(
+    font: Font,
+    number: number,
+    glyph: number,
+    text: string,
+  ): { readonly name: string; readonly code: number } {
     const key = `${number}.${glyph}`;
     const at = this.#codes.get(key) ?? this.#glyphs.push({ font, glyph, text }) - 1;
     this.#codes.set(key, at);
@@ -59,11 +64,13 @@ const thousandths = (font: Font, value: number): number => Math.round((value * 1
 
 /** Its outline, after how wide it is and where it lies. */
 function drawing(font: Font, glyph: number): string {
-  const scaled = (values: readonly number[]): string => values.map((value) => thousandths(font, value)).join(" ");
+  const scaled = (values: readonly number[]): string =>
+    values.map((value) => thousandths(font, value)).join(" ");
   const { xBearing = 0, yBearing = 0, width = 0, height = 0 } = font.glyphExtents(glyph) ?? {};
   const box = scaled([xBearing, yBearing + height, xBearing + width, yBearing]);
   const lines = [`${scaled([font.glyphHAdvance(glyph)])} 0 ${box} d1`];
-  let [x, y] = [0, 0];
+  let x = 0;
+  let y = 0;
   for (const { type, values } of font.glyphToJson(glyph)) {
     const [a = 0, b = 0, c = 0, d = 0] = values;
     if (type === "M") lines.push(`${scaled(values)} m`);
@@ -71,7 +78,9 @@ function drawing(font: Font, glyph: number): string {
     else if (type === "C") lines.push(`${scaled(values)} c`);
     // PDF has curves of the third order only.
     else if (type === "Q")
-      lines.push(`${scaled([x + ((a - x) * 2) / 3, y + ((b - y) * 2) / 3, c + ((a - c) * 2) / 3, d + ((b - d) * 2) / 3, c, d])} c`);
+      lines.push(
+        `${scaled([x + ((a - x) * 2) / 3, y + ((b - y) * 2) / 3, c + ((a - c) * 2) / 3, d + ((b - d) * 2) / 3, c, d])} c`,
+      );
     else lines.push("h");
     [x = x, y = y] = values.slice(-2);
   }
@@ -79,12 +88,19 @@ function drawing(font: Font, glyph: number): string {
 }
 
 /** Map from codes to letters, for searching and copying text (ISO 32000-1 §9.10.3). Codes have `bytes` bytes. */
-export function unicodeMap(letters: readonly (readonly [code: number, text: string])[], bytes: 1 | 2): string {
+export function unicodeMap(
+  letters: readonly (readonly [code: number, text: string])[],
+  bytes: 1 | 2,
+): string {
   const hex = (value: number): string => value.toString(16).padStart(2 * bytes, "0");
   const known = letters.filter(([, text]) => text !== "");
-  const lines = known.map(([code, text]) => `<${hex(code)}> <${Buffer.from(text, "utf16le").swap16().toString("hex")}>`);
+  const lines = known.map(
+    ([code, text]) => `<${hex(code)}> <${Buffer.from(text, "utf16le").swap16().toString("hex")}>`,
+  );
   const most = 100; // in one list
-  const lists = Array.from({ length: Math.ceil(lines.length / most) }, (_, i) => lines.slice(i * most, (i + 1) * most));
+  const lists = Array.from({ length: Math.ceil(lines.length / most) }, (_, i) =>
+    lines.slice(i * most, (i + 1) * most),
+  );
   return [
     "/CIDInit/ProcSet findresource begin 12 dict begin begincmap/CMapName/letters def/CMapType 2 def",
     `1 begincodespacerange <${hex(0)}> <${"ff".repeat(bytes)}> endcodespacerange`,

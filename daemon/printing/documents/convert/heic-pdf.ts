@@ -11,7 +11,8 @@ import { picturePdf } from "./picture-pdf.ts";
 
 const folder = join(scratchFolder, "heic");
 /** Names of its output: several pictures in one file each get a number; the first is the one that phones show. */
-const [only, first] = [join(folder, "picture.jpg"), join(folder, "picture-1.jpg")];
+const only = join(folder, "picture.jpg");
+const first = join(folder, "picture-1.jpg");
 
 const quality = "92"; // of 100: more is not seen on paper
 

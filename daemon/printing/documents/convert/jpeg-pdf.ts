@@ -15,12 +15,19 @@ export function jpegPdf(bytes: Uint8Array): Iterable<Uint8Array> | Refusal {
   return picture ? picturePdf({ ...picture, ...(sheet ? { sheet } : {}) }) : refuse("document-unreadable");
 }
 
-const spaces: Readonly<Record<number, string>> = { 1: "/ColorSpace/DeviceGray", 3: "/ColorSpace/DeviceRGB", 4: "/ColorSpace/DeviceCMYK" };
+const spaces: Readonly<Record<number, string>> = {
+  1: "/ColorSpace/DeviceGray",
+  3: "/ColorSpace/DeviceRGB",
+  4: "/ColorSpace/DeviceCMYK",
+};
 
 /** Programs that write Adobe's segment write four colours upside down: 255 is no ink. */
 const upsideDown = "/Decode[1 0 1 0 1 0 1 0]";
 
-const [exif, adobe, firstFrame, lastFrame] = [0xe1, 0xee, 0xc0, 0xc2] as const;
+const exif = 0xe1;
+const adobe = 0xee;
+const firstFrame = 0xc0;
+const lastFrame = 0xc2;
 const exifStart = "Exif\0\0";
 
 /** Reads a JPEG as a picture for a PDF: by its frame header (ITU T.81 §B.2.2), turned as its camera was held (Exif 2.32 §4.5.4). */
@@ -30,13 +37,16 @@ export function jpegPicture(jpeg: Uint8Array): PlacedPicture | undefined {
   let isAdobe = false;
   for (let at = 2; at + 10 < bytes.length; at += 2 + bytes.readUInt16BE(at + 2)) {
     const marker = bytes[at + 1] ?? 0;
-    if (marker === exif) orientation = orientationIn(bytes.subarray(at + 4, at + 2 + bytes.readUInt16BE(at + 2))) ?? orientation;
+    if (marker === exif)
+      orientation = orientationIn(bytes.subarray(at + 4, at + 2 + bytes.readUInt16BE(at + 2))) ?? orientation;
     if (marker === adobe) isAdobe = bytes.toString("latin1", at + 4, at + 9) === "Adobe";
     if (marker < firstFrame || marker > lastFrame) continue;
     const colours = bytes[at + 9] ?? 0;
     const space = spaces[colours];
     const stream = { about: `${space}${isAdobe && colours === 4 ? upsideDown : ""}/Filter/DCTDecode`, bytes };
-    return space === undefined ? undefined : { height: bytes.readUInt16BE(at + 5), width: bytes.readUInt16BE(at + 7), stream, orientation };
+    return space === undefined
+      ? undefined
+      : { height: bytes.readUInt16BE(at + 5), width: bytes.readUInt16BE(at + 7), stream, orientation };
   }
   return undefined;
 }

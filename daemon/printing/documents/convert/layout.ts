@@ -19,7 +19,11 @@ type Matrix = readonly [number, number, number, number, number, number];
  * Place of each page on an upright sheet of this size, from left to right and down as a reader holds it. Each is as large as fits; one that
  * lies `across` is turned to the left for that.
  */
-export function placesOf(numberUp: number, [width, height]: readonly [number, number], across = false): readonly Matrix[] {
+export function placesOf(
+  numberUp: number,
+  [width, height]: readonly [number, number],
+  across = false,
+): readonly Matrix[] {
   const [more, fewer] = grids[numberUp] ?? [1, 1];
   const [columns, rows] = across ? [fewer, more] : [more, fewer];
   const isHeldTurned = (columns !== rows) !== across;
@@ -29,7 +33,10 @@ export function placesOf(numberUp: number, [width, height]: readonly [number, nu
   return Array.from({ length: columns * rows }, (_, i): Matrix => {
     const x = ((i % columns) + 0.5) * (sideWidth / columns) - (pageWidth * scale) / 2;
     const y = sideHeight - (Math.floor(i / columns) + 0.5) * (sideHeight / rows) - (pageHeight * scale) / 2;
-    if (across) return isHeldTurned ? [scale, 0, 0, scale, width - y - width * scale, x] : [0, -scale, scale, 0, x, y + width * scale];
+    if (across)
+      return isHeldTurned
+        ? [scale, 0, 0, scale, width - y - width * scale, x]
+        : [0, -scale, scale, 0, x, y + width * scale];
     return isHeldTurned ? [0, scale, -scale, 0, width - y, x] : [scale, 0, 0, scale, x, y];
   });
 }
@@ -41,7 +48,9 @@ export function placesOf(numberUp: number, [width, height]: readonly [number, nu
 export function layoutLine({ layout, sheet }: ConversionOrder, done: string): string {
   assert(layout !== undefined && sheet !== undefined, "pages are laid on a sheet");
   const { numberUp, pages, across } = layout;
-  const places = placesOf(numberUp, sheet, across).map((matrix) => `[${matrix.map((number) => number.toFixed(4)).join(" ")}]`);
+  const places = placesOf(numberUp, sheet, across).map(
+    (matrix) => `[${matrix.map((number) => number.toFixed(4)).join(" ")}]`,
+  );
   return [
     "currentglobal true setglobal /Drawn 2 dict dup /n 0 put dup /fresh true put def setglobal",
     `/Places [${places.join(" ")}] def`,

@@ -41,7 +41,9 @@ export async function runMaker(
     nested: true,
   });
   let words = "";
-  child.stderr?.setEncoding("latin1").on("data", (text: string) => (words = `${words}${text}`.slice(-mostWords)));
+  child.stderr
+    ?.setEncoding("latin1")
+    .on("data", (text: string) => (words = `${words}${text}`.slice(-mostWords)));
   const ended = once(child, hear ? "close" : "exit").catch(() => [undefined]);
   const made = await holdDocument(child.stdout as Readable, { mostBytes, directory: memoryFiles });
   if (isRefusal(made)) {
@@ -53,5 +55,8 @@ export async function runMaker(
   if (code === 0) return made;
   made.close();
   // An exit code tells what is wrong with the document; a limit or a crash ends the program by a signal, which a shell reports as a code.
-  return refuse(codes[code] ?? (typeof code === "number" && code < signalCodes ? "document-damaged" : "document-unreadable"));
+  return refuse(
+    codes[code] ??
+      (typeof code === "number" && code < signalCodes ? "document-damaged" : "document-unreadable"),
+  );
 }

@@ -12,7 +12,10 @@ export function isLockedOffice(document: HeldDocument): boolean {
 }
 
 /** Refusal for a document that LibreOffice did not convert. `reads`: whether its part for a format is installed. */
-export function flawOfOffice(document: HeldDocument, reads: (format: DocumentFormat) => boolean): RefusalCode {
+export function flawOfOffice(
+  document: HeldDocument,
+  reads: (format: DocumentFormat) => boolean,
+): RefusalCode {
   const file = openCompoundFile(document);
   if (file) {
     const like = streams.find(([name]) => file.names.includes(name))?.[1];
@@ -47,6 +50,7 @@ function isLocked(file: CompoundFile): boolean {
 /** [MS-XLS] §2.4.117: among the first records, whose heads are never encrypted. */
 function hasFilePass(table: Buffer): boolean {
   const filePass = 0x2f;
-  for (let at = 0; at + 4 <= table.length; at += 4 + table.readUInt16LE(at + 2)) if (table.readUInt16LE(at) === filePass) return true;
+  for (let at = 0; at + 4 <= table.length; at += 4 + table.readUInt16LE(at + 2))
+    if (table.readUInt16LE(at) === filePass) return true;
   return false;
 }

@@ -10,7 +10,8 @@ import { type MakerLimits, runMaker } from "./maker-program.ts";
 import { flawOfOffice, isLockedOffice } from "./office-flaw.ts";
 
 const folder = join(scratchFolder, "office");
-const [profile, source] = [join(folder, "profile"), join(folder, "document")];
+const profile = join(folder, "profile");
+const source = join(folder, "document");
 
 /** LibreOffice with a long table needs this; a letter takes six seconds of processor. */
 const limits = { addressBytes: 2 * 1024 * 1024 * 1024, cpuSeconds: 60 };
@@ -33,7 +34,8 @@ export async function officePdf(
   try {
     mkdirSync(join(profile, "user"), { recursive: true });
     writeFileSync(join(profile, "user", "registrymodifications.xcu"), settings);
-    for (let at = 0; at < document.length; at += pieceBytes) appendFileSync(source, document.slice(at, at + pieceBytes));
+    for (let at = 0; at < document.length; at += pieceBytes)
+      appendFileSync(source, document.slice(at, at + pieceBytes));
     const args = [
       "--headless",
       "--norestore",
@@ -50,7 +52,8 @@ export async function officePdf(
     return [readFileSync(`${source}.pdf`)];
   } catch (error) {
     // LibreOffice ends well also when it converted nothing.
-    if (error instanceof Error && "code" in error && error.code === "ENOENT") return refuse(flawOfOffice(document, reads));
+    if (error instanceof Error && "code" in error && error.code === "ENOENT")
+      return refuse(flawOfOffice(document, reads));
     throw error;
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -19,10 +19,15 @@ export interface PclOrder {
   readonly liesAcross?: true;
 }
 
-const sideNumbers: Readonly<Record<Sides, number>> = { "one-sided": 0, "two-sided-long-edge": 1, "two-sided-short-edge": 2 };
+const sideNumbers: Readonly<Record<Sides, number>> = {
+  "one-sided": 0,
+  "two-sided-long-edge": 1,
+  "two-sided-short-edge": 2,
+};
 
 /** Margins above and below text together, and the height of a line, in points, where a document names none. */
-const [margins, usualLine] = [72, 12];
+const margins = 72;
+const usualLine = 12;
 
 const reset = "\x1bE";
 /** Value of ESC & l # O: a page that was turned to the left comes out upright. */
@@ -35,7 +40,10 @@ function numberOfMedia(media = ""): number | undefined {
 }
 
 /** Rewrites a PCL 5 document for an order while it streams. */
-export async function* orderPcl5(document: AsyncIterable<Uint8Array>, order: PclOrder): AsyncGenerator<Uint8Array> {
+export async function* orderPcl5(
+  document: AsyncIterable<Uint8Array>,
+  order: PclOrder,
+): AsyncGenerator<Uint8Array> {
   const writer = new OrderedPcl5(order);
   for await (const chunk of document) yield writer.push(chunk);
   yield writer.end();
@@ -73,9 +81,14 @@ class OrderedPcl5 {
     this.#data -= at;
     /** Up to here all is written. */
     let written = 0;
-    for (let token = this.#syntax.next(bytes, at); token !== undefined; token = this.#syntax.next(bytes, at)) {
+    for (
+      let token = this.#syntax.next(bytes, at);
+      token !== undefined;
+      token = this.#syntax.next(bytes, at)
+    ) {
       const end = at + token.length;
-      const [before, instead] = [this.#before(token), this.#instead(token, bytes.subarray(at, end))];
+      const before = this.#before(token);
+      const instead = this.#instead(token, bytes.subarray(at, end));
       if (before !== "" || instead !== undefined) {
         const from = instead === undefined ? at : end;
         parts.push(bytes.subarray(written, at), Buffer.from(`${before}${instead ?? ""}`, "latin1"));
@@ -115,19 +128,27 @@ class OrderedPcl5 {
 
   /** Keeps page breaks where they were on the document's own paper, if that was shorter. */
   #lines(own: number): string {
-    const [before, now] = [own, this.#paper ?? own].map((number) => paperOfNumber(number)?.[1] ?? 0) as [number, number];
+    const [before, now] = [own, this.#paper ?? own].map((number) => paperOfNumber(number)?.[1] ?? 0) as [
+      number,
+      number,
+    ];
     const isSpaced = this.#given.has("&lC") || this.#given.has("&lD");
-    return before === 0 || before >= now || isSpaced ? "" : `${aboutPage}${Math.floor((before - margins) / usualLine)}F`;
+    return before === 0 || before >= now || isSpaced
+      ? ""
+      : `${aboutPage}${Math.floor((before - margins) / usualLine)}F`;
   }
 
   #aboutPage({ what, value }: Pcl5Token, text: string): string {
     const { sides, isJoined } = this.#order;
     if (what === "&lX") return "";
-    if (what === "&lA" && this.#paper !== undefined) return `${aboutPage}${this.#paper}A${this.#lines(value)}`;
+    if (what === "&lA" && this.#paper !== undefined)
+      return `${aboutPage}${this.#paper}A${this.#lines(value)}`;
     if (what === "&lS" && sides) return `${aboutPage}${sideNumbers[sides]}S`;
     const isSame = this.#given.get(what) === value;
     this.#given.set(what, value);
     if (isJoined && isSame && /[AO]$/.test(what)) return "";
-    return aboutPage + (what === "&lO" && this.#order.liesAcross ? `${reverseLandscape}O` : text.toUpperCase());
+    return (
+      aboutPage + (what === "&lO" && this.#order.liesAcross ? `${reverseLandscape}O` : text.toUpperCase())
+    );
   }
 }

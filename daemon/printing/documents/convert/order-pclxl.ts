@@ -6,9 +6,15 @@ import { createPclXlReader, mediaNumber } from "../inspect/pclxl.ts";
 import type { PclOrder } from "./order-pcl5.ts";
 
 const attribute = 0xf8;
-const [mediaSize, pageCopies, simplex, duplex] = [37, 49, 52, 53] as const;
+const mediaSize = 37;
+const pageCopies = 49;
+const simplex = 52;
+const duplex = 53;
 /** Values of one byte, of two, and of letters. */
-const [oneByte, twoBytes, twoSignedBytes, letters] = [0xc0, 0xc1, 0xc3, 0xc8] as const;
+const oneByte = 0xc0;
+const twoBytes = 0xc1;
+const twoSignedBytes = 0xc3;
+const letters = 0xc8;
 /** White space between two values. */
 const space = 0x20;
 
@@ -19,7 +25,10 @@ const sideWords: Readonly<Record<Sides, readonly [attribute: number, value: numb
 };
 
 /** Replaces values in place, so that nothing becomes longer: the meaning of a value follows it, so each waits for that. */
-export async function* orderPclXl(document: AsyncIterable<Uint8Array>, { sides, copies = 1, media }: PclOrder): AsyncGenerator<Uint8Array> {
+export async function* orderPclXl(
+  document: AsyncIterable<Uint8Array>,
+  { sides, copies = 1, media }: PclOrder,
+): AsyncGenerator<Uint8Array> {
   const reader = createPclXlReader({
     add: () => undefined,
     copies: () => undefined,
@@ -31,7 +40,8 @@ export async function* orderPclXl(document: AsyncIterable<Uint8Array>, { sides, 
   let rest: Buffer = Buffer.alloc(0);
   /** Length of a value that was read and is not passed on yet. */
   let seen = 0;
-  let [data, isLittle]: [data: number, isLittle: boolean | undefined] = [0, undefined];
+  let data = 0;
+  let isLittle: boolean | undefined;
 
   const change = (bytes: Buffer, valueAt: number, at: number): void => {
     const name = bytes[at + 1];
@@ -41,7 +51,8 @@ export async function* orderPclXl(document: AsyncIterable<Uint8Array>, { sides, 
       isLittle ? bytes.writeUInt16LE(copies, valueAt + 1) : bytes.writeUInt16BE(copies, valueAt + 1);
     if (paper !== undefined && name === mediaSize && (width === oneByte || width === letters))
       bytes.fill(space, valueAt, at).set([oneByte, paper], valueAt);
-    if (sides && width === oneByte && (name === simplex || name === duplex)) [bytes[at + 1], bytes[valueAt + 1]] = sideWords[sides];
+    if (sides && width === oneByte && (name === simplex || name === duplex))
+      [bytes[at + 1], bytes[valueAt + 1]] = sideWords[sides];
   };
 
   for await (const chunk of document) {
@@ -49,7 +60,8 @@ export async function* orderPclXl(document: AsyncIterable<Uint8Array>, { sides, 
     isLittle ??= bytes.length > 0 ? bytes[0] === 0x29 : undefined;
     const skipped = Math.min(data, bytes.length);
     data -= skipped;
-    let [valueAt, at] = [skipped, skipped + seen];
+    let valueAt = skipped;
+    let at = skipped + seen;
     while (at < bytes.length) {
       const taken = reader.take(bytes, at);
       if (taken === 0) break;
@@ -59,7 +71,8 @@ export async function* orderPclXl(document: AsyncIterable<Uint8Array>, { sides, 
       at = Math.min(bytes.length, at + taken);
     }
     const given = at > valueAt && isValue(bytes[valueAt]) ? valueAt : at;
-    [rest, seen] = [bytes.subarray(given), at - given];
+    rest = bytes.subarray(given);
+    seen = at - given;
     yield bytes.subarray(0, given);
   }
   if (rest.length > 0) yield rest;

@@ -12,7 +12,8 @@ interface Box {
 
 /** The matrix that draws the unit square of a picture into `box`, as the operands of `cm`. An unknown orientation is taken for upright. */
 export function placement(orientation: number, { left, bottom, width, height }: Box): string {
-  const [right, top] = [left + width, bottom + height];
+  const right = left + width;
+  const top = bottom + height;
   const matrices: Readonly<Record<number, readonly number[]>> = {
     2: [-width, 0, 0, height, right, bottom],
     3: [-width, 0, 0, -height, right, top],
@@ -22,5 +23,7 @@ export function placement(orientation: number, { left, bottom, width, height }: 
     7: [0, height, width, 0, left, bottom],
     8: [0, height, -width, 0, right, bottom],
   };
-  return (matrices[orientation] ?? [width, 0, 0, height, left, bottom]).map((number) => number.toFixed(3)).join(" ");
+  return (matrices[orientation] ?? [width, 0, 0, height, left, bottom])
+    .map((number) => number.toFixed(3))
+    .join(" ");
 }

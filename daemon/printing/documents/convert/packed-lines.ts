@@ -31,7 +31,12 @@ export class PackedLines {
   }
 
   #pack(): void {
-    this.#packed.push(deflateRawSync(this.#strip.subarray(0, this.#filled), { level: 1, finishFlush: constants.Z_SYNC_FLUSH }));
+    this.#packed.push(
+      deflateRawSync(this.#strip.subarray(0, this.#filled), {
+        level: 1,
+        finishFlush: constants.Z_SYNC_FLUSH,
+      }),
+    );
     this.#filled = 0;
   }
 }
@@ -47,7 +52,8 @@ class Adler {
 
   /** `bytes`, `times` after each other. */
   add(bytes: Uint8Array, times: number): void {
-    let [sum, weighted] = [0, 0]; // as from 0, 0: a is the sum of the bytes, b that of the sums
+    let sum = 0;
+    let weighted = 0; // as from 0, 0: a is the sum of the bytes, b that of the sums
     for (let from = 0; from < bytes.length; from += atOnce) {
       const end = Math.min(bytes.length, from + atOnce);
       for (let i = from; i < end; i++) {

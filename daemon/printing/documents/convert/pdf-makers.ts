@@ -38,7 +38,12 @@ function hasPart(program: string, part: string): boolean {
 }
 
 const needs: Readonly<Partial<Record<DocumentFormat, Needs>>> = {
-  ...Object.fromEntries(officeFormats.map((format) => [format, { program: "soffice", curious: true, part: partFor(format) } as const])),
+  ...Object.fromEntries(
+    officeFormats.map((format) => [
+      format,
+      { program: "soffice", curious: true, part: partFor(format) } as const,
+    ]),
+  ),
   "application/postscript": { program: "gs" },
   "image/tiff": { program: "tiff2pdf" },
   "image/heic": { program: "heif-convert" },
@@ -64,6 +69,8 @@ export async function findPdfMakers(sandbox: Sandbox): Promise<PdfMakers> {
       () => undefined,
     );
   };
-  const found = await Promise.all(Object.entries(needs).map(async ([format, each]) => [format, await find(each)] as const));
+  const found = await Promise.all(
+    Object.entries(needs).map(async ([format, each]) => [format, await find(each)] as const),
+  );
   return { sandbox, found: Object.fromEntries(found.filter(([, path]) => path !== undefined)) };
 }

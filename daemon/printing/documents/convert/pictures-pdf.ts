@@ -11,13 +11,15 @@ export interface PicturePage {
 }
 
 /** Writes the PDF piece by piece, and takes each page only when it is written. */
-export const picturesPdf = (pages: Iterable<PicturePage>): Generator<Uint8Array> => writePdf(objectsOf(pages), "last");
+export const picturesPdf = (pages: Iterable<PicturePage>): Generator<Uint8Array> =>
+  writePdf(objectsOf(pages), "last");
 
 /** PDF objects: for each page its picture and place; then the pages and the catalog, when their number is known. */
 function* objectsOf(pictures: Iterable<PicturePage>): Generator<string | PdfStream> {
   const sizes: string[] = [];
   for (const { picture, width, height, matrix } of pictures) {
-    const [wide, high] = [width.toFixed(3), height.toFixed(3)];
+    const wide = width.toFixed(3);
+    const high = height.toFixed(3);
     sizes.push(`${wide} ${high}`);
     yield picture;
     yield { about: "", bytes: Buffer.from(`${matrix ?? `${wide} 0 0 ${high} 0 0`} cm /P Do`) };

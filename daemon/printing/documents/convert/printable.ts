@@ -20,12 +20,19 @@ export async function withPdf<T>(
   act: (order: Order) => Promise<T>,
 ): Promise<T> {
   const made = await toPdf(order.format, order.document, order.bytes, signal);
-  if (isRefusal(made)) throw new Fault("engine-failed", `no PDF was made of the document: ${made.refused}`, { retry: "later" });
+  if (isRefusal(made))
+    throw new Fault("engine-failed", `no PDF was made of the document: ${made.refused}`, { retry: "later" });
   const { facts, pdf } = made;
   try {
     // A picture stays what it is, and is not drawn to the same shade everywhere; a program may print something else each time.
-    const isSame = printedAs(order.format) === order.format ? facts.pages.length === paid.pages.length : pack(facts).pages === paid.pages;
-    if (!isSame) throw new Fault("data-damaged", "the document prints otherwise than when it was priced", { retry: "never" });
+    const isSame =
+      printedAs(order.format) === order.format
+        ? facts.pages.length === paid.pages.length
+        : pack(facts).pages === paid.pages;
+    if (!isSame)
+      throw new Fault("data-damaged", "the document prints otherwise than when it was priced", {
+        retry: "never",
+      });
     const format: DocumentFormat = "application/pdf";
     return await act({ ...order, format, bytes: pdf.length, document: () => piecesOf(pdf) });
   } finally {
@@ -38,7 +45,9 @@ export const deliverAsPdf =
   (order, job, reservation, following) =>
     printedAs(order.format) === order.format
       ? deliver(order, job, reservation, following)
-      : withPdf(order, reservation, toPdf, following.signal, (made) => deliver(made, job, reservation, following));
+      : withPdf(order, reservation, toPdf, following.signal, (made) =>
+          deliver(made, job, reservation, following),
+        );
 
 const pieceBytes = 256 * 1024;
 

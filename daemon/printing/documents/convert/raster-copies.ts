@@ -17,7 +17,8 @@ export function rasterCopies(
     bytes: header.length + pages.bytes * copies,
     async *read() {
       yield header;
-      for (const [i, end] of partEnds.entries()) for (let copy = 0; copy < copies; copy++) yield* pages.read(partEnds[i - 1] ?? 0, end);
+      for (const [i, end] of partEnds.entries())
+        for (let copy = 0; copy < copies; copy++) yield* pages.read(partEnds[i - 1] ?? 0, end);
     },
     close: () => pages.close(),
   };

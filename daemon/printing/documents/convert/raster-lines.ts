@@ -63,7 +63,10 @@ export function createPixelReader(page: RasterPage, channels: 1 | 3): LineFilter
     const mask = (1 << Math.min(bits, 8)) - 1;
     return (line) => {
       for (let x = 0, to = 0; x < width; x++) {
-        const sample = bits >= 8 ? (line[x * step] as number) : ((line[(x * bits) >> 3] as number) >> (8 - bits - ((x * bits) & 7))) & mask;
+        const sample =
+          bits >= 8
+            ? (line[x * step] as number)
+            : ((line[(x * bits) >> 3] as number) >> (8 - bits - ((x * bits) & 7))) & mask;
         const light = ((sample * 0xff) / mask) ^ invert;
         for (let channel = 0; channel < channels; channel++) pixels[to++] = light;
       }
@@ -94,7 +97,12 @@ const spanEnd = (index: number, from: number, to: number): number =>
   Math.max(spanStart(index, from, to) + 1, spanStart(index + 1, from, to));
 
 /** Creates the filter that scales lines from one width to another, and mirrors them if asked. */
-export function createLineScaler(from: number, to: number, channels: number, isMirrored: boolean): LineFilter {
+export function createLineScaler(
+  from: number,
+  to: number,
+  channels: number,
+  isMirrored: boolean,
+): LineFilter {
   if (from === to && !isMirrored) return (line) => line;
   const pixels = new Uint8Array(to * channels);
   const position = (x: number): number => (isMirrored ? to - 1 - x : x);
@@ -102,7 +110,8 @@ export function createLineScaler(from: number, to: number, channels: number, isM
   const ends = Uint32Array.from({ length: to }, (_, x) => spanEnd(position(x), from, to) * channels);
   if (to >= from)
     return (line) => {
-      for (let x = 0, at = 0; x < to; x++) for (let i = starts[x] as number; i < (ends[x] as number); i++) pixels[at++] = line[i] as number;
+      for (let x = 0, at = 0; x < to; x++)
+        for (let i = starts[x] as number; i < (ends[x] as number); i++) pixels[at++] = line[i] as number;
       return pixels;
     };
   return (line) => {
@@ -144,9 +153,15 @@ export function createRowScaler(from: number, to: number, lineBytes: number, nex
     read += repeat;
     if (written < to && spanStart(written, from, to) < first) blend(line, first);
     let whole = 0;
-    while (written + whole < to && spanStart(written + whole, from, to) >= first && spanEnd(written + whole, from, to) <= read) whole += 1;
+    while (
+      written + whole < to &&
+      spanStart(written + whole, from, to) >= first &&
+      spanEnd(written + whole, from, to) <= read
+    )
+      whole += 1;
     written += whole;
     if (whole > 0) next(line, whole);
-    if (written < to && spanStart(written, from, to) >= first && spanStart(written, from, to) < read) blend(line, first);
+    if (written < to && spanStart(written, from, to) >= first && spanStart(written, from, to) < read)
+      blend(line, first);
   };
 }

@@ -15,8 +15,10 @@ interface Source {
 }
 
 /** Converts a raster. A page that cannot be decoded ends the document, and the caller notices the missing pages. */
-export const rasterPdf = (document: Source, open: (drawing: Drawing) => RasterDecoder): Generator<Uint8Array> =>
-  picturesPdf(pagesOf(document, open));
+export const rasterPdf = (
+  document: Source,
+  open: (drawing: Drawing) => RasterDecoder,
+): Generator<Uint8Array> => picturesPdf(pagesOf(document, open));
 
 function* pagesOf(document: Source, open: (drawing: Drawing) => RasterDecoder): Generator<PicturePage> {
   const drawn: PicturePage[] = [];
@@ -50,6 +52,8 @@ function placePicture(page: RasterPage, bytes: PdfStream["bytes"]): PicturePage 
   const height = (page.height * 72) / page.dpiY;
   if (!page.transform) return { picture: { about, bytes }, width, height };
   const [across, down] = page.transform;
-  const matrix = [across * width, 0, 0, down * height, across < 0 ? width : 0, down < 0 ? height : 0].map((each) => each.toFixed(3));
+  const matrix = [across * width, 0, 0, down * height, across < 0 ? width : 0, down < 0 ? height : 0].map(
+    (each) => each.toFixed(3),
+  );
   return { picture: { about, bytes }, width, height, matrix: matrix.join(" ") };
 }

@@ -47,19 +47,35 @@ export function readPng(bytes: Uint8Array): Pixels | Refusal {
     tRNS: alphas,
     data,
   } = chunksOf(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
-  const [width, height, bits, type] = [head.readUInt32BE(0), head.readUInt32BE(4), head[8] ?? 0, head[9] ?? 0];
+  const width = head.readUInt32BE(0);
+  const height = head.readUInt32BE(4);
+  const bits = head[8] ?? 0;
+  const type = head[9] ?? 0;
   const samples = samplesOf[type];
-  if (samples === undefined || ![1, 2, 4, 8, 16].includes(bits) || width * height === 0) return refuse("document-damaged");
+  if (samples === undefined || ![1, 2, 4, 8, 16].includes(bits) || width * height === 0)
+    return refuse("document-damaged");
   if (width * height > mostPixels) return refuse("document-too-large", { page: 1 });
   const unseen =
     alphas && (type === 0 || type === 2) && alphas.length >= samples * 2
       ? Array.from({ length: samples }, (_, i) => alphas.readUInt16BE(i * 2))
       : [];
-  const header: Header = { width, height, bits, type, samples, palette: onWhite(palette, type === 3 ? alphas : undefined), unseen };
+  const header: Header = {
+    width,
+    height,
+    bits,
+    type,
+    samples,
+    palette: onWhite(palette, type === 3 ? alphas : undefined),
+    unseen,
+  };
   // Each line has a byte that says how it was filtered, and is rounded up; an interlaced picture has twice as many.
   const most = (Math.ceil((width * bits * samples) / 8) + 16) * (height * 2 + 16);
   try {
-    return { width, height, rgb: unfold(inflateSync(Buffer.concat(data), { maxOutputLength: most }), header, head[12] === 1) };
+    return {
+      width,
+      height,
+      rgb: unfold(inflateSync(Buffer.concat(data), { maxOutputLength: most }), header, head[12] === 1),
+    };
   } catch (error) {
     if (error instanceof Error && "code" in error) return refuse("document-damaged"); // zlib's, or no more than `most`
     throw error;
@@ -69,7 +85,8 @@ export function readPng(bytes: Uint8Array): Pixels | Refusal {
 function chunksOf(bytes: Buffer): { IHDR?: Buffer; PLTE?: Buffer; tRNS?: Buffer; data: Buffer[] } {
   const chunks: ReturnType<typeof chunksOf> = { data: [] };
   for (let at = 8; at + 12 <= bytes.length; ) {
-    const [length, type] = [bytes.readUInt32BE(at), bytes.toString("latin1", at + 4, at + 8)];
+    const length = bytes.readUInt32BE(at);
+    const type = bytes.toString("latin1", at + 4, at + 8);
     const chunk = bytes.subarray(at + 8, at + 8 + length);
     if (type === "IDAT") chunks.data.push(chunk);
     else if ((type === "IHDR" && length === 13) || type === "PLTE" || type === "tRNS") chunks[type] = chunk;
@@ -78,7 +95,10 @@ function chunksOf(bytes: Buffer): { IHDR?: Buffer; PLTE?: Buffer; tRNS?: Buffer;
   return chunks;
 }
 
-function onWhite(palette: Uint8Array = new Uint8Array(0), alphas: Uint8Array = new Uint8Array(0)): Uint8Array {
+function onWhite(
+  palette: Uint8Array = new Uint8Array(0),
+  alphas: Uint8Array = new Uint8Array(0),
+): Uint8Array {
   return palette.map((value, i) => blend(value, alphas[Math.floor(i / 3)] ?? 255));
 }
 
@@ -119,33 +139,44 @@ function unfold(data: Uint8Array, header: Header, interlaced: boolean): Uint8Arr
 function unfilter(filter: number, line: Uint8Array, above: Uint8Array, back: number): void {
   if (filter === 0) return;
   for (let i = 0; i < line.length; i++) {
-    const [a, b, c] = [i < back ? 0 : (line[i - back] as number), above[i] ?? 0, i < back ? 0 : (above[i - back] ?? 0)];
+    const a = i < back ? 0 : (line[i - back] as number);
+    const b = above[i] ?? 0;
+    const c = i < back ? 0 : (above[i - back] ?? 0);
     const guess = filter === 1 ? a : filter === 2 ? b : filter === 3 ? (a + b) >> 1 : paeth(a, b, c);
     line[i] = (line[i] as number) + guess;
   }
 }
 
 function paeth(a: number, b: number, c: number): number {
-  const [toA, toB, toC] = [Math.abs(b - c), Math.abs(a - c), Math.abs(a + b - 2 * c)];
+  const toA = Math.abs(b - c);
+  const toB = Math.abs(a - c);
+  const toC = Math.abs(a + b - 2 * c);
   if (toA <= toB && toA <= toC) return a;
   return toB <= toC ? b : c;
 }
 
 type Dot = (column: number, r: number, g: number, b: number) => void;
 
-function paint(line: Uint8Array, { bits, type, samples, palette, unseen }: Header, dot: Dot, columns: number): void {
+function paint(
+  line: Uint8Array,
+  { bits, type, samples, palette, unseen }: Header,
+  dot: Dot,
+  columns: number,
+): void {
   const most = 2 ** Math.min(bits, 8) - 1;
   /** 0 to `most`; of 16 bits the upper eight. */
   const sample = (i: number): number => {
     if (bits >= 8) return line[(i * bits) >> 3] ?? 0;
     return ((line[(i * bits) >> 3] ?? 0) >> (8 - bits - ((i * bits) & 7))) & most;
   };
-  const whole = (i: number): number => (bits === 16 ? ((line[i * 2] ?? 0) << 8) | (line[i * 2 + 1] ?? 0) : sample(i));
+  const whole = (i: number): number =>
+    bits === 16 ? ((line[i * 2] ?? 0) << 8) | (line[i * 2 + 1] ?? 0) : sample(i);
   for (let column = 0; column < columns; column++) {
     const at = column * samples;
     const first = sample(at);
     if (unseen.length > 0 && unseen.every((value, i) => whole(at + i) === value)) dot(column, 255, 255, 255);
-    else if (type === 3) dot(column, palette[first * 3] ?? 0, palette[first * 3 + 1] ?? 0, palette[first * 3 + 2] ?? 0);
+    else if (type === 3)
+      dot(column, palette[first * 3] ?? 0, palette[first * 3 + 1] ?? 0, palette[first * 3 + 2] ?? 0);
     else if (samples < 3) {
       const gray = blend((first * 255) / most, samples === 2 ? sample(at + 1) : 255);
       dot(column, gray, gray, gray);

@@ -83,7 +83,8 @@ class PageWriter {
     if (pageRanges && !pageRanges.some(([from, to]) => number >= from && number <= to)) return undefined;
     const width = Math.max(1, Math.round((page.width * dpi) / page.dpiX));
     const height = Math.max(1, Math.round((page.height * dpi) / page.dpiY));
-    if (Math.max(width, height, page.width, page.height) > maxDots) throw failed(`page ${number} of the raster is too large`);
+    if (Math.max(width, height, page.width, page.height) > maxDots)
+      throw failed(`page ${number} of the raster is too large`);
     const type = this.#order.rasterType ?? (gray ? "sgray_8" : "srgb_8");
     const transform = this.pages++ % 2 === 1 ? backTransform(back, sides) : upright;
     const header = { width, height, dpi, size: page.size, type, sides, transform, pages: impressions };
@@ -91,10 +92,16 @@ class PageWriter {
 
     const [across, down] = page.transform ?? upright;
     const channels = isColorType(type) ? 3 : 1;
-    const readPixels = gray && channels === 3 ? createGrayAsRgbReader(page) : createPixelReader(page, channels);
+    const readPixels =
+      gray && channels === 3 ? createGrayAsRgbReader(page) : createPixelReader(page, channels);
     const scaleLine = createLineScaler(page.width, width, channels, across !== transform[0]);
     const lines = this.#createLineSink(down !== transform[1]);
-    const addLine = createRowScaler(page.height, height, width * channels, createLineEncoder(width, type, lines.add));
+    const addLine = createRowScaler(
+      page.height,
+      height,
+      width * channels,
+      createLineEncoder(width, type, lines.add),
+    );
     return new LineAssembler(page, (line, repeat, isLast) => {
       addLine(scaleLine(readPixels(line)), repeat);
       if (isLast) lines.end();
@@ -128,6 +135,9 @@ class PageWriter {
 /** Reads the pixels of a grey job for a printer that takes RGB only. */
 function createGrayAsRgbReader(page: RasterPage): (line: Uint8Array) => Uint8Array {
   const toGray = createPixelReader(page, 1);
-  const toRgb = createPixelReader({ ...page, color: "gray", bits: 8, bytesPerSample: 1, unitBytes: 1, isInk: false }, 3);
+  const toRgb = createPixelReader(
+    { ...page, color: "gray", bits: 8, bytesPerSample: 1, unitBytes: 1, isInk: false },
+    3,
+  );
   return (line) => toRgb(toGray(line));
 }

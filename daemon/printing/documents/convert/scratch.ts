@@ -76,7 +76,8 @@ export class Scratch {
       const length = Math.min(this.bytes - offset, chunkBytes) + sealedChunkBytes - chunkBytes;
       const sealed = await readUpTo(this.#file, index * sealedChunkBytes, length);
       const plain = openChunk(this.#key, index, sealed);
-      if (!plain) throw new Fault("data-damaged", "what was made for a printer does not read back", { retry: "later" });
+      if (!plain)
+        throw new Fault("data-damaged", "what was made for a printer does not read back", { retry: "later" });
       yield plain.subarray(Math.max(0, start - offset), end - offset);
     }
   }

@@ -27,13 +27,19 @@ export function* fontsFor(sandbox: Sandbox, codePoint: number, language: string)
 /** Upright ones of ordinary weight, first those for the language in question. None where fontconfig is not installed. */
 function fontsWith(sandbox: Sandbox, codePoint: number, language: string): readonly FontFile[] {
   const found = (pattern: string): FontFile[] => {
-    const [command = "", ...args] = confine(sandbox, "fc-list", ["-f", "%{file}\t%{index}\t%{style}\n", pattern], { limits, nested: true });
+    const [command = "", ...args] = confine(
+      sandbox,
+      "fc-list",
+      ["-f", "%{file}\t%{index}\t%{style}\n", pattern],
+      { limits, nested: true },
+    );
     return execFileSync(command, args, { encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] })
       .split("\n")
       .map((line) => line.split("\t"))
       .filter(
         ([path = "", , style = ""]) =>
-          fontFolders.some((folder) => path.startsWith(folder)) && /^(?:Regular|Book|Roman|Medium|Normal)?(?:,|$)/i.test(style),
+          fontFolders.some((folder) => path.startsWith(folder)) &&
+          /^(?:Regular|Book|Roman|Medium|Normal)?(?:,|$)/i.test(style),
       )
       .map(([path = "", index]) => ({ path, index: Number(index) & 0xffff }))
       .toSorted((a, b) => a.path.localeCompare(b.path));

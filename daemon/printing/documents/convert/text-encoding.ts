@@ -32,7 +32,11 @@ export async function decodeText(bytes: Uint8Array): Promise<string> {
  * UTF-8 in which some bytes are none, as after pasting files together: each of them is one Western letter. `whole`: letters of several bytes, which other
  * encodings make by accident only.
  */
-function decodeMixed(bytes: Uint8Array): { readonly text: string; readonly whole: number; readonly stray: number } {
+function decodeMixed(bytes: Uint8Array): {
+  readonly text: string;
+  readonly whole: number;
+  readonly stray: number;
+} {
   const parts: string[] = [];
   const counts = { whole: 0, stray: 0 };
   let from = 0;
@@ -65,7 +69,9 @@ function letterBytes(bytes: Uint8Array, at: number): number {
 }
 
 /** Encodings of one byte, or of two in East Asia, by the name under which they are found; `latin`: they differ in accented letters only; `old`: of DOS and Macs. */
-const encodings: Readonly<Record<string, { readonly name: string; readonly latin?: true; readonly old?: true }>> = {
+const encodings: Readonly<
+  Record<string, { readonly name: string; readonly latin?: true; readonly old?: true }>
+> = {
   "Windows-1252": { name: western, latin: true },
   "Windows-1250": { name: "windows-1250", latin: true },
   "Windows-1254": { name: "windows-1254", latin: true },
@@ -105,7 +111,9 @@ async function legacyEncoding(bytes: Uint8Array): Promise<string> {
   const together = evidence.filter((byte, at) => byte >= 0x80 && (evidence[at + 1] ?? 0) >= 0x80).length;
   const isLatin = evidence.filter(isLetter).length >= together;
   const isOld = signInWord.test(decodeAs(western, evidence));
-  const possible = Object.entries(encodings).filter(([, { latin, old }]) => (latin || !isLatin) && (isOld || !old));
+  const possible = Object.entries(encodings).filter(
+    ([, { latin, old }]) => (latin || !isLatin) && (isOld || !old),
+  );
   const { detectAll } = await import("jschardet");
   const found = detectAll(evidence, { detectEncodings: possible.map(([name]) => name), minimumThreshold: 0 });
   const most = found[0]?.confidence ?? 0;

@@ -30,7 +30,8 @@ export function paginate(text: string, { columns, lines }: Sheet, most: number):
 const tab = 8;
 
 /** Colours of a terminal (ECMA-48 §5.4), signs struck twice to look bold, and what has no shape. Joiners and marks of direction change their neighbours. */
-const unseen = /\x1b\[[\d;]*[A-Za-z]|.\x08|(?!\t)\p{Cc}|(?![\u200c-\u200f\u202a-\u202e\u2066-\u2069])\p{Cf}/gu;
+const unseen =
+  /\x1b\[[\d;]*[A-Za-z]|.\x08|(?!\t)\p{Cc}|(?![\u200c-\u200f\u202a-\u202e\u2066-\u2069])\p{Cf}/gu;
 
 function plain(line: string): string {
   const seen = line.replaceAll(unseen, "").normalize("NFC");
@@ -47,7 +48,8 @@ function plain(line: string): string {
 }
 
 /** Letters that are as wide as one column each, and need no shaping. */
-const narrow = /^[ -\u02ff\u0370-\u0482\u048a-\u058f\u1e00-\u1fff\u2010-\u2027\u2030-\u205f\u2070-\u20cf\u2100-\u2bff]*$/;
+const narrow =
+  /^[ -\u02ff\u0370-\u0482\u048a-\u058f\u1e00-\u1fff\u2010-\u2027\u2030-\u205f\u2070-\u20cf\u2100-\u2bff]*$/;
 /** East Asian letters and emoji (Unicode's UAX #11). */
 const wide =
   /^[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{1f300}-\u{1f64f}\u{1f680}-\u{1f6ff}\u{1f900}-\u{1f9ff}\u{20000}-\u{3fffd}]/u;
@@ -56,7 +58,8 @@ const unspaced = /^[\p{M}\p{Cf}]/u;
 const segmenter = new Intl.Segmenter("en", { granularity: "grapheme" });
 
 /** Letters as a reader sees them, with their marks. */
-export const graphemes = (text: string): string[] => Array.from(segmenter.segment(text), ({ segment }) => segment);
+export const graphemes = (text: string): string[] =>
+  Array.from(segmenter.segment(text), ({ segment }) => segment);
 
 /** Number of columns that a letter takes. */
 export const cellsOf = (letter: string): number => (wide.test(letter) ? 2 : unspaced.test(letter) ? 0 : 1);
@@ -66,7 +69,8 @@ export const columnsOf = (text: string): number =>
   narrow.test(text) ? text.length : graphemes(text).reduce((columns, letter) => columns + cellsOf(letter), 0);
 
 /** Beginning of a paragraph from right to left, and the mark that its other lines get (Unicode's UAX #9, rules P2 and P3). */
-const [fromRight, rightMark] = [/^[^\p{L}\u200e\u200f]*(?:\u200f|[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufeff])/u, "\u200f"];
+const fromRight = /^[^\p{L}\u200e\u200f]*(?:\u200f|[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufeff])/u;
+const rightMark = "\u200f";
 
 /** Breaks a line between words, where one ends in its second half. */
 export function wrap(line: string, columns: number): string[] {

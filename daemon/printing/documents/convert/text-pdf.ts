@@ -13,7 +13,10 @@ import { packed, paper, type PdfStream, writePdf } from "./write-pdf.ts";
 
 /** 80 columns, as text for terminals has; 10 points are 6.02 wide. */
 const sheet = { columns: 80, lines: 62 };
-const [size, leading, left, top] = [10, 12, 56.7, 784];
+const size = 10;
+const leading = 12;
+const left = 56.7;
+const top = 784;
 const lineWidth = paper.width - 2 * left;
 
 /** Thousands of full pages. Held three times while it is set. */
@@ -48,7 +51,9 @@ export async function textPdf(
   }
   const contents = pages.map((lines) => packed(Buffer.from(setter.page(lines))));
   if (setter.shaper && setter.shaper.missing > 0) return refuse("document-font-missing");
-  return setter.missing * oneInMissing > setter.signs ? refuse("document-unreadable") : writePdf(objectsOf(contents, font, setter));
+  return setter.missing * oneInMissing > setter.signs
+    ? refuse("document-unreadable")
+    : writePdf(objectsOf(contents, font, setter));
 }
 
 class TextSetter {
@@ -74,7 +79,9 @@ class TextSetter {
 
   /** There is no more to it than a glyph for each letter. */
   isPlain(line: string): boolean {
-    return !shaped.test(line) && Array.from(line).every((sign) => this.#glyph(sign.codePointAt(0) ?? 0) !== 0);
+    return (
+      !shaped.test(line) && Array.from(line).every((sign) => this.#glyph(sign.codePointAt(0) ?? 0) !== 0)
+    );
   }
 
   #plainLine(line: string): string {
@@ -112,7 +119,10 @@ class TextSetter {
     return `${out}${close()}/F ${size} Tf 1 0 0 1 ${left} ${fixed(y)} Tm`;
   }
 
-  #place(shaper: TextShaper, { font, glyph, text }: SetGlyph): { readonly name: string; readonly code: string; readonly advance: number } {
+  #place(
+    shaper: TextShaper,
+    { font, glyph, text }: SetGlyph,
+  ): { readonly name: string; readonly code: string; readonly advance: number } {
     const own = shaper.fonts[font];
     const advance = own ? own.glyphHAdvance(glyph) / own.face.upem : 0;
     if (font === 0 || own === undefined) {
@@ -127,7 +137,11 @@ class TextSetter {
 const hex = (value: number, bytes: number): string => value.toString(16).padStart(2 * bytes, "0");
 const fixed = (value: number): string => String(Number(value.toFixed(3)));
 
-function* objectsOf(contents: readonly PdfStream[], font: Uint8Array, { others, letters }: TextSetter): Generator<string | PdfStream> {
+function* objectsOf(
+  contents: readonly PdfStream[],
+  font: Uint8Array,
+  { others, letters }: TextSetter,
+): Generator<string | PdfStream> {
   const before = 8;
   const kids = contents.map((_, i) => `${before + 2 * i} 0 R`).join(" ");
   const { names, objects } = others.objects(before + 2 * contents.length);
@@ -149,12 +163,17 @@ function* objectsOf(contents: readonly PdfStream[], font: Uint8Array, { others, 
 function glyphsOf(font: Buffer): ((codePoint: number) => number) | undefined {
   const table = tableOf(font, "cmap");
   if (table === undefined) return undefined;
-  const subtables = Array.from({ length: font.readUInt16BE(table + 2) }, (_, i) => table + font.readUInt32BE(table + 8 + i * 8));
+  const subtables = Array.from(
+    { length: font.readUInt16BE(table + 2) },
+    (_, i) => table + font.readUInt32BE(table + 8 + i * 8),
+  );
   const at = subtables.find((subtable) => font.readUInt16BE(subtable) === 12);
   if (at === undefined) return undefined;
   const glyphs = new Map<number, number>();
   for (let group = at + 16; group < at + 16 + font.readUInt32BE(at + 12) * 12; group += 12) {
-    const [first, last, glyph] = [font.readUInt32BE(group), font.readUInt32BE(group + 4), font.readUInt32BE(group + 8)];
+    const first = font.readUInt32BE(group);
+    const last = font.readUInt32BE(group + 4);
+    const glyph = font.readUInt32BE(group + 8);
     for (let code = first; code <= last; code++) glyphs.set(code, glyph + code - first);
   }
   return (codePoint) => glyphs.get(codePoint) ?? 0;

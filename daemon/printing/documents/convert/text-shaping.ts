@@ -37,9 +37,36 @@ interface Run {
 const bidi = (bidiFactory as unknown as typeof bidiFactory.default)();
 
 /** Scripts whose letters depend on their neighbours: a run of glyphs is shaped by the rules of one. */
-const shaped = ["Arabic", "Hebrew", "Syriac", "Thaana", "Nko", "Devanagari", "Bengali", "Gurmukhi", "Gujarati", "Oriya", "Tamil", "Telugu"];
-const alsoShaped = ["Kannada", "Malayalam", "Sinhala", "Thai", "Lao", "Tibetan", "Myanmar", "Georgian", "Ethiopic", "Khmer", "Mongolian"];
-const scripts = [...shaped, ...alsoShaped].map((name) => [name, new RegExp(`\\p{Script=${name}}`, "u")] as const);
+const shaped = [
+  "Arabic",
+  "Hebrew",
+  "Syriac",
+  "Thaana",
+  "Nko",
+  "Devanagari",
+  "Bengali",
+  "Gurmukhi",
+  "Gujarati",
+  "Oriya",
+  "Tamil",
+  "Telugu",
+];
+const alsoShaped = [
+  "Kannada",
+  "Malayalam",
+  "Sinhala",
+  "Thai",
+  "Lao",
+  "Tibetan",
+  "Myanmar",
+  "Georgian",
+  "Ethiopic",
+  "Khmer",
+  "Mongolian",
+];
+const scripts = [...shaped, ...alsoShaped].map(
+  (name) => [name, new RegExp(`\\p{Script=${name}}`, "u")] as const,
+);
 const scriptOf = (text: string): string => scripts.find(([, test]) => test.test(text))?.[0] ?? "";
 
 /** Each costs a start of fontconfig's program. */
@@ -85,7 +112,12 @@ export class TextShaper {
       // Spaces and signs that any font has stay with the joined letters before them. Beside others they are as wide as a column.
       const isCommon = /^[\p{Script=Common}\p{Script=Inherited}]+$/u.test(cluster);
       const script = isCommon && last ? last.script : scriptOf(cluster);
-      const stays = isCommon && last !== undefined && last.script !== "" && last.level === level && this.#has(last.font, cluster);
+      const stays =
+        isCommon &&
+        last !== undefined &&
+        last.script !== "" &&
+        last.level === level &&
+        this.#has(last.font, cluster);
       const font = stays ? last.font : this.#fontFor(cluster);
       if (last && last.font === font && last.script === script && last.level === level) last.text += cluster;
       else runs.push({ font, script, level, text: cluster });
@@ -113,7 +145,14 @@ export class TextShaper {
       const size = 1 / own.face.upem;
       // East Asian letters fill two columns, so that what follows them in a table is in its place.
       const advance = isFirst && cellsOf(letters) === 2 ? 2 * this.#cell : xAdvance * size;
-      into.push({ font, glyph, x: pen + xOffset * size, y: yOffset * size, advance, text: itself ?? (isFirst ? letters : "") });
+      into.push({
+        font,
+        glyph,
+        x: pen + xOffset * size,
+        y: yOffset * size,
+        advance,
+        text: itself ?? (isFirst ? letters : ""),
+      });
       pen += advance;
     }
     return pen;
@@ -134,7 +173,9 @@ export class TextShaper {
   #search(cluster: string): number | undefined {
     const opened = this.fonts.findIndex((_, font) => this.#has(font, cluster));
     if (opened >= 0) return opened;
-    const lacking = Array.from(cluster).find((sign) => !this.fonts.some((font) => font.glyph(sign.codePointAt(0) ?? 0)));
+    const lacking = Array.from(cluster).find(
+      (sign) => !this.fonts.some((font) => font.glyph(sign.codePointAt(0) ?? 0)),
+    );
     if (++this.#searches > mostSearches) return undefined;
     const code = (lacking ?? cluster).codePointAt(0) ?? 0;
     for (const { path, index } of this.#find(code, this.#language)) {
@@ -152,7 +193,8 @@ export class TextShaper {
   /** Signs without a picture of their own (joiners, marks of direction) are in no font, and need not be. */
   #has(font: number, cluster: string): boolean {
     return Array.from(cluster).every(
-      (sign) => /[\p{Cf}\p{Variation_Selector}]/u.test(sign) || this.fonts[font]?.glyph(sign.codePointAt(0) ?? 0),
+      (sign) =>
+        /[\p{Cf}\p{Variation_Selector}]/u.test(sign) || this.fonts[font]?.glyph(sign.codePointAt(0) ?? 0),
     );
   }
 }

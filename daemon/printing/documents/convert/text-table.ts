@@ -8,7 +8,8 @@ const separators = [
   { sign: ",", fields: 3, spaced: Number.POSITIVE_INFINITY },
 ] as const;
 
-const [leastRows, lookedAt] = [3, 200];
+const leastRows = 3;
+const lookedAt = 200;
 /** Some programs leave empty fields out at the end of a row. */
 const mostAlike = 0.8;
 
@@ -27,12 +28,19 @@ export function withColumns(text: string, columns: number): string {
   const found = hint ? { sign: hint } : separators.find((each) => isList(rowsOf(beginning, each.sign), each));
   if (found === undefined) return text;
   const rows = rowsOf(list, found.sign).map((row) => row.map((cell) => cell.trim()));
-  const widths = Array.from({ length: Math.max(...rows.slice(0, lookedAt).map(({ length }) => length)) }, () => 0);
+  const widths = Array.from(
+    { length: Math.max(...rows.slice(0, lookedAt).map(({ length }) => length)) },
+    () => 0,
+  );
   for (const row of rows.filter((each) => !isTitle(each)))
     for (const [i, cell] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, columnsOf(cell));
   return groupsOf(widths, columns)
     .map(({ from, widths: group }) =>
-      rows.map((row) => (isTitle(row) ? (row[from] ?? "") : lineOf(row.slice(from, from + group.length), group))).join("\n"),
+      rows
+        .map((row) =>
+          isTitle(row) ? (row[from] ?? "") : lineOf(row.slice(from, from + group.length), group),
+        )
+        .join("\n"),
     )
     .join("\f");
 }
@@ -40,12 +48,17 @@ export function withColumns(text: string, columns: number): string {
 /** Nothing but its first cell is written: it may be longer than the column below it. */
 const isTitle = (row: readonly string[]): boolean => row.slice(1).every((cell) => cell === "");
 
-function isList(rows: readonly (readonly string[])[], { fields, spaced }: { readonly fields: number; readonly spaced: number }): boolean {
+function isList(
+  rows: readonly (readonly string[])[],
+  { fields, spaced }: { readonly fields: number; readonly spaced: number },
+): boolean {
   const written = rows.filter((row) => !isTitle(row));
   const usual = Math.max(0, ...written.map(({ length }) => length));
   const alike = written.filter(({ length }) => length === usual);
   const isSpaced = alike.some((row) => row.slice(1).some((cell) => cell.startsWith(" ")));
-  return usual >= (isSpaced ? spaced : fields) && alike.length >= Math.max(leastRows, written.length * mostAlike);
+  return (
+    usual >= (isSpaced ? spaced : fields) && alike.length >= Math.max(leastRows, written.length * mostAlike)
+  );
 }
 
 /** RFC 4180: a field in quotes may hold separators, line ends and, twice, quotes. */
@@ -70,13 +83,16 @@ interface Group {
 
 /** All columns side by side, long ones folded; or as many as fit on each page. */
 function groupsOf(natural: readonly number[], columns: number): readonly Group[] {
-  const room = (widths: readonly number[]): number => widths.reduce((sum, width) => sum + width, gap.length * (widths.length - 1));
+  const room = (widths: readonly number[]): number =>
+    widths.reduce((sum, width) => sum + width, gap.length * (widths.length - 1));
   const folded = (most: number): number[] => natural.map((width) => Math.min(width, most));
-  for (let most = columns; most >= narrowest; most--) if (room(folded(most)) <= columns) return [{ from: 0, widths: folded(most) }];
+  for (let most = columns; most >= narrowest; most--)
+    if (room(folded(most)) <= columns) return [{ from: 0, widths: folded(most) }];
   const groups: Group[] = [];
   for (const [i, width] of folded(2 * narrowest).entries()) {
     const last = groups.at(-1);
-    if (last && room([...last.widths, width]) <= columns) groups[groups.length - 1] = { ...last, widths: [...last.widths, width] };
+    if (last && room([...last.widths, width]) <= columns)
+      groups[groups.length - 1] = { ...last, widths: [...last.widths, width] };
     else groups.push({ from: i, widths: [width] });
   }
   return groups;

@@ -5,11 +5,19 @@ import { first, type TiffPage, tags } from "./tiff-pages.ts";
 
 const jpegCompression = 7;
 /** PhotometricInterpretation → samples of a pixel, and Adobe's number for how colours were transformed. */
-const kinds: Readonly<Record<number, readonly [samples: number, transform: number]>> = { 1: [1, 0], 2: [3, 0], 6: [3, 1] };
+const kinds: Readonly<Record<number, readonly [samples: number, transform: number]>> = {
+  1: [1, 0],
+  2: [3, 0],
+  6: [3, 1],
+};
 
-const [tables, huffman, restart, scan] = [0xdb, 0xc4, 0xdd, 0xda] as const;
+const tables = 0xdb;
+const huffman = 0xc4;
+const restart = 0xdd;
+const scan = 0xda;
 /** Sequential frames with Huffman coding, of which a strip has one scan. */
-const [baseline, extended] = [0xc0, 0xc1] as const;
+const baseline = 0xc0;
+const extended = 0xc1;
 
 const mostInterval = 65_535;
 
@@ -28,9 +36,14 @@ interface Strip {
 /** Joins the strips of a page to one JPEG; undefined: the page has to be decoded. */
 export function joinedJpeg(page: TiffPage, document: ByteSource): Uint8Array | undefined {
   const [samples, transform] = kinds[first(page, tags.photometric, 0)] ?? [0, 0];
-  if (first(page, tags.compression, 1) !== jpegCompression || first(page, tags.samples, 1) !== samples || first(page, tags.planes, 1) !== 1)
+  if (
+    first(page, tags.compression, 1) !== jpegCompression ||
+    first(page, tags.samples, 1) !== samples ||
+    first(page, tags.planes, 1) !== 1
+  )
     return undefined;
-  const [offsets, lengths] = [page.numbers(tags.stripOffsets), page.numbers(tags.stripBytes)];
+  const offsets = page.numbers(tags.stripOffsets);
+  const lengths = page.numbers(tags.stripBytes);
   if (offsets.length === 0 || offsets.length !== lengths.length) return undefined;
 
   const strips: Strip[] = [];
@@ -38,14 +51,20 @@ export function joinedJpeg(page: TiffPage, document: ByteSource): Uint8Array | u
     const strip = readStrip(Buffer.from(document.slice(offset, offset + (lengths[i] ?? 0))));
     const [top = strip] = strips;
     // A printer reads the tables once, before the first strip.
-    if (!strip || !top?.tables.equals(strip.tables) || !top.header.equals(strip.header) || !isLike(top.frame, strip.frame))
+    if (
+      !strip ||
+      !top?.tables.equals(strip.tables) ||
+      !top.header.equals(strip.header) ||
+      !isLike(top.frame, strip.frame)
+    )
       return undefined;
     strips.push(strip);
   }
   const [top] = strips;
   if (!top) return undefined;
 
-  const [width, height] = [first(page, tags.width, 0), first(page, tags.height, 0)];
+  const width = first(page, tags.width, 0);
+  const height = first(page, tags.height, 0);
   const rows = Math.min(height, first(page, tags.rowsPerStrip, height));
   const interval = intervalOf(top.frame, width, rows);
   if (strips.length !== Math.ceil(height / rows) || top.frame.readUInt16BE(7) !== width) return undefined;
@@ -58,9 +77,13 @@ export function joinedJpeg(page: TiffPage, document: ByteSource): Uint8Array | u
     tablesIn(Buffer.from(page.bytes(tags.jpegTables))),
     top.tables,
     frame,
-    strips.length > 1 ? Buffer.from([0xff, restart, 0, 4, (interval ?? 0) >> 8, (interval ?? 0) & 255]) : Buffer.alloc(0),
+    strips.length > 1
+      ? Buffer.from([0xff, restart, 0, 4, (interval ?? 0) >> 8, (interval ?? 0) & 255])
+      : Buffer.alloc(0),
     top.header,
-    ...strips.flatMap(({ data }, i) => (i === 0 ? [data] : [Buffer.from([0xff, 0xd0 + ((i - 1) % 8)]), data])),
+    ...strips.flatMap(({ data }, i) =>
+      i === 0 ? [data] : [Buffer.from([0xff, 0xd0 + ((i - 1) % 8)]), data],
+    ),
     Buffer.from([0xff, 0xd9]),
   ]);
 }
@@ -74,11 +97,18 @@ function intervalOf(frame: Buffer, width: number, rows: number): number | undefi
   const factors = Array.from({ length: frame[9] ?? 0 }, (_, i) => frame[11 + i * 3] ?? 0x11);
   // A single component is coded block by block, whatever its factors say (T.81 §A.2.2).
   const [across, down] =
-    factors.length === 1 ? [8, 8] : [Math.max(...factors.map((each) => each >> 4)) * 8, Math.max(...factors.map((each) => each & 15)) * 8];
+    factors.length === 1
+      ? [8, 8]
+      : [
+          Math.max(...factors.map((each) => each >> 4)) * 8,
+          Math.max(...factors.map((each) => each & 15)) * 8,
+        ];
   return rows % down === 0 ? Math.ceil(width / across) * (rows / down) : undefined;
 }
 
-function* segmentsOf(jpeg: Buffer): Generator<{ readonly marker: number; readonly segment: Buffer; readonly end: number }> {
+function* segmentsOf(
+  jpeg: Buffer,
+): Generator<{ readonly marker: number; readonly segment: Buffer; readonly end: number }> {
   if (jpeg.length < 4 || jpeg.readUInt16BE(0) !== 0xffd8) return;
   for (let at = 2; at + 4 <= jpeg.length && jpeg[at] === 0xff; ) {
     const marker = jpeg[at + 1] ?? 0;
@@ -94,7 +124,11 @@ function* segmentsOf(jpeg: Buffer): Generator<{ readonly marker: number; readonl
 }
 
 const tablesIn = (jpeg: Buffer): Buffer =>
-  Buffer.concat([...segmentsOf(jpeg)].filter(({ marker }) => marker === tables || marker === huffman).map(({ segment }) => segment));
+  Buffer.concat(
+    [...segmentsOf(jpeg)]
+      .filter(({ marker }) => marker === tables || marker === huffman)
+      .map(({ segment }) => segment),
+  );
 
 function readStrip(jpeg: Buffer): Strip | undefined {
   const found: Buffer[] = [];
@@ -106,7 +140,8 @@ function readStrip(jpeg: Buffer): Strip | undefined {
       return undefined; // it has intervals of its own
     else if (marker === scan) {
       const last = endOfScan(jpeg, end);
-      const isWhole = frame !== undefined && frame.length >= 11 && frame[4] === usualBits && segment[4] === frame[9];
+      const isWhole =
+        frame !== undefined && frame.length >= 11 && frame[4] === usualBits && segment[4] === frame[9];
       return isWhole && frame && last !== undefined
         ? { tables: Buffer.concat(found), frame, header: segment, data: jpeg.subarray(end, last) }
         : undefined;

@@ -30,13 +30,15 @@ export const tags = {
 } as const;
 
 /** The first number of a page's tag, or `otherwise` where the tag is absent. */
-export const first = (page: TiffPage, tag: number, otherwise: number): number => page.numbers(tag)[0] ?? otherwise;
+export const first = (page: TiffPage, tag: number, otherwise: number): number =>
+  page.numbers(tag)[0] ?? otherwise;
 
 /** Layouts by the file's first number: where the offset of the first page is, and the bytes of a count, an entry and an offset. */
-const kinds: Readonly<Record<number, readonly [first: number, count: 2 | 8, entry: number, offset: 4 | 8]>> = {
-  42: [4, 2, 12, 4],
-  43: [8, 8, 20, 8],
-};
+const kinds: Readonly<Record<number, readonly [first: number, count: 2 | 8, entry: number, offset: 4 | 8]>> =
+  {
+    42: [4, 2, 12, 4],
+    43: [8, 8, 20, 8],
+  };
 
 const rational = 5;
 /** Bytes of a value by its type, from 1 on. */
@@ -63,7 +65,8 @@ export function tiffPages(document: ByteSource, mostPages: number): readonly Tif
   const pageAt = (entries: number, length: number): TiffPage => {
     const table = document.slice(entries, entries + Math.min(length, mostEntries) * entry);
     const places = new Map<number, number>();
-    for (let at = 0; at + entry <= table.length; at += entry) places.set(numberIn(table.subarray(at, at + 2)), entries + at);
+    for (let at = 0; at + entry <= table.length; at += entry)
+      places.set(numberIn(table.subarray(at, at + 2)), entries + at);
     const read = (tag: number): { bytes: Uint8Array; type: number; size: number } => {
       const place = places.get(tag);
       const type = place === undefined ? 0 : number(place + 2, 2);
@@ -79,7 +82,9 @@ export function tiffPages(document: ByteSource, mostPages: number): readonly Tif
         const { bytes, type, size } = read(tag);
         return Array.from({ length: Math.floor(bytes.length / size) }, (_, i) => {
           const value = bytes.subarray(i * size, (i + 1) * size);
-          return type === rational ? numberIn(value.subarray(0, 4)) / numberIn(value.subarray(4)) : numberIn(value);
+          return type === rational
+            ? numberIn(value.subarray(0, 4)) / numberIn(value.subarray(4))
+            : numberIn(value);
         });
       },
     };

@@ -46,9 +46,16 @@ export async function tiffPdf(
     const made = await runMaker(sandbox, program, faxArguments, document, limits);
     if (!isRefusal(made)) return made;
   }
-  if (pages.every((page) => joinedJpeg(page, document) !== undefined)) return picturesPdf(jpegPages(pages, document));
+  if (pages.every((page) => joinedJpeg(page, document) !== undefined))
+    return picturesPdf(jpegPages(pages, document));
   try {
-    const said = await runMaker(sandbox, join(dirname(program), "tiff2rgba"), colourArguments, document, limits);
+    const said = await runMaker(
+      sandbox,
+      join(dirname(program), "tiff2rgba"),
+      colourArguments,
+      document,
+      limits,
+    );
     if (isRefusal(said)) return said;
     said.close();
     return await decodedPdf(all, document, limits);
@@ -58,18 +65,22 @@ export async function tiffPdf(
 }
 
 /** Bits of NewSubfileType (TIFF 6.0 §8): small versions for previews, and masks, are no pages. */
-const [smaller, mask] = [1, 4];
+const smaller = 1;
+const mask = 4;
 const isPage = (page: TiffPage): boolean => (first(page, tags.subfile, 0) & (smaller | mask)) === 0;
 
 /** A part that lies outside would come out white. */
 function isInside(page: TiffPage, document: ByteSource): boolean {
-  const [offsets, lengths] = [page.numbers(tags.stripOffsets), page.numbers(tags.stripBytes)];
+  const offsets = page.numbers(tags.stripOffsets);
+  const lengths = page.numbers(tags.stripBytes);
   return offsets.every((offset, i) => offset + (lengths[i] ?? 0) <= document.length);
 }
 
 /** One bit a pixel, in white and black. */
 const isFax = (page: TiffPage): boolean =>
-  first(page, tags.bits, 1) === 1 && first(page, tags.samples, 1) === 1 && first(page, tags.photometric, 0) <= 1;
+  first(page, tags.bits, 1) === 1 &&
+  first(page, tags.samples, 1) === 1 &&
+  first(page, tags.photometric, 0) <= 1;
 
 function* jpegPages(pages: Iterable<TiffPage>, document: ByteSource): Generator<PicturePage> {
   for (const page of pages) {
@@ -79,7 +90,11 @@ function* jpegPages(pages: Iterable<TiffPage>, document: ByteSource): Generator<
 }
 
 /** PDF of decoded pages: JPEG as it is, all others as libtiff decoded them. */
-async function decodedPdf(pages: readonly TiffPage[], document: ByteSource, limits: Limits): Promise<HeldDocument | Refusal> {
+async function decodedPdf(
+  pages: readonly TiffPage[],
+  document: ByteSource,
+  limits: Limits,
+): Promise<HeldDocument | Refusal> {
   const file = openSync(plain, "r");
   const colours: ByteSource = {
     length: statSync(plain).size,
@@ -118,9 +133,13 @@ function* decodedPages(
 const isGray = (page: TiffPage): boolean => first(page, tags.photometric, 0) <= 1;
 
 const pictureOf = (page: TiffPage, gray: boolean, { about, bytes }: PdfStream): PdfStream => {
-  const [width, height] = [first(page, tags.width, 0), first(page, tags.height, 0)];
+  const width = first(page, tags.width, 0);
+  const height = first(page, tags.height, 0);
   const space = gray ? "DeviceGray" : "DeviceRGB";
-  return { about: `/Type/XObject/Subtype/Image/Width ${width}/Height ${height}/ColorSpace/${space}/BitsPerComponent 8${about}`, bytes };
+  return {
+    about: `/Type/XObject/Subtype/Image/Width ${width}/Height ${height}/ColorSpace/${space}/BitsPerComponent 8${about}`,
+    bytes,
+  };
 };
 
 /** The turn that is left to do, by a page's orientation: tiff2rgba mirrors what lies mirrored, and turns nothing. */
@@ -128,10 +147,8 @@ const leftToTurn: Readonly<Record<number, number>> = { 5: 5, 6: 7, 7: 5, 8: 7 };
 
 function placed(page: TiffPage, picture: PdfStream, left?: Readonly<Record<number, number>>): PicturePage {
   const orientation = first(page, tags.orientation, 1);
-  const [across, down] = [
-    (first(page, tags.width, 1) * 72) / dpiOf(page, tags.resolutionAcross, tags.resolutionDown),
-    (first(page, tags.height, 1) * 72) / dpiOf(page, tags.resolutionDown, tags.resolutionAcross),
-  ];
+  const across = (first(page, tags.width, 1) * 72) / dpiOf(page, tags.resolutionAcross, tags.resolutionDown);
+  const down = (first(page, tags.height, 1) * 72) / dpiOf(page, tags.resolutionDown, tags.resolutionAcross);
   const [width, height] = isOnItsSide(orientation) ? [down, across] : [across, down];
   const turn = left ? (left[orientation] ?? 1) : orientation;
   // A camera's 72 dots an inch are a screen's: pictures of two metres are not meant.
@@ -146,17 +163,21 @@ function placed(page: TiffPage, picture: PdfStream, left?: Readonly<Record<numbe
 const perInch: Readonly<Record<number, number>> = { 2: 1, 3: 2.54 };
 
 function dpiOf(page: TiffPage, tag: number, other: number): number {
-  const dots = (page.numbers(tag)[0] || page.numbers(other)[0] || 0) * (perInch[first(page, tags.resolutionUnit, 2)] ?? 0);
+  const dots =
+    (page.numbers(tag)[0] || page.numbers(other)[0] || 0) *
+    (perInch[first(page, tags.resolutionUnit, 2)] ?? 0);
   return dots >= 1 && Number.isFinite(dots) ? dots : usualDpi;
 }
 
 /** ExtraSamples: colours that were multiplied with their coverage, and others; a mask beside the picture is neither. */
-const [multiplied, separate] = [1, 2];
+const multiplied = 1;
+const separate = 2;
 
 /** The picture on white paper, in one or three colours. */
 function packedOf(page: TiffPage, decoded: TiffPage, colours: ByteSource): PdfStream {
   const gray = isGray(page);
-  const [width, height] = [first(decoded, tags.width, 0), first(decoded, tags.height, 0)];
+  const width = first(decoded, tags.width, 0);
+  const height = first(decoded, tags.height, 0);
   const extra = page.numbers(tags.extraSamples)[0] ?? 0;
   const isSeenThrough = extra === multiplied || extra === separate;
   // libtiff multiplies colours, and leaves greys as they are.
@@ -172,7 +193,10 @@ function packedOf(page: TiffPage, decoded: TiffPage, colours: ByteSource): PdfSt
         const alpha = isSeenThrough ? (rgba[at + 3] as number) : 255;
         for (let sample = 0; sample < (gray ? 1 : 3); sample++) {
           const value = rgba[at + sample] as number;
-          line[to++] = Math.min(255, (isToMultiply ? Math.round((value * alpha) / 255) : value) + 255 - alpha);
+          line[to++] = Math.min(
+            255,
+            (isToMultiply ? Math.round((value * alpha) / 255) : value) + 255 - alpha,
+          );
         }
       }
       lines.add(line);

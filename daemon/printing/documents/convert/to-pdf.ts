@@ -5,7 +5,12 @@ import type { PaperSize } from "../../../domain/paper.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Sandbox } from "../../../runtime/sandbox.ts";
 import type { FileSettings } from "../driver-files/header-settings.ts";
-import { recordRequests, reportRequests, runWithoutPrinter, settingsInReport } from "../driver-files/postscript-run.ts";
+import {
+  recordRequests,
+  reportRequests,
+  runWithoutPrinter,
+  settingsInReport,
+} from "../driver-files/postscript-run.ts";
 import { type HeldDocument, holdDocument, memoryFiles } from "../inspect/held-document.ts";
 import { createPwgDecoder } from "../inspect/pwg.ts";
 import { inspectDefaults } from "../inspect/settings.ts";
@@ -49,22 +54,36 @@ const input = "/proc/self/fd/3";
 
 const ghostscript = (run: readonly string[]): readonly string[] => [
   // -dSAFER: a document reads and writes nothing but the inspector's folder, where temporary files are.
-  ..."-q -dSAFER -dBATCH -dNOPAUSE -sDEVICE=pdfwrite -dAutoRotatePages=/None -dPDFSETTINGS=/prepress".split(" "),
+  ..."-q -dSAFER -dBATCH -dNOPAUSE -sDEVICE=pdfwrite -dAutoRotatePages=/None -dPDFSETTINGS=/prepress".split(
+    " ",
+  ),
   // Messages that it prints to its standard output must not get into the PDF.
   ..."-sstdout=%stderr -sOutputFile=%stdout%".split(" "),
   `--permit-file-read=${input}`,
-  ...["-c", recordRequests, ...run],
+  "-c",
+  recordRequests,
+  ...run,
   // Without this, pdfwrite makes one empty page of a document without pages.
-  ...["-c", "currentpagedevice /PageCount get 0 eq { null -1 .quit } if", reportRequests],
+  "-c",
+  "currentpagedevice /PageCount get 0 eq { null -1 .quit } if",
+  reportRequests,
 ];
 
 /** A file that fails may only have called a procedure of its printer, so it runs once more without those. */
 const postScript: Maker = async (document, gs, sandbox, limits) => {
   const hear = (report: string): void => limits.asks?.(settingsInReport(report));
   const [width, height] = limits.paper ?? [];
-  const paper = width && height ? [`-dDEVICEWIDTHPOINTS=${width}`, `-dDEVICEHEIGHTPOINTS=${height}`] : ["-sPAPERSIZE=a4"];
+  const paper =
+    width && height ? [`-dDEVICEWIDTHPOINTS=${width}`, `-dDEVICEHEIGHTPOINTS=${height}`] : ["-sPAPERSIZE=a4"];
   const run = (...args: string[]): Promise<HeldDocument | Refusal> =>
-    runMaker(sandbox, gs, [...paper, ...ghostscript(args)], document, { ...limits, hear }, { [emptyCode]: "document-empty" });
+    runMaker(
+      sandbox,
+      gs,
+      [...paper, ...ghostscript(args)],
+      document,
+      { ...limits, hear },
+      { [emptyCode]: "document-empty" },
+    );
   const made = await run("-f", input);
   return isRefusal(made) && made.refused === "document-damaged" ? run("-c", runWithoutPrinter(input)) : made;
 };
@@ -78,13 +97,17 @@ const makers: Readonly<Partial<Record<DocumentFormat, Maker>>> = {
   "image/tiff": tiffPdf,
   "image/heic": heicPdf,
   "image/jpeg": (document) => jpegPdf(wholeOf(document)),
-  "image/pwg-raster": (document) => rasterPdf(document, (drawing) => createPwgDecoder(inspectDefaults, drawing)),
+  "image/pwg-raster": (document) =>
+    rasterPdf(document, (drawing) => createPwgDecoder(inspectDefaults, drawing)),
   "image/urf": (document) => rasterPdf(document, (drawing) => createUrfDecoder(inspectDefaults, drawing)),
   "image/png": (document) => {
     const pixels = readPng(wholeOf(document));
-    return isRefusal(pixels) ? pixels : picturePdf({ ...pixels, stream: packed(pixels.rgb, "/ColorSpace/DeviceRGB") });
+    return isRefusal(pixels)
+      ? pixels
+      : picturePdf({ ...pixels, stream: packed(pixels.rgb, "/ColorSpace/DeviceRGB") });
   },
-  "text/plain": (document, font, sandbox, { mostPages }) => textPdf(wholeOf(document), font, sandbox, mostPages),
+  "text/plain": (document, font, sandbox, { mostPages }) =>
+    textPdf(wholeOf(document), font, sandbox, mostPages),
 };
 
 /** Converts a document to a PDF, which the caller closes. The document stays as it is. */
@@ -95,8 +118,10 @@ export async function toPdf(
   limits: PdfLimits,
 ): Promise<HeldDocument | Refusal> {
   // A copy, to which the inspection appends its corrections.
-  if (format === "application/pdf") return holdDocument([wholeOf(document)], { mostBytes: limits.mostBytes, directory: memoryFiles });
-  const [path, maker] = [found[format], makers[format]];
+  if (format === "application/pdf")
+    return holdDocument([wholeOf(document)], { mostBytes: limits.mostBytes, directory: memoryFiles });
+  const path = found[format];
+  const maker = makers[format];
   if (path === undefined || maker === undefined) return refuse("document-format-not-supported");
   const made = await maker(document, path, sandbox, limits, found);
   if (isRefusal(made) || "append" in made) return made;

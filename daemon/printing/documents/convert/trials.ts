@@ -16,11 +16,20 @@ const factsOf = ({ expected }: Pick<PrintOrder, "expected">): PackedFacts => ({
 });
 
 /** A test page can ask for the copies that the printer makes of the format that it gets. */
-const supportOf = (able: Capabilities, format: string): FormatSupport => ({ copies: forFormat(able, format).copies });
+const supportOf = (able: Capabilities, format: string): FormatSupport => ({
+  copies: forFormat(able, format).copies,
+});
 
 /** The device as one that takes PDF, where this box can make it one. */
-export function takingPdf(device: PrinterDevice, conversion: Pick<Conversion, "make">, engines: readonly Engine[]): PrinterDevice {
-  const wayOf = ({ ticket, expected }: Pick<PrintOrder, "ticket" | "expected">, able: Capabilities): PrintPlan | undefined => {
+export function takingPdf(
+  device: PrinterDevice,
+  conversion: Pick<Conversion, "make">,
+  engines: readonly Engine[],
+): PrinterDevice {
+  const wayOf = (
+    { ticket, expected }: Pick<PrintOrder, "ticket" | "expected">,
+    able: Capabilities,
+  ): PrintPlan | undefined => {
     const way = wayToPrint(ticket, factsOf({ expected }), pdf, able, engines);
     return "lacks" in way ? undefined : way;
   };
@@ -31,7 +40,11 @@ export function takingPdf(device: PrinterDevice, conversion: Pick<Conversion, "m
       const ticket = { copies: 1, sides: "one-sided", color: "auto", numberUp: 1 } as const;
       const takes = wayOf({ ticket, expected: { impressions: 1, copies: 1, duplex: false } }, able);
       return takes?.making
-        ? { ...able, formats: [...able.formats, pdf], byFormat: { ...able.byFormat, [pdf]: supportOf(able, takes.format) } }
+        ? {
+            ...able,
+            formats: [...able.formats, pdf],
+            byFormat: { ...able.byFormat, [pdf]: supportOf(able, takes.format) },
+          }
         : able;
     },
     async print(order, following) {
@@ -40,7 +53,10 @@ export function takingPdf(device: PrinterDevice, conversion: Pick<Conversion, "m
       const made = await conversion.make(way.making, order, following.signal);
       const { told: ticket, format } = way;
       try {
-        return await device.print({ ...order, ticket, format, bytes: made.bytes, document: () => made.read() }, following);
+        return await device.print(
+          { ...order, ticket, format, bytes: made.bytes, document: () => made.read() },
+          following,
+        );
       } finally {
         await made.close();
       }

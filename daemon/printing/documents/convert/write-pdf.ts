@@ -11,7 +11,10 @@ export interface PdfStream {
  * Writes objects as a PDF, numbered from 1; the `catalog` comes first, or last.
  * They are taken one by one, so that a long document is never whole in memory twice.
  */
-export function* writePdf(objects: Iterable<string | PdfStream>, catalog: "first" | "last" = "first"): Generator<Uint8Array> {
+export function* writePdf(
+  objects: Iterable<string | PdfStream>,
+  catalog: "first" | "last" = "first",
+): Generator<Uint8Array> {
   let at = 0;
   const offsets: number[] = [];
   const said = (text: string): Uint8Array => {
@@ -31,7 +34,8 @@ export function* writePdf(objects: Iterable<string | PdfStream>, catalog: "first
     at += object.bytes.length;
     yield said("\nendstream\nendobj\n");
   }
-  const [start, size] = [at, offsets.length + 1];
+  const start = at;
+  const size = offsets.length + 1;
   const table = offsets.map((offset) => `${String(offset).padStart(10, "0")} 00000 n \n`).join("");
   yield said(
     `xref\n0 ${size}\n0000000000 65535 f \n${table}trailer<</Size ${size}/Root ${catalog === "first" ? 1 : offsets.length} 0 R>>\nstartxref\n${start}\n%%EOF\n`,
@@ -39,7 +43,10 @@ export function* writePdf(objects: Iterable<string | PdfStream>, catalog: "first
 }
 
 /** Makes a stream of these bytes, compressed with Flate; `about`: further entries of its dictionary. */
-export const packed = (bytes: Uint8Array, about = ""): PdfStream => ({ about: `${about}/Filter/FlateDecode`, bytes: deflateSync(bytes) });
+export const packed = (bytes: Uint8Array, about = ""): PdfStream => ({
+  about: `${about}/Filter/FlateDecode`,
+  bytes: deflateSync(bytes),
+});
 
 /** A4 in points. */
 export const paper = { width: 595.28, height: 841.89 } as const;

@@ -32,13 +32,19 @@ export function writeFileHeader(format: RasterFormat, pages: number): Uint8Array
 export const writePageHeader = (format: RasterFormat, page: PageHeader, original?: Uint8Array): Uint8Array =>
   format === "image/urf" ? writeUrfHeader(page, original) : writePwgHeader(page, original);
 
-function colorSpaceOf(type: RasterType, spaces: ReadonlyMap<number, ColorSpace>): { number: number; samples: number; bits: number } {
+function colorSpaceOf(
+  type: RasterType,
+  spaces: ReadonlyMap<number, ColorSpace>,
+): { number: number; samples: number; bits: number } {
   const [name, bits] = type.split("_");
   const [number, { samples }] = [...spaces].find(([, space]) => space.name === name) as [number, ColorSpace];
   return { number, samples, bits: Number(bits) };
 }
 
-function writePwgHeader({ width, height, dpi, size, type, sides, transform, pages }: PageHeader, original?: Uint8Array): Uint8Array {
+function writePwgHeader(
+  { width, height, dpi, size, type, sides, transform, pages }: PageHeader,
+  original?: Uint8Array,
+): Uint8Array {
   const header = original ? Buffer.from(original) : Buffer.alloc(1796);
   const { number, samples, bits } = colorSpaceOf(type, pwgColorSpaces);
   header.fill(0, 0, 64).write("PwgRaster");
@@ -65,11 +71,16 @@ function writePwgHeader({ width, height, dpi, size, type, sides, transform, page
     feedTransform: transform[1],
     alternatePrimary: 0xffffff,
   };
-  for (const [field, value] of Object.entries(fields)) header.writeUInt32BE(value >>> 0, pwgOffsets[field as keyof typeof fields]);
+  for (const [field, value] of Object.entries(fields))
+    header.writeUInt32BE(value >>> 0, pwgOffsets[field as keyof typeof fields]);
   return header;
 }
 
-const urfSides: Readonly<Record<Sides, number>> = { "one-sided": 1, "two-sided-short-edge": 2, "two-sided-long-edge": 3 };
+const urfSides: Readonly<Record<Sides, number>> = {
+  "one-sided": 1,
+  "two-sided-short-edge": 2,
+  "two-sided-long-edge": 3,
+};
 
 function writeUrfHeader({ width, height, dpi, type, sides }: PageHeader, original?: Uint8Array): Uint8Array {
   const header = original ? Buffer.from(original) : Buffer.alloc(32);
@@ -113,12 +124,15 @@ export function createLineEncoder(
 }
 
 /** Bayer's matrix of 4 by 4, as levels of light. */
-const thresholds: readonly number[] = [0, 8, 2, 10, 12, 4, 14, 6, 3, 11, 1, 9, 15, 7, 13, 5].map((level) => level * 16 + 8);
+const thresholds: readonly number[] = [0, 8, 2, 10, 12, 4, 14, 6, 3, 11, 1, 9, 15, 7, 13, 5].map(
+  (level) => level * 16 + 8,
+);
 
 function dither(line: Uint8Array, row: number, bits: Uint8Array): Uint8Array {
   bits.fill(0);
   for (let x = 0; x < line.length; x++)
-    if ((line[x] as number) < (thresholds[(row & 3) * 4 + (x & 3)] as number)) bits[x >> 3] = (bits[x >> 3] as number) | (0x80 >> (x & 7));
+    if ((line[x] as number) < (thresholds[(row & 3) * 4 + (x & 3)] as number))
+      bits[x >> 3] = (bits[x >> 3] as number) | (0x80 >> (x & 7));
   return bits;
 }
 
@@ -135,7 +149,8 @@ function packLine(line: Uint8Array, unitBytes: number, coded: Uint8Array): numbe
     if (!isRun) while (end < limit && !startsRun(line, end, unitBytes)) end += unitBytes;
     const count = (end - start) / unitBytes;
     coded[to++] = isRun || count === 1 ? count - 1 : 257 - count;
-    for (let i = start, stop = isRun ? start + unitBytes : end; i < stop; i++) coded[to++] = line[i] as number;
+    for (let i = start, stop = isRun ? start + unitBytes : end; i < stop; i++)
+      coded[to++] = line[i] as number;
     start = end;
   }
   return to;

@@ -11,8 +11,15 @@ export async function* withoutCommands(file: AsyncIterable<Uint8Array>): AsyncGe
   for await (const piece of piecesOfFile(file)) {
     if (piece.kind !== "document") continue;
     if (first !== undefined && piece.isFirst) {
-      if (!drawnByPrinters.some((format) => format === piece.format) || !mayFollow(first.format, piece.format)) return;
-      yield Buffer.from(`${uel}@PJL ENTER LANGUAGE=${piece.format === "application/vnd.hp-PCLXL" ? "PCLXL" : "PCL"}\r\n`, "latin1");
+      if (
+        !drawnByPrinters.some((format) => format === piece.format) ||
+        !mayFollow(first.format, piece.format)
+      )
+        return;
+      yield Buffer.from(
+        `${uel}@PJL ENTER LANGUAGE=${piece.format === "application/vnd.hp-PCLXL" ? "PCLXL" : "PCL"}\r\n`,
+        "latin1",
+      );
     }
     first ??= piece;
     yield piece.bytes;

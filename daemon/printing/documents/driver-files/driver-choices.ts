@@ -3,7 +3,8 @@
 import type { Finish } from "../../../domain/finishes.ts";
 
 const switchedOff = /^(?:|0|FALSE|NO|OFF|NOTINSTALLED|[A-Z]+(?:OFF|NO|0)|[A-Z]*NONE)$/;
-const leftToPrinter = /^(?:ALL|AUTO\w*|NORMAL|PLAIN\w*|STANDARD\w*|ONLYONE|UN(?:KNOWN|SPECIFIED)|PRINTERS?|[A-Z]*(?:DEF|DEFAULT|SETTING))$/;
+const leftToPrinter =
+  /^(?:ALL|AUTO\w*|NORMAL|PLAIN\w*|STANDARD\w*|ONLYONE|UN(?:KNOWN|SPECIFIED)|PRINTERS?|[A-Z]*(?:DEF|DEFAULT|SETTING))$/;
 
 /** Says whether a choice, in capitals, leaves the option to the printer or switches it off. */
 export function isDefaultChoice(choice: string): boolean {
@@ -24,7 +25,10 @@ const staplePlaces: readonly (readonly [choice: RegExp, finish: Finish])[] = [
 export function finishOfOption(name: string, choice: string): Finish | undefined {
   // Such names say what is installed.
   if (/^(?:OPT|KO)/.test(name)) return undefined;
-  if (/^(?:[A-Z]{0,3}STAPLER?|STAPLELOCATION|STAPLEOPTION|STAPLEJOB|STPL)$/.test(name) || (name === "FINISH" && choice === "STAPLE"))
+  if (
+    /^(?:[A-Z]{0,3}STAPLER?|STAPLELOCATION|STAPLEOPTION|STAPLEJOB|STPL)$/.test(name) ||
+    (name === "FINISH" && choice === "STAPLE")
+  )
     return staplePlaces.find(([place]) => place.test(choice))?.[1] ?? "staple";
   if (/^(?:[A-Z]{0,3}(?:HOLE)?PUNCH|PUNC)$/.test(name)) return "punch";
   return /^(?:[A-Z]{0,2}FOLD(?:ING)?|RIFOLDTYPE)$/.test(name) ? "fold" : undefined;
@@ -45,4 +49,5 @@ const paperTypes: readonly (readonly [choice: RegExp, paperType: string])[] = [
 ];
 
 /** IPP's keyword for a maker's name of a paper type, in capitals; undefined where it has none. */
-export const paperTypeOf = (choice: string): string | undefined => paperTypes.find(([name]) => name.test(choice))?.[1];
+export const paperTypeOf = (choice: string): string | undefined =>
+  paperTypes.find(([name]) => name.test(choice))?.[1];

@@ -16,7 +16,9 @@ const commentBytes = 64 * 1024;
 
 /** Says whether a document may follow another in one file: it is counted with it, and printed with it. */
 export const mayFollow = (first: DocumentFormat | undefined, next: DocumentFormat | undefined): boolean =>
-  first === "application/postscript" ? next === first : [first, next].every((format) => drawnByPrinters.some((each) => each === format));
+  first === "application/postscript"
+    ? next === first
+    : [first, next].every((format) => drawnByPrinters.some((each) => each === format));
 
 /** Reads one file of the given format: feed it with `push`, then call `end`, then `describe`. */
 export class DriverFileReader {
@@ -71,14 +73,22 @@ export class DriverFileReader {
     if (first === undefined) return;
     this.#hasUncounted ||= !mayFollow(this.#format, format);
     const gray = first.gray && next.gray;
-    this.#settings = { ...first, copies: Math.max(first.copies ?? 1, next.copies ?? 1), ...(first.gray ? { gray: gray === true } : {}) };
+    this.#settings = {
+      ...first,
+      copies: Math.max(first.copies ?? 1, next.copies ?? 1),
+      ...(first.gray ? { gray: gray === true } : {}),
+    };
   }
 
   /**
    * Adds the file's settings to what counting found. `inDocument`: the requests of the document itself, which win over the header's;
    * `blanks`: numbers of its white pages.
    */
-  describe(found: DocumentFacts | Refusal, inDocument: FileSettings, blanks: readonly number[] = []): DocumentFacts | Refusal {
+  describe(
+    found: DocumentFacts | Refusal,
+    inDocument: FileSettings,
+    blanks: readonly number[] = [],
+  ): DocumentFacts | Refusal {
     if (isRefusal(found)) return found;
     if (this.#hasUncounted) return refuse("document-format-not-supported");
     const header = this.#settings ?? {};
@@ -114,18 +124,26 @@ export class DriverFileReader {
   #mediaOf({ pages }: DocumentFacts): string | undefined {
     const { media } = this;
     if (media === undefined || this.#format === "application/postscript") return undefined;
-    return drawnByPrinters.includes(this.#format) || pages.some(({ size }) => size !== mediaSize(media)) ? media : undefined;
+    return drawnByPrinters.includes(this.#format) || pages.some(({ size }) => size !== mediaSize(media))
+      ? media
+      : undefined;
   }
 }
 
 /** Joins the lists of several sources. Of two finishes of one kind the one with a place is kept. */
-function optionsOf(sources: readonly FileSettings[]): Pick<DriverSettings, "options" | "removed" | "finishes" | "paperType"> {
+function optionsOf(
+  sources: readonly FileSettings[],
+): Pick<DriverSettings, "options" | "removed" | "finishes" | "paperType"> {
   const isExact = (finish: Finish): number => Number(finish.includes("-"));
   const all = sources.flatMap(({ finishes = [] }) => finishes).toSorted((a, b) => isExact(a) - isExact(b));
   const finishes = [...new Map(all.map((finish) => [kindOfFinish(finish), finish])).values()];
-  const options = [...new Set(sources.flatMap(({ options = [] }) => options)), ...(finishes.length > 0 ? (["finishing"] as const) : [])];
+  const options = [
+    ...new Set(sources.flatMap(({ options = [] }) => options)),
+    ...(finishes.length > 0 ? (["finishing"] as const) : []),
+  ];
   const removed = [...new Set(sources.flatMap(({ removed = [] }) => removed))];
-  const unlessEmpty = <T>(list: readonly T[]): readonly T[] | undefined => (list.length > 0 ? list : undefined);
+  const unlessEmpty = <T>(list: readonly T[]): readonly T[] | undefined =>
+    list.length > 0 ? list : undefined;
   return defined({
     options: unlessEmpty(options),
     removed: unlessEmpty(removed),
@@ -145,7 +163,11 @@ export async function* countedCopy(
   function* copy(pieces: readonly DocumentPiece[]): Iterable<Uint8Array> {
     for (const { bytes, isFirst } of pieces) {
       if (format !== "application/postscript") yield bytes;
-      else yield Buffer.from((isFirst && hasBegun ? `${lines.end()}\n` : "") + withRecordedRequests(lines.push(bytes)), "latin1");
+      else
+        yield Buffer.from(
+          (isFirst && hasBegun ? `${lines.end()}\n` : "") + withRecordedRequests(lines.push(bytes)),
+          "latin1",
+        );
       hasBegun = true;
     }
   }

@@ -29,7 +29,8 @@ function parsePjl(text: string): HeaderCommand {
 function parsePrescribe(text: string): readonly HeaderCommand[] {
   const commands = text.match(/!R!|(?:"[^"]*"|'[^']*'|[^;])+;?|;/g) ?? [];
   return commands.map((command) => {
-    const [, name = "", value = ""] = /^([A-Z]{3,4})?(.*?);?$/s.exec(command.toUpperCase().replaceAll(/\s+|!R!/g, "")) ?? [];
+    const [, name = "", value = ""] =
+      /^([A-Z]{3,4})?(.*?);?$/s.exec(command.toUpperCase().replaceAll(/\s+|!R!/g, "")) ?? [];
     return { verb: prescribe, name, value, text: command };
   });
 }
@@ -43,15 +44,20 @@ export function commandsOf({ kind, text }: CommandPiece): readonly HeaderCommand
 
 /** Number of copies that a command asks for; undefined for other commands, and for a placeholder that a driver left unfilled. */
 export function copiesIn({ verb, name, value }: HeaderCommand): number | undefined {
-  const isCopies = verb === "SET" ? /^(?:QTY|COPIES|NUMCOPIES|JOBCOPIES)$/.test(name) : verb === prescribe && name === "COPY";
+  const isCopies =
+    verb === "SET"
+      ? /^(?:QTY|COPIES|NUMCOPIES|JOBCOPIES)$/.test(name)
+      : verb === prescribe && name === "COPY";
   const number = Number.parseInt(value, 10);
   return isCopies && number >= 0 ? number : undefined;
 }
 
 const isOn = (value: string): boolean => !/^(?:OFF|NONE|NO|FALSE|0)?$/.test(value);
 
-const permanentVerbs = /^(?:DEFAULT|INITIALIZE|FS\w+|(?:RDY|OP|ST)MSG|DM(?:CMD|INFO)|UPGRADE|LPROGRAM\w*|L(?:DELETE|FORMAT|RESET)\w*)$/;
-const permanentNames = /^(?:SERVICEMODE|PAGES|PAGECOUNT|PASSWORD|CPLOCK|DISKLOCK|DIAGNOSTICS|SERIALNUMBER|COLDRESET\w*)$/;
+const permanentVerbs =
+  /^(?:DEFAULT|INITIALIZE|FS\w+|(?:RDY|OP|ST)MSG|DM(?:CMD|INFO)|UPGRADE|LPROGRAM\w*|L(?:DELETE|FORMAT|RESET)\w*)$/;
+const permanentNames =
+  /^(?:SERVICEMODE|PAGES|PAGECOUNT|PASSWORD|CPLOCK|DISKLOCK|DIAGNOSTICS|SERIALNUMBER|COLDRESET\w*)$/;
 /** `USTATUS` would silence the reports by which the box counts the pages. */
 const pageVerbs = /^(?:EXECUTE|USTATUS(?:OFF)?|LPRINT\w+)$/;
 const pageNames = /^(?:TESTPAGE|BANNERPAGE(?:PRINT)?|MINSERTCOPY)$/;
@@ -72,9 +78,11 @@ export function removalOf({ verb, name, value }: HeaderCommand): RemovedCommand 
   if (verb === "PROOFJOB") return "storing";
   if (verb !== "SET") return undefined;
   if (permanentNames.test(name)) return "permanent";
-  if ((pageNames.test(name) && isOn(value)) || (name === "OHP_SEPARATOR_OPTION" && value === "PRINTED")) return "extra-pages";
+  if ((pageNames.test(name) && isOn(value)) || (name === "OHP_SEPARATOR_OPTION" && value === "PRINTED"))
+    return "extra-pages";
   return storingNames.test(name) && isOn(value) ? "storing" : undefined;
 }
 
 /** Says whether a command makes the printer keep the job: for a PIN where the header has one, else for reprints. */
-export const isHold = ({ verb, name, value }: HeaderCommand): boolean => verb === "SET" && name === "HOLD" && isOn(value);
+export const isHold = ({ verb, name, value }: HeaderCommand): boolean =>
+  verb === "SET" && name === "HOLD" && isOn(value);

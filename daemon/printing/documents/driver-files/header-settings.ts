@@ -50,16 +50,20 @@ export class HeaderReader {
     if (copies !== undefined) this.#copies.set(name, Math.min(mostCopies, Math.max(1, copies)));
     this.#isHeld ||= isHold(command);
     this.#isLocked ||= verb === "SECUREJOB" || verb === "PAUSEDJOB";
-    if ((verb === "SET" || verb === prescribe) && this.#values.size < maxSettings) this.#values.set(name, value);
+    if ((verb === "SET" || verb === prescribe) && this.#values.size < maxSettings)
+      this.#values.set(name, value);
   }
 
   /** The settings for a document that begins now. */
   settings(): FileSettings {
     const value = (name: string): string | undefined => this.#values.get(name);
-    const hasPin = value("HOLDTYPE") === "PRIVATE" || (value("HOLDTYPE") === undefined && Boolean(value("HOLDKEY")));
+    const hasPin =
+      value("HOLDTYPE") === "PRIVATE" || (value("HOLDTYPE") === undefined && Boolean(value("HOLDKEY")));
     const chosen = [...this.#values].filter(([, choice]) => !isDefaultChoice(choice));
     const finishes = chosen.flatMap(([name, choice]) => finishOfOption(name, choice) ?? []);
-    const options = optionNames.flatMap(([names, option]) => (chosen.some(([name]) => names.test(name)) ? [option] : []));
+    const options = optionNames.flatMap(([names, option]) =>
+      chosen.some(([name]) => names.test(name)) ? [option] : [],
+    );
     if (this.#isLocked || (this.#isHeld && hasPin)) options.push("locked-print");
     const duplex = value("DUPLEX");
     const twoSided = value("BINDING") === "SHORTEDGE" ? "two-sided-short-edge" : "two-sided-long-edge";
@@ -79,7 +83,11 @@ export class HeaderReader {
 
   /** Makers name the colour mode differently; grey counts only where no line asks for colour. */
   #isGray(): boolean | undefined {
-    const modes = ["RENDERMODE", "DATAMODE", "COLORMODE", "PLANESINUSE"].flatMap((name) => this.#values.get(name) ?? []);
-    return modes.length === 0 ? undefined : modes.every((mode) => /^(?:GR[AE]Y(?:SCALE)?|MONO(?:CHROME)?|BW|1)$/.test(mode));
+    const modes = ["RENDERMODE", "DATAMODE", "COLORMODE", "PLANESINUSE"].flatMap(
+      (name) => this.#values.get(name) ?? [],
+    );
+    return modes.length === 0
+      ? undefined
+      : modes.every((mode) => /^(?:GR[AE]Y(?:SCALE)?|MONO(?:CHROME)?|BW|1)$/.test(mode));
   }
 }

@@ -38,9 +38,16 @@ class OriginalWriter {
 
   command(piece: CommandPiece): string {
     const before = this.end();
-    if (piece.kind === "maker" && !/^(?:%|\x1b\x01|@EJL)/.test(piece.text) && ++this.#makerLines > maxMakerLines) return before;
+    if (
+      piece.kind === "maker" &&
+      !/^(?:%|\x1b\x01|@EJL)/.test(piece.text) &&
+      ++this.#makerLines > maxMakerLines
+    )
+      return before;
     if (piece.kind === "exit") this.#isInPjl = true;
-    const kept = commandsOf(piece).map((command) => (command.verb === "ENTER" ? this.#endPjl() : "") + this.#keep(command));
+    const kept = commandsOf(piece).map(
+      (command) => (command.verb === "ENTER" ? this.#endPjl() : "") + this.#keep(command),
+    );
     return before + kept.join("");
   }
 
@@ -61,7 +68,8 @@ class OriginalWriter {
     if (removalOf(command) !== undefined) return "";
     // The password of a job unlocks the printer's settings.
     if (verb === "JOB") return text.replace(/\s+PASSWORD\s*=\s*\d+/gi, "");
-    if (isHold(command)) return !isLocked ? "" : locksByStoring ? text : text.replace(/\b(?:STORE|PROOF)\b/i, "ON");
+    if (isHold(command))
+      return !isLocked ? "" : locksByStoring ? text : text.replace(/\b(?:STORE|PROOF)\b/i, "ON");
     const copies = copiesIn(command) ?? 1;
     if (copies <= 1) return text;
     if (copies === headerCopies) this.#copiesName ??= name;
@@ -81,12 +89,20 @@ class OriginalWriter {
     const firstCode = this.#isPostScriptDue ? text.search(/^(?![\x04\s]*%|\s*$)/m) : -1;
     if (firstCode < 0) return text;
     this.#isPostScriptDue = false;
-    return text.slice(0, firstCode) + this.#orders.postScript + (this.#orders.gray ? grayByPostScript : "") + text.slice(firstCode);
+    return (
+      text.slice(0, firstCode) +
+      this.#orders.postScript +
+      (this.#orders.gray ? grayByPostScript : "") +
+      text.slice(firstCode)
+    );
   }
 }
 
 /** Streams the original for its printer. */
-export async function* originalOf(file: AsyncIterable<Uint8Array>, orders: OriginalOrders): AsyncGenerator<Uint8Array> {
+export async function* originalOf(
+  file: AsyncIterable<Uint8Array>,
+  orders: OriginalOrders,
+): AsyncGenerator<Uint8Array> {
   const writer = new OriginalWriter(orders);
   for await (const piece of piecesOfFile(file))
     for (const part of piece.kind === "document" ? writer.document(piece) : [writer.command(piece)])

@@ -98,12 +98,16 @@ setglobal
 
 /** Reads a file's requests from Ghostscript's error output, as {@link reportRequests} prints them. */
 export function settingsInReport(report: string): FileSettings {
-  const values = new Map([...report.matchAll(/^own wish: (\w+) (\w+)$/gm)].map(([, name = "", value = ""]) => [name, value]));
+  const values = new Map(
+    [...report.matchAll(/^own wish: (\w+) (\w+)$/gm)].map(([, name = "", value = ""]) => [name, value]),
+  );
   const copies = possibleCopies(Number(values.get("NumCopies") ?? values.get("Copies")));
   return defined({
     // One copy is also what a file has that asks for nothing.
     copies: copies === 1 ? undefined : copies,
-    sides: values.has("Duplex") ? sidesOf(values.get("Duplex") === "true", values.get("Tumble") === "true") : undefined,
+    sides: values.has("Duplex")
+      ? sidesOf(values.get("Duplex") === "true", values.get("Tumble") === "true")
+      : undefined,
     gray: values.has("Gray") ? values.get("Gray") === "true" && !values.has("PageNotGray") : undefined,
   });
 }

@@ -56,7 +56,9 @@ function isText(line: string, at: number, { removal }: Disarming): boolean {
 /** Returns the lines with their commands disarmed. `found` hears the kind of each. */
 export function disarm(lines: string, found: (removal: RemovedCommand) => void = () => undefined): string {
   if (!mayNeedDisarming.test(lines)) return lines;
-  return lines.replaceAll(/[^\r\n]+/g, (line) => (mayNeedDisarming.test(line) ? disarmLine(line, found) : line));
+  return lines.replaceAll(/[^\r\n]+/g, (line) =>
+    mayNeedDisarming.test(line) ? disarmLine(line, found) : line,
+  );
 }
 
 /** A longer line is data; looking at each of its words would take quadratic time. */
@@ -100,7 +102,10 @@ export class WholeLines {
 
 const optionSigns: readonly (readonly [sign: RegExp, option: DriverOption])[] = [
   [/\/usrcode ?\([^)]|\/setmanagementnumber get|\(DSSC PRINT ACCESSCODE=/, "user-code"],
-  [/\{secureprint\}|^\s*\/JobType [13]\s*$|\/BRHold 2|\/HoldType 1|PRINTMODE=PRIVATE|\/TrustPrint true/m, "locked-print"],
+  [
+    /\{secureprint\}|^\s*\/JobType [13]\s*$|\/BRHold 2|\/HoldType 1|PRINTMODE=PRIVATE|\/TrustPrint true/m,
+    "locked-print",
+  ],
   [/^%!\*Oce\s+jobtype interactive|^%!OCE\s+JOBTYPE INTERACTIVE/m, "locked-print"],
 ];
 
@@ -131,7 +136,12 @@ export class PostScriptReader {
   settings(): FileSettings {
     this.#scan(this.#lines.end());
     const paperType = this.#paperType === undefined ? {} : { paperType: this.#paperType };
-    return { options: [...this.#options], removed: [...this.#removed], finishes: [...this.#finishes], ...paperType };
+    return {
+      options: [...this.#options],
+      removed: [...this.#removed],
+      finishes: [...this.#finishes],
+      ...paperType,
+    };
   }
 
   #scan(lines: string): void {

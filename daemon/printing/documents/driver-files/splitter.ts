@@ -62,7 +62,8 @@ export function hasHeader(start: Uint8Array): boolean {
 const latin1 = (bytes: Uint8Array, from: number, length: number): string =>
   Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1", from, from + length);
 
-const formatBySignature = (text: string): DocumentFormat | undefined => signatures.find(([start]) => start.test(text))?.[1];
+const formatBySignature = (text: string): DocumentFormat | undefined =>
+  signatures.find(([start]) => start.test(text))?.[1];
 
 /** Feed it the file in chunks of any size, then call `end`. */
 export class Splitter {
@@ -102,9 +103,11 @@ export class Splitter {
       return { kind: "exit", text: uel };
     }
     if (this.#state === "document") return this.#documentPiece();
-    if (this.#rest.length < (this.#state === "start" ? startBytes : lookAheadBytes) && !this.#isEnded) return undefined;
+    if (this.#rest.length < (this.#state === "start" ? startBytes : lookAheadBytes) && !this.#isEnded)
+      return undefined;
     const head = latin1(this.#rest, 0, lookAheadBytes);
-    if (this.#state === "start" && !hasHeader(this.#rest)) return this.#beginDocument(formatBySignature(head.replace(/^[\x04\s]+/, "")));
+    if (this.#state === "start" && !hasHeader(this.#rest))
+      return this.#beginDocument(formatBySignature(head.replace(/^[\x04\s]+/, "")));
     this.#state = "commands";
     const filler = this.#fillerIn(head);
     if (filler !== "") return { kind: "filler", text: filler };
@@ -126,7 +129,8 @@ export class Splitter {
   /** A line ends with LF. Some printers also take CR alone, so a command after one is a line of its own. */
   #pjlLine(): Piece | undefined {
     const piece = this.#command("pjl", /\n|\r(?=\s*@PJL)/i);
-    const [, language] = /^@PJL\s+ENTER\s+LANGUAGE\s*=\s*"?(\w+)/i.exec(piece?.kind === "pjl" ? piece.text : "") ?? [];
+    const [, language] =
+      /^@PJL\s+ENTER\s+LANGUAGE\s*=\s*"?(\w+)/i.exec(piece?.kind === "pjl" ? piece.text : "") ?? [];
     if (language !== undefined) this.#entered = language.toUpperCase();
     return piece;
   }
@@ -155,9 +159,13 @@ export class Splitter {
   #makerLineOrText(head: string): Piece | undefined {
     if (/^(?:\x1b\x01)?@EJL/.test(head)) return this.#command("maker", /\n/);
     const [ahead = ""] = latin1(this.#rest, 0, maxCommandBytes).split("\f", 1);
-    if (/@PJL\s+ENTER\s|[\r\n]\x04?%(?:!|PDF-)/i.test(ahead)) return this.#command("maker", /\n|\r(?!\n)|(?<=.)(?=@PJL)/s);
-    if (ahead.length === this.#rest.length && ahead.length < maxCommandBytes && !this.#isEnded) return undefined;
-    return this.#beginDocument(/^[\t\n\f\r\x20-\x7e\xa0-\xff]{1,32}(?:$|[\t-\r\x1b -~])/.test(head) ? languages["PCL"] : undefined);
+    if (/@PJL\s+ENTER\s|[\r\n]\x04?%(?:!|PDF-)/i.test(ahead))
+      return this.#command("maker", /\n|\r(?!\n)|(?<=.)(?=@PJL)/s);
+    if (ahead.length === this.#rest.length && ahead.length < maxCommandBytes && !this.#isEnded)
+      return undefined;
+    return this.#beginDocument(
+      /^[\t\n\f\r\x20-\x7e\xa0-\xff]{1,32}(?:$|[\t-\r\x1b -~])/.test(head) ? languages["PCL"] : undefined,
+    );
   }
 
   #beginDocument(format: DocumentFormat | undefined): Piece | undefined {
@@ -169,7 +177,8 @@ export class Splitter {
 
   #documentPiece(): Piece | undefined {
     const exitAt = this.#rest.indexOf(exitBytes);
-    const length = exitAt >= 0 ? exitAt : this.#rest.length - (this.#isEnded ? 0 : partialExitAtEnd(this.#rest));
+    const length =
+      exitAt >= 0 ? exitAt : this.#rest.length - (this.#isEnded ? 0 : partialExitAtEnd(this.#rest));
     if (length === 0) return undefined;
     const isFirst = this.#isFirst;
     this.#isFirst = false;

@@ -1,6 +1,13 @@
 // Checks an inspector's answer strictly: the inspector has read a stranger's document, which may have taken it over.
 import { defined } from "../../../domain/defined.ts";
-import { type DocumentFacts, mostCopies, type Page, type RasterFacts, type Sides, type SizeClass } from "../../../domain/document.ts";
+import {
+  type DocumentFacts,
+  mostCopies,
+  type Page,
+  type RasterFacts,
+  type Sides,
+  type SizeClass,
+} from "../../../domain/document.ts";
 import { type DriverSettings, driverOptions, removedCommands } from "../../../domain/driver-file.ts";
 import { allFinishes } from "../../../domain/finishes.ts";
 import { isOptionName } from "../../../domain/print-options.ts";
@@ -16,8 +23,16 @@ export interface Answer {
   readonly resident: number;
 }
 
-const sizes: ReadonlySet<unknown> = new Set<SizeClass>([...(Object.keys(sheets) as SizeClass[]), "large", "other"]);
-const sides: ReadonlySet<unknown> = new Set<Sides>(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]);
+const sizes: ReadonlySet<unknown> = new Set<SizeClass>([
+  ...(Object.keys(sheets) as SizeClass[]),
+  "large",
+  "other",
+]);
+const sides: ReadonlySet<unknown> = new Set<Sides>([
+  "one-sided",
+  "two-sided-long-edge",
+  "two-sided-short-edge",
+]);
 const refusals: ReadonlySet<unknown> = new Set<RefusalCode>([
   "document-damaged",
   "document-empty",
@@ -35,7 +50,8 @@ const longestEngine = 32;
 export function parseAnswer(payload: Uint8Array, mostPages: number): Answer | undefined {
   try {
     const value: unknown = JSON.parse(new TextDecoder().decode(payload));
-    if (!isObject(value) || typeof value.resident !== "number" || typeof value.spent !== "boolean") return undefined;
+    if (!isObject(value) || typeof value.resident !== "number" || typeof value.spent !== "boolean")
+      return undefined;
     const found = parseFound(value.found, mostPages);
     return found && { found, spent: value.spent, resident: value.resident };
   } catch {
@@ -45,13 +61,30 @@ export function parseAnswer(payload: Uint8Array, mostPages: number): Answer | un
 
 function parseFound(value: unknown, mostPages: number): DocumentFacts | Refusal | undefined {
   if (!isObject(value)) return undefined;
-  if ("refused" in value) return refusals.has(value.refused) ? refuse(value.refused as RefusalCode, parseNumbers(value.with)) : undefined;
-  const { pages, copiesInside, sidesInside, mediaInside, across, odd, estimated, driver, needsCorrection, engine } = value;
-  if (!Array.isArray(pages) || pages.length < 1 || pages.length > mostPages || !pages.every(isPage)) return undefined;
-  if (!Number.isInteger(copiesInside) || Number(copiesInside) < 1 || Number(copiesInside) > mostCopies) return undefined;
+  if ("refused" in value)
+    return refusals.has(value.refused)
+      ? refuse(value.refused as RefusalCode, parseNumbers(value.with))
+      : undefined;
+  const {
+    pages,
+    copiesInside,
+    sidesInside,
+    mediaInside,
+    across,
+    odd,
+    estimated,
+    driver,
+    needsCorrection,
+    engine,
+  } = value;
+  if (!Array.isArray(pages) || pages.length < 1 || pages.length > mostPages || !pages.every(isPage))
+    return undefined;
+  if (!Number.isInteger(copiesInside) || Number(copiesInside) < 1 || Number(copiesInside) > mostCopies)
+    return undefined;
   if (typeof engine !== "string" || engine.length > longestEngine) return undefined;
   if (sidesInside !== undefined && !sides.has(sidesInside)) return undefined;
-  if (mediaInside !== undefined && (typeof mediaInside !== "string" || paperOf(mediaInside) === undefined)) return undefined;
+  if (mediaInside !== undefined && (typeof mediaInside !== "string" || paperOf(mediaInside) === undefined))
+    return undefined;
   const raster = parseRaster(value.raster);
   if (value.raster !== undefined && raster === undefined) return undefined;
   return {
@@ -83,13 +116,17 @@ function parseDriver(value: Record<string, unknown>, pages: number): DriverSetti
     needsServer: flag("needsServer"),
     copiesInDocument: flag("copiesInDocument"),
     copiesIncluded: flag("copiesIncluded"),
-    blankBackEvery: typeof length === "number" && length > 0 && length % 2 === 0 && pages % length === 0 ? length : undefined,
+    blankBackEvery:
+      typeof length === "number" && length > 0 && length % 2 === 0 && pages % length === 0
+        ? length
+        : undefined,
   });
 }
 
 const maxRasterTypes = 32;
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 1;
-const isRasterType = (value: unknown): value is string => typeof value === "string" && /^[a-z-]{1,16}_\d{1,2}$/.test(value);
+const isRasterType = (value: unknown): value is string =>
+  typeof value === "string" && /^[a-z-]{1,16}_\d{1,2}$/.test(value);
 
 function parseRaster(value: unknown): RasterFacts | undefined {
   if (!isObject(value)) return undefined;
@@ -116,9 +153,13 @@ function parseNumbers(value: unknown): Record<string, number> | undefined {
   );
 }
 
-const isObject = (value: unknown): value is Record<string, unknown> => typeof value === "object" && value !== null && !Array.isArray(value);
+const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === "object" && value !== null && !Array.isArray(value);
 
 const isSize = (value: unknown): value is PaperSize =>
-  Array.isArray(value) && value.length === 2 && value.every((each) => Number.isFinite(each) && Number(each) > 0);
+  Array.isArray(value) &&
+  value.length === 2 &&
+  value.every((each) => Number.isFinite(each) && Number(each) > 0);
 
-const isPage = (value: unknown): value is Page => isObject(value) && typeof value.color === "boolean" && sizes.has(value.size);
+const isPage = (value: unknown): value is Page =>
+  isObject(value) && typeof value.color === "boolean" && sizes.has(value.size);

@@ -3,7 +3,15 @@ import { inflateSync } from "node:zlib";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { isWhiteJpeg, specks, white } from "./jpeg.ts";
 import { PdfFile } from "./pdf-file.ts";
-import { type ByteSource, isDict, isName, isRef, PdfDamage, type PdfDict, PdfTooLarge } from "./pdf-syntax.ts";
+import {
+  type ByteSource,
+  isDict,
+  isName,
+  isRef,
+  PdfDamage,
+  type PdfDict,
+  PdfTooLarge,
+} from "./pdf-syntax.ts";
 import type { ColorRule } from "./settings.ts";
 
 /** Backs of scanned sheets are white; more of them than this say nothing new. */
@@ -24,7 +32,9 @@ export function hidesPicture(pdf: ByteSource, pages: readonly number[], rule: Co
     const dict = Array.isArray(kids) ? file.resolve(kids[page - 1]) : null;
     const resources = isDict(dict) ? file.resolve(dict.get("Resources")) : null;
     const drawn = isDict(resources) ? file.resolve(resources.get("XObject")) : null;
-    return isDict(drawn) && [...drawn.values()].some((value) => isRef(value) && !isWhite(file, value.ref, rule));
+    return (
+      isDict(drawn) && [...drawn.values()].some((value) => isRef(value) && !isWhite(file, value.ref, rule))
+    );
   });
 }
 

@@ -62,7 +62,8 @@ export async function holdDocument(
 }
 
 /** Creates an empty held document, to be filled piece by piece. */
-export const emptyDocument = (directory: string | undefined): HeldDocument => new BufferedHeldDocument(directory);
+export const emptyDocument = (directory: string | undefined): HeldDocument =>
+  new BufferedHeldDocument(directory);
 
 const openUnnamed = (directory: string): number => openSync(directory, constants.O_RDWR | unnamedFile, 0o600);
 
@@ -81,7 +82,8 @@ class BufferedHeldDocument implements HeldDocument {
   }
 
   append(bytes: Uint8Array): void {
-    if (this.#fd === undefined && this.#length + bytes.length > memoryBytes && this.#directory !== undefined) this.file();
+    if (this.#fd === undefined && this.#length + bytes.length > memoryBytes && this.#directory !== undefined)
+      this.file();
     if (this.#fd !== undefined) writeAll(this.#fd, bytes, this.#length);
     else {
       if (this.#length + bytes.length > this.#memory.length) {
@@ -136,7 +138,8 @@ class BufferedHeldDocument implements HeldDocument {
 }
 
 function writeAll(fd: number, bytes: Uint8Array, at: number): void {
-  for (let done = 0; done < bytes.length; ) done += writeSync(fd, bytes, done, bytes.length - done, at + done);
+  for (let done = 0; done < bytes.length; )
+    done += writeSync(fd, bytes, done, bytes.length - done, at + done);
 }
 
 function readAll(fd: number, into: Uint8Array, at: number): void {

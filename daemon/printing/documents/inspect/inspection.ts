@@ -34,7 +34,12 @@ export interface Inspection {
    * Converts a document for a printer that does not take its format, and inspects the result: a program (PostScript is one) may draw
    * something else than when it was priced. To be closed. It does not wait behind inspections: a user waits at the printer.
    */
-  toPdf(format: DocumentFormat, open: () => AsyncIterable<Uint8Array>, size: number, signal?: AbortSignal): Promise<MadePdf | Refusal>;
+  toPdf(
+    format: DocumentFormat,
+    open: () => AsyncIterable<Uint8Array>,
+    size: number,
+    signal?: AbortSignal,
+  ): Promise<MadePdf | Refusal>;
   /** A PDF that opens with this password, as one that needs none. To be closed. */
   unlock(open: () => AsyncIterable<Uint8Array>, size: number, password: string): Promise<MadePdf | Refusal>;
   /** Formats that this machine can inspect. */
@@ -56,7 +61,13 @@ export interface MadePdf {
 }
 
 /** Without anything installed. */
-const always: readonly DocumentFormat[] = ["application/pdf", "application/PCLm", "image/jpeg", "image/pwg-raster", "image/urf"];
+const always: readonly DocumentFormat[] = [
+  "application/pdf",
+  "application/PCLm",
+  "image/jpeg",
+  "image/pwg-raster",
+  "image/urf",
+];
 
 /** A document whose inspector is lost gets one more, with the other engine where there is one. */
 const tries = 2;
@@ -88,7 +99,13 @@ export function createInspection(parts: InspectionParts): Inspection {
     patienceMs: 0,
   });
   /** Office documents take as long as a hundred others, and 300 MB: one at a time, in a queue of their own. */
-  const offices = createBoundedQueue({ name: "office documents", clock, mostRunning: 1, mostWaiting: settings.mostWaiting, patienceMs: 0 });
+  const offices = createBoundedQueue({
+    name: "office documents",
+    clock,
+    mostRunning: 1,
+    mostWaiting: settings.mostWaiting,
+    patienceMs: 0,
+  });
   const living = new Set<Inspector>();
   const resting: { inspector: Inspector; cancel: () => void }[] = [];
   let machine: Promise<Machine> | undefined;
@@ -138,7 +155,12 @@ export function createInspection(parts: InspectionParts): Inspection {
         if (closing) throw new Fault("overloaded", "inspection is closed", { retry: "later", cause: error });
         if (!(error instanceof InspectorLost)) throw error;
         avoid = error.trying;
-        log.warn("inspector lost amid a document", { format: task.format, attempt, engine: error.trying, inspector: inspector.pid });
+        log.warn("inspector lost amid a document", {
+          format: task.format,
+          attempt,
+          engine: error.trying,
+          inspector: inspector.pid,
+        });
       } finally {
         rest(inspector);
       }
@@ -146,12 +168,20 @@ export function createInspection(parts: InspectionParts): Inspection {
     return refuse("document-unreadable");
   };
 
-  const draw = async (open: () => AsyncIterable<Uint8Array>, page: number): Promise<Uint8Array | undefined> => {
+  const draw = async (
+    open: () => AsyncIterable<Uint8Array>,
+    page: number,
+  ): Promise<Uint8Array | undefined> => {
     let png: Uint8Array | undefined;
     const inspector = await take();
     try {
       await inspector.look(
-        { format: "application/pdf", open, avoid: undefined, picture: { page, take: (drawn) => (png = drawn) } },
+        {
+          format: "application/pdf",
+          open,
+          avoid: undefined,
+          picture: { page, take: (drawn) => (png = drawn) },
+        },
         undefined,
       );
       return png;
@@ -191,7 +221,8 @@ export function createInspection(parts: InspectionParts): Inspection {
       return queue.run(() => draw(open, page), { weight: size, signal: undefined });
     },
     async inspect(format, open, size, signal, firstPage) {
-      if (isHeldWhole(format) && size > settings.mostBytes) return refuse("document-too-large", { bytes: size });
+      if (isHeldWhole(format) && size > settings.mostBytes)
+        return refuse("document-too-large", { bytes: size });
       return (isOffice(format) ? offices : queue).run(() => inspect({ format, open, firstPage }, signal), {
         weight: isHeldWhole(format) ? size : 0,
         signal,
@@ -199,13 +230,21 @@ export function createInspection(parts: InspectionParts): Inspection {
     },
     async toPdf(format, open, size, signal) {
       if (size > settings.mostBytes) return refuse("document-too-large", { bytes: size });
-      return (isOffice(format) ? offices : printing).run(() => make({ format, open }, signal), { weight: size, signal });
+      return (isOffice(format) ? offices : printing).run(() => make({ format, open }, signal), {
+        weight: size,
+        signal,
+      });
     },
     async unlock(open, size, password) {
       if (size > settings.mostBytes) return refuse("document-too-large", { bytes: size });
-      return printing.run(() => make({ format: "application/pdf", open, password }, undefined), { weight: size, signal: undefined });
+      return printing.run(() => make({ format: "application/pdf", open, password }, undefined), {
+        weight: size,
+        signal: undefined,
+      });
     },
-    formats: async () => [...new Set([...always, ...(Object.keys((await known()).makers.found) as DocumentFormat[])])],
+    formats: async () => [
+      ...new Set([...always, ...(Object.keys((await known()).makers.found) as DocumentFormat[])]),
+    ],
     pause: queue.pause,
     idle: queue.idle,
     async close() {
@@ -225,7 +264,12 @@ export function createInspection(parts: InspectionParts): Inspection {
 const isOffice = (format: DocumentFormat): boolean => officeFormats.some((each) => each === format);
 
 /** Rasters and PCL are decoded as they stream. */
-const streamed: readonly DocumentFormat[] = ["application/vnd.hp-PCL", "application/vnd.hp-PCLXL", "image/pwg-raster", "image/urf"];
+const streamed: readonly DocumentFormat[] = [
+  "application/vnd.hp-PCL",
+  "application/vnd.hp-PCLXL",
+  "image/pwg-raster",
+  "image/urf",
+];
 const isHeldWhole = (format: DocumentFormat): boolean => !streamed.includes(format);
 
 /** A client that sends one document after the other leaves gaps; starting to look into one in each would slow them all. */

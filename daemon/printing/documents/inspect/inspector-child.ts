@@ -18,7 +18,13 @@ import { startBytes } from "../driver-files/splitter.ts";
 import type { Answer } from "./answer.ts";
 import { hidesPicture } from "./blank-pages.ts";
 import { createFrameReader, type Frame, frameHeader, jsonFrame, kinds, mostPayloadBytes } from "./frames.ts";
-import { emptyDocument, hasMemoryFiles, type HeldDocument, holdDocument, memoryFiles } from "./held-document.ts";
+import {
+  emptyDocument,
+  hasMemoryFiles,
+  type HeldDocument,
+  holdDocument,
+  memoryFiles,
+} from "./held-document.ts";
 import { inspectJpeg } from "./jpeg.ts";
 import { createPclDecoder } from "./pcl.ts";
 import { inspectPdf, type PdfTools } from "./pdf.ts";
@@ -77,7 +83,8 @@ class InspectorProcess {
   async run(): Promise<void> {
     for (let frame = await this.#next(); frame !== undefined; frame = await this.#next()) {
       if (frame.kind === kinds.hello) this.#hello = JSON.parse(text(frame)) as InspectorSetup;
-      else if (frame.kind === kinds.begin && this.#hello) await this.#document(JSON.parse(text(frame)) as InspectionRequest, this.#hello);
+      else if (frame.kind === kinds.begin && this.#hello)
+        await this.#document(JSON.parse(text(frame)) as InspectionRequest, this.#hello);
     }
   }
 
@@ -100,7 +107,11 @@ class InspectorProcess {
     this.#out.write(jsonFrame(kinds.answer, answer));
   }
 
-  async #look(begin: InspectionRequest, hello: InspectorSetup, bytes: FramedDocument): Promise<DocumentFacts | Refusal> {
+  async #look(
+    begin: InspectionRequest,
+    hello: InspectorSetup,
+    bytes: FramedDocument,
+  ): Promise<DocumentFacts | Refusal> {
     if (begin.pdf) return this.#held(begin, hello, bytes);
     switch (begin.format) {
       case "image/pwg-raster":
@@ -142,7 +153,8 @@ class InspectorProcess {
         avoid: begin.avoid,
         trying: (engine) => this.#out.write(jsonFrame(kinds.trying, engine)),
       };
-      if (printedAs(begin.format) !== begin.format || begin.pdf) return await this.#made(begin, document, makers, tools, driver);
+      if (printedAs(begin.format) !== begin.format || begin.pdf)
+        return await this.#made(begin, document, makers, tools, driver);
       const { found } = await inspectWithDriver(document, tools, driver, {});
       if (begin.firstPage && !isRefusal(found)) await this.#firstPage(document, tools);
       return found;
@@ -164,9 +176,17 @@ class InspectorProcess {
     let requests: FileSettings = {};
     const asks = (own: FileSettings): void => void (requests = own);
     const { mostBytes, mostPages, timeoutMs } = tools.settings;
-    const limits = { mostBytes, mostPages, cpuSeconds: Math.ceil(timeoutMs / 2_000), asks, ...(paper ? { paper } : {}) };
+    const limits = {
+      mostBytes,
+      mostPages,
+      cpuSeconds: Math.ceil(timeoutMs / 2_000),
+      asks,
+      ...(paper ? { paper } : {}),
+    };
     const pdf =
-      begin.password === undefined ? await toPdf(begin.format, document, makers, limits) : await this.#unlocked(document, begin.password);
+      begin.password === undefined
+        ? await toPdf(begin.format, document, makers, limits)
+        : await this.#unlocked(document, begin.password);
     // Files that a program or a document left behind go with this inspector.
     if (readdirSync(scratchFolder).length > 0) this.#spent = true;
     if (isRefusal(pdf)) return pdf;
@@ -201,7 +221,10 @@ class InspectorProcess {
   }
 
   /** Goes before the answer. A document that PDFium died of is looked into once more, without a picture. */
-  async #firstPage(pdf: HeldDocument, { settings, avoid, trying }: Pick<PdfTools, "settings" | "avoid" | "trying">): Promise<void> {
+  async #firstPage(
+    pdf: HeldDocument,
+    { settings, avoid, trying }: Pick<PdfTools, "settings" | "avoid" | "trying">,
+  ): Promise<void> {
     if (avoid === "pdfium" || pdf.length > mostPictureBytes) return;
     trying("pdfium");
     await this.#picture(pdf, { ...settings, dpi: pictureDpi }, 1);
@@ -226,7 +249,8 @@ class InspectorProcess {
   /** Answers with what is always refused: the picture, where there is one, went before it. */
   async #picture(document: HeldDocument, settings: InspectSettings, page: number): Promise<Refusal> {
     const png = (await this.#engine()).picture(document, settings, page);
-    if (png && png.length <= mostPayloadBytes) this.#out.write(Buffer.concat([frameHeader(kinds.picture, png.length), png]));
+    if (png && png.length <= mostPayloadBytes)
+      this.#out.write(Buffer.concat([frameHeader(kinds.picture, png.length), png]));
     return refuse("document-unreadable");
   }
 

@@ -215,7 +215,8 @@ class RunningInspector implements Inspector {
     const answer = parseAnswer(frame.payload, this.#mostPages);
     if (answer === undefined) return undefined;
     this.#documents += 1;
-    if (answer.spent || answer.resident > mostResidentBytes || this.#documents >= mostDocuments) this.#fit = false;
+    if (answer.spent || answer.resident > mostResidentBytes || this.#documents >= mostDocuments)
+      this.#fit = false;
     return answer.found;
   }
 
@@ -232,7 +233,9 @@ class RunningInspector implements Inspector {
       ...defined({ password }),
     };
     this.#input.write(jsonFrame(kinds.begin, begin));
-    const over = Promise.race([enough, this.gone]).then((): IteratorResult<Uint8Array> => ({ done: true, value: undefined }));
+    const over = Promise.race([enough, this.gone]).then(
+      (): IteratorResult<Uint8Array> => ({ done: true, value: undefined }),
+    );
     try {
       for (;;) {
         const { done, value } = await Promise.race([source.next(), over]);

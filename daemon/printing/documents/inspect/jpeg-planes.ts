@@ -53,7 +53,8 @@ export function createJpegPlanes(
     const down = Math.ceil((height * component.v) / vMost);
     const need = Math.max(grid.width / (across / 8), grid.height / (down / 8));
     const gray = declared.length < 3;
-    const scale = gray || need <= 1 || (progressive && stored > mostCoefficients) ? 1 : need <= 2 ? 2 : need <= 4 ? 4 : 8;
+    const scale =
+      gray || need <= 1 || (progressive && stored > mostCoefficients) ? 1 : need <= 2 ? 2 : need <= 4 ? 4 : 8;
     return createPlane(component, {
       across,
       down,
@@ -96,14 +97,22 @@ function createPlane(component: DeclaredComponent, shape: PlaneShape): JpegCompo
     },
     shrunk(grid, width, height) {
       if (progressive) finishProgressive();
-      return average(pixels, stride, { across: (shape.across * scale) / 8, down: (shape.down * scale) / 8 }, grid, width, height);
+      return average(
+        pixels,
+        stride,
+        { across: (shape.across * scale) / 8, down: (shape.down * scale) / 8 },
+        grid,
+        width,
+        height,
+      );
     },
   };
   const finishProgressive = (): void => {
     const mean = new Int16Array(64);
     for (let block = 0; block < blocks; block++) {
       const at = Math.floor(block / storedAcross) * scale * stride + (block % storedAcross) * scale;
-      if (plane.coefficients) transform(plane.coefficients, block * 64, plane.quantization, pixels, at, stride);
+      if (plane.coefficients)
+        transform(plane.coefficients, block * 64, plane.quantization, pixels, at, stride);
       else {
         mean[0] = plane.means?.[block] ?? 0;
         transform(mean, 0, plane.quantization, pixels, at, stride);
@@ -115,8 +124,70 @@ function createPlane(component: DeclaredComponent, shape: PlaneShape): JpegCompo
 
 /** Natural position (row × 8 + column) of each zigzag index (T.81 figure A.6). */
 const zigzag = Uint8Array.of(
-  ...[0, 1, 8, 16, 9, 2, 3, 10, 17, 24, 32, 25, 18, 11, 4, 5, 12, 19, 26, 33, 40, 48, 41, 34, 27, 20, 13, 6, 7, 14, 21, 28],
-  ...[35, 42, 49, 56, 57, 50, 43, 36, 29, 22, 15, 23, 30, 37, 44, 51, 58, 59, 52, 45, 38, 31, 39, 46, 53, 60, 61, 54, 47, 55, 62, 63],
+  0,
+  1,
+  8,
+  16,
+  9,
+  2,
+  3,
+  10,
+  17,
+  24,
+  32,
+  25,
+  18,
+  11,
+  4,
+  5,
+  12,
+  19,
+  26,
+  33,
+  40,
+  48,
+  41,
+  34,
+  27,
+  20,
+  13,
+  6,
+  7,
+  14,
+  21,
+  28,
+  35,
+  42,
+  49,
+  56,
+  57,
+  50,
+  43,
+  36,
+  29,
+  22,
+  15,
+  23,
+  30,
+  37,
+  44,
+  51,
+  58,
+  59,
+  52,
+  45,
+  38,
+  31,
+  39,
+  46,
+  53,
+  60,
+  61,
+  54,
+  47,
+  55,
+  62,
+  63,
 );
 
 type Transform = (
@@ -136,7 +207,8 @@ function createScaledIdct(n: 1 | 2 | 4 | 8): Transform {
   const basis = new Float32Array(n * n); // [pixel × n + frequency]
   for (let x = 0; x < n; x++) {
     for (let u = 0; u < n; u++)
-      basis[x * n + u] = Math.sqrt((u === 0 ? 1 : 2) / n) * Math.cos(((2 * x + 1) * u * Math.PI) / (2 * n)) * Math.sqrt(n / 8);
+      basis[x * n + u] =
+        Math.sqrt((u === 0 ? 1 : 2) / n) * Math.cos(((2 * x + 1) * u * Math.PI) / (2 * n)) * Math.sqrt(n / 8);
   }
   const frequencies = new Float32Array(n * n);
   const rows = new Float32Array(n * n);
@@ -196,7 +268,8 @@ function average(
       const left = Math.floor(column * perColumn);
       const right = Math.max(left + 1, Math.floor((column + 1) * perColumn));
       let sum = 0;
-      for (let y = top; y < bottom; y++) for (let x = left; x < right; x++) sum += pixels[y * stride + x] ?? 0;
+      for (let y = top; y < bottom; y++)
+        for (let x = left; x < right; x++) sum += pixels[y * stride + x] ?? 0;
       cells[row * grid.width + column] = sum / ((bottom - top) * (right - left));
     }
   }

@@ -33,7 +33,11 @@ export function huffmanTable(counts: Uint8Array, symbols: Uint8Array): HuffmanTa
 
 export interface Scan {
   readonly frame: { readonly width: number; readonly height: number; readonly progressive: boolean };
-  readonly chosen: readonly { component: JpegComponent; dc: HuffmanTable | undefined; ac: HuffmanTable | undefined }[];
+  readonly chosen: readonly {
+    component: JpegComponent;
+    dc: HuffmanTable | undefined;
+    ac: HuffmanTable | undefined;
+  }[];
   readonly restartInterval: number;
   /** Spectral selection and successive approximation (annex G); 0, 63, 0, 0 in sequential scans. */
   readonly from: number;
@@ -206,7 +210,8 @@ export function createScanDecoder(bytes: Uint8Array, start: number, scan: Scan):
     missing = 0;
     endOfBandRun = 0;
     for (const { component } of scan.chosen) component.predictor = 0;
-    while (at + 1 < bytes.length && !(bytes[at] === 0xff && bytes[at + 1] !== 0 && bytes[at + 1] !== 0xff)) at += 1;
+    while (at + 1 < bytes.length && !(bytes[at] === 0xff && bytes[at + 1] !== 0 && bytes[at + 1] !== 0xff))
+      at += 1;
     const code = bytes[at + 1] ?? 0;
     if (code < 0xd0 || code > 0xd7) throw new JpegDamage("restart marker missing");
     at += 2;
@@ -214,15 +219,19 @@ export function createScanDecoder(bytes: Uint8Array, start: number, scan: Scan):
 
   const units = (): { across: number; down: number } => {
     const [only] = scan.chosen;
-    if (scan.chosen.length === 1 && only) return { across: only.component.blocksAcross, down: only.component.blocksDown };
+    if (scan.chosen.length === 1 && only)
+      return { across: only.component.blocksAcross, down: only.component.blocksDown };
     const first = scan.chosen[0]?.component;
-    return first ? { across: first.storedAcross / first.h, down: first.storedDown / first.v } : { across: 0, down: 0 };
+    return first
+      ? { across: first.storedAcross / first.h, down: first.storedDown / first.v }
+      : { across: 0, down: 0 };
   };
 
   return {
     decode() {
       // Scans of other frequencies are skipped where only means are wanted: the caller looks for the next marker.
-      if (scan.frame.progressive && from > 0 && scan.chosen.every(({ component }) => component.meansOnly)) return at;
+      if (scan.frame.progressive && from > 0 && scan.chosen.every(({ component }) => component.meansOnly))
+        return at;
       if (from > until || until > 63 || low > 13) throw new JpegDamage("scan parameters");
       for (const { component } of scan.chosen) component.predictor = 0;
       const { across, down } = units();
@@ -236,7 +245,8 @@ export function createScanDecoder(bytes: Uint8Array, start: number, scan: Scan):
           if (single) decodeBlock(component, dc, ac, column, row);
           else
             for (let v = 0; v < component.v; v++)
-              for (let h = 0; h < component.h; h++) decodeBlock(component, dc, ac, column * component.h + h, row * component.v + v);
+              for (let h = 0; h < component.h; h++)
+                decodeBlock(component, dc, ac, column * component.h + h, row * component.v + v);
         }
       }
       return at;

@@ -35,7 +35,8 @@ export function isWhiteJpeg(bytes: Uint8Array, rule: ColorRule): boolean | Refus
 }
 
 /** Paper is a little darker where a scanner saw it, and a speck of dust may vanish when it is drawn: one in so many is nothing. */
-export const [white, specks] = [240, 1_000] as const;
+export const white = 240;
+export const specks = 1_000;
 
 interface Frame {
   readonly width: number;
@@ -78,7 +79,11 @@ class JpegReader {
       if (this.#refusal) return this.#refusal;
     }
     if (this.#frame === undefined || scans === 0) return refuse("document-empty");
-    return { pages: [{ color: this.#color(this.#frame), size: this.#size(this.#frame) }], copiesInside: 1, engine: "jpeg" };
+    return {
+      pages: [{ color: this.#color(this.#frame), size: this.#size(this.#frame) }],
+      copiesInside: 1,
+      engine: "jpeg",
+    };
   }
 
   isWhite(): boolean | Refusal {
@@ -104,7 +109,8 @@ class JpegReader {
 
   #segment(): Uint8Array {
     const length = ((this.#bytes[this.#at] ?? 0) << 8) | (this.#bytes[this.#at + 1] ?? 0);
-    if (length < 2 || this.#at + length > this.#bytes.length) throw new JpegDamage("segment runs past the end");
+    if (length < 2 || this.#at + length > this.#bytes.length)
+      throw new JpegDamage("segment runs past the end");
     const segment = this.#bytes.subarray(this.#at + 2, this.#at + length);
     this.#at += length;
     return segment;
@@ -115,10 +121,13 @@ class JpegReader {
     else if (marker === 0xc4) this.#huffmanTables(segment);
     else if (marker === 0xdd) this.#restartInterval = ((segment[0] ?? 0) << 8) | (segment[1] ?? 0);
     else if (marker === 0xe0 && ascii(segment, "JFIF\0")) this.#jfif(segment);
-    else if (marker === 0xee && ascii(segment, "Adobe") && segment.length >= 12) this.#adobeTransform = segment[11] ?? 0;
-    else if (marker === 0xc0 || marker === 0xc1 || marker === 0xc2) this.#frameHeader(segment, marker === 0xc2);
+    else if (marker === 0xee && ascii(segment, "Adobe") && segment.length >= 12)
+      this.#adobeTransform = segment[11] ?? 0;
+    else if (marker === 0xc0 || marker === 0xc1 || marker === 0xc2)
+      this.#frameHeader(segment, marker === 0xc2);
     // Lossless, hierarchical and arithmetic coded frames: no printer takes them either.
-    else if (marker > 0xc2 && marker <= 0xcf && marker !== 0xc8 && marker !== 0xcc) throw new JpegDamage("frame type", true);
+    else if (marker > 0xc2 && marker <= 0xcf && marker !== 0xc8 && marker !== 0xcc)
+      throw new JpegDamage("frame type", true);
   }
 
   #quantizationTables(segment: Uint8Array): void {
@@ -161,7 +170,8 @@ class JpegReader {
     if (precision !== 8) throw new JpegDamage("precision", true);
     const height = (h1 << 8) | h0;
     const width = (w1 << 8) | w0;
-    if (segment.length < 6 + count * 3 || count === 0 || count > 4 || width === 0 || height === 0) throw new JpegDamage("frame header");
+    if (segment.length < 6 + count * 3 || count === 0 || count > 4 || width === 0 || height === 0)
+      throw new JpegDamage("frame header");
     if (width * height > mostJpegPixels) {
       this.#refusal = refuse("document-too-large", { pixels: width * height });
       return;
@@ -231,7 +241,11 @@ class JpegReader {
     const planes = frame.components;
     const ids = planes.map(({ id }) => String.fromCharCode(id)).join("");
     const luma =
-      planes.length === 4 ? this.#adobeTransform === 2 : this.#adobeTransform === undefined ? ids !== "RGB" : this.#adobeTransform !== 0;
+      planes.length === 4
+        ? this.#adobeTransform === 2
+        : this.#adobeTransform === undefined
+          ? ids !== "RGB"
+          : this.#adobeTransform !== 0;
     const grid = this.#grid(frame.width, frame.height);
     const [a, b, c, k] = planes.map((plane) => plane.shrunk(grid, frame.width, frame.height));
     return {
@@ -260,13 +274,13 @@ class JpegReader {
 /** Cameras say 72 dots per inch of anything: a photograph is no poster for that. */
 const ofPictures: readonly SizeClass[] = ["a5", "letter", "a4", "a3"];
 
-const ascii = (bytes: Uint8Array, text: string): boolean => [...text].every((char, i) => bytes[i] === char.charCodeAt(0));
+const ascii = (bytes: Uint8Array, text: string): boolean =>
+  [...text].every((char, i) => bytes[i] === char.charCodeAt(0));
 
-const mapThree = ([a, b, c]: readonly [number, number, number], f: (v: number) => number): readonly [number, number, number] => [
-  f(a),
-  f(b),
-  f(c),
-];
+const mapThree = (
+  [a, b, c]: readonly [number, number, number],
+  f: (v: number) => number,
+): readonly [number, number, number] => [f(a), f(b), f(c)];
 
 /** JFIF 1.02 §7. */
 const fromLuma = (y: number, cb: number, cr: number): readonly [number, number, number] => [

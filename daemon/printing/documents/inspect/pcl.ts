@@ -1,7 +1,13 @@
 // Counts the pages of PCL 5 and PCL XL as old machines' drivers send them, within PJL or without, and never draws them. Form feeds, page
 // starts, sizes, copies and sides are read from commands; colour counts as used where a page asks for it. The result is marked as
 // estimated.
-import { type DocumentFacts, type DocumentFormat, mostCopies, type Page, type Sides } from "../../../domain/document.ts";
+import {
+  type DocumentFacts,
+  type DocumentFormat,
+  mostCopies,
+  type Page,
+  type Sides,
+} from "../../../domain/document.ts";
 import { OddSizes, sizeOfMedia } from "../../../domain/paper.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import { DriverFileReader } from "../driver-files/file-reader.ts";
@@ -11,7 +17,10 @@ import { createPcl5Reader } from "./pcl5.ts";
 import { createPclXlReader } from "./pclxl.ts";
 import type { RasterDecoder } from "./raster.ts";
 
-export function createPclDecoder(format: DocumentFormat, { mostPages }: { readonly mostPages: number }): RasterDecoder {
+export function createPclDecoder(
+  format: DocumentFormat,
+  { mostPages }: { readonly mostPages: number },
+): RasterDecoder {
   const file = new DriverFileReader(format);
   const pages: Page[] = [];
   const sizes = new OddSizes();

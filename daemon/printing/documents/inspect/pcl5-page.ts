@@ -37,7 +37,8 @@ export function paperNumber(size: Size): number | undefined {
 export const paperOfNumber = (number: number): Size | undefined => papers[number];
 
 /** Margins on which no printer draws text, at the left and at the right of an upright page, and of one that lies across. */
-const [besideUpright, besideAcross] = [inch / 4, inch / 5];
+const besideUpright = inch / 4;
+const besideAcross = inch / 5;
 
 const usualRow = inch / 75;
 
@@ -58,7 +59,8 @@ export class Pcl5Page {
 
   constructor(pages: PclPages) {
     this.#pages = pages;
-    [this.#paper, this.#custom] = [pages.paper, pages.paper];
+    this.#paper = pages.paper;
+    this.#custom = pages.paper;
     this.text = new Pcl5Text(this.#area, () => this.#eject());
   }
 
@@ -73,7 +75,11 @@ export class Pcl5Page {
 
   reset(): void {
     this.next();
-    [this.#paper, this.#orientation, this.#color, this.#endings, this.#rowHeight] = [this.#pages.paper, 0, false, 0, usualRow];
+    this.#paper = this.#pages.paper;
+    this.#orientation = 0;
+    this.#color = false;
+    this.#endings = 0;
+    this.#rowHeight = usualRow;
     this.text.reset(this.#area);
   }
 
@@ -111,7 +117,9 @@ export class Pcl5Page {
 
   setSides(value: number): void {
     this.next();
-    this.#pages.sides(value === 1 ? "two-sided-long-edge" : value === 2 ? "two-sided-short-edge" : "one-sided");
+    this.#pages.sides(
+      value === 1 ? "two-sided-long-edge" : value === 2 ? "two-sided-short-edge" : "one-sided",
+    );
   }
 
   setCopies(copies: number): void {
@@ -147,7 +155,9 @@ export class Pcl5Page {
 
   get #area(): Size {
     const [width, height] = this.#paper.map((points) => (points * inch) / 72) as [number, number];
-    return this.#orientation % 2 === 1 ? [height - 2 * besideAcross, width] : [width - 2 * besideUpright, height];
+    return this.#orientation % 2 === 1
+      ? [height - 2 * besideAcross, width]
+      : [width - 2 * besideUpright, height];
   }
 
   #eject(): void {

@@ -14,7 +14,11 @@ export interface Pcl5Token {
 
 export const escapeByte = 0x1b;
 const space = 0x20;
-const [zero, nine, plus, minus, point] = [0x30, 0x39, 0x2b, 0x2d, 0x2e] as const;
+const zero = 0x30;
+const nine = 0x39;
+const plus = 0x2b;
+const minus = 0x2d;
+const point = 0x2e;
 
 /** Numbers are short; what goes on is none. */
 const longestNumber = 32;
@@ -22,7 +26,13 @@ const longestNumber = 32;
 /** ESC * b # V and W, ESC & p # X, and every other command that ends in W are followed by so many bytes. */
 const carries = (command: string): boolean => command.endsWith("W") || command === "*bV" || command === "&pX";
 
-const token = (what: string, length: number, value = 1): Pcl5Token => ({ what, value, isRelative: false, length, data: 0 });
+const token = (what: string, length: number, value = 1): Pcl5Token => ({
+  what,
+  value,
+  isRelative: false,
+  length,
+  data: 0,
+});
 
 /** Reads PCL 5 token by token, also where the bytes end amid an escape sequence. */
 export class Pcl5Syntax {
@@ -49,7 +59,8 @@ export class Pcl5Syntax {
 
   #escape(bytes: Buffer, at: number): Pcl5Token | undefined {
     this.#group = undefined;
-    const [kind, about] = [bytes[at + 1], bytes[at + 2]];
+    const kind = bytes[at + 1];
+    const about = bytes[at + 2];
     if (kind === undefined) return undefined;
     if (kind < 0x21 || kind > 0x2f) return token(String.fromCharCode(kind), 2);
     if (about === undefined) return undefined;

@@ -7,7 +7,8 @@ export const inch = 7200;
 /** Above and below the text, unless the document says otherwise. */
 const usualMargin = inch / 2;
 /** Six lines to the inch, ten characters. */
-const [usualSpacing, usualPitch] = [inch / 6, inch / 10];
+const usualSpacing = inch / 6;
+const usualPitch = inch / 10;
 const tabColumns = 8;
 
 /** ESC & p # X takes no more. */
@@ -65,7 +66,8 @@ export class Pcl5Text {
 
   home(): void {
     const { left, top } = this.#layout;
-    [this.#x, this.#y] = [left, top + this.#firstLine];
+    this.#x = left;
+    this.#y = top + this.#firstLine;
   }
 
   get layout(): Layout {
@@ -95,7 +97,8 @@ export class Pcl5Text {
 
   tab(): void {
     const { left, pitch } = this.#layout;
-    if (pitch > 0) this.#x = left + (Math.floor((this.#x - left) / (tabColumns * pitch)) + 1) * tabColumns * pitch;
+    if (pitch > 0)
+      this.#x = left + (Math.floor((this.#x - left) / (tabColumns * pitch)) + 1) * tabColumns * pitch;
   }
 
   /** Moves down by lines. A line below the text is the first of the next page; without the skip, one below the page. */
@@ -212,8 +215,16 @@ export class Pcl5Text {
 }
 
 const layoutOf = (width: number, height: number): Layout => ({
-  ...{ width, height, top: usualMargin, length: lengthOf(height - usualMargin), left: 0, right: width },
-  ...{ spacing: usualSpacing, pitch: usualPitch, skips: true, wraps: false },
+  width,
+  height,
+  top: usualMargin,
+  length: lengthOf(height - usualMargin),
+  left: 0,
+  right: width,
+  spacing: usualSpacing,
+  pitch: usualPitch,
+  skips: true,
+  wraps: false,
 });
 
 const lengthOf = (below: number): number => (below > usualMargin ? below - usualMargin : below);

@@ -16,7 +16,8 @@ export function createPcl5Reader(pages: PclPages): PclReader {
   const reset = (): void => {
     page.reset();
     macros.reset();
-    [plotter, showsControls] = [undefined, false];
+    plotter = undefined;
+    showsControls = false;
   };
 
   const see = (token: Pcl5Token): void => {
@@ -46,7 +47,8 @@ export function createPcl5Reader(pages: PclPages): PclReader {
 }
 
 /** Limits of macros: bytes that are kept, and steps when they are called. More is an attack. */
-const [mostKept, mostCalled] = [100_000, 1_000_000];
+const mostKept = 100_000;
+const mostCalled = 1_000_000;
 /** The manual: a macro may call one that calls one. */
 const deepestCall = 3;
 
@@ -75,7 +77,8 @@ class Macros {
     else if (what === "&fX" && value === 1) {
       this.#all.set(this.#id, this.#defining);
       this.#defining = undefined;
-    } else if ((isAboutMacros(what) || Pcl5Page.does(what)) && this.#kept++ < mostKept) this.#defining.push(step);
+    } else if ((isAboutMacros(what) || Pcl5Page.does(what)) && this.#kept++ < mostKept)
+      this.#defining.push(step);
   }
 
   #do({ what, value, isRelative }: Step, depth: number): void {

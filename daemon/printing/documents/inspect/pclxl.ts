@@ -6,9 +6,19 @@ import type { PclPages, PclReader } from "./pcl-pages.ts";
 /** Bytes of a number by its tag's last digit: ubyte, uint16, uint32, sint16, sint32, real32. */
 const widths = [1, 2, 4, 2, 4, 4] as const;
 
-const attributes = { colorSpace: 3, rgbColor: 11, mediaSize: 37, pageCopies: 49, simplex: 52, duplex: 53 } as const;
+const attributes = {
+  colorSpace: 3,
+  rgbColor: 11,
+  mediaSize: 37,
+  pageCopies: 49,
+  simplex: 52,
+  duplex: 53,
+} as const;
 const operators = { beginPage: 0x43, endPage: 0x44, beginImage: 0xb0 } as const;
-const [oneByteAttribute, twoByteAttribute, data, shortData] = [0xf8, 0xf9, 0xfa, 0xfb] as const;
+const oneByteAttribute = 0xf8;
+const twoByteAttribute = 0xf9;
+const data = 0xfa;
+const shortData = 0xfb;
 
 const gray = 1;
 const sizes: Readonly<Record<string, SizeClass>> = {
@@ -57,7 +67,8 @@ export function createPclXlReader(pages: PclPages): PclReader {
     if (ink instanceof Buffer && !isGray(ink)) color = true;
     if (operator === operators.beginPage) {
       end();
-      [open, color] = [true, false];
+      open = true;
+      color = false;
       const media = said.get(attributes.mediaSize);
       if (media !== undefined) size = sizes[String(media).toUpperCase()] ?? "other";
       const turned = said.get(attributes.duplex);
@@ -101,7 +112,8 @@ export function createPclXlReader(pages: PclPages): PclReader {
     if (tag >= 0xc0 && tag < 0xf0) return takeValue(bytes, at, tag) ?? 0;
     const head = { [oneByteAttribute]: 2, [twoByteAttribute]: 3, [data]: 5, [shortData]: 2 }[tag] ?? 1;
     if (at + head > bytes.length) return 0;
-    if (tag === oneByteAttribute || tag === twoByteAttribute) said.set(number(bytes, at + 1, head - 1), value);
+    if (tag === oneByteAttribute || tag === twoByteAttribute)
+      said.set(number(bytes, at + 1, head - 1), value);
     else if (tag === data || tag === shortData) return head + number(bytes, at + 1, head - 1);
     else if (tag > 0x40) operate(tag);
     return head;
@@ -111,7 +123,8 @@ export function createPclXlReader(pages: PclPages): PclReader {
     take,
     end() {
       end();
-      [littleEndian, size] = [undefined, undefined];
+      littleEndian = undefined;
+      size = undefined;
     },
   };
 }
@@ -120,5 +133,7 @@ export function createPclXlReader(pages: PclPages): PclReader {
 function isGray(ink: Buffer): boolean {
   const width = Math.trunc(ink.length / 3);
   const [red, green, blue] = [0, 1, 2].map((i) => ink.subarray(i * width, (i + 1) * width));
-  return red !== undefined && green !== undefined && blue !== undefined && red.equals(green) && green.equals(blue);
+  return (
+    red !== undefined && green !== undefined && blue !== undefined && red.equals(green) && green.equals(blue)
+  );
 }

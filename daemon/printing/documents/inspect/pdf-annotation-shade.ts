@@ -11,7 +11,8 @@ const maxFieldDepth = 32;
 /** `annotation`: as the page lists it; `dict`: its entries. Notes, attachments, sounds and unknown kinds print nothing of themselves. */
 export function measureAnnotationShade(file: PdfFile, annotation: PdfValue, dict: PdfDict): number {
   const kind = file.lookUp(dict, "Subtype");
-  const shadeOf = (...path: readonly string[]): number => measureShade(readNumbers(file, file.lookUp(dict, ...path)));
+  const shadeOf = (...path: readonly string[]): number =>
+    measureShade(readNumbers(file, file.lookUp(dict, ...path)));
   const borderShade = readBorderWidth(file, dict) > 0 ? shadeOf("C") : 0;
   switch (isName(kind) ? kind.name : "") {
     case "Link":
@@ -35,7 +36,11 @@ export function measureAnnotationShade(file: PdfFile, annotation: PdfValue, dict
       return stampShade;
     case "Widget":
       if (readFieldEntry(file, dict, "FT") === null) return 0;
-      return Math.max(shadeOf("MK", "BG"), shadeOf("MK", "BC"), showsText(file, dict) ? measureTextShade(file, annotation) : 0);
+      return Math.max(
+        shadeOf("MK", "BG"),
+        shadeOf("MK", "BC"),
+        showsText(file, dict) ? measureTextShade(file, annotation) : 0,
+      );
     default:
       return 0;
   }
@@ -94,7 +99,10 @@ function readBorderWidth(file: PdfFile, annotation: PdfDict): number {
 
 function hasClosedEnding(file: PdfFile, line: PdfDict): boolean {
   const endings = file.lookUp(line, "LE");
-  return isArray(endings) && endings.some((ending) => isName(ending) && /^(Square|Circle|Diamond|R?ClosedArrow)$/.test(ending.name));
+  return (
+    isArray(endings) &&
+    endings.some((ending) => isName(ending) && /^(Square|Circle|Diamond|R?ClosedArrow)$/.test(ending.name))
+  );
 }
 
 function readNumbers(file: PdfFile, list: PdfValue): readonly number[] {
@@ -105,6 +113,8 @@ function readNumbers(file: PdfFile, list: PdfValue): readonly number[] {
 /** Measures a colour of three components (RGB) or four (CMYK); any other number of them is grey or transparent. */
 function measureShade(components: readonly number[]): number {
   if (components.length !== 3 && components.length !== 4) return 0;
-  const [first = 0, second = 0, third = 0, black = 0] = components.map((value) => Math.min(1, Math.max(0, value || 0)));
+  const [first = 0, second = 0, third = 0, black = 0] = components.map((value) =>
+    Math.min(1, Math.max(0, value || 0)),
+  );
   return (Math.max(first, second, third) - Math.min(first, second, third)) * (1 - black) * 255;
 }

@@ -31,7 +31,12 @@ const printFlag = 4;
 const ownCoordinates = ["L", "Vertices", "InkList", "QuadPoints"];
 
 /** Sorts the annotations of a page; undefined where it has none. */
-export function readAnnotations(file: PdfFile, page: PdfDict, box: PageBox, layers: PdfLayers): PageAnnotations | undefined {
+export function readAnnotations(
+  file: PdfFile,
+  page: PdfDict,
+  box: PageBox,
+  layers: PdfLayers,
+): PageAnnotations | undefined {
   const all = file.lookUp(page, "Annots");
   if (!isArray(all) || all.length === 0) return undefined;
   const printed: PdfValue[] = [];
@@ -52,8 +57,10 @@ export function readAnnotations(file: PdfFile, page: PdfDict, box: PageBox, laye
     printed.push(replacement ?? annotation);
     if (stamp) stamps.push(stamp);
     // Readers draw the border of a link beside its appearance.
-    const isMadeUp = appearance === undefined || (!replacement && isName(file.lookUp(dict, "Subtype"), "Link"));
-    if (isMadeUp && isOnPage(file, dict, box)) shade = Math.max(shade ?? 0, measureAnnotationShade(file, annotation, dict));
+    const isMadeUp =
+      appearance === undefined || (!replacement && isName(file.lookUp(dict, "Subtype"), "Link"));
+    if (isMadeUp && isOnPage(file, dict, box))
+      shade = Math.max(shade ?? 0, measureAnnotationShade(file, annotation, dict));
   }
   return { printed, isRepaired, stamps, shade };
 }
@@ -87,7 +94,8 @@ function findAppearance(file: PdfFile, annotation: PdfDict): PdfRef | null | und
 function lacksRequiredEntry(file: PdfFile, annotation: PdfDict): boolean {
   const kind = file.lookUp(annotation, "Subtype");
   const normal = file.lookUp(annotation, "AP", "N");
-  if (!isName(kind) || (isDict(normal) && !isStream(normal) && !isName(file.lookUp(annotation, "AS")))) return true;
+  if (!isName(kind) || (isDict(normal) && !isStream(normal) && !isName(file.lookUp(annotation, "AS"))))
+    return true;
   return kind.name === "Widget" && readFieldEntry(file, annotation, "FT") === null;
 }
 
@@ -104,14 +112,21 @@ function makeStamp(annotation: PdfDict, appearance: PdfRef): PdfDict {
 function isOnPage(file: PdfFile, annotation: PdfDict, page: PageBox): boolean {
   if (ownCoordinates.some((key) => annotation.has(key))) return true;
   const box = readBox(file, file.lookUp(annotation, "Rect"));
-  return box !== undefined && box.left < page.right && box.right > page.left && box.bottom < page.top && box.top > page.bottom;
+  return (
+    box !== undefined &&
+    box.left < page.right &&
+    box.right > page.left &&
+    box.bottom < page.top &&
+    box.top > page.bottom
+  );
 }
 
 /** Reads a rectangle (§7.9.5); undefined where it is none, or has no area. */
 export function readBox(file: PdfFile, value: PdfValue): PageBox | undefined {
   if (!isArray(value) || value.length < 4) return undefined;
   const [a, b, c, d] = value.slice(0, 4).map((corner) => file.lookUp(corner));
-  if (typeof a !== "number" || typeof b !== "number" || typeof c !== "number" || typeof d !== "number") return undefined;
+  if (typeof a !== "number" || typeof b !== "number" || typeof c !== "number" || typeof d !== "number")
+    return undefined;
   const box = { left: Math.min(a, c), bottom: Math.min(b, d), right: Math.max(a, c), top: Math.max(b, d) };
   return box.right - box.left > 0 && box.top - box.bottom > 0 ? box : undefined;
 }

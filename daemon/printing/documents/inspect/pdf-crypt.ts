@@ -11,12 +11,17 @@ export type CryptAnswer = StreamOpener | "password" | "unknown";
 
 const padding = Buffer.from("28bf4e5e4e758a4164004e56fffa01082e2e00b6d0683e802f0ca9fe6453697a", "hex");
 
-const md5 = (...parts: Uint8Array[]): Buffer => parts.reduce((hash, part) => hash.update(part), createHash("md5")).digest();
+const md5 = (...parts: Uint8Array[]): Buffer =>
+  parts.reduce((hash, part) => hash.update(part), createHash("md5")).digest();
 const sha = (bits: 256 | 384 | 512, ...parts: Uint8Array[]): Buffer =>
   parts.reduce((hash, part) => hash.update(part), createHash(`sha${bits}`)).digest();
 
 /** Tries the empty password on an encrypted PDF. `resolve` follows references; `id` is the first part of the trailer's ID. */
-export function openWithoutPassword(encrypt: PdfDict, id: Uint8Array, resolve: (value: PdfValue | undefined) => PdfValue): CryptAnswer {
+export function openWithoutPassword(
+  encrypt: PdfDict,
+  id: Uint8Array,
+  resolve: (value: PdfValue | undefined) => PdfValue,
+): CryptAnswer {
   const get = (key: string): PdfValue => resolve(encrypt.get(key));
   const number = (key: string, otherwise: number): number => {
     const value = get(key);
@@ -34,17 +39,31 @@ export function openWithoutPassword(encrypt: PdfDict, id: Uint8Array, resolve: (
   if (method === undefined) return "unknown";
   const key =
     revision >= 5
-      ? (keyOfRevision5(revision, bytes("U"), bytes("UE")) ?? keyOfRevision5(revision, bytes("O"), bytes("OE"), bytes("U").subarray(0, 48)))
+      ? (keyOfRevision5(revision, bytes("U"), bytes("UE")) ??
+        keyOfRevision5(revision, bytes("O"), bytes("OE"), bytes("U").subarray(0, 48)))
       : keyOfRevision2(
-          { revision, length: version === 1 ? 5 : version === 4 ? 16 : Math.min(16, Math.max(5, number("Length", 40) >> 3)) },
-          { owner: bytes("O"), user: bytes("U"), id, permissions: number("P", 0), metadata: get("EncryptMetadata") !== false },
+          {
+            revision,
+            length:
+              version === 1 ? 5 : version === 4 ? 16 : Math.min(16, Math.max(5, number("Length", 40) >> 3)),
+          },
+          {
+            owner: bytes("O"),
+            user: bytes("U"),
+            id,
+            permissions: number("P", 0),
+            metadata: get("EncryptMetadata") !== false,
+          },
         );
   return key === undefined ? "password" : opener(key, method);
 }
 
 type Method = "Identity" | "V2" | "AESV2" | "AESV3";
 
-function streamMethod(encrypt: PdfDict, resolve: (value: PdfValue | undefined) => PdfValue): Method | undefined {
+function streamMethod(
+  encrypt: PdfDict,
+  resolve: (value: PdfValue | undefined) => PdfValue,
+): Method | undefined {
   const filter = resolve(encrypt.get("StmF"));
   if (!isName(filter) || filter.name === "Identity") return "Identity";
   const filters = resolve(encrypt.get("CF"));
@@ -63,7 +82,10 @@ function keyOfRevision2(
   const permissions = Buffer.alloc(4);
   permissions.writeInt32LE(with_.permissions | 0);
   const hidden = revision >= 4 && !with_.metadata ? [Buffer.from("ffffffff", "hex")] : [];
-  let key: Uint8Array = md5(padding, with_.owner.subarray(0, 32), permissions, with_.id, ...hidden).subarray(0, length);
+  let key: Uint8Array = md5(padding, with_.owner.subarray(0, 32), permissions, with_.id, ...hidden).subarray(
+    0,
+    length,
+  );
   if (revision >= 3) for (let i = 0; i < 50; i++) key = md5(key).subarray(0, length);
   if (revision === 2) return same(rc4(key, padding), with_.user.subarray(0, 32)) ? key : undefined;
   let check: Uint8Array = rc4(key, md5(padding, with_.id));
@@ -86,9 +108,14 @@ function keyOfRevision5(
   user: Uint8Array = new Uint8Array(0),
 ): Uint8Array | undefined {
   if (check.length < 48 || wrapped.length < 32) return undefined;
-  const digest = (salt: Uint8Array): Buffer => (revision === 5 ? sha(256, Buffer.concat([salt, user])) : hardened(salt, user));
+  const digest = (salt: Uint8Array): Buffer =>
+    revision === 5 ? sha(256, Buffer.concat([salt, user])) : hardened(salt, user);
   if (!same(digest(check.subarray(32, 40)), check.subarray(0, 32))) return undefined;
-  const cipher = createDecipheriv("aes-256-cbc", digest(check.subarray(40, 48)), Buffer.alloc(16)).setAutoPadding(false);
+  const cipher = createDecipheriv(
+    "aes-256-cbc",
+    digest(check.subarray(40, 48)),
+    Buffer.alloc(16),
+  ).setAutoPadding(false);
   return Buffer.concat([cipher.update(wrapped.subarray(0, 32)), cipher.final()]);
 }
 
@@ -97,7 +124,9 @@ function hardened(salt: Uint8Array, user: Uint8Array): Buffer {
   let key: Buffer = sha(256, Buffer.concat([salt, user]));
   for (let round = 0, last = 0; round < 64 || last > round - 32; round++) {
     const block = Buffer.concat(Array<Buffer>(64).fill(Buffer.concat([key, user])));
-    const cipher = createCipheriv("aes-128-cbc", key.subarray(0, 16), key.subarray(16, 32)).setAutoPadding(false);
+    const cipher = createCipheriv("aes-128-cbc", key.subarray(0, 16), key.subarray(16, 32)).setAutoPadding(
+      false,
+    );
     const mixed = cipher.update(block);
     const rest = mixed.subarray(0, 16).reduce((sum, byte) => sum + byte, 0) % 3;
     key = sha(rest === 0 ? 256 : rest === 1 ? 384 : 512, mixed);
@@ -112,7 +141,10 @@ function opener(key: Uint8Array, method: Method): StreamOpener {
     if (method === "AESV3") return unblock("aes-256-cbc", key, bytes);
     // Algorithm 1: the key of each object.
     const tail = Buffer.from([ref & 255, (ref >> 8) & 255, (ref >> 16) & 255, gen & 255, (gen >> 8) & 255]);
-    const own = md5(key, tail, ...(method === "AESV2" ? [Buffer.from("sAlT")] : [])).subarray(0, Math.min(16, key.length + 5));
+    const own = md5(key, tail, ...(method === "AESV2" ? [Buffer.from("sAlT")] : [])).subarray(
+      0,
+      Math.min(16, key.length + 5),
+    );
     return method === "AESV2" ? unblock("aes-128-cbc", own, bytes) : rc4(own, bytes);
   };
 }

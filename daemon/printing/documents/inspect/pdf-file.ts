@@ -88,7 +88,10 @@ export class PdfFile implements ObjectReader {
   /** Follows a path of keys from a value. null where an entry is missing or cannot be read: engines pass over those, too. */
   lookUp(start: PdfValue | undefined, ...path: readonly string[]): PdfValue {
     try {
-      return path.reduce<PdfValue>((value, key) => (isDict(value) ? this.resolve(value.get(key)) : null), this.resolve(start));
+      return path.reduce<PdfValue>(
+        (value, key) => (isDict(value) ? this.resolve(value.get(key)) : null),
+        this.resolve(start),
+      );
     } catch (error) {
       if (error instanceof PdfDamage) return null;
       throw error;
@@ -98,7 +101,9 @@ export class PdfFile implements ObjectReader {
   /** The plain bytes of a string in the object `holder`. Strings in object streams were decrypted with their stream (§7.6.1). */
   decryptString(bytes: Uint8Array, holder: PdfRef | undefined): Uint8Array {
     const entry = holder && this.xref.entries.get(holder.ref);
-    return this.#open && holder && entry && entry.pack === undefined ? this.#open(holder.ref, entry.gen, bytes) : bytes;
+    return this.#open && holder && entry && entry.pack === undefined
+      ? this.#open(holder.ref, entry.gen, bytes)
+      : bytes;
   }
 
   #load(ref: number): PdfValue {
@@ -117,7 +122,8 @@ export class PdfFile implements ObjectReader {
       try {
         const scanner = new PdfScanner(bytes);
         const number = scanner.integer();
-        if (number === undefined || scanner.integer() === undefined || !scanner.keyword("obj")) throw new PdfDamage("no object here");
+        if (number === undefined || scanner.integer() === undefined || !scanner.keyword("obj"))
+          throw new PdfDamage("no object here");
         if (ref !== undefined && number !== ref) throw new PdfDamage("another object is here");
         const value = scanner.value();
         if (scanner.at + keywordBytes > bytes.length && offset + window < this.source.length)
@@ -127,7 +133,12 @@ export class PdfFile implements ObjectReader {
         if (bytes[scanner.at] === 10) scanner.at += 1;
         return { value, streamAt: offset + scanner.at };
       } catch (error) {
-        if (!(error instanceof PdfCutShort) || offset + window >= this.source.length || window >= lastWindowBytes) throw error;
+        if (
+          !(error instanceof PdfCutShort) ||
+          offset + window >= this.source.length ||
+          window >= lastWindowBytes
+        )
+          throw error;
       }
     }
   }
@@ -135,14 +146,16 @@ export class PdfFile implements ObjectReader {
   /** The unpacked bytes of a stream. `sealed`: object streams of encrypted documents are encrypted, cross-references never. */
   streamBytes(dict: PdfDict, streamAt: number, sealed?: { ref: number; gen: number }): Uint8Array {
     const length = this.resolve(dict.get("Length"));
-    if (typeof length !== "number" || length < 0 || streamAt + length > this.source.length) throw new PdfDamage("stream length");
+    if (typeof length !== "number" || length < 0 || streamAt + length > this.source.length)
+      throw new PdfDamage("stream length");
     let bytes = this.source.slice(streamAt, streamAt + length);
     if (sealed && this.#open) bytes = this.#open(sealed.ref, sealed.gen, bytes);
     const filter = this.resolve(dict.get("Filter"));
     const filters = isArray(filter) ? filter : filter === null ? [] : [filter];
     const first = this.resolve(filters[0]);
     if (filters.length === 0) return bytes;
-    if (filters.length > 1 || !isName(first) || (first.name !== "FlateDecode" && first.name !== "Fl")) throw new PdfDamage("stream filter");
+    if (filters.length > 1 || !isName(first) || (first.name !== "FlateDecode" && first.name !== "Fl"))
+      throw new PdfDamage("stream filter");
     const parameters = this.resolve(dict.get("DecodeParms"));
     return unpredict(this.#inflate(bytes), isArray(parameters) ? this.resolve(parameters[0]) : parameters);
   }
@@ -168,7 +181,8 @@ export class PdfFile implements ObjectReader {
     const { value, streamAt } = this.objectAt(entry.at, ref);
     if (!isDict(value) || streamAt === undefined) throw new PdfDamage("no stream");
     const length = this.resolve(value.get("Length"));
-    if (typeof length !== "number" || length < 0 || streamAt + length > this.source.length) throw new PdfDamage("stream length");
+    if (typeof length !== "number" || length < 0 || streamAt + length > this.source.length)
+      throw new PdfDamage("stream length");
     const bytes = this.source.slice(streamAt, streamAt + length);
     return { value, bytes: this.#open ? this.#open(ref, entry.gen, bytes) : bytes };
   }
@@ -176,7 +190,10 @@ export class PdfFile implements ObjectReader {
   #inflate(bytes: Uint8Array): Uint8Array {
     try {
       // Z_SYNC_FLUSH (2): a stream cut short gives what it has.
-      const out = inflateSync(bytes, { maxOutputLength: Math.max(1, mostUnpackedBytes - this.#unpacked), finishFlush: 2 });
+      const out = inflateSync(bytes, {
+        maxOutputLength: Math.max(1, mostUnpackedBytes - this.#unpacked),
+        finishFlush: 2,
+      });
       this.#unpacked += out.length;
       return out;
     } catch (error) {
@@ -202,7 +219,8 @@ export class PdfFile implements ObjectReader {
     const bytes = this.streamBytes(value, streamAt, { ref, gen });
     const first = this.resolve(value.get("First"));
     const count = this.resolve(value.get("N"));
-    if (typeof first !== "number" || typeof count !== "number" || first > bytes.length) throw new PdfDamage("object stream header");
+    if (typeof first !== "number" || typeof count !== "number" || first > bytes.length)
+      throw new PdfDamage("object stream header");
     const offsets = new Map<number, number>();
     const scanner = new PdfScanner(bytes.subarray(0, first));
     for (let i = 0; i < count; i++) {
@@ -235,7 +253,16 @@ function unpredict(bytes: Uint8Array, parameters: PdfValue): Uint8Array {
       const left = x >= pixel ? (out[y * row + x - pixel] ?? 0) : 0;
       const up = y > 0 ? (out[(y - 1) * row + x] ?? 0) : 0;
       const corner = x >= pixel && y > 0 ? (out[(y - 1) * row + x - pixel] ?? 0) : 0;
-      const guess = type === 1 ? left : type === 2 ? up : type === 3 ? (left + up) >> 1 : type === 4 ? paeth(left, up, corner) : 0;
+      const guess =
+        type === 1
+          ? left
+          : type === 2
+            ? up
+            : type === 3
+              ? (left + up) >> 1
+              : type === 4
+                ? paeth(left, up, corner)
+                : 0;
       out[y * row + x] = raw + guess;
     }
   }
@@ -244,6 +271,8 @@ function unpredict(bytes: Uint8Array, parameters: PdfValue): Uint8Array {
 
 function paeth(left: number, up: number, corner: number): number {
   const guess = left + up - corner;
-  const [a, b, c] = [Math.abs(guess - left), Math.abs(guess - up), Math.abs(guess - corner)];
+  const a = Math.abs(guess - left);
+  const b = Math.abs(guess - up);
+  const c = Math.abs(guess - corner);
   return a <= b && a <= c ? left : b <= c ? up : corner;
 }

@@ -75,12 +75,18 @@ function fromRuns(bytes: Uint8Array, mostBytes: number): Uint8Array {
   return Uint8Array.from(out);
 }
 
-const [clear, end, firstCode, mostCodes] = [256, 257, 258, 4096] as const;
+const clear = 256;
+const end = 257;
+const firstCode = 258;
+const mostCodes = 4096;
 
 /** §7.4.4.2, codes growing one early, as they do unless a document says otherwise. */
 function fromLzw(bytes: Uint8Array, mostBytes: number): Uint8Array {
   const out: number[] = [];
-  let [words, width, held, bits]: [number[][], number, number, number] = [[], 9, 0, 0];
+  let words: number[][] = [];
+  let width: number = 9;
+  let held: number = 0;
+  let bits: number = 0;
   let last: number[] | undefined;
   for (const byte of bytes) {
     held = ((held << 8) | byte) & 0xff_ffff;
@@ -90,7 +96,9 @@ function fromLzw(bytes: Uint8Array, mostBytes: number): Uint8Array {
     const code = (held >> bits) & ((1 << width) - 1);
     if (code === end) break;
     if (code === clear) {
-      [words, width, last] = [[], 9, undefined];
+      words = [];
+      width = 9;
+      last = undefined;
       continue;
     }
     const known = code < clear ? [code] : words[code - firstCode];

@@ -29,8 +29,13 @@ export class PdfLayers {
     const on = new Set(this.#listRefs(file.lookUp(properties, "D", "ON")).map(({ ref }) => ref));
     const off = new Set(this.#listRefs(file.lookUp(properties, "D", "OFF")).map(({ ref }) => ref));
     for (const layer of this.#layers) {
-      const state = file.lookUp(layer, "Usage", "Print", "PrintState") ?? file.lookUp(layer, "Usage", "View", "ViewState");
-      this.#printed.set(layer.ref, isName(state) ? state.name !== "OFF" : !off.has(layer.ref) && (startsOn || on.has(layer.ref)));
+      const state =
+        file.lookUp(layer, "Usage", "Print", "PrintState") ??
+        file.lookUp(layer, "Usage", "View", "ViewState");
+      this.#printed.set(
+        layer.ref,
+        isName(state) ? state.name !== "OFF" : !off.has(layer.ref) && (startsOn || on.has(layer.ref)),
+      );
     }
   }
 
@@ -40,7 +45,9 @@ export class PdfLayers {
     const known = isRef(content) ? this.#printed.get(content.ref) : undefined;
     if (known !== undefined) return known;
     const membership = this.#file.lookUp(content);
-    return !isDict(membership) || !isName(membership.get("Type"), "OCMD") || this.#evaluateMembership(membership);
+    return (
+      !isDict(membership) || !isName(membership.get("Type"), "OCMD") || this.#evaluateMembership(membership)
+    );
   }
 
   /**
@@ -58,7 +65,10 @@ export class PdfLayers {
       ["OCGs", this.#layers],
       ["D", defaults],
     ]);
-    const catalog = new Map([...this.#catalog, ["OCProperties", this.#layers.length > 0 ? properties : null]]);
+    const catalog = new Map([
+      ...this.#catalog,
+      ["OCProperties", this.#layers.length > 0 ? properties : null],
+    ]);
     const corrections: Correction[] = [{ ref: root, dict: catalog }];
     for (const [number, { gen }] of this.#file.xref.entries) {
       const correction = this.#correctObject({ ref: number, gen });
@@ -70,10 +80,13 @@ export class PdfLayers {
   #correctObject(ref: PdfRef): Correction | undefined {
     const dict = this.#file.lookUp(ref);
     if (!isDict(dict)) return undefined;
-    if (isName(dict.get("Type"), "OCG")) return { ref, dict: new Map([...dict].filter(([key]) => key !== "Usage" && key !== "Intent")) };
+    if (isName(dict.get("Type"), "OCG"))
+      return { ref, dict: new Map([...dict].filter(([key]) => key !== "Usage" && key !== "Intent")) };
     if (isName(dict.get("Type"), "OCMD")) return { ref, dict: this.#simplifyMembership(dict) };
     const isDrawing = isName(dict.get("Subtype"), "Form") || isName(dict.get("Subtype"), "Image");
-    return isDrawing && !this.isPrinted(dict.get("OC")) ? { ref, dict: emptyForm, isEmptyStream: true } : undefined;
+    return isDrawing && !this.isPrinted(dict.get("OC"))
+      ? { ref, dict: emptyForm, isEmptyStream: true }
+      : undefined;
   }
 
   /** A membership with the same result that depends on the first layer alone. */
@@ -90,7 +103,8 @@ export class PdfLayers {
     const expression = this.#file.lookUp(membership, "VE");
     if (isArray(expression)) return this.#evaluateExpression(expression, { terms: maxTerms });
     const listed = membership.get("OCGs");
-    const members = isRef(listed) && this.#printed.has(listed.ref) ? [listed] : this.#listRefs(this.#file.lookUp(listed));
+    const members =
+      isRef(listed) && this.#printed.has(listed.ref) ? [listed] : this.#listRefs(this.#file.lookUp(listed));
     const states = members.flatMap(({ ref }) => this.#printed.get(ref) ?? []);
     if (states.length === 0) return true;
     const policy = this.#file.lookUp(membership, "P");
@@ -105,7 +119,9 @@ export class PdfLayers {
     const expression = budget.terms-- > 0 ? this.#file.lookUp(term) : null;
     if (!isArray(expression)) return true;
     const [operator, ...operands] = expression;
-    const states = operands.slice(0, Math.max(0, budget.terms)).map((operand) => this.#evaluateExpression(operand, budget));
+    const states = operands
+      .slice(0, Math.max(0, budget.terms))
+      .map((operand) => this.#evaluateExpression(operand, budget));
     if (isName(operator, "Not")) return !states.includes(true);
     return isName(operator, "And") ? !states.includes(false) : states.includes(true);
   }

@@ -22,15 +22,21 @@ export function mendPdf(file: PdfFile, corrections: readonly Correction[]): Uint
   let text = "\n";
   for (const { ref, dict, isEmptyStream } of corrections) {
     rows.set(ref.ref, { at: source.length + text.length, gen: ref.gen });
-    const body = isEmptyStream ? `${writePdf(new Map([...dict, ["Length", 0]]))}\nstream\n\nendstream` : writePdf(dict);
+    const body = isEmptyStream
+      ? `${writePdf(new Map([...dict, ["Length", 0]]))}\nstream\n\nendstream`
+      : writePdf(dict);
     text += `${ref.ref} ${ref.gen} obj\n${body}\nendobj\n`;
   }
   const at = source.length + text.length;
   const trailer = new Map<string, PdfValue>();
-  for (const key of ["Root", "Encrypt", "ID", "Info"]) if (xref.trailer.has(key)) trailer.set(key, xref.trailer.get(key) ?? null);
+  for (const key of ["Root", "Encrypt", "ID", "Info"])
+    if (xref.trailer.has(key)) trailer.set(key, xref.trailer.get(key) ?? null);
   const size = xref.trailer.get("Size");
   // One number more than any in use: a stream section is an object itself.
-  const self = [...rows.keys()].reduce((most, ref) => Math.max(most, ref + 1), typeof size === "number" ? size : 0);
+  const self = [...rows.keys()].reduce(
+    (most, ref) => Math.max(most, ref + 1),
+    typeof size === "number" ? size : 0,
+  );
   trailer.set("Size", self + 1);
   if (xref.kind !== "searched") trailer.set("Prev", xref.startxref);
   text +=
@@ -44,7 +50,8 @@ type Row = Pick<XrefEntry, "at" | "gen" | "pack" | "index">;
 
 function tableSection(trailer: PdfDict, rows: ReadonlyMap<number, Row>, base: number): string {
   const lines = [...rows].map(
-    ([ref, { at, gen }]) => `${ref} 1\n${String(at - base).padStart(10, "0")} ${String(gen).padStart(5, "0")} n \n`,
+    ([ref, { at, gen }]) =>
+      `${ref} 1\n${String(at - base).padStart(10, "0")} ${String(gen).padStart(5, "0")} n \n`,
   );
   return `xref\n${lines.join("")}trailer\n${writePdf(trailer)}\n`;
 }
@@ -52,10 +59,14 @@ function tableSection(trailer: PdfDict, rows: ReadonlyMap<number, Row>, base: nu
 /** A file of cross-reference streams goes on with one: readers do not expect a table to follow. */
 function streamSection(trailer: PdfDict, rows: ReadonlyMap<number, Row>, self: number, base: number): string {
   const big = (value: number, bytes: number): string =>
-    Array.from({ length: bytes }, (_, i) => String.fromCharCode(Math.floor(value / 256 ** (bytes - 1 - i)) % 256)).join("");
+    Array.from({ length: bytes }, (_, i) =>
+      String.fromCharCode(Math.floor(value / 256 ** (bytes - 1 - i)) % 256),
+    ).join("");
   const data = [...rows.values()]
     .map(({ at, gen, pack, index }) =>
-      pack === undefined ? big(1, 1) + big(at - base, 4) + big(gen, 2) : big(2, 1) + big(pack, 4) + big(index ?? 0, 2),
+      pack === undefined
+        ? big(1, 1) + big(at - base, 4) + big(gen, 2)
+        : big(2, 1) + big(pack, 4) + big(index ?? 0, 2),
     )
     .join("");
   const dict = new Map<string, PdfValue>([

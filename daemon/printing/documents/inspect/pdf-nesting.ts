@@ -1,7 +1,17 @@
 // Finds drawings that contain themselves: forms within forms (ISO 32000-1 §8.10), cells of patterns, glyphs made of drawings, soft masks
 // and the appearance of annotations. Engines follow each for minutes; here each is read once.
 import type { PdfFile } from "./pdf-file.ts";
-import { isArray, isDict, isName, isRef, PdfDamage, type PdfDict, PdfEndless, PdfTooLarge, type PdfValue } from "./pdf-syntax.ts";
+import {
+  isArray,
+  isDict,
+  isName,
+  isRef,
+  PdfDamage,
+  type PdfDict,
+  PdfEndless,
+  PdfTooLarge,
+  type PdfValue,
+} from "./pdf-syntax.ts";
 
 /** Programs nest drawings a dozen deep. */
 const deepest = 100;
@@ -21,7 +31,13 @@ const mostReadBytes = 128 * 1024 * 1024;
 
 /** An operator that draws something with a name, and the category that lists its name. Text with such words in it does no harm. */
 const uses = /\/([^\s()<>[\]{}/%]+)(?:\s+[-+.\d]+)?\s+(Do|gs|scn|SCN|Tf)(?![A-Za-z])/g;
-const categories: Readonly<Record<string, string>> = { Do: "XObject", gs: "ExtGState", scn: "Pattern", SCN: "Pattern", Tf: "Font" };
+const categories: Readonly<Record<string, string>> = {
+  Do: "XObject",
+  gs: "ExtGState",
+  scn: "Pattern",
+  SCN: "Pattern",
+  Tf: "Font",
+};
 
 const drawing = new Set(Object.values(categories));
 
@@ -64,7 +80,8 @@ class Nesting {
       this.#checkLayers(page);
       for (const category of drawing) {
         const named = page?.get(category) ?? null;
-        if (!this.#isKnown(named)) for (const value of this.#dict(named)?.values() ?? []) this.#weigh(category, value, page, 1);
+        if (!this.#isKnown(named))
+          for (const value of this.#dict(named)?.values() ?? []) this.#weigh(category, value, page, 1);
       }
     }
     const all = this.#resolve(annotations);
@@ -72,7 +89,8 @@ class Nesting {
       this.#checkExpression(this.#dict(annotation)?.get("OC"));
       const look = this.#dict(this.#dict(annotation)?.get("AP"))?.get("N") ?? null;
       const states = this.#dict(look);
-      for (const each of states && !states.has("Subtype") ? states.values() : [look]) this.#weigh("XObject", each, undefined, 1);
+      for (const each of states && !states.has("Subtype") ? states.values() : [look])
+        this.#weigh("XObject", each, undefined, 1);
     }
   }
 
@@ -85,7 +103,10 @@ class Nesting {
 
   /** Weight of the resources under a name in a category; a font counts as its heaviest glyph. */
   #weigh(category: string, value: PdfValue, outer: PdfDict | undefined, depth: number): number {
-    return this.#streamsOf(category, value).reduce((most, ref) => Math.max(most, this.#follow(ref, outer, depth)), 0);
+    return this.#streamsOf(category, value).reduce(
+      (most, ref) => Math.max(most, this.#follow(ref, outer, depth)),
+      0,
+    );
   }
 
   /** Numbers of the streams with instructions that it draws. */
@@ -107,7 +128,8 @@ class Nesting {
     if (depth > deepest) throw new PdfEndless("drawings are nested too deeply");
     this.#weights.set(ref, undefined);
     const weight = 1 + this.#within(ref, outer, depth);
-    if (weight > Math.min(mostDrawn, Math.max(fewDrawn, mostOfOne * this.#words))) throw new PdfEndless("drawings multiply each other");
+    if (weight > Math.min(mostDrawn, Math.max(fewDrawn, mostOfOne * this.#words)))
+      throw new PdfEndless("drawings multiply each other");
     this.#weights.set(ref, weight);
     return weight;
   }
@@ -119,7 +141,11 @@ class Nesting {
     const own = this.#dict(dict.get("Resources"));
     this.#checkLayers(own);
     const resources = own ?? outer;
-    if (!resources || ![...drawing].some((category) => this.#hasDrawings(category, resources.get(category) ?? null))) return 0;
+    if (
+      !resources ||
+      ![...drawing].some((category) => this.#hasDrawings(category, resources.get(category) ?? null))
+    )
+      return 0;
     const instructions = this.#instructionsOf(ref);
     let weight = 0;
     for (const [, name = "", operator = ""] of instructions.matchAll(uses)) {
@@ -136,7 +162,8 @@ class Nesting {
 
   #checkLayers(resources: PdfDict | undefined): void {
     const named = resources?.get("Properties");
-    if (named !== undefined && !this.#isKnown(named)) for (const layer of this.#dict(named)?.values() ?? []) this.#checkExpression(layer);
+    if (named !== undefined && !this.#isKnown(named))
+      for (const layer of this.#dict(named)?.values() ?? []) this.#checkExpression(layer);
   }
 
   /** An expression may name itself, too, and is worked out each time that something is drawn. */
@@ -156,7 +183,9 @@ class Nesting {
     const known = isRef(named) ? this.#drawings.get(named.ref) : undefined;
     if (known !== undefined) return known;
     const has = [...(this.#dict(named)?.values() ?? [])].some((value) =>
-      this.#streamsOf(category, value).some((ref) => this.#weights.has(ref) || !isPicture(this.#dict({ ref, gen: 0 }))),
+      this.#streamsOf(category, value).some(
+        (ref) => this.#weights.has(ref) || !isPicture(this.#dict({ ref, gen: 0 })),
+      ),
     );
     if (isRef(named)) this.#drawings.set(named.ref, has);
     return has;

@@ -70,7 +70,12 @@ export function walkPages(file: PdfFile, mostPages: number): PdfPageTree | Refus
   const layers = new PdfLayers(file, catalog);
   const annotated: AnnotatedPage[] = [];
   const steps: Step[] = [
-    { value: catalog.get("Pages") ?? null, inherited: { media: null, crop: null, resources: null }, path: new Set(), above: undefined },
+    {
+      value: catalog.get("Pages") ?? null,
+      inherited: { media: null, crop: null, resources: null },
+      path: new Set(),
+      above: undefined,
+    },
   ];
   for (let step = steps.pop(); step !== undefined; step = steps.pop()) {
     const dict = file.resolve(step.value);
@@ -94,13 +99,16 @@ export function walkPages(file: PdfFile, mostPages: number): PdfPageTree | Refus
     }
     const ref = isRef(step.value) ? step.value : undefined;
     if (ref && step.path.has(ref.ref)) return refuse("document-damaged");
-    if (nodes.length >= Math.max(fewestNodes, mostPages * nodesPerPage)) return refuse("document-too-large", { nodes: nodes.length });
-    if (steps.length + kids.length > mostPages * nodesPerPage + fewestNodes) return refuse("document-too-large", { pages: kids.length });
+    if (nodes.length >= Math.max(fewestNodes, mostPages * nodesPerPage))
+      return refuse("document-too-large", { nodes: nodes.length });
+    if (steps.length + kids.length > mostPages * nodesPerPage + fewestNodes)
+      return refuse("document-too-large", { pages: kids.length });
     const node: CountedNode = { above: step.above, ref, dict, pages: 0 };
     nodes.push(node);
     const path = ref ? new Set(step.path).add(ref.ref) : step.path;
     if (path.size > deepestTree) return refuse("document-damaged");
-    for (let i = kids.length - 1; i >= 0; i--) steps.push({ value: kids[i] ?? null, inherited, path, above: node });
+    for (let i = kids.length - 1; i >= 0; i--)
+      steps.push({ value: kids[i] ?? null, inherited, path, above: node });
   }
   if (pages.length === 0) return refuse("document-empty");
   const { usesLayers } = checkNesting(file, drawn);
@@ -114,14 +122,20 @@ function listCorrections(
   layerCorrections: readonly Correction[],
 ): Omit<PdfPageTree, "pages"> {
   const counts = nodes.flatMap(({ ref, dict, pages }): Correction[] =>
-    ref && file.resolve(dict.get("Count")) !== pages ? [{ ref, dict: new Map([...dict, ["Count", pages]]) }] : [],
+    ref && file.resolve(dict.get("Count")) !== pages
+      ? [{ ref, dict: new Map([...dict, ["Count", pages]]) }]
+      : [],
   );
   const withAnnotations = (kind: "printed" | "stamps"): Correction[] =>
-    annotated.map(({ ref, dict, annotations }) => ({ ref, dict: new Map([...dict, ["Annots", annotations[kind]]]) }));
+    annotated.map(({ ref, dict, annotations }) => ({
+      ref,
+      dict: new Map([...dict, ["Annots", annotations[kind]]]),
+    }));
   return {
     corrections: [...counts, ...withAnnotations("printed"), ...layerCorrections],
     colorCorrections: withAnnotations("stamps"),
-    needsCorrection: layerCorrections.length > 0 || annotated.some(({ annotations }) => annotations.isRepaired),
+    needsCorrection:
+      layerCorrections.length > 0 || annotated.some(({ annotations }) => annotations.isRepaired),
   };
 }
 
@@ -130,7 +144,11 @@ function listCorrections(
  * What any of them would print is a page here (seen: Ghostscript and poppler print a /Type /Page whose /Kids is empty, or whose /Type is unknown),
  * and a page with branches under it is refused. The root is a node for all of them.
  */
-function kidsOf(file: PdfFile, dict: PdfDict, isRoot: boolean): readonly PdfValue[] | "contradictory" | undefined {
+function kidsOf(
+  file: PdfFile,
+  dict: PdfDict,
+  isRoot: boolean,
+): readonly PdfValue[] | "contradictory" | undefined {
   const kids = file.resolve(dict.get("Kids"));
   if (isRoot) return isArray(kids) ? kids : [];
   if (!isArray(kids)) return undefined;
@@ -143,7 +161,8 @@ function kidsOf(file: PdfFile, dict: PdfDict, isRoot: boolean): readonly PdfValu
 /** A balanced tree of 10 000 pages is 14 deep; a chain of nodes is not a tree. */
 const deepestTree = 256;
 
-const own = (file: PdfFile, dict: PdfDict, key: string): PdfValue | undefined => (dict.has(key) ? file.resolve(dict.get(key)) : undefined);
+const own = (file: PdfFile, dict: PdfDict, key: string): PdfValue | undefined =>
+  dict.has(key) ? file.resolve(dict.get(key)) : undefined;
 
 function findVisibleBox(file: PdfFile, inherited: InheritedBoxes): PageBox {
   const media = readBox(file, inherited.media) ?? { left: 0, bottom: 0, right: 612, top: 792 }; // engines assume Letter

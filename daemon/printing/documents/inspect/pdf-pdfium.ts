@@ -29,7 +29,8 @@ const bgrx = 3;
 const printedAnnotations = 0x01 | 0x800;
 
 /** fpdf_flatten.h. */
-const [flattened, forPrint] = [1, 1];
+const flattened = 1;
+const forPrint = 1;
 
 /** Loads PDFium, which takes about 80 ms and 30 MB: once a process. */
 export async function loadPdfium(): Promise<Pdfium> {
@@ -47,9 +48,12 @@ export async function loadPdfium(): Promise<Pdfium> {
     }
   };
   return {
-    draw: (document, settings, pages) => guarded("gave-up", () => drawDocument(module, document, settings, pages)),
-    picture: (document, settings, page) => guarded(undefined, () => picture(module, document, settings, page)),
-    unlock: (document, password, write) => guarded(unreadable, () => unlock(module, document, password, write)),
+    draw: (document, settings, pages) =>
+      guarded("gave-up", () => drawDocument(module, document, settings, pages)),
+    picture: (document, settings, page) =>
+      guarded(undefined, () => picture(module, document, settings, page)),
+    unlock: (document, password, write) =>
+      guarded(unreadable, () => unlock(module, document, password, write)),
     get spent() {
       return spent;
     },
@@ -57,10 +61,17 @@ export async function loadPdfium(): Promise<Pdfium> {
 }
 
 /** Answers what `use` does with the opened document, or PDFium's number of why it cannot be opened. */
-function withDocument<T>(module: Module, document: HeldDocument, use: (opened: number) => T, password = ""): T | OpenError {
+function withDocument<T>(
+  module: Module,
+  document: HeldDocument,
+  use: (opened: number) => T,
+  password = "",
+): T | OpenError {
   const at = allocate(module, document.length);
   document.copyTo(module.HEAPU8.subarray(at, at + document.length));
-  const opened = withText(module, password, (text) => module._FPDF_LoadMemDocument(at, document.length, text));
+  const opened = withText(module, password, (text) =>
+    module._FPDF_LoadMemDocument(at, document.length, text),
+  );
   if (opened === 0) {
     const error = module._FPDF_GetLastError();
     module.wasmExports.free(at);
@@ -79,12 +90,21 @@ interface OpenError {
 }
 
 const refusalOf = ({ error }: OpenError): Refusal | undefined =>
-  error === wantsPassword ? refuse("document-password-error") : error === wrongFormat ? refuse("document-damaged") : undefined;
+  error === wantsPassword
+    ? refuse("document-password-error")
+    : error === wrongFormat
+      ? refuse("document-damaged")
+      : undefined;
 
 const unreadable = refuse("document-unreadable");
 
 /** Without a password, and open to anybody, it is written as well: that is what was wanted. */
-function unlock(module: Module, document: HeldDocument, password: string, write: (piece: Uint8Array) => void): Refusal | undefined {
+function unlock(
+  module: Module,
+  document: HeldDocument,
+  password: string,
+  write: (piece: Uint8Array) => void,
+): Refusal | undefined {
   const written = withDocument(module, document, (opened) => writeOpen(module, opened, write), password);
   if (typeof written === "object") return refusalOf(written) ?? unreadable;
   return written ? undefined : unreadable;
@@ -103,14 +123,26 @@ function withText<T>(module: Module, text: string, use: (at: number) => T): T {
   }
 }
 
-function picture(module: Module, document: HeldDocument, settings: InspectSettings, page: number): Uint8Array | undefined {
+function picture(
+  module: Module,
+  document: HeldDocument,
+  settings: InspectSettings,
+  page: number,
+): Uint8Array | undefined {
   const drawn = withDocument(module, document, (opened) =>
-    drawPage(module, opened, page - 1, true, settings, ({ pixels, columns, rows }) => pngOf(pixels, columns, rows)),
+    drawPage(module, opened, page - 1, true, settings, ({ pixels, columns, rows }) =>
+      pngOf(pixels, columns, rows),
+    ),
   );
   return drawn instanceof Uint8Array ? drawn : undefined;
 }
 
-function drawDocument(module: Module, document: HeldDocument, settings: InspectSettings, pages: number | undefined): Drawing {
+function drawDocument(
+  module: Module,
+  document: HeldDocument,
+  settings: InspectSettings,
+  pages: number | undefined,
+): Drawing {
   // Form fields have been turned into stamps (pdf-annotations.ts), unless the page tree could not be read.
   const hasForm = pages === undefined;
   const drawn = withDocument(module, document, (opened): Drawing => {
@@ -166,7 +198,13 @@ function drawPage<T>(
       module._FPDFBitmap_FillRect(bitmap, 0, 0, columns, rows, 0xffffffff);
       module._FPDF_RenderPageBitmap(bitmap, page, 0, 0, columns, rows, 0, printedAnnotations);
       // The heap may have grown and moved: look at it only now.
-      return look({ pixels: new Uint8Array(module.HEAPU8.buffer, pixels, columns * rows * 4), columns, rows, width, height });
+      return look({
+        pixels: new Uint8Array(module.HEAPU8.buffer, pixels, columns * rows * 4),
+        columns,
+        rows,
+        width,
+        height,
+      });
     } finally {
       module._FPDFBitmap_Destroy(bitmap);
       module.wasmExports.free(pixels);
@@ -180,10 +218,17 @@ function drawPage<T>(
  * Engines differ in how they mix inks, most of all dark ones: of 252 mixtures poppler sees colour where PDFium's shade is 4 below what counts, and none
  * where it is 26 above. A spot of a millimetre covers a few pixels more or fewer.
  */
-const [closeBelow, closeAbove, closePixels] = [8, 28, 12] as const;
+const closeBelow = 8;
+const closeAbove = 28;
+const closePixels = 12;
 
-function colourOf(pixels: Uint32Array, { colorThreshold, colorPixels }: InspectSettings): Pick<DrawnPage, "color" | "isClose"> {
-  let [coloured, clearly, nearly] = [0, 0, 0];
+function colourOf(
+  pixels: Uint32Array,
+  { colorThreshold, colorPixels }: InspectSettings,
+): Pick<DrawnPage, "color" | "isClose"> {
+  let coloured = 0;
+  let clearly = 0;
+  let nearly = 0;
   for (let i = 0; i < pixels.length; i++) {
     const pixel = pixels[i] as number;
     const b = pixel & 255;

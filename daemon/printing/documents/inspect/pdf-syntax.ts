@@ -1,6 +1,14 @@
 // Parses PDF objects (ISO 32000-1 §7.2–7.3), as far as the page tree needs them. Bytes in, values out; every loop and depth is bounded.
 
-export type PdfValue = null | boolean | number | PdfName | PdfRef | Uint8Array | readonly PdfValue[] | PdfDict;
+export type PdfValue =
+  | null
+  | boolean
+  | number
+  | PdfName
+  | PdfRef
+  | Uint8Array
+  | readonly PdfValue[]
+  | PdfDict;
 export type PdfDict = ReadonlyMap<string, PdfValue>;
 export interface PdfName {
   readonly name: string;
@@ -47,10 +55,14 @@ export const isDict = (value: PdfValue | undefined): value is PdfDict => value i
 /** Says whether a PDF value is an array. */
 export const isArray = (value: PdfValue | undefined): value is readonly PdfValue[] => Array.isArray(value);
 /** Says whether a PDF value is a reference to an object. */
-export const isRef = (value: PdfValue | undefined): value is PdfRef => typeof value === "object" && value !== null && "ref" in value;
+export const isRef = (value: PdfValue | undefined): value is PdfRef =>
+  typeof value === "object" && value !== null && "ref" in value;
 /** Says whether a PDF value is a name; with `name`, that very name. */
 export const isName = (value: PdfValue | undefined, name?: string): value is PdfName =>
-  typeof value === "object" && value !== null && "name" in value && (name === undefined || value.name === name);
+  typeof value === "object" &&
+  value !== null &&
+  "name" in value &&
+  (name === undefined || value.name === name);
 
 /** Real documents nest a handful deep; each level is a call of ours. */
 const deepest = 64;
@@ -58,7 +70,8 @@ const deepest = 64;
 const space = new Set([0, 9, 10, 12, 13, 32]);
 const delimiters = new Set([..."()<>[]{}/%"].map((char) => char.charCodeAt(0)));
 const isSpace = (byte: number | undefined): boolean => byte !== undefined && space.has(byte);
-const isRegular = (byte: number | undefined): byte is number => byte !== undefined && !space.has(byte) && !delimiters.has(byte);
+const isRegular = (byte: number | undefined): byte is number =>
+  byte !== undefined && !space.has(byte) && !delimiters.has(byte);
 const isDigit = (byte: number | undefined): boolean => byte !== undefined && byte >= 0x30 && byte <= 0x39;
 
 /** Reads words and values from the bytes of a PDF, from `at` on. */
@@ -75,7 +88,9 @@ export class PdfScanner {
     for (;;) {
       const byte = this.bytes[this.at];
       if (isSpace(byte)) this.at += 1;
-      else if (byte === 0x25) while (this.at < this.bytes.length && this.bytes[this.at] !== 10 && this.bytes[this.at] !== 13) this.at += 1;
+      else if (byte === 0x25)
+        while (this.at < this.bytes.length && this.bytes[this.at] !== 10 && this.bytes[this.at] !== 13)
+          this.at += 1;
       else return;
     }
   }
@@ -144,9 +159,13 @@ export class PdfScanner {
   #name(): PdfName {
     const start = ++this.at;
     while (isRegular(this.bytes[this.at])) this.at += 1;
-    const raw = Buffer.from(this.bytes.buffer, this.bytes.byteOffset + start, this.at - start).toString("latin1");
+    const raw = Buffer.from(this.bytes.buffer, this.bytes.byteOffset + start, this.at - start).toString(
+      "latin1",
+    );
     return {
-      name: raw.includes("#") ? raw.replace(/#([0-9a-fA-F]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16))) : raw,
+      name: raw.includes("#")
+        ? raw.replace(/#([0-9a-fA-F]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
+        : raw,
     };
   }
 
@@ -179,7 +198,8 @@ export class PdfScanner {
       const key = this.#name().name;
       const value = this.value(depth + 1);
       const before = leadsToPages.has(key) ? entries.get(key) : undefined;
-      if (before !== undefined && writePdf(before) !== writePdf(value)) throw new PdfContradiction(`two values of ${key}`);
+      if (before !== undefined && writePdf(before) !== writePdf(value))
+        throw new PdfContradiction(`two values of ${key}`);
       entries.set(key, value);
     }
   }
@@ -243,7 +263,8 @@ export function writePdf(value: PdfValue): string {
   if (value instanceof Uint8Array) return `<${Buffer.from(value).toString("hex")}>`;
   if (isArray(value)) return `[${value.map(writePdf).join(" ")}]`;
   if (isRef(value)) return `${value.ref} ${value.gen} R`;
-  if (isDict(value)) return `<<${[...value].map(([key, item]) => `${writeName(key)} ${writePdf(item)}`).join(" ")}>>`;
+  if (isDict(value))
+    return `<<${[...value].map(([key, item]) => `${writeName(key)} ${writePdf(item)}`).join(" ")}>>`;
   return writeName(value.name);
 }
 

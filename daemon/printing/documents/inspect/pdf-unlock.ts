@@ -16,10 +16,8 @@ const fileWriteBytes = 8;
 /** `(func (import "e" "f") (export "f") (param i32 i32 i32) (result i32))`: WebAssembly calls only functions of its own kind. */
 const wrapper = new WebAssembly.Module(
   Uint8Array.from([
-    ...[0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0],
-    ...[1, 8, 1, 0x60, 3, 0x7f, 0x7f, 0x7f, 1, 0x7f],
-    ...[2, 7, 1, 1, 0x65, 1, 0x66, 0, 0],
-    ...[7, 5, 1, 1, 0x66, 0, 0],
+    0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0, 1, 8, 1, 0x60, 3, 0x7f, 0x7f, 0x7f, 1, 0x7f, 2, 7, 1, 1, 0x65, 1,
+    0x66, 0, 0, 7, 5, 1, 1, 0x66, 0, 0,
   ]),
 );
 
@@ -30,7 +28,11 @@ interface PdfiumExports {
 }
 
 /** Writes the open copy. Says whether all of it was written. */
-export function writeOpen(module: PDFiumLibrary["module"], opened: number, write: (piece: Uint8Array) => void): boolean {
+export function writeOpen(
+  module: PDFiumLibrary["module"],
+  opened: number,
+  write: (piece: Uint8Array) => void,
+): boolean {
   const { _FPDF_SaveAsCopy: save, wasmExports } = module as unknown as PdfiumExports;
   const table = wasmExports.__indirect_function_table;
   const take = (_to: number, at: number, length: number): number => {

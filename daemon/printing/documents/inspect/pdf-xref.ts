@@ -121,7 +121,8 @@ function readSection(
   if (offset >= source.length) throw new PdfDamage("cross-reference past the end");
   for (let window = firstTableBytes; ; window *= 8) {
     const bytes = source.slice(offset, Math.min(source.length, offset + window));
-    if (!new PdfScanner(bytes).keyword("xref")) return { kind: "stream", trailer: readStreamSection(file, offset, base, entries) };
+    if (!new PdfScanner(bytes).keyword("xref"))
+      return { kind: "stream", trailer: readStreamSection(file, offset, base, entries) };
     try {
       return { kind: "table", trailer: readTable(bytes, base, entries, offset + window >= source.length) };
     } catch (error) {
@@ -131,7 +132,12 @@ function readSection(
 }
 
 /** A table and its trailer. Throws PdfCutShort, with no entry added, when the window may end inside it. */
-function readTable(bytes: Uint8Array, base: number, entries: Map<number, XrefEntry>, whole: boolean): PdfDict {
+function readTable(
+  bytes: Uint8Array,
+  base: number,
+  entries: Map<number, XrefEntry>,
+  whole: boolean,
+): PdfDict {
   const scanner = new PdfScanner(bytes);
   scanner.keyword("xref");
   const found: { ref: number; entry: XrefEntry }[] = [];
@@ -151,7 +157,8 @@ function readTable(bytes: Uint8Array, base: number, entries: Map<number, XrefEnt
       const at = scanner.integer();
       const gen = scanner.integer();
       const kind = scanner.word();
-      if (at === undefined || gen === undefined || (kind !== "n" && kind !== "f")) throw broken("cross-reference entry");
+      if (at === undefined || gen === undefined || (kind !== "n" && kind !== "f"))
+        throw broken("cross-reference entry");
       if (kind === "n") found.push({ ref: from + i, entry: { at: at + base, gen } });
       if (found.length > mostObjects) throw new PdfTooLarge("too many objects");
     }
@@ -163,15 +170,25 @@ function readTable(bytes: Uint8Array, base: number, entries: Map<number, XrefEnt
 }
 
 /** An entry exactly as the standard writes it, "nnnnnnnnnn ggggg n" with one line end before and after; undefined: read it the patient way. */
-function fixedEntry(bytes: Uint8Array, from: number): { at: number; gen: number; used: boolean; end: number } | undefined {
+function fixedEntry(
+  bytes: Uint8Array,
+  from: number,
+): { at: number; gen: number; used: boolean; end: number } | undefined {
   let start = from;
   while (bytes[start] === 32 || bytes[start] === 13 || bytes[start] === 10) start += 1;
   const kind = bytes[start + 17];
-  if (bytes[start + 10] !== 32 || bytes[start + 16] !== 32 || (kind !== 0x6e && kind !== 0x66) || start + 20 > bytes.length)
+  if (
+    bytes[start + 10] !== 32 ||
+    bytes[start + 16] !== 32 ||
+    (kind !== 0x6e && kind !== 0x66) ||
+    start + 20 > bytes.length
+  )
     return undefined;
   const at = digits(bytes, start, 10);
   const gen = digits(bytes, start + 11, 5);
-  return at === undefined || gen === undefined ? undefined : { at, gen, used: kind === 0x6e, end: start + 18 };
+  return at === undefined || gen === undefined
+    ? undefined
+    : { at, gen, used: kind === 0x6e, end: start + 18 };
 }
 
 function digits(bytes: Uint8Array, from: number, count: number): number | undefined {
@@ -184,16 +201,23 @@ function digits(bytes: Uint8Array, from: number, count: number): number | undefi
   return value;
 }
 
-function readStreamSection(file: ObjectReader, offset: number, base: number, entries: Map<number, XrefEntry>): PdfDict {
+function readStreamSection(
+  file: ObjectReader,
+  offset: number,
+  base: number,
+  entries: Map<number, XrefEntry>,
+): PdfDict {
   const { value, streamAt } = file.objectAt(offset);
-  if (!isDict(value) || streamAt === undefined || !isName(value.get("Type"), "XRef")) throw new PdfDamage("cross-reference stream");
+  if (!isDict(value) || streamAt === undefined || !isName(value.get("Type"), "XRef"))
+    throw new PdfDamage("cross-reference stream");
   // Length must be direct here: there is no cross-reference yet to follow.
   if (isRef(value.get("Length"))) throw new PdfDamage("cross-reference length");
   const bytes = file.streamBytes(value, streamAt);
   const widths = numbers(value.get("W"));
   const [w0 = 0, w1 = 0, w2 = 0] = widths;
   const row = w0 + w1 + w2;
-  if (widths.length < 3 || row < 1 || row > 24 || Math.min(w0, w1, w2) < 0) throw new PdfDamage("cross-reference widths");
+  if (widths.length < 3 || row < 1 || row > 24 || Math.min(w0, w1, w2) < 0)
+    throw new PdfDamage("cross-reference widths");
   const size = value.get("Size");
   const index = value.has("Index") ? numbers(value.get("Index")) : [0, typeof size === "number" ? size : 0];
   const field = (at: number, width: number): number => {
@@ -208,7 +232,8 @@ function readStreamSection(file: ObjectReader, offset: number, base: number, ent
       const second = field(at + w0, w1);
       const third = field(at + w0 + w1, w2);
       if (type === 1) add(entries, (index[pair] ?? 0) + i, { at: second + base, gen: third });
-      else if (type === 2) add(entries, (index[pair] ?? 0) + i, { at: 0, gen: 0, pack: second, index: third });
+      else if (type === 2)
+        add(entries, (index[pair] ?? 0) + i, { at: 0, gen: 0, pack: second, index: third });
     }
   }
   return value;
@@ -233,12 +258,16 @@ export function searchXref(file: ObjectReader): Xref {
   let catalog: PdfValue | undefined;
   file.xref = { kind: "searched", entries, trailer, startxref: 0, base: 0 };
   const takeTrailer = (dict: PdfValue): void => {
-    if (isDict(dict)) for (const key of ["Root", "Encrypt", "ID", "Info"]) if (dict.has(key)) trailer.set(key, dict.get(key) ?? null);
+    if (isDict(dict))
+      for (const key of ["Root", "Encrypt", "ID", "Info"])
+        if (dict.has(key)) trailer.set(key, dict.get(key) ?? null);
   };
   for (const found of landmarks(source)) {
     try {
       if (found.ref === undefined) {
-        takeTrailer(new PdfScanner(source.slice(found.at, Math.min(source.length, found.at + pieceBytes))).value());
+        takeTrailer(
+          new PdfScanner(source.slice(found.at, Math.min(source.length, found.at + pieceBytes))).value(),
+        );
         continue;
       }
       if (entries.size >= mostObjects) throw new PdfTooLarge("too many objects");
@@ -257,7 +286,8 @@ export function searchXref(file: ObjectReader): Xref {
   for (const pack of packs) {
     try {
       const refs = [...file.readPack(pack.at, pack.ref, pack.gen).offsets.keys()];
-      for (const [index, ref] of refs.entries()) if (!entries.has(ref)) entries.set(ref, { at: 0, gen: 0, pack: pack.ref, index });
+      for (const [index, ref] of refs.entries())
+        if (!entries.has(ref)) entries.set(ref, { at: 0, gen: 0, pack: pack.ref, index });
     } catch (error) {
       if (!(error instanceof PdfDamage)) throw error;
     }

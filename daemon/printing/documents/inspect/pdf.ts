@@ -43,7 +43,11 @@ export async function inspectPdf(document: HeldDocument, tools: PdfTools): Promi
   }
 }
 
-async function drawPages(document: HeldDocument, tree: PdfPageTree | undefined, tools: PdfTools): Promise<DocumentFacts | Refusal> {
+async function drawPages(
+  document: HeldDocument,
+  tree: PdfPageTree | undefined,
+  tools: PdfTools,
+): Promise<DocumentFacts | Refusal> {
   let refusal: Refusal | undefined;
   let close: DocumentFacts | undefined;
   for (const engine of enginesFor(document, tree?.pages.length, tools)) {
@@ -87,8 +91,10 @@ function readTree(document: HeldDocument, settings: InspectSettings): ReadTree |
     );
     if (absurd >= 0) return refuse("document-too-large", { page: absurd + 1 });
     const { corrections, colorCorrections } = tree;
-    const printUpdate = corrections.length > 0 || file.xref.kind === "searched" ? mendPdf(file, corrections) : undefined;
-    const colorUpdate = colorCorrections.length > 0 ? mendPdf(file, [...corrections, ...colorCorrections]) : printUpdate;
+    const printUpdate =
+      corrections.length > 0 || file.xref.kind === "searched" ? mendPdf(file, corrections) : undefined;
+    const colorUpdate =
+      colorCorrections.length > 0 ? mendPdf(file, [...corrections, ...colorCorrections]) : printUpdate;
     return { tree, printUpdate, colorUpdate };
   } catch (error) {
     if (error instanceof PdfLocked) return refuse("document-password-error");
@@ -107,7 +113,8 @@ const smallPages = 200;
 const smallBytes = 1024 * 1024;
 const pictureBytes = 256 * 1024;
 
-const isSmall = (bytes: number, pages: number): boolean => pages <= smallPages && bytes <= smallBytes && bytes / pages <= pictureBytes;
+const isSmall = (bytes: number, pages: number): boolean =>
+  pages <= smallPages && bytes <= smallBytes && bytes / pages <= pictureBytes;
 
 function enginesFor(document: HeldDocument, pages: number | undefined, tools: PdfTools): PdfEngineName[] {
   const { engine } = tools.settings;
@@ -118,7 +125,12 @@ function enginesFor(document: HeldDocument, pages: number | undefined, tools: Pd
   return isSmall(document.length, pages ?? 1) ? ["pdfium", "poppler"] : ["poppler", "pdfium"];
 }
 
-async function draw(engine: PdfEngineName, document: HeldDocument, tree: PdfPageTree | undefined, tools: PdfTools): Promise<Drawing> {
+async function draw(
+  engine: PdfEngineName,
+  document: HeldDocument,
+  tree: PdfPageTree | undefined,
+  tools: PdfTools,
+): Promise<Drawing> {
   const count = tree?.pages.length;
   const { poppler, settings } = tools;
   let drawing: Drawing = "gave-up";
@@ -127,7 +139,9 @@ async function draw(engine: PdfEngineName, document: HeldDocument, tree: PdfPage
   if (drawing === "gave-up" || isRefusal(drawing)) return drawing;
   return drawing.map((page, i) => {
     const shade = tree?.pages[i]?.annotationShade;
-    return shade === undefined ? page : { ...page, isBlank: false, color: page.color || shade > settings.colorThreshold };
+    return shade === undefined
+      ? page
+      : { ...page, isBlank: false, color: page.color || shade > settings.colorThreshold };
   });
 }
 
@@ -135,7 +149,10 @@ const isAcross = (drawing: Exclude<Drawing, Refusal | "gave-up">): boolean =>
   drawing.filter(({ width, height }) => width > height).length * 2 > drawing.length;
 
 /** Sizes by the tree where it and the drawing agree on the number of pages, else as drawn. */
-function pagesOf(drawing: Exclude<Drawing, Refusal | "gave-up">, tree: PdfPageTree | undefined): Pick<DocumentFacts, "pages" | "odd"> {
+function pagesOf(
+  drawing: Exclude<Drawing, Refusal | "gave-up">,
+  tree: PdfPageTree | undefined,
+): Pick<DocumentFacts, "pages" | "odd"> {
   const known = tree?.pages.length === drawing.length ? tree.pages : undefined;
   const sizes = new OddSizes();
   const pages = drawing.map(({ color, width, height }, i): Page => {

@@ -60,7 +60,9 @@ const pwgDialect: RasterDialect = {
   engine: "pwg-raster",
   fileHeaderBytes: 4,
   readFile: (header) =>
-    header[0] === 0x52 && header[1] === 0x61 && header[2] === 0x53 && header[3] === 0x32 ? undefined : refuse("document-damaged"),
+    header[0] === 0x52 && header[1] === 0x61 && header[2] === 0x53 && header[3] === 0x32
+      ? undefined
+      : refuse("document-damaged"),
   pageHeaderBytes: 1796,
   readPage,
   fillsLines: false,
@@ -74,7 +76,8 @@ function readPage(header: Uint8Array, isEven: boolean): RasterPage | Refusal {
   if (at("colorOrder") !== 0) return refuse("document-unreadable", { colorOrder: at("colorOrder") });
   const bits = at("bitsPerColor");
   const fits =
-    at("bitsPerPixel") === bits * space.samples && (bits === 8 || bits === 16 || (space.color === "gray" && [1, 2, 4].includes(bits)));
+    at("bitsPerPixel") === bits * space.samples &&
+    (bits === 8 || bits === 16 || (space.color === "gray" && [1, 2, 4].includes(bits)));
   if (!fits) return refuse("document-unreadable", { bitsPerPixel: at("bitsPerPixel") });
   const width = at("width");
   const unitBytes = Math.max(1, at("bitsPerPixel") / 8);
@@ -83,7 +86,8 @@ function readPage(header: Uint8Array, isEven: boolean): RasterPage | Refusal {
   const dpiX = at("resolutionX");
   const dpiY = at("resolutionY");
   const points = at("pageWidth") > 0 && at("pageHeight") > 0;
-  const direction = (field: "crossFeedTransform" | "feedTransform"): 1 | -1 => (view.getInt32(pwgOffsets[field]) === -1 ? -1 : 1);
+  const direction = (field: "crossFeedTransform" | "feedTransform"): 1 | -1 =>
+    view.getInt32(pwgOffsets[field]) === -1 ? -1 : 1;
   const transform = [direction("crossFeedTransform"), direction("feedTransform")] as const;
   // Some programs write the transform of backs into the headers of fronts, too.
   const isTurned = isEven && at("duplex") !== 0 && transform.includes(-1);
@@ -100,7 +104,8 @@ function readPage(header: Uint8Array, isEven: boolean): RasterPage | Refusal {
     unitBytes,
     unitsPerLine: bytesPerLine / unitBytes,
     size: points ? [at("pageWidth"), at("pageHeight")] : [(width * 72) / dpiX, (at("height") * 72) / dpiY],
-    sides: at("duplex") === 0 ? "one-sided" : at("tumble") === 0 ? "two-sided-long-edge" : "two-sided-short-edge",
+    sides:
+      at("duplex") === 0 ? "one-sided" : at("tumble") === 0 ? "two-sided-long-edge" : "two-sided-short-edge",
     copies: Math.min(Math.max(1, at("numCopies")), mostCopiesInside),
     ...(isTurned ? { transform } : {}),
   };

@@ -34,7 +34,10 @@ export class RasterSurvey {
   facts(): RasterFacts {
     const [dpi, otherDpi] = this.#resolutions;
     const sides = this.#sides ?? "one-sided";
-    const repeats = Math.max(countCollated(this.#checksums), countUncollated(this.#checksums, sides === "one-sided" ? 1 : 2));
+    const repeats = Math.max(
+      countCollated(this.#checksums),
+      countUncollated(this.#checksums, sides === "one-sided" ? 1 : 2),
+    );
     return {
       ...(dpi !== undefined && otherDpi === undefined ? { dpi } : {}),
       types: [...this.#types],
@@ -49,7 +52,8 @@ export class RasterSurvey {
 /** Counts how often the shortest run of pages follows itself: 3 for A B A B A B. */
 function countCollated(pages: readonly number[]): number {
   for (let length = 1; length <= pages.length / 2; length++)
-    if (pages.length % length === 0 && pages.every((page, i) => page === pages[i % length])) return pages.length / length;
+    if (pages.length % length === 0 && pages.every((page, i) => page === pages[i % length]))
+      return pages.length / length;
   return 1;
 }
 
@@ -58,8 +62,10 @@ function countUncollated(pages: readonly number[], pagesPerSheet: number): numbe
   if (pages.length % pagesPerSheet !== 0) return 1;
   let count = pages.length / pagesPerSheet;
   for (let i = pagesPerSheet; i < pages.length; i++)
-    if (pages[i] !== pages[i - pagesPerSheet]) count = greatestCommonDivisor(count, Math.floor(i / pagesPerSheet));
+    if (pages[i] !== pages[i - pagesPerSheet])
+      count = greatestCommonDivisor(count, Math.floor(i / pagesPerSheet));
   return count;
 }
 
-const greatestCommonDivisor = (a: number, b: number): number => (b === 0 ? a : greatestCommonDivisor(b, a % b));
+const greatestCommonDivisor = (a: number, b: number): number =>
+  b === 0 ? a : greatestCommonDivisor(b, a % b);

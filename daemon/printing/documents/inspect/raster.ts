@@ -68,7 +68,11 @@ const longestLineBytes = 2_500_000;
 export type Drawing = (page: RasterPage, header: Uint8Array) => Cells | undefined;
 
 /** Creates a streaming decoder for one dialect of raster, which finds pages, their colour, copies and sides. */
-export function createRasterDecoder(dialect: RasterDialect, limits: RasterLimits, drawing?: Drawing): RasterDecoder {
+export function createRasterDecoder(
+  dialect: RasterDialect,
+  limits: RasterLimits,
+  drawing?: Drawing,
+): RasterDecoder {
   let rest: Uint8Array = new Uint8Array(0);
   let fileSeen = false;
   let lines: LineDecoder | undefined;
@@ -87,7 +91,11 @@ export function createRasterDecoder(dialect: RasterDialect, limits: RasterLimits
     if (absurd) return absurd;
     header = page;
     checksum = 0;
-    const cells = drawing ? drawing(page, bytes) : page.color === "gray" ? undefined : createCells(page, limits);
+    const cells = drawing
+      ? drawing(page, bytes)
+      : page.color === "gray"
+        ? undefined
+        : createCells(page, limits);
     lines = createLineDecoder(page, dialect.fillsLines, cells);
     return undefined;
   };
@@ -127,10 +135,18 @@ export function createRasterDecoder(dialect: RasterDialect, limits: RasterLimits
     },
     finish() {
       if (refusal) return refusal;
-      if (!fileSeen || lines !== undefined || rest.length > 0) return refuse("document-damaged", { page: pages.length + 1 });
+      if (!fileSeen || lines !== undefined || rest.length > 0)
+        return refuse("document-damaged", { page: pages.length + 1 });
       if (pages.length === 0) return refuse("document-empty");
       const raster = survey.facts();
-      return { pages, ...sizes.facts, copiesInside: raster.copies, sidesInside: raster.sides, raster, engine: dialect.engine };
+      return {
+        pages,
+        ...sizes.facts,
+        copiesInside: raster.copies,
+        sidesInside: raster.sides,
+        raster,
+        engine: dialect.engine,
+      };
     },
   };
 }
@@ -144,7 +160,8 @@ function join(a: Uint8Array, b: Uint8Array): Uint8Array {
 
 function checkPage(page: RasterPage, limits: RasterLimits): Refusal | undefined {
   if (page.width < 1 || page.height < 1 || page.dpiX < 1 || page.dpiY < 1) return refuse("document-damaged");
-  const pixels = (page.width / Math.max(1, page.dpiX / limits.dpi)) * (page.height / Math.max(1, page.dpiY / limits.dpi));
+  const pixels =
+    (page.width / Math.max(1, page.dpiX / limits.dpi)) * (page.height / Math.max(1, page.dpiY / limits.dpi));
   if (pixels > limits.mostPagePixels || page.unitsPerLine * page.unitBytes > longestLineBytes)
     return refuse("document-too-large", { pixels: Math.round(pixels) });
   return undefined;
@@ -193,7 +210,8 @@ function createLineDecoder(page: RasterPage, fillsLines: boolean, cells: Cells |
           const length = same ? unitBytes : count * unitBytes;
           if (end - at < 1 + length) return at;
           if (unit + count > unitsPerLine) damaged = true;
-          else if (cells) same ? cells.run(bytes, at + 1, unit, count) : cells.literal(bytes, at + 1, unit, count);
+          else if (cells)
+            same ? cells.run(bytes, at + 1, unit, count) : cells.literal(bytes, at + 1, unit, count);
           at += 1 + length;
           unit += count;
         }
@@ -293,7 +311,8 @@ function createCells(page: RasterPage, rule: ColorRule): Cells {
         const bandEnd = Math.min(until, page.height);
         const lines = Math.min(bandEnd, line + repeat) - from;
         if (lineDirty) {
-          for (let i = 0; i < bandSums.length; i++) bandSums[i] = (bandSums[i] ?? 0) + (lineSums[i] ?? 0) * lines;
+          for (let i = 0; i < bandSums.length; i++)
+            bandSums[i] = (bandSums[i] ?? 0) + (lineSums[i] ?? 0) * lines;
           bandDirty = true;
         }
         bandLines += lines;

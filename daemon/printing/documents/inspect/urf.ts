@@ -31,7 +31,8 @@ export const urfColorSpaces: ReadonlyMap<number, ColorSpace> = new Map([
 const urfDialect: RasterDialect = {
   engine: "urf",
   fileHeaderBytes: 12,
-  readFile: (header) => (magic.every((byte, i) => header[i] === byte) ? undefined : refuse("document-damaged")),
+  readFile: (header) =>
+    magic.every((byte, i) => header[i] === byte) ? undefined : refuse("document-damaged"),
   pageHeaderBytes: 32,
   readPage,
   fillsLines: true,
@@ -65,4 +66,5 @@ function readPage(header: Uint8Array): RasterPage | Refusal {
   };
 }
 
-const sidesOf = (duplex: number): Sides => (duplex === 3 ? "two-sided-long-edge" : duplex === 2 ? "two-sided-short-edge" : "one-sided");
+const sidesOf = (duplex: number): Sides =>
+  duplex === 3 ? "two-sided-long-edge" : duplex === 2 ? "two-sided-short-edge" : "one-sided";

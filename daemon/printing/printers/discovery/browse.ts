@@ -17,16 +17,24 @@ interface BrowseDeps {
 }
 
 /** Lists the printers that answer a question by multicast DNS. */
-export async function browse({ clock, log }: BrowseDeps, interfaces: SearchedInterfaces): Promise<AnnouncedPrinter[]> {
+export async function browse(
+  { clock, log }: BrowseDeps,
+  interfaces: SearchedInterfaces,
+): Promise<AnnouncedPrinter[]> {
   const heard = new Announcements();
   // One socket for each interface: a question sent without one leaves by the default route only.
   const lines = await Promise.all(
     interfaces().map(async ({ address }): Promise<MulticastDNS> => {
-      const line = await openLine(createSocket({ type: "udp4", reuseAddr: true }), { interface: address, bind: "0.0.0.0" });
+      const line = await openLine(createSocket({ type: "udp4", reuseAddr: true }), {
+        interface: address,
+        bind: "0.0.0.0",
+      });
       const note = (error: unknown): void => log.debug("no multicast here", { address, error });
       line.on("error", note);
       line.on("warning", note);
-      line.on("response", ({ answers = [], additionals = [] }, { address: from }) => heard.add([...answers, ...additionals], from));
+      line.on("response", ({ answers = [], additionals = [] }, { address: from }) =>
+        heard.add([...answers, ...additionals], from),
+      );
       return line;
     }),
   );
@@ -63,7 +71,8 @@ export async function openLine(socket: Socket, options: Options = {}): Promise<M
 }
 
 /** RFC 1035 §4.1: the head with four counts; a question has at least 5 octets, a record 11. */
-const [headBytes, leastBytes] = [12, 5];
+const headBytes = 12;
+const leastBytes = 5;
 
 function holdsItsRecords(packet: Buffer): boolean {
   if (packet.length < headBytes) return false;

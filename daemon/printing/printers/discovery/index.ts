@@ -31,7 +31,13 @@ interface DiscoveryDeps extends SnmpDeps {
 }
 
 /** Creates the search for printers over USB, DNS-SD and SNMP. */
-export function createDiscovery({ log, usb, interfaces, readers = () => [], ...snmp }: DiscoveryDeps): Discovery {
+export function createDiscovery({
+  log,
+  usb,
+  interfaces,
+  readers = () => [],
+  ...snmp
+}: DiscoveryDeps): Discovery {
   const { clock } = snmp;
   let looking: Promise<readonly AnnouncedPrinter[]> | undefined;
   const searchedOn = async (on: SearchedInterfaces): Promise<readonly AnnouncedPrinter[]> => [

@@ -25,7 +25,8 @@ const paths = ["ipp/print", "ipp/printer", "ipp", "printer", ""];
 /** The addresses to try, the likeliest first, in rounds; undefined: nothing that could be an address. */
 export function candidates(typed: string): readonly (readonly string[])[] | undefined {
   const text = typed.trim().replace(/^https?:\/\//i, "");
-  if (/^(socket|lpd):\/\//i.test(text)) return URL.canParse(text) && new URL(text).hostname !== "" ? [[text]] : undefined;
+  if (/^(socket|lpd):\/\//i.test(text))
+    return URL.canParse(text) && new URL(text).hostname !== "" ? [[text]] : undefined;
   if (/^usb:/i.test(text)) return [[text]];
   if (/^ipps?:\/\//i.test(text)) {
     if (!URL.canParse(text)) return undefined;
@@ -33,7 +34,13 @@ export function candidates(typed: string): readonly (readonly string[])[] | unde
   }
   const bare = text.replace(/\/.*$/s, "");
   const host = /^[0-9a-f:]+:[0-9a-f:]*$/i.test(bare) && bare.split(":").length > 2 ? `[${bare}]` : bare;
-  if (host === "" || /[\s@?#]/.test(host) || !URL.canParse(`http://${host}`) || new URL(`http://${host}`).hostname === "") return undefined;
+  if (
+    host === "" ||
+    /[\s@?#]/.test(host) ||
+    !URL.canParse(`http://${host}`) ||
+    new URL(`http://${host}`).hostname === ""
+  )
+    return undefined;
   const both = (path: string): string[] => [`ipps://${host}/${path}`, `ipp://${host}/${path}`];
   const [first = "", ...others] = paths;
   // Older ones, which speak no IPP, take documents on a port of their own.
@@ -42,7 +49,10 @@ export function candidates(typed: string): readonly (readonly string[])[] | unde
 }
 
 /** Tries a round at a time and ends with the first that prints; with TLS where both do. What said no is told, too. */
-export async function probeAddress(rounds: readonly (readonly string[])[], deps: ProbeDeps): Promise<ProbedAddress[]> {
+export async function probeAddress(
+  rounds: readonly (readonly string[])[],
+  deps: ProbeDeps,
+): Promise<ProbedAddress[]> {
   const heard: ProbedAddress[] = [];
   let silent = false;
   for (const round of rounds) {
@@ -60,7 +70,10 @@ export async function probeAddress(rounds: readonly (readonly string[])[], deps:
 /** `named`: a person gave this very address as a printer's, so one that takes a connection and says nothing is believed to be one. */
 async function ask(uri: string, deps: ProbeDeps, named: boolean): Promise<ProbedAddress> {
   // The certificate is held to once the printer is added: nothing is sent yet.
-  const device = openPrinter(uri, { ...deps, trust: { accept: async () => true, forget: async () => undefined } });
+  const device = openPrinter(uri, {
+    ...deps,
+    trust: { accept: async () => true, forget: async () => undefined },
+  });
   if (isRefusal(device)) return { uri, trouble: "printer-unreachable" };
   try {
     const { makeModel, color, duplex, askedAt } = await device.capabilities(deps.clock.timeout(limitMs));

@@ -62,16 +62,22 @@ export class Announcements {
 
   #point({ name, ttl, data }: DnsRecord, from: string): void {
     const service = services.find(({ type }) => type === name.toLowerCase());
-    if (service === undefined || typeof data !== "string" || !data.toLowerCase().endsWith(`.${service.type}`)) return;
+    if (service === undefined || typeof data !== "string" || !data.toLowerCase().endsWith(`.${service.type}`))
+      return;
     const key = data.toLowerCase();
     if (ttl === 0) this.#instances.delete(key);
     else if (!this.#instances.has(key) && this.#instances.size < mostInstances)
-      this.#instances.set(key, { name: clean(data.slice(0, -service.type.length - 1)), scheme: service.scheme, from });
+      this.#instances.set(key, {
+        name: clean(data.slice(0, -service.type.length - 1)),
+        scheme: service.scheme,
+        from,
+      });
   }
 
   #tell({ name, type, data }: DnsRecord, from: string): void {
     const key = name.toLowerCase();
-    if (type === "A" && typeof data === "string" && this.#hosts.size < mostInstances) this.#hosts.set(key, data);
+    if (type === "A" && typeof data === "string" && this.#hosts.size < mostInstances)
+      this.#hosts.set(key, data);
     const instance = this.#instances.get(key);
     if (instance === undefined) return;
     if (type === "SRV") {
@@ -115,8 +121,10 @@ export class Announcements {
     const path = (facts?.get("rp") ?? "ipp/print").replace(/^\/+/, "");
     const uri = `${scheme}://${host.includes(":") ? `[${host}]` : host}${server.port === 631 ? "" : `:${server.port}`}/${path}`;
     if (!URL.canParse(uri)) return undefined;
-    const [model, place] = [clean(facts?.get("ty") ?? ""), clean(facts?.get("note") ?? "")];
-    const [color, duplex] = [yesNo(facts?.get("color")), yesNo(facts?.get("duplex"))];
+    const model = clean(facts?.get("ty") ?? "");
+    const place = clean(facts?.get("note") ?? "");
+    const color = yesNo(facts?.get("color"));
+    const duplex = yesNo(facts?.get("duplex"));
     return {
       name: name === "" ? host : name,
       uri,
@@ -129,21 +137,26 @@ export class Announcements {
 
 function serverOf(data: unknown): Instance["server"] {
   const { target, port } = (data ?? {}) as { target?: unknown; port?: unknown };
-  return typeof target === "string" && typeof port === "number" && port > 0 ? { host: target.toLowerCase(), port } : undefined;
+  return typeof target === "string" && typeof port === "number" && port > 0
+    ? { host: target.toLowerCase(), port }
+    : undefined;
 }
 
 /** RFC 6763 §6.4: keys without case, the first of each counts. */
 function factsOf(data: unknown): ReadonlyMap<string, string> {
   const facts = new Map<string, string>();
   for (const part of Array.isArray(data) ? data : [data]) {
-    const [, key, value] = /^([^=]+)=(.*)$/s.exec(Buffer.isBuffer(part) ? part.toString("utf8") : String(part ?? "")) ?? [];
-    if (key !== undefined && value !== undefined && !facts.has(key.toLowerCase())) facts.set(key.toLowerCase(), value);
+    const [, key, value] =
+      /^([^=]+)=(.*)$/s.exec(Buffer.isBuffer(part) ? part.toString("utf8") : String(part ?? "")) ?? [];
+    if (key !== undefined && value !== undefined && !facts.has(key.toLowerCase()))
+      facts.set(key.toLowerCase(), value);
   }
   return facts;
 }
 
 /** T, F, U: yes, no, unknown. */
-const yesNo = (value: string | undefined): boolean | undefined => (value === "T" ? true : value === "F" ? false : undefined);
+const yesNo = (value: string | undefined): boolean | undefined =>
+  value === "T" ? true : value === "F" ? false : undefined;
 
 const clean = (text: string): string =>
   text

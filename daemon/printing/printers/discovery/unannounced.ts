@@ -14,15 +14,21 @@ export async function unannounced(
   deps: ProbeDeps,
 ): Promise<AnnouncedPrinter[]> {
   const known = new Set(announced.map(({ uri }) => new URL(uri.replace(/^ipps?:/, "http:")).hostname));
-  const found = await Promise.all(answering.filter(({ address }) => !known.has(address)).map((printer) => addressed(printer, deps)));
+  const found = await Promise.all(
+    answering.filter(({ address }) => !known.has(address)).map((printer) => addressed(printer, deps)),
+  );
   return found.filter((printer) => printer !== undefined);
 }
 
-async function addressed({ address, model, place }: AnsweringPrinter, deps: ProbeDeps): Promise<AnnouncedPrinter | undefined> {
+async function addressed(
+  { address, model, place }: AnsweringPrinter,
+  deps: ProbeDeps,
+): Promise<AnnouncedPrinter | undefined> {
   // That it is a printer is known, so port 9100 is believed where it takes a connection and says nothing.
   const rounds = [candidates(address) ?? [], [[`socket://${address}`]]];
   let heard: ProbedAddress | undefined;
-  for (const round of rounds) heard ??= (await probeAddress(round, deps)).find(({ printer }) => printer !== undefined);
+  for (const round of rounds)
+    heard ??= (await probeAddress(round, deps)).find(({ printer }) => printer !== undefined);
   if (heard?.printer === undefined) return undefined;
   const { uri, printer } = heard;
   const name = printer.makeModel || model;

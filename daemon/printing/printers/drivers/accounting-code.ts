@@ -35,5 +35,8 @@ export const postScriptCodeLine = ({ make, code }: AccountingCode): string | und
 export function ippCodeAttributes(accounting: AccountingCode | undefined): readonly Attribute[] {
   if (accounting === undefined) return [];
   const { make, code, account = make === "xerox" ? undefined : code } = accounting;
-  return [nameValue("job-accounting-user-id", code), ...(account === undefined ? [] : [nameValue("job-account-id", account)])];
+  return [
+    nameValue("job-accounting-user-id", code),
+    ...(account === undefined ? [] : [nameValue("job-account-id", account)]),
+  ];
 }

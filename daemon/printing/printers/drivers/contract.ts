@@ -89,5 +89,9 @@ export interface PrinterDevice {
    * answered: then no byte left, and `sent` is false. `final: "unknown"` when the device answers and cannot tell, or was lost again while it
    * printed. Throws Fault printer-failed while the device cannot be reached at all: ask again.
    */
-  recall(reference: ReservationId, handle: string | undefined, following: Pick<JobWatcher, "progress" | "signal">): Promise<Evidence>;
+  recall(
+    reference: ReservationId,
+    handle: string | undefined,
+    following: Pick<JobWatcher, "progress" | "signal">,
+  ): Promise<Evidence>;
 }

@@ -9,10 +9,23 @@ export const isCountedPath = (pathname: string): boolean => /^\/[^/]+\/[^/]+$/.t
 /** Creates a device that is always idle, takes no format, and fails every print. */
 export function createCountedPrinter(clock: Clock): PrinterDevice {
   const notHere = (): Promise<never> =>
-    Promise.reject(new Fault("printer-failed", "this printer is only counted", { retry: "never", trouble: "printer-cannot" }));
+    Promise.reject(
+      new Fault("printer-failed", "this printer is only counted", {
+        retry: "never",
+        trouble: "printer-cannot",
+      }),
+    );
   return {
     // Without a format it takes no document.
-    capabilities: async () => ({ makeModel: "", formats: [], color: true, duplex: true, copies: 1, media: [], askedAt: clock.now() }),
+    capabilities: async () => ({
+      makeModel: "",
+      formats: [],
+      color: true,
+      duplex: true,
+      copies: 1,
+      media: [],
+      askedAt: clock.now(),
+    }),
     status: async () => ({ state: "idle", reasons: [] }),
     print: notHere,
     recall: notHere,

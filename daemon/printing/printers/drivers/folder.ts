@@ -93,10 +93,17 @@ async function prepare(directory: string): Promise<void> {
 /** References are derived from ids; this keeps any other text from naming a place outside the folder. */
 const isFileName = (text: string): boolean => /^[A-Za-z0-9][A-Za-z0-9._-]{0,200}$/.test(text);
 
-async function print(directory: string, deps: FolderDeps, order: PrintOrder, following: JobWatcher): Promise<Evidence> {
+async function print(
+  directory: string,
+  deps: FolderDeps,
+  order: PrintOrder,
+  following: JobWatcher,
+): Promise<Evidence> {
   const ending = endings[order.format];
-  if (ending === undefined) throw new Fault("printer-failed", `a folder printer does not take ${order.format}`, { retry: "never" });
-  if (!isFileName(order.reference)) throw new Fault("printer-failed", "the job's reference is no file name", { retry: "never" });
+  if (ending === undefined)
+    throw new Fault("printer-failed", `a folder printer does not take ${order.format}`, { retry: "never" });
+  if (!isFileName(order.reference))
+    throw new Fault("printer-failed", "the job's reference is no file name", { retry: "never" });
   await prepare(directory);
   deps.controls?.status();
   const name = `${order.reference}.${ending}`;
@@ -114,7 +121,10 @@ async function print(directory: string, deps: FolderDeps, order: PrintOrder, fol
     return await evidenceOf(directory, order.reference, final);
   } catch (error) {
     const reasons = [following.signal.aborted ? "job-canceled-by-user" : reasonOf(error)];
-    return { ...(await evidenceOf(directory, order.reference, following.signal.aborted ? "canceled" : "aborted")), reasons };
+    return {
+      ...(await evidenceOf(directory, order.reference, following.signal.aborted ? "canceled" : "aborted")),
+      reasons,
+    };
   } finally {
     await log?.close().catch(() => undefined);
   }
@@ -163,9 +173,13 @@ async function comeOut(
   const sheetsOfCopy = duplex ? Math.ceil(sides / 2) : sides;
   let out = 0;
   while (out < impressions && !following.signal.aborted) {
-    await controls?.turn((reasons) => following.progress({ state: "stopped", impressions: out, reasons }), following.signal);
+    await controls?.turn(
+      (reasons) => following.progress({ state: "stopped", impressions: out, reasons }),
+      following.signal,
+    );
     if (following.signal.aborted) break;
-    const [copy, side] = [Math.floor(out / sides), out % sides];
+    const copy = Math.floor(out / sides);
+    const side = out % sides;
     const sheet = copy * sheetsOfCopy + (duplex ? Math.floor(side / 2) : side) + 1;
     out += 1;
     await log.append({
@@ -185,17 +199,31 @@ async function comeOut(
 }
 
 /** After a failed write too, the log itself is asked: its lines are this printer's paper. */
-async function evidenceOf(directory: string, reference: ReservationId, final: Evidence["final"]): Promise<Evidence> {
+async function evidenceOf(
+  directory: string,
+  reference: ReservationId,
+  final: Evidence["final"],
+): Promise<Evidence> {
   try {
     const came = await whatCame(directory, reference);
-    return { source: "paper-log", final: came?.final ?? final, impressions: came?.impressions ?? 0, sheets: came?.sheets ?? 0, sent: true };
+    return {
+      source: "paper-log",
+      final: came?.final ?? final,
+      impressions: came?.impressions ?? 0,
+      sheets: came?.sheets ?? 0,
+      sent: true,
+    };
   } catch {
     return { source: "paper-log", final: "unknown", sent: true };
   }
 }
 
 /** The folder printed inside the process that died: a job without its last line was cut off at the last page that came out. */
-async function recall(directory: string, reference: ReservationId, handle: string | undefined): Promise<Evidence> {
+async function recall(
+  directory: string,
+  reference: ReservationId,
+  handle: string | undefined,
+): Promise<Evidence> {
   if (handle === undefined) return { source: "paper-log", final: "aborted", impressions: 0, sent: false };
   if (!(await exists(directory))) return { source: "paper-log", final: "unknown", sent: true };
   return evidenceOf(directory, reference, "aborted");

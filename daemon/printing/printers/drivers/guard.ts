@@ -22,7 +22,9 @@ const neverWebPorts: readonly number[] = [
  * Ports for raw documents: 9100 and those beside it, of machines with several printers; 4010 to 4030, 5503 and 35 of old print servers
  * (CUPS lists them); LPD's. Databases and caches listen elsewhere, and would take a document's lines for commands.
  */
-const barePorts: readonly number[] = [35, 515, 4010, 4020, 4030, 5503, 9100, 9101, 9102, 9103, 9104, 9105, 9106, 9107];
+const barePorts: readonly number[] = [
+  35, 515, 4010, 4020, 4030, 5503, 9100, 9101, 9102, 9103, 9104, 9105, 9106, 9107,
+];
 
 const everywhere = new BlockList();
 everywhere.addSubnet("0.0.0.0", 0);
@@ -33,7 +35,8 @@ everywhere.addSubnet("::", 0, "ipv6");
  * server.
  */
 function addNowhere(list: BlockList): void {
-  for (const address of ["169.254.169.254", "169.254.170.2", "169.254.170.23", "100.100.100.200"]) list.addAddress(address);
+  for (const address of ["169.254.169.254", "169.254.170.2", "169.254.170.23", "100.100.100.200"])
+    list.addAddress(address);
   list.addSubnet("fd00:ec2::", 32, "ipv6");
   list.addSubnet("224.0.0.0", 3);
   list.addSubnet("ff00::", 8, "ipv6");
@@ -81,8 +84,11 @@ export class Guard {
     list.addSubnet("0.0.0.0", 8);
     list.addSubnet("127.0.0.0", 8);
     list.addSubnet("::", 127, "ipv6");
-    const own = Object.values(networkInterfaces()).flatMap((all) => (all ?? []).map(({ address }) => address));
-    for (const address of [...own, ...boxes.map(({ host }) => host)]) if (isIP(address)) list.addAddress(address, family(address));
+    const own = Object.values(networkInterfaces()).flatMap((all) =>
+      (all ?? []).map(({ address }) => address),
+    );
+    for (const address of [...own, ...boxes.map(({ host }) => host)])
+      if (isIP(address)) list.addAddress(address, family(address));
     return list;
   }
 
@@ -90,11 +96,15 @@ export class Guard {
    * Reason why the address cannot be a printer's, as far as that is known before its name is looked up. `bare`: documents go there raw, not
    * over IPP.
    */
-  refuses({ host, port }: HostAndPort, bare: boolean): "own-address" | "no-printer" | "other-port" | undefined {
+  refuses(
+    { host, port }: HostAndPort,
+    bare: boolean,
+  ): "own-address" | "no-printer" | "other-port" | undefined {
     if (host === "") return undefined;
     const address = host === "localhost" ? "127.0.0.1" : host;
     const list = this.at(port);
-    if (list === everywhere || (isIP(address) !== 0 && nowhere.check(address, family(address)))) return "no-printer";
+    if (list === everywhere || (isIP(address) !== 0 && nowhere.check(address, family(address))))
+      return "no-printer";
     // Boxes may know each other by names.
     const isBox = list !== nowhere && this.#boxes().some((box) => box.host === address.toLowerCase());
     if (isBox || (isIP(address) !== 0 && list.check(address, family(address)))) return "own-address";
@@ -114,9 +124,16 @@ interface GuardParts {
 
 /** Builds the guard from ledger and settings; listeners whose ports are chosen as they open are added then. */
 export function guardOf({ accounting, config: { listen, cluster, printers } }: GuardParts): Guard {
-  const boxes = (): HostAndPort[] => accounting.ask({ name: "boxes" }).flatMap(({ addresses = [] }) => addresses.map(placeOf));
+  const boxes = (): HostAndPort[] =>
+    accounting.ask({ name: "boxes" }).flatMap(({ addresses = [] }) => addresses.map(placeOf));
   const guard = new Guard(boxes, printers.ports);
-  guard.listens([listen.lpd?.port, listen.raw?.port, cluster.listen.port, cluster.etcdPeers.port, cluster.etcdClient]);
+  guard.listens([
+    listen.lpd?.port,
+    listen.raw?.port,
+    cluster.listen.port,
+    cluster.etcdPeers.port,
+    cluster.etcdClient,
+  ]);
   return guard;
 }
 
@@ -125,7 +142,9 @@ export function refusesFolder(uri: string, data: string): Refusal | undefined {
   const { protocol, pathname } = new URL(uri);
   if (protocol !== "folder:" && protocol !== "simulated:") return undefined;
   const folder = resolve(decodeURIComponent(pathname));
-  const inside = ["secrets", "spool", "store"].some((name) => `${folder}${sep}`.startsWith(`${resolve(data, name)}${sep}`));
+  const inside = ["secrets", "spool", "store"].some((name) =>
+    `${folder}${sep}`.startsWith(`${resolve(data, name)}${sep}`),
+  );
   if (inside || folder === resolve(data)) return refuse("bad-input", { field: "uri", detail: "own-data" });
   // A folder printer makes its own directory, and none above it.
   return existsSync(dirname(folder))

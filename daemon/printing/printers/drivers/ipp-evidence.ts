@@ -17,7 +17,11 @@ interface Counter {
   readonly wentBack: boolean;
 }
 
-export const nothingSeen: ReadingSummary = { last: undefined, impressions: { wentBack: false }, sheets: { wentBack: false } };
+export const nothingSeen: ReadingSummary = {
+  last: undefined,
+  impressions: { wentBack: false },
+  sheets: { wentBack: false },
+};
 
 /** Adds a reading of a job to the summary of those before. */
 export const see = (seen: ReadingSummary, reading: JobReading): ReadingSummary => ({
@@ -28,7 +32,11 @@ export const see = (seen: ReadingSummary, reading: JobReading): ReadingSummary =
 
 function counted(before: Counter, now: number | undefined): Counter {
   if (now === undefined) return before;
-  return { last: now, highest: Math.max(before.highest ?? 0, now), wentBack: before.wentBack || now < (before.last ?? 0) };
+  return {
+    last: now,
+    highest: Math.max(before.highest ?? 0, now),
+    wentBack: before.wentBack || now < (before.last ?? 0),
+  };
 }
 
 /**
@@ -47,7 +55,8 @@ const settled = ({ last, highest }: Counter): number | undefined =>
 
 /** Turns the readings of a job into evidence. `keeps`: the printer was asked to drop the job, and has it still. */
 export function evidenceOf(seen: ReadingSummary, final: FinalState, sent: boolean, keeps = false): Evidence {
-  const [impressions, sheets] = [settled(seen.impressions), settled(seen.sheets)];
+  const impressions = settled(seen.impressions);
+  const sheets = settled(seen.sheets);
   const reasons = [...(seen.last?.reasons ?? []), ...(seen.impressions.wentBack ? [counterWentBack] : [])];
   return {
     source: "ipp",
@@ -72,4 +81,5 @@ export const isIncomplete = ({ state, reasons }: JobReading): boolean =>
  * Says whether a job is stopped.
  * Many printers leave it at `processing` when paper runs out and say it in its reasons, or in the printer's own state only.
  */
-export const isStopped = ({ state, reasons }: JobReading): boolean => state === "processing-stopped" || reasons.includes("printer-stopped");
+export const isStopped = ({ state, reasons }: JobReading): boolean =>
+  state === "processing-stopped" || reasons.includes("printer-stopped");

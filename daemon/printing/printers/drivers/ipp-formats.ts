@@ -19,7 +19,12 @@ export const rasterAttributes: readonly string[] = [
 ];
 
 /** The printer attributes that {@link readFormatSupport} needs. */
-export const formatAttributes = ["copies-supported", "sides-supported", "number-up-supported", "page-ranges-supported"] as const;
+export const formatAttributes = [
+  "copies-supported",
+  "sides-supported",
+  "number-up-supported",
+  "page-ranges-supported",
+] as const;
 
 const minDpi = 72;
 const maxDpi = 4_800;
@@ -65,7 +70,9 @@ const readBack = (printer: Group | undefined, name: string): SheetBack | undefin
   sheetBacks.find((back) => back === textOf(printer, name)?.toLowerCase());
 
 /** Reads the pixel types, resolutions and backs that a printer wants. Epson writes its keywords with capitals. */
-export function readRasters(printer: Group | undefined): Pick<Capabilities, "raster" | "urfDpi" | "urfTypes" | "pclm" | "backs"> {
+export function readRasters(
+  printer: Group | undefined,
+): Pick<Capabilities, "raster" | "urfDpi" | "urfTypes" | "pclm" | "backs"> {
   const types = textsOf(printer, "pwg-raster-document-type-supported")
     .map((type) => type.toLowerCase())
     .filter((type) => /^[a-z0-9-]{1,16}_\d{1,2}$/.test(type))
@@ -73,7 +80,9 @@ export function readRasters(printer: Group | undefined): Pick<Capabilities, "ras
   const dpi = readDpi(printer, "pwg-raster-document-resolution-supported");
   const urf = readUrf(printer);
   const urfDpi = urf.get("RS")?.filter(isUsableDpi) ?? [];
-  const urfTypes = [...urfSpaces].flatMap(([key, { name, samples }]) => urf.get(key)?.map((bits) => `${name}_${bits / samples}`) ?? []);
+  const urfTypes = [...urfSpaces].flatMap(
+    ([key, { name, samples }]) => urf.get(key)?.map((bits) => `${name}_${bits / samples}`) ?? [],
+  );
   const backs = defined({
     "image/pwg-raster": readBack(printer, "pwg-raster-document-sheet-back"),
     "image/urf": sheetBacks[(urf.get("DM")?.[0] ?? 0) - 1],
@@ -90,7 +99,10 @@ export function readRasters(printer: Group | undefined): Pick<Capabilities, "ras
 
 function readPclm(printer: Group | undefined): Capabilities["pclm"] {
   const dpi = readDpi(printer, "pclm-source-resolution-supported");
-  const heights = [...numbersOf(printer, "pclm-strip-height-preferred"), ...numbersOf(printer, "pclm-strip-height-supported")];
+  const heights = [
+    ...numbersOf(printer, "pclm-strip-height-preferred"),
+    ...numbersOf(printer, "pclm-strip-height-supported"),
+  ];
   const stripHeight = heights.find((height) => height > 0 && height <= maxStripHeight);
   return dpi.length > 0 || stripHeight !== undefined ? { dpi, ...defined({ stripHeight }) } : undefined;
 }
@@ -106,7 +118,10 @@ export function readUrfCopies(
 
 /** Reads the attributes that may depend on the format. Those that the answer leaves out are absent. */
 export function readFormatSupport(printer: Group | undefined): FormatSupport {
-  const copies = [...rangesOf(printer, "copies-supported").map(({ to }) => to), ...numbersOf(printer, "copies-supported")];
+  const copies = [
+    ...rangesOf(printer, "copies-supported").map(({ to }) => to),
+    ...numbersOf(printer, "copies-supported"),
+  ];
   const sides = textsOf(printer, "sides-supported");
   const numberUp = [
     ...numbersOf(printer, "number-up-supported"),
@@ -128,7 +143,11 @@ const layoutsBetween = (from: number, to: number): number[] =>
  * Adds a printer's answer about one format to its capabilities, where it takes something away. It never adds: a printer that ignores the
  * format in the question repeats its general answer, with copies that it does not make of a raster.
  */
-export function withFormatSupport<T extends Capabilities>(printer: T, format: string, support: FormatSupport): T {
+export function withFormatSupport<T extends Capabilities>(
+  printer: T,
+  format: string,
+  support: FormatSupport,
+): T {
   const key = format.toLowerCase();
   const before = printer.byFormat?.[key];
   const copies = before?.copies ?? (isStreamed(format) ? 1 : printer.copies);

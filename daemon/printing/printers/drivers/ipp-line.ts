@@ -56,7 +56,8 @@ export class Line {
   /** The answer of a printer that does as asked. Throws Refused when it says no, Fault printer-failed when it says nothing readable. */
   async ask(message: Message, signal: AbortSignal, more: CallOptions = {}): Promise<Message> {
     const isIntroduction = message.code === operations.getPrinterAttributes;
-    if (this.#version === undefined && !isIntroduction) await this.#introduce(askStatus(this.asker("quoin")), signal).catch(unlessSilent);
+    if (this.#version === undefined && !isIntroduction)
+      await this.#introduce(askStatus(this.asker("quoin")), signal).catch(unlessSilent);
     const answer =
       this.#version === undefined && isIntroduction
         ? await this.#introduce(message, signal)
@@ -67,7 +68,13 @@ export class Line {
   }
 
   #call(message: Message, signal: AbortSignal, more: CallOptions = {}): Promise<Message> {
-    return ippCall(this.uri, message, { clock: this.clock, accept: this.#accept, ...this.#guarded, signal, ...more });
+    return ippCall(this.uri, message, {
+      clock: this.clock,
+      accept: this.#accept,
+      ...this.#guarded,
+      signal,
+      ...more,
+    });
   }
 
   /**
@@ -78,11 +85,19 @@ export class Line {
     let first: Message | undefined;
     for (const version of versions) {
       const answer = await this.#call({ ...question, version }, signal);
-      if (isSuccess(answer.code) && answer.groups.some(({ tag, attributes }) => tag === tags.printer && attributes.length > 0)) {
+      if (
+        isSuccess(answer.code) &&
+        answer.groups.some(({ tag, attributes }) => tag === tags.printer && attributes.length > 0)
+      ) {
         this.#version = version;
         return answer;
       }
-      if (!isSuccess(answer.code) && answer.code !== statuses.versionNotSupported && answer.code !== statuses.badRequest) return answer;
+      if (
+        !isSuccess(answer.code) &&
+        answer.code !== statuses.versionNotSupported &&
+        answer.code !== statuses.badRequest
+      )
+        return answer;
       first ??= answer;
     }
     return first as Message;
@@ -100,13 +115,19 @@ function unlessSilent(error: unknown): void {
   if (!isFault(error, "printer-failed") || error.trouble === "printer-unreachable") throw error;
 }
 
-const busyStatuses: readonly number[] = [statuses.busy, statuses.temporaryError, statuses.tooManyJobs, statuses.serviceUnavailable];
+const busyStatuses: readonly number[] = [
+  statuses.busy,
+  statuses.temporaryError,
+  statuses.tooManyJobs,
+  statuses.serviceUnavailable,
+];
 
 /** Printers that are busy with another job say "not possible", too, where a job is to be made (as CUPS takes it, backend/ipp.c). */
 const creating: readonly number[] = [operations.createJob, operations.printJob];
 
 function troubleOf(status: number, operation: number): PrinterTrouble {
-  if (busyStatuses.includes(status) || (status === statuses.notPossible && creating.includes(operation))) return "printer-busy";
+  if (busyStatuses.includes(status) || (status === statuses.notPossible && creating.includes(operation)))
+    return "printer-busy";
   return status === statuses.notAcceptingJobs ? "printer-not-accepting" : "printer-refuses";
 }
 
@@ -151,7 +172,11 @@ export class RemoteJob implements JobView {
     try {
       return readTheJob(await this.#line.ask(askJob(this.#asker, this.id), signal));
     } catch (error) {
-      if (error instanceof PrinterRefusal && (error.status === statuses.notFound || error.status === statuses.gone)) return "gone";
+      if (
+        error instanceof PrinterRefusal &&
+        (error.status === statuses.notFound || error.status === statuses.gone)
+      )
+        return "gone";
       throw error;
     }
   }
@@ -159,7 +184,8 @@ export class RemoteJob implements JobView {
   /** A printer may have been switched off and begun to count its jobs anew: by id, but only if the name is ours or not told. */
   async askOurs(signal: AbortSignal): Promise<JobSighting> {
     const found = this.id === undefined ? "gone" : await this.ask(signal);
-    if (typeof found === "object" && (found.name === undefined || found.name.includes(this.#token))) return found;
+    if (typeof found === "object" && (found.name === undefined || found.name.includes(this.#token)))
+      return found;
     this.id = undefined;
     return (await this.search(signal)) ?? "gone";
   }
@@ -195,5 +221,9 @@ export class RemoteJob implements JobView {
 const clearLimitMs = 5_000;
 
 /** Builds a Fault printer-failed. */
-export const failed = (message: string, retry: Fault["retry"], trouble?: PrinterTrouble, cause?: unknown): Fault =>
-  new Fault("printer-failed", message, { retry, cause, ...defined({ trouble }) });
+export const failed = (
+  message: string,
+  retry: Fault["retry"],
+  trouble?: PrinterTrouble,
+  cause?: unknown,
+): Fault => new Fault("printer-failed", message, { retry, cause, ...defined({ trouble }) });

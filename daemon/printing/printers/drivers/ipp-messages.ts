@@ -28,7 +28,13 @@ import { ippCodeAttributes } from "./accounting-code.ts";
 import type { PrinterStatus, PrintOrder } from "./contract.ts";
 import { optionAttributes, readLoadedTrays, readOptions } from "./ipp-options.ts";
 import { readPaperLevels, readSupplies, supplyWords } from "./ipp-supplies.ts";
-import { formatAttributes, rasterAttributes, readFormatSupport, readRasters, readUrfCopies } from "./ipp-formats.ts";
+import {
+  formatAttributes,
+  rasterAttributes,
+  readFormatSupport,
+  readRasters,
+  readUrfCopies,
+} from "./ipp-formats.ts";
 import { cut, printable } from "./printer-text.ts";
 import { pricedAttributes, orderAttributes } from "./ticket.ts";
 
@@ -44,7 +50,8 @@ export type Version = (typeof versions)[number];
  * Token in the job's name, which finds the job after a crash and tells it from a reused id: 64 bits of the reference's hash. It comes
  * first, so that cutting the name short does not lose it.
  */
-export const tokenOf = (reference: ReservationId): string => `Q${createHash("sha256").update(reference).digest("hex").slice(0, 16)}`;
+export const tokenOf = (reference: ReservationId): string =>
+  `Q${createHash("sha256").update(reference).digest("hex").slice(0, 16)}`;
 
 /** RFC 8011 §5.1.4: a name has at most 255 octets. */
 const longestName = 255;
@@ -100,19 +107,36 @@ const described: readonly [string, ...string[]] = [
   "cups-version",
 ];
 
-const asking = (...names: readonly [string, ...string[]]): readonly Attribute[] => [keyword("requested-attributes", ...names)];
-const jobWords = asking("job-id", "job-name", "job-state", "job-state-reasons", "job-impressions-completed", "job-media-sheets-completed");
+const asking = (...names: readonly [string, ...string[]]): readonly Attribute[] => [
+  keyword("requested-attributes", ...names),
+];
+const jobWords = asking(
+  "job-id",
+  "job-name",
+  "job-state",
+  "job-state-reasons",
+  "job-impressions-completed",
+  "job-media-sheets-completed",
+);
 
 /** Builds the Get-Printer-Attributes request for a printer's capabilities. */
 export const askPrinter = (asker: Requester): Message =>
   request(operations.getPrinterAttributes, asker, { operation: asking(...described) });
 /** Builds the Get-Printer-Attributes request for what a printer can do with one format. */
 export const askFormat = (asker: Requester, format: string): Message =>
-  request(operations.getPrinterAttributes, asker, { operation: [mime("document-format", format), ...asking(...formatAttributes)] });
+  request(operations.getPrinterAttributes, asker, {
+    operation: [mime("document-format", format), ...asking(...formatAttributes)],
+  });
 /** Builds the Get-Printer-Attributes request for a printer's state, loaded paper and supplies. */
 export const askStatus = (asker: Requester): Message =>
   request(operations.getPrinterAttributes, asker, {
-    operation: asking("printer-state", "printer-state-reasons", "media-ready", "media-col-ready", ...supplyWords),
+    operation: asking(
+      "printer-state",
+      "printer-state-reasons",
+      "media-ready",
+      "media-col-ready",
+      ...supplyWords,
+    ),
   });
 
 const jobName = (order: PrintOrder): Attribute =>
@@ -125,7 +149,10 @@ const jobTemplate = (order: PrintOrder, announced: AnnouncedCapabilities): reado
 
 /** Builds the Create-Job request, with the job's name and its ticket. */
 export const createJob = (asker: Requester, order: PrintOrder, announced: AnnouncedCapabilities): Message =>
-  request(operations.createJob, asker, { operation: [jobName(order)], template: jobTemplate(order, announced) });
+  request(operations.createJob, asker, {
+    operation: [jobName(order)],
+    template: jobTemplate(order, announced),
+  });
 /** Builds the Print-Job request, with the job's name, its format and its ticket. */
 export const printJob = (asker: Requester, order: PrintOrder, announced: AnnouncedCapabilities): Message =>
   request(operations.printJob, asker, {
@@ -134,18 +161,25 @@ export const printJob = (asker: Requester, order: PrintOrder, announced: Announc
   });
 /** Builds the Send-Document request for a job's one and last document. */
 export const sendDocument = (asker: Requester, job: number, order: PrintOrder): Message =>
-  request(operations.sendDocument, asker, { job, operation: [mime("document-format", order.format), boolean("last-document", true)] });
+  request(operations.sendDocument, asker, {
+    job,
+    operation: [mime("document-format", order.format), boolean("last-document", true)],
+  });
 /** Builds the Cancel-Job request. */
-export const cancelJob = (asker: Requester, job: number): Message => request(operations.cancelJob, asker, { job });
+export const cancelJob = (asker: Requester, job: number): Message =>
+  request(operations.cancelJob, asker, { job });
 /** Builds the Get-Job-Attributes request for a job's state and counters. */
-export const askJob = (asker: Requester, job: number): Message => request(operations.getJobAttributes, asker, { job, operation: jobWords });
+export const askJob = (asker: Requester, job: number): Message =>
+  request(operations.getJobAttributes, asker, { job, operation: jobWords });
 
 /** Deeper histories are not searched: ours is among the newest (RFC 8011 §4.2.6.2 orders them so), and an answer has a limit too. */
 const mostJobs = 500;
 
 /** Builds the Get-Jobs request for a limited number of completed, or of not completed, jobs. */
 export const askJobs = (asker: Requester, which: "completed" | "not-completed"): Message =>
-  request(operations.getJobs, asker, { operation: [integer("limit", mostJobs), keyword("which-jobs", which), ...jobWords] });
+  request(operations.getJobs, asker, {
+    operation: [integer("limit", mostJobs), keyword("which-jobs", which), ...jobWords],
+  });
 
 export interface JobReading {
   readonly id?: number;
@@ -156,13 +190,17 @@ export interface JobReading {
   readonly sheets?: number;
 }
 
-const stateNames = new Map<number, JobState>(Object.entries(jobStates).map(([name, number]) => [number, name as JobState]));
+const stateNames = new Map<number, JobState>(
+  Object.entries(jobStates).map(([name, number]) => [number, name as JobState]),
+);
 
 /** Reads id, name, state and counters from a job group; those that the printer did not report are absent. */
 export function readJob(from: Group | undefined): JobReading {
-  const [id, name] = [numberOf(from, "job-id"), textOf(from, "job-name")];
+  const id = numberOf(from, "job-id");
+  const name = textOf(from, "job-name");
   const state = stateNames.get(numberOf(from, "job-state") ?? 0);
-  const [impressions, sheets] = [count(from, "job-impressions-completed"), count(from, "job-media-sheets-completed")];
+  const impressions = count(from, "job-impressions-completed");
+  const sheets = count(from, "job-media-sheets-completed");
   return {
     reasons: keywords(from, "job-state-reasons", mostReasons),
     ...(id !== undefined && id > 0 ? { id } : {}),
@@ -181,17 +219,26 @@ export const findJob = (answer: Message, token: string): JobReading | undefined 
 
 /** Priced attributes of the order that the printer reports as ignored or changed. */
 export const leftAside = (answer: Message): readonly string[] =>
-  (groupOf(answer, tags.unsupported)?.attributes ?? []).map(({ name }) => name).filter((name) => pricedAttributes.includes(name));
+  (groupOf(answer, tags.unsupported)?.attributes ?? [])
+    .map(({ name }) => name)
+    .filter((name) => pricedAttributes.includes(name));
 
-const count = (from: Group | undefined, name: string): number | undefined => numbersOf(from, name).find((each) => each >= 0);
+const count = (from: Group | undefined, name: string): number | undefined =>
+  numbersOf(from, name).find((each) => each >= 0);
 
 /** Limits, generous to any real printer and small enough to be replicated: a store's value stays below 64 KB. */
-const [mostReasons, mostModes, mostKeywords, longestKeyword] = [16, 32, 300, 100];
+const mostReasons = 16;
+const mostModes = 32;
+const mostKeywords = 300;
+const longestKeyword = 100;
 
 /** RFC 8011 §5.1.5 allows lower case only; printers add capitals. Anything else is no keyword. */
 const keywords = (from: Group | undefined, name: string, most: number): readonly string[] =>
   textsOf(from, name)
-    .filter((each) => each !== "none" && each.length <= longestKeyword && /^[A-Za-z0-9][A-Za-z0-9._+/-]*$/.test(each))
+    .filter(
+      (each) =>
+        each !== "none" && each.length <= longestKeyword && /^[A-Za-z0-9][A-Za-z0-9._+/-]*$/.test(each),
+    )
     .slice(0, most);
 
 /** Reads a printer's capabilities from its answer to {@link askPrinter}. */
@@ -223,7 +270,8 @@ export function readAnnounced(answer: Message, askedAt: number): AnnouncedCapabi
 }
 
 /** Some printers answer the name of the attribute where they have none: CUPS knows them, too (backend/ipp.c). */
-const isPrintServer = (cupsVersion: string | undefined): boolean => cupsVersion !== undefined && cupsVersion !== "cups-version";
+const isPrintServer = (cupsVersion: string | undefined): boolean =>
+  cupsVersion !== undefined && cupsVersion !== "cups-version";
 
 /** Says whether the printer's spool is full, with or without a severity, such as `spool-area-full-report` (RFC 8011 §5.4.12). */
 const isFull = (from: Group | undefined): boolean =>
@@ -245,10 +293,16 @@ function readQualities(from: Group | undefined): Pick<Capabilities, "qualities">
 export function readStatus(answer: Message): PrinterStatus | undefined {
   const from = groupOf(answer, tags.printer);
   const number = numberOf(from, "printer-state");
-  const state = Object.entries(printerStates).find(([, each]) => each === number)?.[0] as PrinterStatus["state"] | undefined;
+  const state = Object.entries(printerStates).find(([, each]) => each === number)?.[0] as
+    | PrinterStatus["state"]
+    | undefined;
   const { mediaReady } = mediaInside(from);
   const loaded = readLoadedTrays(from);
   const reasons = keywords(from, "printer-state-reasons", mostReasons);
-  const paper = { ...readPaperLevels(answer), ...defined({ mediaReady }), ...(loaded.length > 0 ? { loaded } : {}) };
+  const paper = {
+    ...readPaperLevels(answer),
+    ...defined({ mediaReady }),
+    ...(loaded.length > 0 ? { loaded } : {}),
+  };
   return state && { state, reasons, supplies: readSupplies(answer), ...paper };
 }

@@ -1,7 +1,13 @@
 // Reads the trays, paper types, bins, finishes and other options that an IPP printer announces (PWG 5100.1, 5100.2, 5100.7, 5100.13). Pure.
 import { defined } from "../../../domain/defined.ts";
 import { finishByNumber, type Finisher, finishNumbers, resolveFinish } from "../../../domain/finishes.ts";
-import { isOptionName, type LoadedTray, type OptionCapabilities, orientations, scalings } from "../../../domain/print-options.ts";
+import {
+  isOptionName,
+  type LoadedTray,
+  type OptionCapabilities,
+  orientations,
+  scalings,
+} from "../../../domain/print-options.ts";
 import { collectionsOf, numberOf, numbersOf, textOf, textsOf } from "../../../ipp/protocol/build.ts";
 import { collationKeywords, noFinishing, orientationNumber } from "../../../ipp/protocol/finishings.ts";
 import { mediaBySize, parseMedia } from "../../../ipp/protocol/media.ts";
@@ -30,9 +36,13 @@ export function readOptions(printer: Group | undefined): OptionCapabilities {
     trays: readNames(printer, "media-source-supported"),
     paperTypes: readNames(printer, "media-type-supported"),
     outputBins: readNames(printer, "output-bin-supported"),
-    orientations: orientations.filter((each) => numbersOf(printer, "orientation-requested-supported").includes(orientationNumber(each))),
+    orientations: orientations.filter((each) =>
+      numbersOf(printer, "orientation-requested-supported").includes(orientationNumber(each)),
+    ),
     scalings: scalings.filter((each) => textsOf(printer, "print-scaling-supported").includes(each)),
-    collations: (["collated", "uncollated"] as const).filter((each) => handlings.includes(collationKeywords[each])),
+    collations: (["collated", "uncollated"] as const).filter((each) =>
+      handlings.includes(collationKeywords[each]),
+    ),
     loaded: readLoadedTrays(printer),
   };
   const filled = Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0));
@@ -41,7 +51,9 @@ export function readOptions(printer: Group | undefined): OptionCapabilities {
 
 /** Printers send these as keywords or as names. `auto` is no choice: a ticket without the option means the same. */
 const readNames = (printer: Group | undefined, attribute: string): readonly string[] =>
-  [...new Set(textsOf(printer, attribute))].filter((name) => name !== "auto" && isOptionName(name)).slice(0, maxNames);
+  [...new Set(textsOf(printer, attribute))]
+    .filter((name) => name !== "auto" && isOptionName(name))
+    .slice(0, maxNames);
 
 /** A printer that cannot be told to leave the sheets loose is asked for no finish at all. */
 function readFinishes(numbers: readonly number[]): Pick<OptionCapabilities, "finishes" | "finishings"> {

@@ -37,7 +37,9 @@ function fromMarkers(from: Group | undefined): Supply[] {
     const values = valuesOf(from, name);
     return values.length === names.length ? values.slice(0, mostSupplies).map(read) : undefined;
   };
-  const [levels, lows, highs] = (["levels", "low-levels", "high-levels"] as const).map((word) => list(`marker-${word}`, numberIn));
+  const [levels, lows, highs] = (["levels", "low-levels", "high-levels"] as const).map((word) =>
+    list(`marker-${word}`, numberIn),
+  );
   const [types, colors] = (["types", "colors"] as const).map((word) => list(`marker-${word}`, textIn));
   return names.slice(0, mostSupplies).map((name, i) =>
     supplyOf({
@@ -58,14 +60,17 @@ function fromSupplies(from: Group | undefined): Supply[] {
   return values.slice(0, mostSupplies).map((value, i) => {
     const told = fieldsIn(value);
     const number = (key: string): number | undefined => integerIn(told.get(key));
-    const [level, most] = [number("level"), number("maxcapacity")];
+    const level = number("level");
+    const most = number("maxcapacity");
     const share = (each: number | undefined): number | undefined => {
       if (each === undefined || each < 0 || told.get("unit") === "percent") return each;
       return most !== undefined && most > 0 ? Math.round((each * 100) / most) : undefined;
     };
     const color = namedColors[told.get("colorantname")?.toLowerCase() ?? ""];
     return supplyOf({
-      name: (described.length === values.length && textIn(described[i])) || `${told.get("type") ?? ""} ${told.get("colorantname") ?? ""}`,
+      name:
+        (described.length === values.length && textIn(described[i])) ||
+        `${told.get("type") ?? ""} ${told.get("colorantname") ?? ""}`,
       level: share(level),
       low: share(number("lowlevel")),
       high: share(number("highlevel")),
@@ -77,7 +82,9 @@ function fromSupplies(from: Group | undefined): Supply[] {
 
 /** Reads the trays, each such as `type=sheetFeedManual;maxcapacity=50;level=-3;status=0;name=manual;`; nothing where it lists none. */
 export function readPaperLevels(answer: Message): { readonly paperLevels?: readonly PaperLevel[] } {
-  const trays = valuesOf(groupOf(answer, tags.printer), "printer-input-tray").slice(0, maxTrays).map(fieldsIn);
+  const trays = valuesOf(groupOf(answer, tags.printer), "printer-input-tray")
+    .slice(0, maxTrays)
+    .map(fieldsIn);
   const paperLevels = paperLevelsOf(
     trays
       .filter((fields) => fields.has("name") || fields.has("level"))
@@ -106,6 +113,9 @@ const numberIn = ({ value }: Value): number | undefined => (typeof value === "nu
 const loose = new TextDecoder();
 function textIn(value: Value | undefined): string {
   if (value === undefined) return "";
-  const bytes = value.value instanceof Uint8Array && value.tag === tags.octetString ? value.value.subarray(0, longestValue) : undefined;
+  const bytes =
+    value.value instanceof Uint8Array && value.tag === tags.octetString
+      ? value.value.subarray(0, longestValue)
+      : undefined;
   return (bytes ? loose.decode(bytes) : (plainText(value) ?? "")).slice(0, longestValue);
 }

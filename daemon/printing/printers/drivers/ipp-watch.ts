@@ -42,7 +42,8 @@ export interface WatchResult {
 }
 
 /** Range of the polling interval: short, so that the user soon hears of a short job's end; long, to spare the printer's small processor. */
-const [shortestPollMs, longestPollMs] = [100, 2_000];
+const shortestPollMs = 100;
+const longestPollMs = 2_000;
 /** Longer than any pause between two pages of a working printer that we saw; then its own state is asked too. */
 const unmovedMs = 5_000;
 /** Two missed answers are a busy printer; 10 s of silence is a printer that is gone. */
@@ -62,7 +63,8 @@ export async function watchJob(
   let seen = from;
   let pollMs = shortestPollMs;
   let goneSince: number | undefined;
-  let [answeredAt, movedAt] = [clock.monotonic(), clock.monotonic()];
+  let answeredAt = clock.monotonic();
+  let movedAt = clock.monotonic();
   while (!signal.aborted) {
     const found = await readable(view, signal);
     if (signal.aborted) break;
@@ -83,7 +85,8 @@ export async function watchJob(
     }
     if (moved) movedAt = now;
     if (isLocked?.() && waitsForPin(seen, now - movedAt)) return { seen, final: "completed" };
-    if (view.mayBeSetAside && now - movedAt > asideMs && (await isSetAside(view, signal, seen))) return { seen, isSetAside: true };
+    if (view.mayBeSetAside && now - movedAt > asideMs && (await isSetAside(view, signal, seen)))
+      return { seen, isSetAside: true };
     if (found !== undefined) progress(await howItGoes(view, signal, seen, now, movedAt));
     pollMs = moved ? shortestPollMs : Math.min(longestPollMs, pollMs * 1.5);
     await clock.sleep(pollMs, signal).catch(() => undefined);
@@ -93,7 +96,9 @@ export async function watchJob(
 
 /** Printers show a locked print as held, as waiting for its password, or as pending for ever. */
 const waitsForPin = ({ last }: ReadingSummary, unmovedForMs: number): boolean =>
-  last?.state === "pending-held" || last?.reasons.includes("job-password-wait") || (last?.state === "pending" && unmovedForMs > unmovedMs);
+  last?.state === "pending-held" ||
+  last?.reasons.includes("job-password-wait") ||
+  (last?.state === "pending" && unmovedForMs > unmovedMs);
 
 /** Between two tries of one job CUPS shows it as stopped for a moment, too. */
 const asideMs = 2_000;
@@ -124,16 +129,24 @@ const saying = (seen: ReadingSummary, state: Progress["state"], reasons: readonl
 });
 
 /** A printer out of paper may say so in the job's state, in the job's reasons, only in its own state, or only by taking no more bytes. */
-async function howItGoes(view: JobView, signal: AbortSignal, seen: ReadingSummary, now: number, movedAt: number): Promise<Progress> {
+async function howItGoes(
+  view: JobView,
+  signal: AbortSignal,
+  seen: ReadingSummary,
+  now: number,
+  movedAt: number,
+): Promise<Progress> {
   const sentAt = view.lastByteAt();
   const reasons = seen.last?.reasons ?? [];
   const stopped = seen.last !== undefined && isStopped(seen.last);
   const quiet = now - Math.max(movedAt, sentAt ?? 0);
   if (stopped || quiet > unmovedMs) {
     const status = await view.status(signal).catch(() => undefined);
-    if (stopped || status?.state === "stopped") return saying(seen, "stopped", [...(status?.reasons ?? []), ...reasons]);
+    if (stopped || status?.state === "stopped")
+      return saying(seen, "stopped", [...(status?.reasons ?? []), ...reasons]);
   }
-  if (sentAt !== undefined && now - sentAt > silentMs) return saying(seen, "stopped", ["quoin-not-taking-data"]);
+  if (sentAt !== undefined && now - sentAt > silentMs)
+    return saying(seen, "stopped", ["quoin-not-taking-data"]);
   return saying(seen, sentAt === undefined ? "printing" : "sending", []);
 }
 
@@ -171,7 +184,8 @@ export async function cancelJobAndConfirm(
 }
 
 /** Counters were seen to lag the final state by up to a page's time; 2 s without change is taken for the end of it, 15 s for the limit. */
-const [steadyMs, lagLimitMs] = [2_000, 15_000];
+const steadyMs = 2_000;
+const lagLimitMs = 15_000;
 
 /** Asks on after the final state until the counter stops moving, or shows what was sent. */
 export async function lateCounters(
@@ -182,12 +196,17 @@ export async function lateCounters(
   let seen = from;
   const limit = clock.timeout(lagLimitMs);
   let changedAt = clock.monotonic();
-  while (!limit.aborted && clock.monotonic() - changedAt < steadyMs && (expected === undefined || seen.impressions.last !== expected)) {
+  while (
+    !limit.aborted &&
+    clock.monotonic() - changedAt < steadyMs &&
+    (expected === undefined || seen.impressions.last !== expected)
+  ) {
     await clock.sleep(confirmPollMs, limit).catch(() => undefined);
     const found = await readable(view, limit);
     if (found === "gone" || found === "unseen") break;
     if (found === undefined) continue;
-    if (found.impressions !== undefined && found.impressions !== seen.impressions.last) changedAt = clock.monotonic();
+    if (found.impressions !== undefined && found.impressions !== seen.impressions.last)
+      changedAt = clock.monotonic();
     seen = see(seen, found);
   }
   return seen;

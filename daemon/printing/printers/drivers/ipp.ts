@@ -33,14 +33,21 @@ export function createIppPrinter(uri: string, deps: IppDeps): PrinterDevice {
   return {
     async capabilities(signal) {
       const general = await announcedBy(line, signal);
-      const formats = sentFormats.flatMap((format) => general.formats.find((each) => each.toLowerCase() === format.toLowerCase()) ?? []);
+      const formats = sentFormats.flatMap(
+        (format) => general.formats.find((each) => each.toLowerCase() === format.toLowerCase()) ?? [],
+      );
       return capabilitiesOf(await askAboutFormats(line, general, formats, signal));
     },
     status: (signal) => line.status(signal),
     print: async (order, following) => {
       const unlessBusy = patience(line, following);
       const general = await unlessBusy(() => readyToTake(line, following.signal));
-      const announced = await askAboutFormats(line, general, dependsOnFormat(order) ? [order.format] : [], following.signal);
+      const announced = await askAboutFormats(
+        line,
+        general,
+        dependsOnFormat(order) ? [order.format] : [],
+        following.signal,
+      );
       return proven(await print({ line, announced, following, unlessBusy }, order), announced);
     },
     async recall(reference, handle, following) {
@@ -65,7 +72,11 @@ function proven(evidence: Evidence, { passesOn }: AnnouncedCapabilities): Eviden
   return { ...(impressions || sheets ? rest : evidence), source: "quote" };
 }
 
-function capabilitiesOf({ operations: _, accepting: __, ...capabilities }: AnnouncedCapabilities): Capabilities {
+function capabilitiesOf({
+  operations: _,
+  accepting: __,
+  ...capabilities
+}: AnnouncedCapabilities): Capabilities {
   return capabilities;
 }
 
@@ -113,7 +124,8 @@ async function readyToTake(line: Line, signal: AbortSignal): Promise<AnnouncedCa
 }
 
 const createsJobs = (announced: AnnouncedCapabilities): boolean =>
-  announced.operations.includes(operations.createJob) && announced.operations.includes(operations.sendDocument);
+  announced.operations.includes(operations.createJob) &&
+  announced.operations.includes(operations.sendDocument);
 
 /** Handle that finds the job after a restart: its id, empty where the printer told none, and the name under which it was requested. */
 const handleOf = (id: number | undefined, user: string): string => `${id ?? ""}:${user}`;
@@ -128,13 +140,15 @@ const ownerOf = (user: string): string => cut(user, 255) || "quoin";
 
 /** Time for which a user waits while the printer takes another job, before they hear that it is busy. */
 const busyLimitMs = 120_000;
-const [shortestBusyWaitMs, longestBusyWaitMs] = [250, 5_000];
+const shortestBusyWaitMs = 250;
+const longestBusyWaitMs = 5_000;
 
 /** Does something again while the printer says that it is busy. Only for what throws before a byte of the document was taken. */
 type UnlessBusy = <T>(act: () => Promise<T>) => Promise<T>;
 
 const isBusy = (error: unknown): boolean =>
-  isFault(error, "printer-failed") && (error.trouble === "printer-busy" || error.trouble === "printer-not-accepting");
+  isFault(error, "printer-failed") &&
+  (error.trouble === "printer-busy" || error.trouble === "printer-not-accepting");
 
 /** One for all steps of a job: the person waits no longer where each of them is refused for a while. */
 function patience(line: Line, following: JobWatcher): UnlessBusy {
@@ -165,12 +179,18 @@ async function print(printing: Printing, order: PrintOrder): Promise<Evidence> {
   const lacks = missingFeatures(order, printing.announced);
   if (lacks.length > 0) throw failed(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
   const named = { ...order, user: ownerOf(order.user), format: formatFor(order, printing.announced) };
-  const plain = { ...named, user: ownerOf(inPlainLetters(named.user).trim()), title: inPlainLetters(order.title) };
+  const plain = {
+    ...named,
+    user: ownerOf(inPlainLetters(named.user).trim()),
+    title: inPlainLetters(order.title),
+  };
   try {
     return await printAs(printing, named);
   } catch (error) {
     // Some printers refuse a whole job for a letter in a name, with one of these.
-    const isForNames = error instanceof PrinterRefusal && (error.status === statuses.badRequest || error.status === statuses.internalError);
+    const isForNames =
+      error instanceof PrinterRefusal &&
+      (error.status === statuses.badRequest || error.status === statuses.internalError);
     if (!isForNames || (plain.user === named.user && plain.title === named.title)) throw error;
     return printAs(printing, plain);
   }
@@ -184,7 +204,10 @@ function formatFor({ original, format }: PrintOrder, { formats }: Capabilities):
   return !formats.includes(format) || (isPdfInPjl && formats.includes(sensed)) ? sensed : format;
 }
 
-async function printAs({ line, announced, following, unlessBusy }: Printing, order: PrintOrder): Promise<Evidence> {
+async function printAs(
+  { line, announced, following, unlessBusy }: Printing,
+  order: PrintOrder,
+): Promise<Evidence> {
   const { user } = order;
   const asker = line.asker(user);
   const job = new RemoteJob(line, user, order.reference);
@@ -196,20 +219,30 @@ async function printAs({ line, announced, following, unlessBusy }: Printing, ord
     }
     const created = await unlessBusy(() => line.ask(createJob(asker, order, announced), following.signal));
     job.id = readTheJob(created).id;
-    if (job.id === undefined) throw failed("the printer created a job and told no id", "later", "printer-garbled");
+    if (job.id === undefined)
+      throw failed("the printer created a job and told no id", "later", "printer-garbled");
     const aside = leftAside(created);
-    if (aside.length > 0) throw failed(`the printer would leave aside ${aside.join(", ")}`, "never", "printer-cannot");
+    if (aside.length > 0)
+      throw failed(`the printer would leave aside ${aside.join(", ")}`, "never", "printer-cannot");
     await following.started(handleOf(job.id, user));
     following.signal.throwIfAborted();
     return await transfer(line, job, order, following, sendDocument(asker, job.id, order));
   } catch (error) {
     await job.clear();
-    throw following.signal.aborted && !isFault(error) ? failed("given up before anything was sent", "later", undefined, error) : error;
+    throw following.signal.aborted && !isFault(error)
+      ? failed("given up before anything was sent", "later", undefined, error)
+      : error;
   }
 }
 
 /** Sends the document and watches at the same time, for a printer out of paper stops taking bytes. Throws only when no byte was pulled. */
-async function transfer(line: Line, job: RemoteJob, order: PrintOrder, following: JobWatcher, message: Message): Promise<Evidence> {
+async function transfer(
+  line: Line,
+  job: RemoteJob,
+  order: PrintOrder,
+  following: JobWatcher,
+  message: Message,
+): Promise<Evidence> {
   const { clock } = line;
   const dropped = new AbortController();
   const broken = new AbortController();
@@ -248,16 +281,26 @@ async function transfer(line: Line, job: RemoteJob, order: PrintOrder, following
   const isLocked = (): boolean => order.original?.locked === true && sent.all && !job.unanswered;
   const watching = { clock, view: job, progress: following.progress, isLocked };
   const watched = await watchJob(watching, AbortSignal.any([following.signal, broken.signal]), nothingSeen);
-  if (watched.final !== undefined) await Promise.race([sending, clock.sleep(lateAnswerMs, dropped.signal).catch(() => undefined)]);
+  if (watched.final !== undefined)
+    await Promise.race([sending, clock.sleep(lateAnswerMs, dropped.signal).catch(() => undefined)]);
   dropped.abort();
   await sending;
   if (!sent.any && fault !== undefined && !following.signal.aborted) throw fault;
-  const ended = watched.final === undefined ? await cancelJobAndConfirm(watching, watched.seen) : { ...watched, final: watched.final };
+  const ended =
+    watched.final === undefined
+      ? await cancelJobAndConfirm(watching, watched.seen)
+      : { ...watched, final: watched.final };
   // The printer said no to the whole job and lists none: that is its answer, not its silence.
-  const final = ended.final === "unknown" && fault instanceof PrinterRefusal && ended.seen.last === undefined ? "aborted" : ended.final;
-  const seen = final === "unknown" ? ended.seen : await lateCounters(watching, ended.seen, order.expected.impressions);
+  const final =
+    ended.final === "unknown" && fault instanceof PrinterRefusal && ended.seen.last === undefined
+      ? "aborted"
+      : ended.final;
+  const seen =
+    final === "unknown" ? ended.seen : await lateCounters(watching, ended.seen, order.expected.impressions);
   const evidence = evidenceOf(seen, final, sent.any, ended.keeps);
-  return watched.isSetAside && final === "canceled" ? { ...evidence, final: "aborted", reasons: [refuses] } : evidence;
+  return watched.isSetAside && final === "canceled"
+    ? { ...evidence, final: "aborted", reasons: [refuses] }
+    : evidence;
 }
 
 /** Among the reasons, beside the printer's own. */
@@ -291,8 +334,15 @@ async function recall(
   if (typeof found !== "object") return { source: "ipp", final: "unknown", sent: true };
   const watching = { clock: line.clock, view: job, progress: following.progress };
   const seen: ReadingSummary = see(nothingSeen, found);
-  const watched: WatchResult = isIncomplete(found) ? { seen } : await watchJob(watching, following.signal, seen, lostAfterMs);
+  const watched: WatchResult = isIncomplete(found)
+    ? { seen }
+    : await watchJob(watching, following.signal, seen, lostAfterMs);
   const ended = watched.final !== undefined ? watched : await cancelJobAndConfirm(watching, watched.seen);
   const final = ended.final ?? "unknown";
-  return evidenceOf(final === "unknown" ? ended.seen : await lateCounters(watching, ended.seen, undefined), final, true, ended.keeps);
+  return evidenceOf(
+    final === "unknown" ? ended.seen : await lateCounters(watching, ended.seen, undefined),
+    final,
+    true,
+    ended.keeps,
+  );
 }

@@ -44,7 +44,9 @@ export class LpdCall {
   /** Resolves once the network has taken it; rejects when the connection is over. */
   async say(bytes: Uint8Array | string): Promise<void> {
     await new Promise<void>((resolve, reject) => {
-      this.#socket.write(bytes, (error) => (error ? reject(unreachable("the print server hung up", error)) : resolve()));
+      this.#socket.write(bytes, (error) =>
+        error ? reject(unreachable("the print server hung up", error)) : resolve(),
+      );
     });
     this.takenAt = this.#clock.monotonic();
   }
@@ -55,13 +57,17 @@ export class LpdCall {
     this.#rest = this.#rest.subarray(1);
     if (answer === undefined) throw unreachable("the print server closed the connection without an answer");
     if (answer !== 0)
-      throw new Fault("printer-failed", `the print server refused (${answer})`, { retry: "later", trouble: "printer-refuses" });
+      throw new Fault("printer-failed", `the print server refused (${answer})`, {
+        retry: "later",
+        trouble: "printer-refuses",
+      });
   }
 
   /** Everything until the server closes. */
   async text(): Promise<string> {
     let text = "";
-    for (let part = await this.#next(); part && text.length < longestText; part = await this.#next()) text += part.toString("latin1");
+    for (let part = await this.#next(); part && text.length < longestText; part = await this.#next())
+      text += part.toString("latin1");
     return text;
   }
 

@@ -26,7 +26,8 @@ const host = "quoin";
  * A file is printed as often as it is named, as every spooler since BSD has it.
  */
 export function controlFile({ number, title, user, copies }: LpdJob): string {
-  const [file, name] = [dataName(number), plain(title, 99) || "document"];
+  const file = dataName(number);
+  const name = plain(title, 99) || "document";
   const print = `l${file}\n`.repeat(copies);
   return `H${host}\nP${plain(user, 31).replace(/ /g, "_") || host}\nJ${name}\n${print}U${file}\nN${name}\n`;
 }

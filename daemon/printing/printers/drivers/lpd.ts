@@ -73,11 +73,16 @@ const unheard: Capabilities = {
 const pjlMs = 2_000;
 
 /** undefined: nothing there speaks PJL. */
-async function pjlOf({ line, clock }: Server, signal: AbortSignal): Promise<(PjlAbilities & { readonly told: PjlAnswers }) | undefined> {
+async function pjlOf(
+  { line, clock }: Server,
+  signal: AbortSignal,
+): Promise<(PjlAbilities & { readonly told: PjlAnswers }) | undefined> {
   if (line.isMute) return undefined;
   try {
     const wire = await line.open(AbortSignal.any([signal, clock.timeout(pjlMs)]));
-    const heard = await line.abilities(wire, line.put(wire, ...everything), pjlMs, signal).finally(() => wire.finish());
+    const heard = await line
+      .abilities(wire, line.put(wire, ...everything), pjlMs, signal)
+      .finally(() => wire.finish());
     return heard.told && heard;
   } catch (error) {
     if (!isFault(error, "printer-failed")) throw error;
@@ -107,7 +112,10 @@ async function print(server: Server, order: PrintOrder, following: JobWatcher): 
     const pjl = alone || order.original?.raw ? undefined : await pjlOf(server, following.signal);
     const lacks = missingFeatures(order, pjl?.capabilities ?? server.believed);
     if (lacks.length > 0)
-      throw new Fault("printer-failed", `the printer cannot do ${lacks.join(", ")}`, { retry: "never", trouble: "printer-cannot" });
+      throw new Fault("printer-failed", `the printer cannot do ${lacks.join(", ")}`, {
+        retry: "never",
+        trouble: "printer-cannot",
+      });
     if (pjl?.told) job.begin(pjl.told);
     line.firstCount ??= job.heard.before;
     await call.say(receiveJob(server.queue));
@@ -117,7 +125,10 @@ async function print(server: Server, order: PrintOrder, following: JobWatcher): 
     job.original = order.original;
     const copies = pjl ? 1 : order.ticket.copies;
     const number = String(Number.parseInt(token.slice(1, 9), 16) % 1_000).padStart(3, "0");
-    const fault = await transfer(call, job, order, { ...order, number, copies }, around, { ...following, clock });
+    const fault = await transfer(call, job, order, { ...order, number, copies }, around, {
+      ...following,
+      clock,
+    });
     if (fault !== undefined && !job.sent.any && !following.signal.aborted) throw fault;
     return await outcome(job, fault !== undefined, following.signal);
   } finally {
@@ -126,14 +137,18 @@ async function print(server: Server, order: PrintOrder, following: JobWatcher): 
   }
 }
 
-const [tickMs, notTakingMs] = [500, 10_000];
+const tickMs = 500;
+const notTakingMs = 10_000;
 /** Limit of bytes removed around a document: drivers and Ghostscript add some hundred. */
 const mostLeftAway = 4_096;
 
 /** The length of a document is announced, so the frame's end makes up for what was left away of it. Without a frame nothing can. */
 const nothingAfter = (longer = 0): string => (longer === 0 ? "" : tooMuch());
 const tooMuch = (): never => {
-  throw new Fault("printer-failed", "the document holds commands for the printer", { retry: "never", trouble: "printer-cannot" });
+  throw new Fault("printer-failed", "the document holds commands for the printer", {
+    retry: "never",
+    trouble: "printer-cannot",
+  });
 };
 
 /** Answers what went wrong. A data file that is shorter than announced is thrown away by the server. */
@@ -184,7 +199,8 @@ async function outcome(job: RawJob, broken: boolean, signal: AbortSignal): Promi
   if (job.heard.before !== undefined) {
     job.cut = broken;
     const final = await job.follow(signal);
-    if (final !== undefined) return evidenceOf(job.heard, broken && final !== "unknown" ? stopped : final, true);
+    if (final !== undefined)
+      return evidenceOf(job.heard, broken && final !== "unknown" ? stopped : final, true);
   }
   return { source: "quote", final: broken ? stopped : "completed", sent: true, ...(broken ? reasons : {}) };
 }

@@ -22,6 +22,8 @@ export class NestedJobs {
     if (answer.kind !== "job") return answer;
     if (!answer.name?.includes(this.#token)) return undefined;
     if (answer.event === "start") this.#before = this.#last = 0;
-    return answer.event === "end" ? { ...answer, pages: Math.max(answer.pages ?? 0, this.#before + this.#last) } : answer;
+    return answer.event === "end"
+      ? { ...answer, pages: Math.max(answer.pages ?? 0, this.#before + this.#last) }
+      : answer;
   }
 }

@@ -33,7 +33,10 @@ function levelOf({ level = -2, capacity = -2, unit }: ReportedTray): Omit<PaperL
   // The last sheets of a large tray are not rounded down to an empty one.
   const percent = full > 0 ? Math.min(100, Math.max(1, Math.round((level * 100) / full))) : undefined;
   const sheets = unit === "sheets" ? level : undefined;
-  return { state: percent === undefined && sheets === undefined ? "some" : "measured", ...defined({ level: percent, sheets }) };
+  return {
+    state: percent === undefined && sheets === undefined ? "some" : "measured",
+    ...defined({ level: percent, sheets }),
+  };
 }
 
 /** Says whether a printer reported more than that it has trays. */

@@ -59,11 +59,18 @@ async function openToRead(directory: string): Promise<FileHandle | undefined> {
     file = await open(fileOf(directory));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
-    throw new Fault("printer-failed", `the paper log in ${directory} cannot be read`, { retry: "later", cause: error });
+    throw new Fault("printer-failed", `the paper log in ${directory} cannot be read`, {
+      retry: "later",
+      cause: error,
+    });
   }
   if ((await file.stat()).size <= largestLog) return file;
   await file.close();
-  throw new Fault("printer-failed", `the paper log in ${directory} is over ${largestLog} bytes; move it away`, { retry: "never" });
+  throw new Fault(
+    "printer-failed",
+    `the paper log in ${directory} is over ${largestLog} bytes; move it away`,
+    { retry: "never" },
+  );
 }
 
 function parse(line: string): PaperLine | undefined {

@@ -32,14 +32,23 @@ const formats: Readonly<Record<string, string>> = {
 };
 
 /** The format behind a printer's word for a language. */
-export const languageOf = (name: string): string | undefined => (Object.hasOwn(formats, name) ? formats[name] : undefined);
+export const languageOf = (name: string): string | undefined =>
+  Object.hasOwn(formats, name) ? formats[name] : undefined;
 
 /**
  * Capabilities of a printer that reports none: PDF and what every printer does, as for one that was never asked
  * (`daemon/domain/printing.ts`).
  */
 export const believed: PjlAbilities = {
-  capabilities: { makeModel: "", formats: ["application/pdf"], color: true, duplex: true, copies: mostCopies, media: [], askedAt: 0 },
+  capabilities: {
+    makeModel: "",
+    formats: ["application/pdf"],
+    color: true,
+    duplex: true,
+    copies: mostCopies,
+    media: [],
+    askedAt: 0,
+  },
   languages: new Map(),
   quantity: "COPIES",
   binding: true,
@@ -59,7 +68,10 @@ export function abilitiesOf(
 ): PjlAbilities {
   const makeModel = cut(model, 127) || known.capabilities.makeModel;
   // Some name their languages in one place only, and AUTO is none.
-  const named = [...(config.get("LANGUAGES")?.options ?? []), ...(variables.get("PERSONALITY")?.options ?? [])];
+  const named = [
+    ...(config.get("LANGUAGES")?.options ?? []),
+    ...(variables.get("PERSONALITY")?.options ?? []),
+  ];
   const languages = new Map(
     named
       .map((name) => name.toUpperCase())
@@ -72,7 +84,12 @@ export function abilitiesOf(
   // Without variables nothing is known of copies, sides and colour.
   if (variables.size === 0) {
     const { formats } = known.capabilities;
-    const learnt = { makeModel, formats: says ? [...languages.keys()] : formats, media: mediaIn(config), askedAt };
+    const learnt = {
+      makeModel,
+      formats: says ? [...languages.keys()] : formats,
+      media: mediaIn(config),
+      askedAt,
+    };
     return { ...known, capabilities: { ...known.capabilities, ...learnt }, languages };
   }
   const modes = variables.get("RENDERMODE")?.options.map((mode) => mode.toUpperCase()) ?? [];
@@ -80,7 +97,9 @@ export function abilitiesOf(
   // PCL 5 says itself how often a page comes, which only QTY multiplies.
   const isOld = languages.size === 1 && languages.has("application/vnd.hp-PCL");
   const mediaDefault = mediaOf(variables.get("PAPER")?.value ?? "");
-  const quantities = (["QTY", ...(isOld ? [] : (["COPIES"] as const))] as const).filter((name) => variables.has(name));
+  const quantities = (["QTY", ...(isOld ? [] : (["COPIES"] as const))] as const).filter((name) =>
+    variables.has(name),
+  );
   const [quantity] = quantities;
   const options = readPjlOptions(variables);
   return {
@@ -94,7 +113,9 @@ export function abilitiesOf(
       ...defined({ mediaDefault }),
       ...(color && modes.includes("GRAYSCALE") ? { colorModes: ["auto", "monochrome", "color"] } : {}),
       ...capabilitiesOf(options),
-      ...(quantity ? { collations: quantities.map((name) => (name === "QTY" ? "collated" : "uncollated")) } : {}),
+      ...(quantity
+        ? { collations: quantities.map((name) => (name === "QTY" ? "collated" : "uncollated")) }
+        : {}),
       askedAt,
     },
     languages,
@@ -104,7 +125,8 @@ export function abilitiesOf(
   };
 }
 
-const mostOf = (told: string | undefined): number => Math.max(1, Math.min(mostCopies, /^\d{1,9}$/.test(told ?? "") ? Number(told) : 1));
+const mostOf = (told: string | undefined): number =>
+  Math.max(1, Math.min(mostCopies, /^\d{1,9}$/.test(told ?? "") ? Number(told) : 1));
 
 const mediaIn = (config: PjlEntries, variables?: PjlEntries): readonly string[] => {
   const papers = [...(config.get("PAPERS")?.options ?? []), ...(variables?.get("PAPER")?.options ?? [])];

@@ -29,7 +29,9 @@ export interface PjlEntry {
 
 /** All variables of a large printer with eighty character sets are 15 kB. */
 const longestAnswer = 128 * 1024;
-const [mostEntries, mostOptions, longestLine] = [1_000, 500, 200];
+const mostEntries = 1_000;
+const mostOptions = 500;
+const longestLine = 200;
 
 /** Takes the bytes as they come. Each answer ends with a form feed (the manual, "Status Readback Commands"). */
 export class PjlReader {
@@ -98,7 +100,8 @@ function readUnasked(about: string, lines: readonly string[]): PjlAnswer | undef
   const event = first.trim().toLowerCase();
   if (about !== "JOB" || (event !== "start" && event !== "end" && event !== "canceled")) return undefined;
   const told = readEntries(lines.slice(1));
-  const [name, result] = [told.get("NAME")?.value, told.get("RESULT")?.value];
+  const name = told.get("NAME")?.value;
+  const result = told.get("RESULT")?.value;
   const pages = numberIn(told.get("PAGES")?.value);
   return {
     kind: "job",
@@ -114,16 +117,22 @@ function readStatus(lines: readonly string[]): PjlAnswer | undefined {
   const online = told.get("ONLINE")?.value?.toUpperCase();
   return code === undefined
     ? undefined
-    : { kind: "status", code, ...(online === "TRUE" || online === "FALSE" ? { online: online === "TRUE" } : {}) };
+    : {
+        kind: "status",
+        code,
+        ...(online === "TRUE" || online === "FALSE" ? { online: online === "TRUE" } : {}),
+      };
 }
 
 /** A counter of ten digits is none. */
-const numberIn = (text: string | undefined): number | undefined => (/^\s*\d{1,9}\s*$/.test(text ?? "") ? Number(text) : undefined);
+const numberIn = (text: string | undefined): number | undefined =>
+  /^\s*\d{1,9}\s*$/.test(text ?? "") ? Number(text) : undefined;
 
 /** `NAME=value [2 ENUMERATED]`, then a line for each of the two, which most printers indent. */
 function readEntries(lines: readonly string[]): PjlEntries {
   const entries = new Map<string, { value?: string; options: string[] }>();
-  let [last, more]: [{ options: string[] } | undefined, number] = [undefined, 0];
+  let last: { options: string[] } | undefined;
+  let more: number = 0;
   for (const line of lines) {
     if (last && (/^\s/.test(line) || (more > 0 && !/[=[]/.test(line)))) {
       if (last.options.length < mostOptions) last.options.push(clean(line));

@@ -20,7 +20,12 @@ const known: Readonly<Record<number, string>> = {
 };
 
 /** Reasons by the first two digits of a code: 15 output bins, 41 paper to load, 42 and 44 jams. */
-const families: Readonly<Record<number, string>> = { 15: "output-area-full", 41: "media-empty", 42: "media-jam", 44: "media-jam" };
+const families: Readonly<Record<number, string>> = {
+  15: "output-area-full",
+  41: "media-empty",
+  42: "media-jam",
+  44: "media-jam",
+};
 /** Codes that stop printing although the printer reports itself online; so do hardware errors. */
 const halting: readonly number[] = [41, 42, 44, 50];
 const haltingCodes: readonly number[] = [40_021, 40_022];
@@ -30,7 +35,14 @@ export function conditionOf(code: number, online: boolean | undefined): PrinterS
   const family = Math.floor(code / 1000);
   if (family < 10 || family >= 60 || (family >= 20 && family < 30) || family === 32) return undefined;
   if (asleep.includes(code)) return { state: "idle", reasons: [] };
-  const stands = halting.includes(family) || haltingCodes.includes(code) || (online === undefined ? family >= 40 : !online);
-  const reason = known[code] ?? (stands ? (families[family] ?? (family < 15 ? "offline" : undefined)) : undefined);
-  return { state: stands ? "stopped" : busy.includes(code) ? "processing" : "idle", reasons: reason === undefined ? [] : [reason] };
+  const stands =
+    halting.includes(family) ||
+    haltingCodes.includes(code) ||
+    (online === undefined ? family >= 40 : !online);
+  const reason =
+    known[code] ?? (stands ? (families[family] ?? (family < 15 ? "offline" : undefined)) : undefined);
+  return {
+    state: stands ? "stopped" : busy.includes(code) ? "processing" : "idle",
+    reasons: reason === undefined ? [] : [reason],
+  };
 }

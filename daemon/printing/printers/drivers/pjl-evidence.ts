@@ -14,7 +14,11 @@ export interface PjlJobReport {
   /** A connection was lost, and with it what it would have told of pages. */
   readonly missed?: true;
   readonly condition?: PrinterStatus;
-  readonly end?: { readonly final: Exclude<FinalState, "unknown">; readonly pages?: number; readonly reasons: readonly string[] };
+  readonly end?: {
+    readonly final: Exclude<FinalState, "unknown">;
+    readonly pages?: number;
+    readonly reasons: readonly string[];
+  };
   /** Number of questions that were answered. */
   readonly answers: number;
 }
@@ -37,7 +41,11 @@ export function hear(heard: PjlJobReport, answer: PjlAnswer, token: string): Pjl
       return { ...heard, counter: answer.pages };
     case "page":
       // A page that comes out ends a stop that was reported before.
-      return { ...heard, page: Math.max(heard.page ?? 0, answer.page), condition: { state: "processing", reasons: [] } };
+      return {
+        ...heard,
+        page: Math.max(heard.page ?? 0, answer.page),
+        condition: { state: "processing", reasons: [] },
+      };
     case "status": {
       const condition = conditionOf(answer.code, answer.online);
       return condition ? { ...heard, condition } : heard;

@@ -15,6 +15,13 @@ export interface DocumentFrame {
 export function frameOf(order: PrintOrder, token: string, able: PjlAbilities | undefined): DocumentFrame {
   const document = order.original ? order.document : () => withoutCommands(order.document());
   const job = { ...order, token };
-  const before = able === undefined ? openCodedJob(token, order.accountingCode) : order.original ? openOuterJob(job) : openJob(job, able);
-  return before === undefined ? { before: "", document } : { before, document, after: (longer) => closeJob(token, longer) };
+  const before =
+    able === undefined
+      ? openCodedJob(token, order.accountingCode)
+      : order.original
+        ? openOuterJob(job)
+        : openJob(job, able);
+  return before === undefined
+    ? { before: "", document }
+    : { before, document, after: (longer) => closeJob(token, longer) };
 }

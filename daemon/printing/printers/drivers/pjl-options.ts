@@ -2,7 +2,12 @@
 // Variables and values are those of HP's "Printer Job Language Technical Reference Manual" and of the makers' PPD files in Debian's
 // openprinting-ppds.
 import { type Finish, finishesOf, resolveFinish } from "../../../domain/finishes.ts";
-import { isOptionName, type OptionCapabilities, type Orientation, type PrintOptions } from "../../../domain/print-options.ts";
+import {
+  isOptionName,
+  type OptionCapabilities,
+  type Orientation,
+  type PrintOptions,
+} from "../../../domain/print-options.ts";
 import type { PjlEntries } from "./pjl-answers.ts";
 
 /** The `VARIABLE=VALUE` that selects each value of an option, by IPP's keyword. */
@@ -21,7 +26,12 @@ export interface PjlOptions {
 
 type Keywords = Readonly<Record<string, string>>;
 
-const trayKeywords: Keywords = { BYPASS: "by-pass-tray", MPTRAY: "by-pass-tray", MANUALFEED: "manual", LCT: "large-capacity" };
+const trayKeywords: Keywords = {
+  BYPASS: "by-pass-tray",
+  MPTRAY: "by-pass-tray",
+  MANUALFEED: "manual",
+  LCT: "large-capacity",
+};
 const binKeywords: Keywords = { UPPER: "top", LOWER: "bottom", STACKER: "stacker-1", STACKER2: "stacker-2" };
 const paperKeywords: Keywords = {
   PLAIN: "stationery",
@@ -50,24 +60,37 @@ const finishKeywords: Readonly<Record<string, Readonly<Record<string, Finish>>>>
     BOOKLET: "saddle-stitch",
   },
   FINISH: { STAPLE: "staple" },
-  PUNCH: { ON: "punch", LEFTPORT: "punch-dual-left", RIGHTPORT: "punch-dual-right", TOPPORT: "punch-dual-top" },
+  PUNCH: {
+    ON: "punch",
+    LEFTPORT: "punch-dual-left",
+    RIGHTPORT: "punch-dual-right",
+    TOPPORT: "punch-dual-top",
+  },
 };
 
 /** Values that leave the choice to the printer. */
 const automatic = /^(?:AUTO|AUTOSELECT|ALL|DEFAULT|SYSDEFAULT|UNSPECIFIED|OFF|NONE)$/;
 
-const lookUp = (keywords: Keywords, value: string): string | undefined => (Object.hasOwn(keywords, value) ? keywords[value] : undefined);
+const lookUp = (keywords: Keywords, value: string): string | undefined =>
+  Object.hasOwn(keywords, value) ? keywords[value] : undefined;
 
 /** Only single words are sent back to a printer. */
 const valuesOf = (variables: PjlEntries, name: string): readonly string[] =>
-  (variables.get(name)?.options ?? []).map((value) => value.trim().toUpperCase()).filter((value) => /^[A-Z0-9_]{1,40}$/.test(value));
+  (variables.get(name)?.options ?? [])
+    .map((value) => value.trim().toUpperCase())
+    .filter((value) => /^[A-Z0-9_]{1,40}$/.test(value));
 
-function readAssignments(variables: PjlEntries, names: readonly string[], toKeyword: (value: string, name: string) => string | undefined) {
+function readAssignments(
+  variables: PjlEntries,
+  names: readonly string[],
+  toKeyword: (value: string, name: string) => string | undefined,
+) {
   const assignments = new Map<string, string>();
   for (const name of names)
     for (const value of valuesOf(variables, name)) {
       const keyword = automatic.test(value) ? undefined : toKeyword(value, name);
-      if (keyword !== undefined && isOptionName(keyword) && !assignments.has(keyword)) assignments.set(keyword, `${name}=${value}`);
+      if (keyword !== undefined && isOptionName(keyword) && !assignments.has(keyword))
+        assignments.set(keyword, `${name}=${value}`);
     }
   return assignments;
 }
@@ -86,7 +109,9 @@ export function readPjlOptions(variables: PjlEntries): PjlOptions {
     paperTypes: readAssignments(variables, ["MEDIATYPE"], keywordIn(paperKeywords)),
     outputBins: readAssignments(variables, ["OUTBIN"], keywordIn(binKeywords)),
     orientations: readAssignments(variables, ["ORIENTATION"], (value) => lookUp(orientationKeywords, value)),
-    finishes: readAssignments(variables, finishers, (value, name) => lookUp(finishKeywords[name] ?? {}, value)),
+    finishes: readAssignments(variables, finishers, (value, name) =>
+      lookUp(finishKeywords[name] ?? {}, value),
+    ),
     finishersOff: finishers.flatMap((name) => {
       const off = valuesOf(variables, name).find((value) => value === "OFF" || value === "NONE");
       return off === undefined ? [] : [`${name}=${off}`];
@@ -95,7 +120,13 @@ export function readPjlOptions(variables: PjlEntries): PjlOptions {
 }
 
 /** Lists these options as a printer's capabilities. */
-export function capabilitiesOf({ trays, paperTypes, outputBins, orientations, finishes }: PjlOptions): OptionCapabilities {
+export function capabilitiesOf({
+  trays,
+  paperTypes,
+  outputBins,
+  orientations,
+  finishes,
+}: PjlOptions): OptionCapabilities {
   return {
     ...(trays.size === 0 ? {} : { trays: [...trays.keys()] }),
     ...(paperTypes.size === 0 ? {} : { paperTypes: [...paperTypes.keys()] }),
@@ -116,6 +147,8 @@ export function optionCommands(ticket: PrintOptions, options: PjlOptions): reado
     ...finishesOf(ticket).map((finish) => options.finishes.get(resolveFinish(finish, available) ?? "")),
   ].filter((assignment) => assignment !== undefined);
   const variableOf = (assignment: string): string => assignment.slice(0, assignment.indexOf("="));
-  const off = options.finishersOff.filter((each) => !chosen.some((assignment) => variableOf(assignment) === variableOf(each)));
+  const off = options.finishersOff.filter(
+    (each) => !chosen.some((assignment) => variableOf(assignment) === variableOf(each)),
+  );
   return [...off, ...chosen].map((assignment) => `SET ${assignment}`);
 }

@@ -16,4 +16,5 @@ const names: readonly (readonly [pjl: string, pwg: string])[] = [
 /** PJL's name of a paper, by its PWG name. */
 export const paperOf = (media: string): string | undefined => names.find(([, pwg]) => pwg === media)?.[0];
 /** The PWG name of a paper, by PJL's name in any case. */
-export const mediaOf = (paper: string): string | undefined => names.find(([pjl]) => pjl === paper.toUpperCase())?.[1];
+export const mediaOf = (paper: string): string | undefined =>
+  names.find(([pjl]) => pjl === paper.toUpperCase())?.[1];

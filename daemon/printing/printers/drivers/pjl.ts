@@ -22,7 +22,8 @@ export const quoted = (text: string): string => {
     .slice(0, longestText)}"`;
 };
 
-const commands = (...lines: readonly string[]): string => `${uel}@PJL\r\n${lines.map((line) => `@PJL ${line}\r\n`).join("")}`;
+const commands = (...lines: readonly string[]): string =>
+  `${uel}@PJL\r\n${lines.map((line) => `@PJL ${line}\r\n`).join("")}`;
 
 export type Category = "ID" | "CONFIG" | "VARIABLES" | "STATUS" | "PAGECOUNT";
 
@@ -37,7 +38,13 @@ export const question = (echo: string, ...about: readonly Category[]): string =>
 const timedSeconds = 10;
 
 /** Every change of the device, of jobs and of pages is told unasked. */
-const listening = ["USTATUSOFF", "USTATUS DEVICE=ON", "USTATUS JOB=ON", "USTATUS PAGE=ON", `USTATUS TIMED=${timedSeconds}`] as const;
+const listening = [
+  "USTATUSOFF",
+  "USTATUS DEVICE=ON",
+  "USTATUS JOB=ON",
+  "USTATUS PAGE=ON",
+  `USTATUS TIMED=${timedSeconds}`,
+] as const;
 /** The commands that make a printer report its status, jobs and pages unasked. */
 export const listen = (): string => `${commands(...listening)}${uel}`;
 
@@ -52,7 +59,10 @@ export interface PjlJob {
 }
 
 /** Commands before the document. They set everything that was priced, which would otherwise come from the printer's own defaults. */
-export function openJob({ token, title, user, ticket, format, accountingCode }: PjlJob, able: PjlAbilities): string {
+export function openJob(
+  { token, title, user, ticket, format, accountingCode }: PjlJob,
+  able: PjlAbilities,
+): string {
   const { capabilities, languages, binding, options } = able;
   const language = languages.get(format);
   const paper = ticket.media === undefined ? undefined : paperOf(ticket.media);
@@ -64,8 +74,12 @@ export function openJob({ token, title, user, ticket, format, accountingCode }: 
     ...pjlCodeCommands(accountingCode),
     ...copyCommands(ticket, able),
     capabilities.duplex && `SET DUPLEX=${twoSided ? "ON" : "OFF"}`,
-    capabilities.duplex && twoSided && binding && `SET BINDING=${ticket.sides === "two-sided-short-edge" ? "SHORTEDGE" : "LONGEDGE"}`,
-    capabilities.colorModes?.includes("monochrome") && `SET RENDERMODE=${ticket.color === "monochrome" ? "GRAYSCALE" : "COLOR"}`,
+    capabilities.duplex &&
+      twoSided &&
+      binding &&
+      `SET BINDING=${ticket.sides === "two-sided-short-edge" ? "SHORTEDGE" : "LONGEDGE"}`,
+    capabilities.colorModes?.includes("monochrome") &&
+      `SET RENDERMODE=${ticket.color === "monochrome" ? "GRAYSCALE" : "COLOR"}`,
     paper && `SET PAPER=${paper}`,
     ...(options ? optionCommands(ticket, options) : []),
     // Without it the printer finds out by itself, which those that name no languages must.
@@ -75,19 +89,28 @@ export function openJob({ token, title, user, ticket, format, accountingCode }: 
 }
 
 /** QTY repeats the whole document and COPIES each page. A printer with both multiplies them. */
-function copyCommands({ copies, uncollated }: Ticket, { quantity, capabilities }: PjlAbilities): readonly string[] {
-  if (quantity === "QTY" && uncollated && capabilities.collations?.includes("uncollated")) return ["SET QTY=1", `SET COPIES=${copies}`];
+function copyCommands(
+  { copies, uncollated }: Ticket,
+  { quantity, capabilities }: PjlAbilities,
+): readonly string[] {
+  if (quantity === "QTY" && uncollated && capabilities.collations?.includes("uncollated"))
+    return ["SET QTY=1", `SET COPIES=${copies}`];
   return quantity ? [`SET ${quantity}=${copies}`] : [];
 }
 
 /** Commands before an original, which sets everything itself. Its own JOB and EOJ lie within these: printers count nested jobs. */
-export const openOuterJob = ({ token, title, accountingCode }: Pick<PjlJob, "token" | "title" | "accountingCode">): string =>
+export const openOuterJob = ({
+  token,
+  title,
+  accountingCode,
+}: Pick<PjlJob, "token" | "title" | "accountingCode">): string =>
   commands(...listening, `JOB NAME=${quoted(`${token} ${title}`)}`, ...pjlCodeCommands(accountingCode));
 
 /**
  * The commands that end a job, after its document or in place of the rest of one that is given up. `longer` pads them by so many spaces.
  */
-export const closeJob = (token: string, longer = 0): string => `${commands(`EOJ ${" ".repeat(longer)}NAME=${quoted(token)}`)}${uel}`;
+export const closeJob = (token: string, longer = 0): string =>
+  `${commands(`EOJ ${" ".repeat(longer)}NAME=${quoted(token)}`)}${uel}`;
 
 /** Commands before a document for a printer that answers no PJL, and still needs its accounting code. undefined: it needs none. */
 export function openCodedJob(token: string, accountingCode: AccountingCode | undefined): string | undefined {

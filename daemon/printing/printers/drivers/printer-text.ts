@@ -13,7 +13,8 @@ export function cut(text: string, octets: number): string {
 }
 
 /** A sender's name without its Windows domain or its host: some Kyoceras stop, and their queue with them, at `SCHOOL\amelie`. */
-export const withoutDomain = (name: string): string => (/^(?:.*\\)?(.+?)(?:@.*)?$/su.exec(printable(name)) ?? [])[1] ?? "";
+export const withoutDomain = (name: string): string =>
+  (/^(?:.*\\)?(.+?)(?:@.*)?$/su.exec(printable(name)) ?? [])[1] ?? "";
 
 /** Reduces a text to the letters that every printer takes; accents are left out, all else becomes a `_`. */
 export const inPlainLetters = (text: string): string =>

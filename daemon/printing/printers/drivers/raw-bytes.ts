@@ -36,7 +36,8 @@ export async function printBytes(line: RawLine, order: PrintOrder, following: Jo
       .finally(() => over.abort());
     await reportUntil(line, wire, following, AbortSignal.any([over.signal, following.signal]));
     if (sent.all) return await awaitClose(line, wire, following.signal);
-    if (following.signal.aborted) return { source: "quote", final: "canceled", sent: sent.any, reasons: [stoppedByPerson] };
+    if (following.signal.aborted)
+      return { source: "quote", final: "canceled", sent: sent.any, reasons: [stoppedByPerson] };
     if (sent.any) return { source: "quote", final: "aborted", sent: true };
     throw isFault(fault) ? fault : unreachable("the connection broke", fault);
   } finally {
@@ -45,7 +46,12 @@ export async function printBytes(line: RawLine, order: PrintOrder, following: Jo
   }
 }
 
-async function reportUntil({ clock }: RawLine, wire: RawConnection, { progress }: JobWatcher, end: AbortSignal): Promise<void> {
+async function reportUntil(
+  { clock }: RawLine,
+  wire: RawConnection,
+  { progress }: JobWatcher,
+  end: AbortSignal,
+): Promise<void> {
   while (!end.aborted) {
     const isStalled = clock.monotonic() - wire.takenAt > notTakingMs;
     progress(isStalled ? { state: "stopped", reasons: ["quoin-not-taking-data"] } : { state: "sending" });

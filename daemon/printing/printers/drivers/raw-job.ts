@@ -12,7 +12,8 @@ import { answerMs, type RawLine } from "./raw-line.ts";
 import type { RawConnection } from "./raw-wire.ts";
 
 const tickMs = 500;
-const [askMs, askAgainMs] = [2_000, 10_000];
+const askMs = 2_000;
+const askAgainMs = 10_000;
 /** Time after which a printer that takes no byte counts as stopped. */
 const notTakingMs = 10_000;
 /** A printer that talks says something every 10 s. Silent for so long after the document, it is asked over another connection. */
@@ -54,8 +55,15 @@ export class RawJob {
 
   /** Records the printer's messages before the document. */
   begin(told: readonly PjlAnswer[]): void {
-    const { counter, condition } = told.reduce((heard, answer) => hear(heard, answer, this.token), nothingHeard);
-    this.heard = { ...nothingHeard, ...(counter === undefined ? {} : { before: counter, counter }), ...(condition ? { condition } : {}) };
+    const { counter, condition } = told.reduce(
+      (heard, answer) => hear(heard, answer, this.token),
+      nothingHeard,
+    );
+    this.heard = {
+      ...nothingHeard,
+      ...(counter === undefined ? {} : { before: counter, counter }),
+      ...(condition ? { condition } : {}),
+    };
   }
 
   /** After a restart: the document is there, or will never be. false: it does not tell its count. */
@@ -105,7 +113,9 @@ export class RawJob {
   /** undefined: the signal aborted. `unknown`: it could not be reached for `lostAfterMs`. */
   async watch(signal: AbortSignal, lostAfterMs = Number.POSITIVE_INFINITY): Promise<FinalState | undefined> {
     const { clock } = this.#line;
-    let [movedAt, askedAt, answers] = [clock.monotonic(), Number.NEGATIVE_INFINITY, this.heard.answers];
+    let movedAt = clock.monotonic();
+    let askedAt = Number.NEGATIVE_INFINITY;
+    let answers = this.heard.answers;
     let lostAt: number | undefined;
     while (!signal.aborted) {
       const now = clock.monotonic();
@@ -113,7 +123,10 @@ export class RawJob {
       if (wire === undefined) {
         lostAt ??= now;
         if (now - lostAt > lostAfterMs) return "unknown";
-        if (await this.#reopen(signal)) [lostAt, askedAt] = [undefined, Number.NEGATIVE_INFINITY];
+        if (await this.#reopen(signal)) {
+          lostAt = undefined;
+          askedAt = Number.NEGATIVE_INFINITY;
+        }
         continue;
       }
       if (this.#listen(wire)) movedAt = now;
@@ -128,7 +141,8 @@ export class RawJob {
       // One that tells of its pages unasked is left to print.
       const soon = this.heard.answers > answers && (this.heard.end !== undefined || !this.heard.page);
       if (this.sent.all && wire.heardAt !== undefined && now - askedAt > (soon ? askMs : askAgainMs)) {
-        [askedAt, answers] = [now, this.heard.answers];
+        askedAt = now;
+        answers = this.heard.answers;
         this.#line.put(wire, "STATUS", "PAGECOUNT");
       }
       this.#tell(this.#howItGoes(wire, now));
@@ -153,7 +167,12 @@ export class RawJob {
       if (answer) this.heard = hear(this.heard, answer, this.token);
     }
     const { page, counter, condition, end } = this.heard;
-    return page !== before.page || counter !== before.counter || condition?.state !== before.condition?.state || end !== before.end;
+    return (
+      page !== before.page ||
+      counter !== before.counter ||
+      condition?.state !== before.condition?.state ||
+      end !== before.end
+    );
   }
 
   #ended(wire: RawConnection, now: number, movedAt: number): FinalState | undefined {
@@ -193,9 +212,12 @@ export class RawJob {
 
   #howItGoes(wire: RawConnection, now: number): Progress {
     const { condition } = this.heard;
-    if (condition?.state === "stopped") return { state: "stopped", reasons: condition.reasons, ...(this.sent.all ? { keeps: true } : {}) };
+    if (condition?.state === "stopped")
+      return { state: "stopped", reasons: condition.reasons, ...(this.sent.all ? { keeps: true } : {}) };
     if (this.sent.all) return { state: "printing" };
-    return now - wire.takenAt > notTakingMs ? { state: "stopped", reasons: ["quoin-not-taking-data"] } : { state: "sending" };
+    return now - wire.takenAt > notTakingMs
+      ? { state: "stopped", reasons: ["quoin-not-taking-data"] }
+      : { state: "sending" };
   }
 
   #tell(progress: Progress): void {

@@ -103,7 +103,8 @@ function readTold(told: readonly PjlAnswer[]): PjlReport {
   let read: PjlReport = {};
   for (const answer of told) {
     if (answer.kind === "id") read = { ...read, model: answer.model };
-    else if (answer.kind === "config" || answer.kind === "variables") read = { ...read, [answer.kind]: answer.entries };
+    else if (answer.kind === "config" || answer.kind === "variables")
+      read = { ...read, [answer.kind]: answer.entries };
   }
   return read;
 }

@@ -9,7 +9,8 @@ import { RawJob } from "./raw-job.ts";
 import type { RawLine } from "./raw-line.ts";
 
 /** Handle that finds the pages again after a restart: the printer's counter before them. */
-export const handleOf = (before: number | undefined): string => (before === undefined ? "uncounted" : `counter:${before}`);
+export const handleOf = (before: number | undefined): string =>
+  before === undefined ? "uncounted" : `counter:${before}`;
 
 /** Time for which a printer is awaited that was lost again while it printed; then what is proven counts. */
 const lostAfterMs = 15 * 60_000;

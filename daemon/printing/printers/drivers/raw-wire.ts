@@ -23,7 +23,11 @@ const mostHeardBytes = 16 * 1024 * 1024;
 const usualLingerMs = 5_000;
 
 /** Connects to a printer by TCP, within a time limit and the guard's rules. Throws Fault printer-failed. */
-export async function openSocket({ host, port, guard, localPort }: Address, clock: Clock, signal: AbortSignal): Promise<Socket> {
+export async function openSocket(
+  { host, port, guard, localPort }: Address,
+  clock: Clock,
+  signal: AbortSignal,
+): Promise<Socket> {
   const socket = connect({
     host,
     port,
@@ -95,7 +99,9 @@ export class RawConnection {
   /** Resolves once the network has taken it; rejects when the connection is over. */
   async say(bytes: Uint8Array | string): Promise<void> {
     await new Promise<void>((resolve, reject) => {
-      this.#socket.write(typeof bytes === "string" ? Buffer.from(bytes, "latin1") : bytes, (error) => (error ? reject(error) : resolve()));
+      this.#socket.write(typeof bytes === "string" ? Buffer.from(bytes, "latin1") : bytes, (error) =>
+        error ? reject(error) : resolve(),
+      );
     });
     this.takenAt = this.#clock.monotonic();
   }

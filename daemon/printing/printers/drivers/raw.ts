@@ -42,7 +42,8 @@ export function createPrinterAt(line: RawLine): PrinterDevice {
       }
     },
     status: (signal) => line.status(signal),
-    print: (order, following) => (order.original?.raw || (order.original && line.isMute) ? printBytes : print)(line, order, following),
+    print: (order, following) =>
+      (order.original?.raw || (order.original && line.isMute) ? printBytes : print)(line, order, following),
     recall: (reference, handle, following) => recall(line, reference, handle, following),
   };
 }
@@ -63,7 +64,8 @@ async function attention(
   following: JobWatcher,
 ): Promise<PjlAbilities & { readonly told: PjlAnswers }> {
   // One that never answered is not waited for where what is believed of it will do; if it talks by now, the job hears it.
-  if (line.talks === false && missingFeatures(order, line.believed.capabilities).length === 0) return { ...line.believed, told: undefined };
+  if (line.talks === false && missingFeatures(order, line.believed.capabilities).length === 0)
+    return { ...line.believed, told: undefined };
   const echo = line.put(wire, ...everything);
   const able = await line.abilities(wire, echo, firstAnswerMs, following.signal);
   if (able.told || !line.talks) return able;
@@ -85,7 +87,8 @@ async function print(line: RawLine, order: PrintOrder, following: JobWatcher): P
     const able = await attention(line, wire, order, { ...following, progress });
     // The price depends on capabilities reported some time ago: a feature that is gone by now would come out otherwise than it is paid for.
     const lacks = missingFeatures(order, able.capabilities);
-    if (lacks.length > 0) throw failed(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
+    if (lacks.length > 0)
+      throw failed(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
     job.begin(able.told ?? []);
     const { before } = job.heard;
     line.firstCount ??= before;
@@ -102,7 +105,12 @@ async function print(line: RawLine, order: PrintOrder, following: JobWatcher): P
 }
 
 /** Sends the document and watches at the same time, for a printer out of paper stops taking bytes. Throws only when no byte was pulled. */
-async function transfer(job: RawJob, wire: RawConnection, frame: DocumentFrame, signal: AbortSignal): Promise<Evidence> {
+async function transfer(
+  job: RawJob,
+  wire: RawConnection,
+  frame: DocumentFrame,
+  signal: AbortSignal,
+): Promise<Evidence> {
   const broken = new AbortController();
   const stop = AbortSignal.any([signal, broken.signal]);
   const send = async (): Promise<void> => {
@@ -123,5 +131,7 @@ async function transfer(job: RawJob, wire: RawConnection, frame: DocumentFrame, 
     return evidenceOf(job.heard, given, true);
   }
   if (signal.aborted) return { source: "pjl", final: "canceled", sent: false, reasons: [stoppedByPerson] };
-  throw isFault(broken.signal.reason) ? broken.signal.reason : unreachable("the connection broke", broken.signal.reason);
+  throw isFault(broken.signal.reason)
+    ? broken.signal.reason
+    : unreachable("the connection broke", broken.signal.reason);
 }

@@ -41,7 +41,11 @@ const sideMs = 400;
 /** Sides that the strip of the terminal's page has room for. */
 const mostSides = 24;
 
-const reasons: Readonly<Record<Trouble, string>> = { jam: "media-jam", empty: "media-empty", off: "connecting-to-device" };
+const reasons: Readonly<Record<Trouble, string>> = {
+  jam: "media-jam",
+  empty: "media-empty",
+  off: "connecting-to-device",
+};
 
 /**
  * Scheme of simulated printers.
@@ -49,11 +53,18 @@ const reasons: Readonly<Record<Trouble, string>> = { jam: "media-jam", empty: "m
  */
 export const simulatedScheme = "simulated:";
 const abilities: readonly string[] = ["color", "duplex", "a3"];
-const toners = { black: ["#000000", 72], cyan: ["#00ffff", 58], magenta: ["#ff00ff", 64], yellow: ["#ffff00", 41] } as const;
+const toners = {
+  black: ["#000000", 72],
+  cyan: ["#00ffff", 58],
+  magenta: ["#ff00ff", 64],
+  yellow: ["#ffff00", 41],
+} as const;
 /** Says whether a query holds only toner levels from 0 to 100, and abilities set to yes or no. */
 export const isSimulatedQuery = (query: URLSearchParams): boolean =>
   [...query].every(([name, value]) =>
-    name in toners ? /^(?:100|[1-9]?\d)$/.test(value) : abilities.includes(name) && (value === "no" || value === "yes"),
+    name in toners
+      ? /^(?:100|[1-9]?\d)$/.test(value)
+      : abilities.includes(name) && (value === "no" || value === "yes"),
   );
 
 /** Creates the simulated printers of a box: one state for each directory, however often it is opened. */
@@ -71,7 +82,10 @@ export function createSimulatedPrinters(clock: Clock): SimulatedPrinters {
           hand.status();
           return able(await device.capabilities(signal), uri.searchParams);
         },
-        status: async (signal) => ({ ...(await device.status(signal)), supplies: suppliesOf(uri.searchParams) }),
+        status: async (signal) => ({
+          ...(await device.status(signal)),
+          supplies: suppliesOf(uri.searchParams),
+        }),
       };
     },
     find: (uri) => (uri.startsWith(simulatedScheme) ? played.get(directoryOf(new URL(uri))) : undefined),
@@ -130,8 +144,13 @@ class PlayedPrinter implements SimulatedPrinter {
 
   status(): PrinterStatus {
     if (this.#trouble === "off")
-      throw new Fault("printer-failed", "the simulated printer is switched off", { retry: "later", trouble: "printer-unreachable" });
-    return this.#trouble ? { state: "stopped", reasons: [reasons[this.#trouble]] } : { state: "idle", reasons: [] };
+      throw new Fault("printer-failed", "the simulated printer is switched off", {
+        retry: "later",
+        trouble: "printer-unreachable",
+      });
+    return this.#trouble
+      ? { state: "stopped", reasons: [reasons[this.#trouble]] }
+      : { state: "idle", reasons: [] };
   }
 
   /** Until the next side may come out, or the signal aborts. */
@@ -150,7 +169,15 @@ class PlayedPrinter implements SimulatedPrinter {
     const first = ((impression - 1) % sides) * ticket.numberUp + 1;
     const { pageRanges = [[1, Number.MAX_SAFE_INTEGER]], color } = ticket;
     const page = nth(first, pageRanges);
-    this.#sides.push({ reference, impression, file, format, page, monochrome: color === "monochrome", at: this.#clock.now() });
+    this.#sides.push({
+      reference,
+      impression,
+      file,
+      format,
+      page,
+      monochrome: color === "monochrome",
+      at: this.#clock.now(),
+    });
     if (this.#sides.length > mostSides) this.#sides.shift();
   }
 

@@ -33,7 +33,8 @@ export interface ReportedSupply {
  */
 export function supplyOf({ name, level, low = lowPercent, high, colors, waste }: ReportedSupply): Supply {
   const percent = level !== undefined && level >= 0 && level <= 100 ? level : undefined;
-  const isLow = percent !== undefined && (waste ? high !== undefined && high > 0 && percent >= high : percent <= low);
+  const isLow =
+    percent !== undefined && (waste ? high !== undefined && high > 0 && percent >= high : percent <= low);
   return {
     name: cut(printable(name), longestName),
     ...defined({ level: percent }),

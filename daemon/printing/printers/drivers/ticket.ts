@@ -12,13 +12,20 @@ import { type Attribute, tags } from "../../../ipp/protocol/message.ts";
 import type { PrintOrder } from "./contract.ts";
 
 /** Lists the features of an order that a printer lacks. The driver of an original has settled that with its printer. */
-export const missingFeatures = ({ original, ticket, format }: PrintOrder, capabilities: Capabilities): readonly Feature[] =>
-  original ? [] : lacking(ticket, format, capabilities);
+export const missingFeatures = (
+  { original, ticket, format }: PrintOrder,
+  capabilities: Capabilities,
+): readonly Feature[] => (original ? [] : lacking(ticket, format, capabilities));
 
 /** Job template attributes of an order. Beside an original they would overrule its driver. */
-export function orderAttributes({ original, ticket }: PrintOrder, capabilities: Capabilities): readonly Attribute[] {
+export function orderAttributes(
+  { original, ticket }: PrintOrder,
+  capabilities: Capabilities,
+): readonly Attribute[] {
   if (!original) return ticketAttributes(ticket, capabilities);
-  return original.gray && capabilities.colorModes?.includes("monochrome") ? [keyword("print-color-mode", "monochrome")] : [];
+  return original.gray && capabilities.colorModes?.includes("monochrome")
+    ? [keyword("print-color-mode", "monochrome")]
+    : [];
 }
 
 /** Job template attributes (RFC 8011 §5.2, PWG 5100.13 §6.2), all of them explicit: a printer's own defaults are not what was priced. */
@@ -31,12 +38,20 @@ export function ticketAttributes(ticket: Ticket, capabilities: Capabilities): re
     capabilities.duplex && keyword("sides", ticket.sides),
     capabilities.colorModes?.includes(ticket.color) && keyword("print-color-mode", ticket.color),
     capabilities.numberUp?.includes(ticket.numberUp) && integer("number-up", ticket.numberUp),
-    capabilities.pageRanges && firstRange && attribute("page-ranges", tags.rangeOfInteger, firstRange, ...otherRanges),
+    capabilities.pageRanges &&
+      firstRange &&
+      attribute("page-ranges", tags.rangeOfInteger, firstRange, ...otherRanges),
     mediaAttribute(ticket, capabilities),
-    quality !== undefined && capabilities.qualities?.includes(quality) && enumeration("print-quality", quality),
+    quality !== undefined &&
+      capabilities.qualities?.includes(quality) &&
+      enumeration("print-quality", quality),
     finishingsAttribute(ticket, capabilities),
-    outputBin !== undefined && capabilities.outputBins?.includes(outputBin) && keywordOrName("output-bin", outputBin),
-    orientation && capabilities.orientations?.includes(orientation) && enumeration("orientation-requested", orientationNumber(orientation)),
+    outputBin !== undefined &&
+      capabilities.outputBins?.includes(outputBin) &&
+      keywordOrName("output-bin", outputBin),
+    orientation &&
+      capabilities.orientations?.includes(orientation) &&
+      enumeration("orientation-requested", orientationNumber(orientation)),
     scaling && capabilities.scalings?.includes(scaling) && keyword("print-scaling", scaling),
     ticket.copies > 1 &&
       capabilities.collations?.includes(collation) &&
@@ -50,13 +65,19 @@ function mediaAttribute(ticket: Ticket, capabilities: Capabilities): Attribute |
   const media = capabilities.media.find((name) => name === ticket.media);
   const tray = capabilities.trays?.find((name) => name === ticket.tray);
   const paperType = capabilities.paperTypes?.find((name) => name === ticket.paperType);
-  return jobMediaCol(defined({ media, tray, paperType })) ?? (media === undefined ? undefined : keyword("media", media));
+  return (
+    jobMediaCol(defined({ media, tray, paperType })) ??
+    (media === undefined ? undefined : keyword("media", media))
+  );
 }
 
 function finishingsAttribute(ticket: Ticket, capabilities: Capabilities): Attribute | undefined {
   const available = finishesAt(capabilities);
   if (available.length === 0) return undefined;
-  return enumeration("finishings", ...finishingNumbers(finishesOf(ticket).flatMap((finish) => resolveFinish(finish, available) ?? [])));
+  return enumeration(
+    "finishings",
+    ...finishingNumbers(finishesOf(ticket).flatMap((finish) => resolveFinish(finish, available) ?? [])),
+  );
 }
 
 /** Attributes that change the print and its price: a printer that ignores one of these would print what was not paid for. */

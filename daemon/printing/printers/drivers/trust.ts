@@ -33,7 +33,10 @@ export async function openTrust(file: string): Promise<CertificateTrust> {
         await save();
       } catch (error) {
         known.delete(authority);
-        throw new Fault("disk-full", "the printer's certificate could not be written down", { retry: "later", cause: error });
+        throw new Fault("disk-full", "the printer's certificate could not be written down", {
+          retry: "later",
+          cause: error,
+        });
       }
       return true;
     },
@@ -56,7 +59,10 @@ async function read(file: string): Promise<Map<string, string>> {
     return new Map(entries.filter((entry): entry is [string, string] => typeof entry[1] === "string"));
   } catch (error) {
     // Trusting anew in silence would let anyone in who can damage a file.
-    throw new Fault("data-damaged", `${file} is not what was written; remove it to trust printers anew`, { retry: "never", cause: error });
+    throw new Fault("data-damaged", `${file} is not what was written; remove it to trust printers anew`, {
+      retry: "never",
+      cause: error,
+    });
   }
 }
 

@@ -6,7 +6,9 @@ import { languageOf } from "./pjl-abilities.ts";
 /** Says whether a query holds only a known language in `takes`, `color=no` or `duplex=no`. */
 export const isSaid = (query: URLSearchParams): boolean =>
   [...query].every(([name, value]) =>
-    name === "takes" ? value === "RAW" || languageOf(value) !== undefined : /^(?:color|duplex)$/.test(name) && value === "no",
+    name === "takes"
+      ? value === "RAW" || languageOf(value) !== undefined
+      : /^(?:color|duplex)$/.test(name) && value === "no",
   );
 
 /** Says whether an address names a printer of raw queues only, which gets no byte that its documents do not have. */

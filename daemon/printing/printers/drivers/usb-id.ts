@@ -23,7 +23,9 @@ export function readDeviceId(text: string): DeviceId {
     const [, key = "", value = ""] = /^([^:]+):(.*)$/s.exec(part) ?? [];
     if (key !== "") told.set(key.trim().toUpperCase(), printable(value));
   }
-  const [make = "", model = "", commands = ""] = keys.map((names) => names.map((key) => told.get(key)).find(Boolean));
+  const [make = "", model = "", commands = ""] = keys.map((names) =>
+    names.map((key) => told.get(key)).find(Boolean),
+  );
   const named = model.toLowerCase().startsWith(make.toLowerCase()) ? model : `${make} ${model}`;
   return { model: cut(named.trim(), 127), commands: commands.split(",").map(plain).filter(Boolean) };
 }
@@ -38,14 +40,17 @@ const plain = (command: string): string =>
     .replace(/^(POSTSCRIPT|PS ?[23]?)\b.*/, "POSTSCRIPT");
 
 /** A photo printer's pictures are no way to print a document. */
-const formatsOf = ({ commands }: DeviceId): readonly string[] => [...new Set(commands.flatMap((name) => languageOf(name) ?? []))];
+const formatsOf = ({ commands }: DeviceId): readonly string[] => [
+  ...new Set(commands.flatMap((name) => languageOf(name) ?? [])),
+];
 
 /**
  * Says whether the printer needs its maker's driver. One without PJL does, too: it would print the commands as text, and report nothing.
  * One that names no command sets is asked.
  */
 export const needsDriver = (id: DeviceId): boolean =>
-  id.commands.length > 0 && !(id.commands.includes("PJL") && formatsOf(id).some((format) => format !== "image/jpeg"));
+  id.commands.length > 0 &&
+  !(id.commands.includes("PJL") && formatsOf(id).some((format) => format !== "image/jpeg"));
 
 /** Capabilities until the printer reports more itself. Duplex and colour that the id does not name are not offered. */
 export function abilitiesById(id: DeviceId): PjlAbilities {

@@ -25,8 +25,13 @@ export async function openDevice(file: string, clock: Clock, signal: AbortSignal
       throw unreachable(`${file} is no device`);
     } catch (error) {
       // One process opens it at a time; the former one is about to close it.
-      if (codeOf(error) !== "EBUSY") throw error instanceof Fault ? error : unreachable(`${file} cannot be opened`, error);
-      if (either.aborted) throw new Fault("printer-failed", `another program has ${file}`, { retry: "later", trouble: "printer-busy" });
+      if (codeOf(error) !== "EBUSY")
+        throw error instanceof Fault ? error : unreachable(`${file} cannot be opened`, error);
+      if (either.aborted)
+        throw new Fault("printer-failed", `another program has ${file}`, {
+          retry: "later",
+          trouble: "printer-busy",
+        });
     }
     await clock.sleep(pauseMs, either).catch(() => undefined);
   }
@@ -54,7 +59,12 @@ export class DeviceLine extends Duplex {
   async #hear(): Promise<Uint8Array | undefined> {
     while (!this.destroyed) {
       try {
-        const { bytesRead, buffer } = await this.#handle.read(Buffer.allocUnsafe(mostReadBytes), 0, mostReadBytes, null);
+        const { bytesRead, buffer } = await this.#handle.read(
+          Buffer.allocUnsafe(mostReadBytes),
+          0,
+          mostReadBytes,
+          null,
+        );
         if (bytesRead > 0) return buffer.subarray(0, bytesRead);
         // An empty packet, or a line that hung up: that one takes nothing either.
         await this.#offer(buffer, 0, 0);
@@ -73,14 +83,17 @@ export class DeviceLine extends Duplex {
 
   /** Until the printer has it: closing the device throws away what is still on its way. */
   async #say(bytes: Uint8Array): Promise<void> {
-    let [at, pause] = [0, shortestPauseMs];
+    let at = 0;
+    let pause = shortestPauseMs;
     for (;;) {
       if (this.destroyed) throw unreachable("closed before everything was taken");
       const taken = await this.#offer(bytes, at, bytes.length - at);
       // Nothing at all is taken only once everything before it was.
       if (taken === 0 && at === bytes.length) return;
-      if (taken) [at, pause] = [at + taken, shortestPauseMs];
-      else {
+      if (taken) {
+        at = at + taken;
+        pause = shortestPauseMs;
+      } else {
         await this.#clock.sleep(pause);
         pause = Math.min(2 * pause, pauseMs);
       }

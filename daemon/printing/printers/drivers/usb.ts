@@ -41,7 +41,8 @@ function deviceIdOf(name: string, { classes }: UsbPlaces): DeviceId | undefined 
 }
 
 /** Serial number of the whole device, whose printing interface `device` is: a link, so the system resolves the way up. */
-const serialOf = (name: string, { classes }: UsbPlaces): string | undefined => toldBy(`${classes}/${name}/device/../serial`);
+const serialOf = (name: string, { classes }: UsbPlaces): string | undefined =>
+  toldBy(`${classes}/${name}/device/../serial`);
 
 function namesIn({ devices }: UsbPlaces): readonly string[] {
   try {
@@ -54,9 +55,14 @@ function namesIn({ devices }: UsbPlaces): readonly string[] {
 }
 
 /** undefined: the one with this serial number is not plugged in. */
-function nameOf({ pathname: at, search }: Pick<URL, "pathname" | "search">, places: UsbPlaces): string | undefined {
+function nameOf(
+  { pathname: at, search }: Pick<URL, "pathname" | "search">,
+  places: UsbPlaces,
+): string | undefined {
   const serial = query.exec(search)?.[1];
-  return serial === undefined ? pathname.exec(at)?.[1] : namesIn(places).find((name) => serialOf(name, places) === serial);
+  return serial === undefined
+    ? pathname.exec(at)?.[1]
+    : namesIn(places).find((name) => serialOf(name, places) === serial);
 }
 
 /** Says whether the printer there understands only its maker's driver. */
@@ -68,7 +74,10 @@ export function isHostBased(uri: string, places = linux): boolean {
 }
 
 /** Creates the device for a usb: address. It looks for the printer at each connection, and fails for one that needs its maker's driver. */
-export function createUsbPrinter(at: URL, { clock, usb = linux }: { readonly clock: Clock; readonly usb?: UsbPlaces }): PrinterDevice {
+export function createUsbPrinter(
+  at: URL,
+  { clock, usb = linux }: { readonly clock: Clock; readonly usb?: UsbPlaces },
+): PrinterDevice {
   let known: string | undefined;
   const line: RawLine = new RawLine(
     async (signal) => {
@@ -83,7 +92,9 @@ export function createUsbPrinter(at: URL, { clock, usb = linux }: { readonly clo
       // Another one is plugged in there by now: what the last one said is not this one's.
       if (id && JSON.stringify(id) !== known) {
         known = JSON.stringify(id);
-        [line.able, line.talks, line.firstCount] = [undefined, undefined, undefined];
+        line.able = undefined;
+        line.talks = undefined;
+        line.firstCount = undefined;
         line.believed = abilitiesById(id);
       }
       return openDevice(path.join(usb.devices, name), clock, signal);
@@ -103,8 +114,16 @@ export interface PluggedInPrinter {
 /** Plugged-in printers that work without their maker's driver. */
 export function pluggedInPrinters(places = linux): PluggedInPrinter[] {
   return namesIn(places).flatMap((name): PluggedInPrinter[] => {
-    const [at, id, search] = [`/dev/usb/${name}`, deviceIdOf(name, places), `?serial=${serialOf(name, places) ?? ""}`];
+    const at = `/dev/usb/${name}`;
+    const id = deviceIdOf(name, places);
+    const search = `?serial=${serialOf(name, places) ?? ""}`;
     if (id && needsDriver(id)) return [];
-    return [{ name: id?.model || at, uri: `usb:${at}${isUsbQuery(search) ? search : ""}`, ...(id?.model ? { model: id.model } : {}) }];
+    return [
+      {
+        name: id?.model || at,
+        uri: `usb:${at}${isUsbQuery(search) ? search : ""}`,
+        ...(id?.model ? { model: id.model } : {}),
+      },
+    ];
   });
 }

@@ -71,7 +71,11 @@ export class Agent {
     return this.#ask((line) => readComplement(line, known), conditionMs, signal);
   }
 
-  async #ask<T>(read: (line: SnmpLine) => Promise<T | undefined>, limitMs: number, signal?: AbortSignal): Promise<T | undefined> {
+  async #ask<T>(
+    read: (line: SnmpLine) => Promise<T | undefined>,
+    limitMs: number,
+    signal?: AbortSignal,
+  ): Promise<T | undefined> {
     if (this.#clock.monotonic() < this.#silentUntil) return undefined;
     const limit = this.#clock.timeout(limitMs);
     const over = signal ? AbortSignal.any([signal, limit]) : limit;

@@ -15,7 +15,8 @@ const exceptions: ReadonlySet<number> = new Set([0x80, 0x81, 0x82]);
 export function wrap(tag: number, ...parts: readonly (Uint8Array | readonly number[])[]): number[] {
   const body = parts.flatMap((part) => [...part]);
   const { length } = body;
-  const size = length < 0x80 ? [length] : length < 0x100 ? [0x81, length] : [0x82, length >> 8, length & 0xff];
+  const size =
+    length < 0x80 ? [length] : length < 0x100 ? [0x81, length] : [0x82, length >> 8, length & 0xff];
   return [tag, ...size, ...body];
 }
 
@@ -34,7 +35,8 @@ export function encodeOid(oid: string): number[] {
   const [first = 0, second = 0, ...others] = oid.split(".").map(Number);
   const arcs = [first * 40 + second, ...others].flatMap((arc) => {
     const groups = [arc & 0x7f];
-    for (let left = Math.floor(arc / 0x80); left > 0; left = Math.floor(left / 0x80)) groups.unshift((left & 0x7f) | 0x80);
+    for (let left = Math.floor(arc / 0x80); left > 0; left = Math.floor(left / 0x80))
+      groups.unshift((left & 0x7f) | 0x80);
     return groups;
   });
   return wrap(tags.oid, arcs);
@@ -137,7 +139,8 @@ function oidIn(body: Uint8Array): string {
     arc = arc * 0x80 + (byte & 0x7f);
     if (arc > 0xffff_ffff || arcs.length >= mostArcs) throw new Malformed();
     if (byte >= 0x80) continue;
-    if (arcs.length === 0) arcs.push(Math.min(2, Math.floor(arc / 40)), arc - 40 * Math.min(2, Math.floor(arc / 40)));
+    if (arcs.length === 0)
+      arcs.push(Math.min(2, Math.floor(arc / 40)), arc - 40 * Math.min(2, Math.floor(arc / 40)));
     else arcs.push(arc);
     arc = 0;
   }

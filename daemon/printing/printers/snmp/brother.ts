@@ -50,9 +50,12 @@ export function withTonerLevels(supplies: readonly Supply[], levels: TonerLevels
     const ink = namedColors[color] ?? "";
     const isOfColor = (supply: Supply): boolean =>
       isCartridge(supply) && (supply.colors.join() === ink || supply.name.toLowerCase().includes(color));
-    const measured = (name: string): Supply => supplyOf({ name, level, low: undefined, high: undefined, colors: [ink], waste: false });
+    const measured = (name: string): Supply =>
+      supplyOf({ name, level, low: undefined, high: undefined, colors: [ink], waste: false });
     all = all.some(isOfColor)
-      ? all.map((supply) => (isOfColor(supply) && supply.level === undefined ? measured(supply.name) : supply))
+      ? all.map((supply) =>
+          isOfColor(supply) && supply.level === undefined ? measured(supply.name) : supply,
+        )
       : [...all, measured(`${color} cartridge`)];
   }
   return all.slice(0, mostSupplies);

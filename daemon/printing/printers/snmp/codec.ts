@@ -26,7 +26,12 @@ const getNext = 0xa1;
 export const pdus = { response: 0xa2, report: 0xa8 } as const;
 
 /** Asks for the instance after each of these, in the printer's order. */
-export function encodeGetNext(version: Version, community: string, requestId: number, oids: readonly string[]): Uint8Array {
+export function encodeGetNext(
+  version: Version,
+  community: string,
+  requestId: number,
+  oids: readonly string[],
+): Uint8Array {
   const name = octets(new TextEncoder().encode(community));
   return Uint8Array.from(wrap(tags.sequence, integer(version), name, getNextPdu(requestId, oids)));
 }
@@ -49,7 +54,8 @@ export const decodeAnswer = (bytes: Uint8Array): Answer | undefined =>
 /** Reads a PDU with this tag: its request id, its error status and its bindings. */
 export function readPdu(message: Reader, tag: number): Answer {
   const pdu = message.inside(tag);
-  const [requestId, error] = [pdu.number(tags.integer), pdu.number(tags.integer)];
+  const requestId = pdu.number(tags.integer);
+  const error = pdu.number(tags.integer);
   pdu.number(tags.integer);
   const list = pdu.inside(tags.sequence);
   const bindings: Binding[] = [];

@@ -16,7 +16,11 @@ export interface SnmpCompanion {
 }
 
 /** Wraps a device, so that SNMP completes its status and counts the pages that it does not. */
-export function besideSnmp(device: PrinterDevice, { host, tellsState }: SnmpCompanion, deps: AgentDeps): PrinterDevice {
+export function besideSnmp(
+  device: PrinterDevice,
+  { host, tellsState }: SnmpCompanion,
+  deps: AgentDeps,
+): PrinterDevice {
   const pages = new Pages(device, new Agent(host, deps), deps);
   const completed = async (told: PrinterStatus, signal: AbortSignal): Promise<PrinterStatus> => {
     const { supplies = [] } = told;
@@ -25,7 +29,9 @@ export function besideSnmp(device: PrinterDevice, { host, tellsState }: SnmpComp
       return { ...told, ...levels, ...pages.between(count) };
     }
     const heard = await pages.agent.condition(told, signal);
-    return heard === undefined ? told : { ...complete(told, heard, tellsState), ...pages.between(heard.count) };
+    return heard === undefined
+      ? told
+      : { ...complete(told, heard, tellsState), ...pages.between(heard.count) };
   };
   return {
     async capabilities(signal) {
@@ -46,7 +52,11 @@ export function besideSnmp(device: PrinterDevice, { host, tellsState }: SnmpComp
   };
 }
 
-function complete(told: PrinterStatus, { state, reasons, supplies, paperLevels }: SnmpCondition, tellsState: boolean): PrinterStatus {
+function complete(
+  told: PrinterStatus,
+  { state, reasons, supplies, paperLevels }: SnmpCondition,
+  tellsState: boolean,
+): PrinterStatus {
   const isSure = tellsState || told.state !== "idle" || told.reasons.length > 0;
   return { ...(isSure ? told : { state, reasons }), supplies, ...defined({ paperLevels }) };
 }
@@ -89,7 +99,11 @@ class Pages {
       this.#foreignPages.printed(countRange(paperOf(order.expected)).max);
       this.#driverCounts = isCounted(evidence);
       if (this.#driverCounts || before === undefined) return evidence;
-      const full = await this.#lifeCount.addPages(evidence, { ...following, before, expected: order.expected });
+      const full = await this.#lifeCount.addPages(evidence, {
+        ...following,
+        before,
+        expected: order.expected,
+      });
       this.#stuckAt = full === evidence ? before.count : undefined;
       return full;
     } finally {
@@ -102,6 +116,8 @@ class Pages {
     const count = this.#driverCounts ? undefined : await this.agent.count(signal);
     if (count === undefined) return undefined;
     const wereNone = this.#foreignPages.none;
-    return this.#foreignPages.look(count) === 0 && wereNone && count.count !== this.#stuckAt ? count : undefined;
+    return this.#foreignPages.look(count) === 0 && wereNone && count.count !== this.#stuckAt
+      ? count
+      : undefined;
   }
 }

@@ -6,7 +6,15 @@ import { Fault, type PrinterTrouble, unreachable } from "../../../runtime/faults
 import type { Random } from "../../../runtime/random.ts";
 import type { Guard } from "../drivers/guard.ts";
 import type { Value } from "./ber.ts";
-import { type Answer, type Binding, decodeAnswer, encodeGetNext, type Rows, type Version, versions } from "./codec.ts";
+import {
+  type Answer,
+  type Binding,
+  decodeAnswer,
+  encodeGetNext,
+  type Rows,
+  type Version,
+  versions,
+} from "./codec.ts";
 import { SnmpSession } from "./session.ts";
 
 /** Community and users for SNMP agents. */
@@ -52,11 +60,19 @@ export class SnmpLine {
   }
 
   /** Gives `act` a line to this host and closes it. Throws Fault printer-failed where nothing answers, and what `act` throws. */
-  static async to<T>(host: string, deps: SnmpDeps, signal: AbortSignal, act: (line: SnmpLine) => Promise<T>): Promise<T> {
+  static async to<T>(
+    host: string,
+    deps: SnmpDeps,
+    signal: AbortSignal,
+    act: (line: SnmpLine) => Promise<T>,
+  ): Promise<T> {
     const { address, family } = await lookup(host.replace(/^\[|\]$/g, "")).catch((cause: unknown) => {
       throw silent(cause);
     });
-    const socket = createSocket({ type: family === 6 ? "udp6" : "udp4", sendBlockList: deps.guard?.at(deps.access.port) });
+    const socket = createSocket({
+      type: family === 6 ? "udp6" : "udp4",
+      sendBlockList: deps.guard?.at(deps.access.port),
+    });
     // Kept for the whole line: an error without a listener would end the process.
     socket.on("error", () => undefined);
     try {
@@ -75,7 +91,11 @@ export class SnmpLine {
   /** Reads the first `most` rows of the columns of one table, also where some are empty. `after`: index of the row before them. */
   async rows(columns: readonly string[], most: number, after?: string): Promise<Rows> {
     const rows = new Map<string, Value[]>();
-    let open = columns.map((column, place) => ({ column, place, at: after === undefined ? column : `${column}.${after}` }));
+    let open = columns.map((column, place) => ({
+      column,
+      place,
+      at: after === undefined ? column : `${column}.${after}`,
+    }));
     for (let n = 0; n < most && open.length > 0; n++) {
       const told = await this.#next(open.map(({ at }) => at));
       open = open.flatMap((one, i) => {
@@ -117,7 +137,8 @@ export class SnmpLine {
       for (const wait of waitsMs) {
         const id = this.#newId();
         const question = encodeGetNext(version, this.#deps.access.community, id, oids);
-        const isOurs = (answer?: Answer): Answer | undefined => (answer?.requestId === id ? answer : undefined);
+        const isOurs = (answer?: Answer): Answer | undefined =>
+          answer?.requestId === id ? answer : undefined;
         const answer = await this.#exchange(question, (bytes) => isOurs(decodeAnswer(bytes)), wait);
         if (answer === undefined) continue;
         this.#spoke = true;
@@ -130,15 +151,23 @@ export class SnmpLine {
   }
 
   async #wantsUser(): Promise<boolean> {
-    const [id, session] = [this.#newId(), new SnmpSession({ name: "" }, this.#deps)];
-    return (await this.#exchange(session.question(id, []), (bytes) => session.hear(bytes, id), wantsUserMs)) === "again";
+    const id = this.#newId();
+    const session = new SnmpSession({ name: "" }, this.#deps);
+    return (
+      (await this.#exchange(session.question(id, []), (bytes) => session.hear(bytes, id), wantsUserMs)) ===
+      "again"
+    );
   }
 
   /** Asks by version 3, where an agent first says who it is and what time it has. */
   async #askSecurely(session: SnmpSession, oids: readonly string[]): Promise<Answer> {
     for (let tries = 0, silences = 0; tries < mostTries && silences < waitsMs.length; tries++) {
       const id = this.#newId();
-      const heard = await this.#exchange(session.question(id, oids), (bytes) => session.hear(bytes, id), waitsMs[silences] ?? 0);
+      const heard = await this.#exchange(
+        session.question(id, oids),
+        (bytes) => session.hear(bytes, id),
+        waitsMs[silences] ?? 0,
+      );
       if (heard === undefined) silences++;
       else if (typeof heard === "object") return heard;
       else if (heard !== "again") throw refused(heard);
@@ -151,7 +180,11 @@ export class SnmpLine {
   }
 
   /** undefined: silence, or nothing that `hear` takes for an answer. */
-  #exchange<T>(question: Uint8Array, hear: (bytes: Uint8Array) => T | undefined, waitMs: number): Promise<T | undefined> {
+  #exchange<T>(
+    question: Uint8Array,
+    hear: (bytes: Uint8Array) => T | undefined,
+    waitMs: number,
+  ): Promise<T | undefined> {
     const over = new AbortController();
     return new Promise<T | undefined>((resolve, reject) => {
       const heard = (bytes: Uint8Array): void => {
@@ -174,18 +207,21 @@ export class SnmpLine {
   }
 }
 
-const refused = (trouble: PrinterTrouble): Fault => new Fault("printer-failed", `SNMP is refused: ${trouble}`, { retry: "later", trouble });
+const refused = (trouble: PrinterTrouble): Fault =>
+  new Fault("printer-failed", `SNMP is refused: ${trouble}`, { retry: "later", trouble });
 
 const silent = (cause?: unknown): Fault => unreachable("SNMP is not answered", cause);
 
 /** Identifier before an instance: 1.7 for 1.7.0, 1.7.2 for 1.7.3. */
 const before = (oid: string): string => {
-  const [parent, last] = [oid.slice(0, oid.lastIndexOf(".")), Number(oid.slice(oid.lastIndexOf(".") + 1))];
+  const parent = oid.slice(0, oid.lastIndexOf("."));
+  const last = Number(oid.slice(oid.lastIndexOf(".") + 1));
   return last === 0 ? parent : `${parent}.${last - 1}`;
 };
 
 function isAfter(oid: string, before: string): boolean {
-  const [a, b] = [oid.split("."), before.split(".")];
+  const a = oid.split(".");
+  const b = before.split(".");
   for (let i = 0; i < a.length; i++) {
     if (b[i] === undefined) return true;
     if (a[i] !== b[i]) return Number(a[i]) > Number(b[i]);

@@ -7,14 +7,12 @@ import { namedColors, supplyOf } from "../drivers/supply.ts";
 import type { Value } from "./ber.ts";
 import type { Rows } from "./codec.ts";
 
-const [device, printer, marker, supplies, colorants, alerts] = [
-  "1.3.6.1.2.1.25.3.2.1",
-  "1.3.6.1.2.1.25.3.5.1",
-  "1.3.6.1.2.1.43.10.2.1",
-  "1.3.6.1.2.1.43.11.1.1",
-  "1.3.6.1.2.1.43.12.1.1",
-  "1.3.6.1.2.1.43.18.1.1",
-];
+const device = "1.3.6.1.2.1.25.3.2.1";
+const printer = "1.3.6.1.2.1.25.3.5.1";
+const marker = "1.3.6.1.2.1.43.10.2.1";
+const supplies = "1.3.6.1.2.1.43.11.1.1";
+const colorants = "1.3.6.1.2.1.43.12.1.1";
+const alerts = "1.3.6.1.2.1.43.18.1.1";
 
 /** Each table's columns, in the order in which they are read below. */
 export const columns = {
@@ -62,7 +60,8 @@ const errors: readonly (string | undefined)[] = [
 /** hrDeviceStatus: what only warns prints on. */
 const down = 5;
 /** hrPrinterStatus. */
-const [printing, warmingUp] = [4, 5];
+const printing = 4;
+const warmingUp = 5;
 
 /**
  * Reads a printer's state from the rows of its devices; undefined: none is a printer. Where there are several, the first is what users see.
@@ -72,8 +71,11 @@ export function readState(rows: Rows): PrinterState | undefined {
   if (row === undefined) return undefined;
   const [model, condition, status, error] = row;
   const bits = error instanceof Uint8Array ? error : new Uint8Array();
-  const reasons = errors.filter((_, bit) => ((bits[bit >> 3] ?? 0) & (0x80 >> (bit & 7))) !== 0).filter((word) => word !== undefined);
-  const state = condition === down ? "stopped" : status === printing || status === warmingUp ? "processing" : "idle";
+  const reasons = errors
+    .filter((_, bit) => ((bits[bit >> 3] ?? 0) & (0x80 >> (bit & 7))) !== 0)
+    .filter((word) => word !== undefined);
+  const state =
+    condition === down ? "stopped" : status === printing || status === warmingUp ? "processing" : "idle";
   return { model: textIn(model, 127), state, reasons: [...new Set(reasons)] };
 }
 
@@ -93,7 +95,9 @@ export function readSupplies(rows: Rows, colors: Rows): Supply[] {
         name: textIn(description, 255),
         // A receptacle reports the room that is left.
         level: waste && share !== undefined && share >= 0 ? 100 - share : share,
-        ...{ low: undefined, high: undefined, waste },
+        low: undefined,
+        high: undefined,
+        waste,
         colors: color === undefined || waste ? [] : [color],
       }),
     ];

@@ -26,7 +26,8 @@ const asked = [versions.v1, versions.v2c];
 /** After the last question of a round; a round takes a third of a second more. */
 const waitMs = 1_000;
 /** A few questions at a time: a switch has others to serve. */
-const [atOnce, gapMs] = [16, 20];
+const atOnce = 16;
+const gapMs = 20;
 /** Limit of unanswered packets: those to unused addresses wait for seconds, and a socket holds some 250. Later ones would not leave. */
 const mostWaiting = 128;
 /** Each is knocked at next: more than that is not one hall's printers. */
@@ -61,7 +62,9 @@ export async function askAround(
     return socket;
   };
   try {
-    const questions = asked.map((version) => encodeGetNext(version, access.community, requestId, [...columns.state, location]));
+    const questions = asked.map((version) =>
+      encodeGetNext(version, access.community, requestId, [...columns.state, location]),
+    );
     for (const user of users.slice(0, 1)) questions.push(new SnmpSession(user, deps).question(requestId, []));
     for (const question of questions) {
       let socket = await opened();
@@ -76,11 +79,17 @@ export async function askAround(
   } finally {
     for (const socket of sockets) socket.close();
   }
-  const asUsers = [...guarded].filter((address) => !found.has(address)).map((address) => asOneOf(users.slice(0, mostUsers), address, deps));
+  const asUsers = [...guarded]
+    .filter((address) => !found.has(address))
+    .map((address) => asOneOf(users.slice(0, mostUsers), address, deps));
   return [...found.values(), ...(await Promise.all(asUsers)).filter((printer) => printer !== undefined)];
 }
 
-async function asOneOf(users: readonly SnmpUser[], address: string, deps: SnmpDeps): Promise<AnsweringPrinter | undefined> {
+async function asOneOf(
+  users: readonly SnmpUser[],
+  address: string,
+  deps: SnmpDeps,
+): Promise<AnsweringPrinter | undefined> {
   for (const user of users) {
     const session = new SnmpSession(user, deps);
     const read = async (line: SnmpLine): Promise<AnsweringPrinter | undefined> => {
@@ -88,7 +97,9 @@ async function asOneOf(users: readonly SnmpUser[], address: string, deps: SnmpDe
       const [place] = [...(await line.rows([location], 1)).values()].flat();
       return state && { address, model: state.model, place: placeIn(place) };
     };
-    const printer = await SnmpLine.to(address, { ...deps, session }, deps.clock.timeout(userMs), read).catch(() => undefined);
+    const printer = await SnmpLine.to(address, { ...deps, session }, deps.clock.timeout(userMs), read).catch(
+      () => undefined,
+    );
     if (printer) return printer;
   }
   return undefined;
@@ -113,12 +124,19 @@ const addressesOn = (interfaces: readonly NetworkInterfaceInfo[]): string[] => [
 ];
 
 /** Lists the others among the 256 addresses around this one that lie in its network, and the network as a whole. */
-export function addressesAround({ address, netmask }: Pick<NetworkInterfaceInfo, "address" | "netmask">): string[] {
-  const [own, mask] = [numberOf(address), numberOf(netmask)];
+export function addressesAround({
+  address,
+  netmask,
+}: Pick<NetworkInterfaceInfo, "address" | "netmask">): string[] {
+  const own = numberOf(address);
+  const mask = numberOf(netmask);
   const whole = (own | ~mask) >>> 0;
   const near = Array.from({ length: 256 }, (_, last) => ((own & 0xffff_ff00) | last) >>> 0);
-  const others = near.filter((one) => ((one ^ own) & mask) === 0 && one !== own && one !== whole && one !== (own & mask) >>> 0);
+  const others = near.filter(
+    (one) => ((one ^ own) & mask) === 0 && one !== own && one !== whole && one !== (own & mask) >>> 0,
+  );
   return [whole, ...others].map((one) => [24, 16, 8, 0].map((shift) => (one >>> shift) & 255).join("."));
 }
 
-const numberOf = (address: string): number => address.split(".").reduce((sum, part) => sum * 256 + Number(part), 0);
+const numberOf = (address: string): number =>
+  address.split(".").reduce((sum, part) => sum * 256 + Number(part), 0);

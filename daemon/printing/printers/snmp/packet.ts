@@ -18,7 +18,9 @@ export interface Packet {
 const version = 3;
 /** The User-based Security Model. */
 const userBased = 3;
-const [signed, encrypted, reportable] = [1, 2, 4];
+const signed = 1;
+const encrypted = 2;
+const reportable = 4;
 /** Largest packet of a socket. */
 const mostOctets = 65_507;
 
@@ -28,8 +30,18 @@ export function encodePacket(packet: Packet & { readonly user: string }): Uint8A
   const flags = reportable | (isSigned ? signed : 0) | (isEncrypted ? encrypted : 0);
   const header = wrap(tags.sequence, integer(id), integer(mostOctets), octets([flags]), integer(userBased));
   const name = octets(new TextEncoder().encode(user));
-  const security = wrap(tags.sequence, octets(engine), integer(boots), integer(time), name, octets(digest), octets(salt));
-  return Uint8Array.from(wrap(tags.sequence, integer(version), header, octets(security), isEncrypted ? octets(data) : data));
+  const security = wrap(
+    tags.sequence,
+    octets(engine),
+    integer(boots),
+    integer(time),
+    name,
+    octets(digest),
+    octets(salt),
+  );
+  return Uint8Array.from(
+    wrap(tags.sequence, integer(version), header, octets(security), isEncrypted ? octets(data) : data),
+  );
 }
 
 /** Decodes a packet; undefined: this is something else. Its fields are views of these very bytes. */
@@ -44,9 +56,11 @@ export const decodePacket = (bytes: Uint8Array): Packet | undefined =>
     if (header.number(tags.integer) !== userBased) return undefined;
     const security = message.inside(tags.octets).inside(tags.sequence);
     const engine = security.body(tags.octets);
-    const [boots, time] = [security.number(tags.integer), security.number(tags.integer)];
+    const boots = security.number(tags.integer);
+    const time = security.number(tags.integer);
     security.body(tags.octets);
-    const [digest, salt] = [security.body(tags.octets), security.body(tags.octets)];
+    const digest = security.body(tags.octets);
+    const salt = security.body(tags.octets);
     const isEncrypted = (flags & encrypted) !== 0;
     const data = isEncrypted ? message.body(tags.octets) : message.rest;
     if ([boots, time].some((value) => value < 0 || value > 0x7fff_ffff)) return undefined;

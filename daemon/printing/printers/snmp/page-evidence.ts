@@ -14,7 +14,9 @@ const patienceMs = 3 * 60_000;
 
 /** Says whether the driver knows how many pages came out. A 0 counts only for a job that was stopped. */
 export const isCounted = ({ impressions, sheets = 0, final }: Evidence): boolean =>
-  (impressions ?? 0) > 0 || sheets > 0 || (impressions === 0 && (final === "aborted" || final === "canceled"));
+  (impressions ?? 0) > 0 ||
+  sheets > 0 ||
+  (impressions === 0 && (final === "aborted" || final === "canceled"));
 
 export interface CountedJob extends Pick<JobWatcher, "progress" | "signal"> {
   readonly before: LifeCount;
@@ -52,21 +54,37 @@ export class LifeCountEvidence {
     const highest = countRange(paper, ways).max;
     const moved = await this.#watch(job, highest);
     // The driver knows only that it sent the job, and the printer stopped before its first sheet.
-    if (moved?.pages === 0 && moved.isStopped && evidence.source === "quote" && evidence.final === "completed")
+    if (
+      moved?.pages === 0 &&
+      moved.isStopped &&
+      evidence.source === "quote" &&
+      evidence.final === "completed"
+    )
       return { ...evidence, final: "unknown", keeps: true };
     // One that never moved counts nothing, or much later.
     if (moved === undefined || moved.pages === 0) return evidence;
     const isAllOut = moved.pages >= highest;
-    const final = !moved.over ? "unknown" : isAllOut && evidence.final === "unknown" ? "completed" : evidence.final;
-    const fitting = (moved.pages > highest ? possible : ways).filter((way) => countOf(way, paper) === moved.pages);
+    const final = !moved.over
+      ? "unknown"
+      : isAllOut && evidence.final === "unknown"
+        ? "completed"
+        : evidence.final;
+    const fitting = (moved.pages > highest ? possible : ways).filter(
+      (way) => countOf(way, paper) === moved.pages,
+    );
     const isWhole = final === "completed" && fitting.length > 0;
     // A complete job that fits none of them may show that they were learnt from a job with a stranger's page in it.
     if (final === "completed") this.#learnt = isWhole ? fitting : undefined;
     const likely = isWhole ? fitting : ways;
     const hasTwoSides = paper.sheets < paper.sides;
-    const unit = !paper.duplex ? job.before.unit : hasTwoSides && likely.every(countsSheets) ? "sheets" : "impressions";
+    const unit = !paper.duplex
+      ? job.before.unit
+      : hasTwoSides && likely.every(countsSheets)
+        ? "sheets"
+        : "impressions";
     // Sheets or sides: the count proves as many sides, and twice as many may have come out.
-    const isOpen = final !== "completed" && hasTwoSides && unit === "impressions" && likely.some(countsSheets);
+    const isOpen =
+      final !== "completed" && hasTwoSides && unit === "impressions" && likely.some(countsSheets);
     return { ...evidence, source: "snmp", final: isOpen ? "unknown" : final, [unit]: moved.pages };
   }
 
@@ -74,7 +92,10 @@ export class LifeCountEvidence {
    * Follows the count until it shows `highest`, the whole job, or rests below that. A lower count that would fit another way of counting is
    * no end: the printer may be half-way. undefined: the count jumped back, or shows more than the job has. Neither says anything.
    */
-  async #watch({ before, expected, progress, signal }: CountedJob, highest: number): Promise<Movement | undefined> {
+  async #watch(
+    { before, expected, progress, signal }: CountedJob,
+    highest: number,
+  ): Promise<Movement | undefined> {
     const clock = this.#clock;
     const limit = countRange(paperOf(expected)).max;
     let pages = 0;
@@ -87,11 +108,16 @@ export class LifeCountEvidence {
       const stoodMs = clock.monotonic() - movedAt;
       const isIdle = now?.state === "idle";
       const isStill = stoodMs >= stillMs;
-      if (pages === limit || (pages >= highest ? isIdle || isStill : isIdle && isStill)) return { pages, over: true };
+      if (pages === limit || (pages >= highest ? isIdle || isStill : isIdle && isStill))
+        return { pages, over: true };
       if (now === undefined || stoodMs >= patienceMs || (signal.aborted && isStill))
         return { pages, over: false, isStopped: now?.state === "stopped" };
       const impressions = Math.min(pages, expected.impressions);
-      progress(now.state === "stopped" ? { state: "stopped", impressions, reasons: now.reasons } : { state: "printing", impressions });
+      progress(
+        now.state === "stopped"
+          ? { state: "stopped", impressions, reasons: now.reasons }
+          : { state: "printing", impressions },
+      );
     }
   }
 }

@@ -7,7 +7,15 @@ import { hasKnownLevel, maxTrays } from "../drivers/paper-level.ts";
 import { mostSupplies } from "../drivers/supply.ts";
 import { brotherMaintenance, lacksTonerLevel, readBrotherLevels, withTonerLevels } from "./brother.ts";
 import type { SnmpLine } from "./line.ts";
-import { columns, type PrinterState, readAlerts, readLifeCount, readState, readSupplies, readTrays } from "./mib.ts";
+import {
+  columns,
+  type PrinterState,
+  readAlerts,
+  readLifeCount,
+  readState,
+  readSupplies,
+  readTrays,
+} from "./mib.ts";
 
 export interface SnmpMoment extends PrinterState {
   /** Absent: it counts in no unit of ours. */
@@ -42,7 +50,10 @@ async function readMeter(line: SnmpLine): Promise<LifeCount | undefined> {
   const profile = typeof maker === "string" ? profileOf(maker) : undefined;
   if (count === undefined || profile === undefined) return count;
   const colors = await line.values(profile.color);
-  const color = colors.reduce<number>((sum, each) => sum + (typeof each === "number" && each >= 0 ? each : Number.NaN), 0);
+  const color = colors.reduce<number>(
+    (sum, each) => sum + (typeof each === "number" && each >= 0 ? each : Number.NaN),
+    0,
+  );
   return Number.isSafeInteger(color) && color <= count.count ? { ...count, color } : count;
 }
 
@@ -55,7 +66,10 @@ export async function readMoment(line: SnmpLine): Promise<SnmpMoment | undefined
 }
 
 /** Reads all that a printer's status shows: state, alerts, supplies, paper and count. `known`: what its driver reported. */
-export async function readCondition(line: SnmpLine, known?: Pick<Levels, "paperLevels">): Promise<SnmpCondition | undefined> {
+export async function readCondition(
+  line: SnmpLine,
+  known?: Pick<Levels, "paperLevels">,
+): Promise<SnmpCondition | undefined> {
   const moment = await readMoment(line);
   if (moment === undefined) return undefined;
   const supplies = await line.rows(columns.supplies, mostSupplies);
@@ -66,7 +80,10 @@ export async function readCondition(line: SnmpLine, known?: Pick<Levels, "paperL
     ...moment,
     ...defined({ count }),
     reasons: [...new Set([...moment.reasons, ...alerts])],
-    ...(await completeLevels(line, { ...defined({ paperLevels: known?.paperLevels }), supplies: readSupplies(supplies, colorants) })),
+    ...(await completeLevels(line, {
+      ...defined({ paperLevels: known?.paperLevels }),
+      supplies: readSupplies(supplies, colorants),
+    })),
   };
 }
 
@@ -82,7 +99,9 @@ export async function readComplement(line: SnmpLine, known: Levels): Promise<Snm
 async function completeLevels(line: SnmpLine, known: Levels): Promise<Levels> {
   let { supplies, paperLevels } = known;
   try {
-    const toner = readBrotherLevels(lacksTonerLevel(supplies) ? (await line.values([brotherMaintenance]))[0] : undefined);
+    const toner = readBrotherLevels(
+      lacksTonerLevel(supplies) ? (await line.values([brotherMaintenance]))[0] : undefined,
+    );
     if (toner.size > 0) supplies = withTonerLevels(supplies, toner);
     const trays = hasKnownLevel(paperLevels) ? [] : readTrays(await line.rows(columns.trays, maxTrays));
     if (hasKnownLevel(trays) || (trays.length > 0 && paperLevels === undefined)) paperLevels = trays;
@@ -116,4 +135,5 @@ const profiles: readonly VendorProfile[] = [
   { maker: "Xerox", fits: `${enterprises}.253.8`, color: [`${enterprises}.253.8.53.13.2.1.6.1.20.33`] },
 ];
 
-const profileOf = (objectId: string): VendorProfile | undefined => profiles.find(({ fits }) => `${objectId}.`.startsWith(`${fits}.`));
+const profileOf = (objectId: string): VendorProfile | undefined =>
+  profiles.find(({ fits }) => `${objectId}.`.startsWith(`${fits}.`));

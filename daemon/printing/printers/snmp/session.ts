@@ -20,12 +20,14 @@ interface Engine extends Keys {
 }
 
 /** RFC 3411, SnmpEngineID. */
-const [leastId, mostId] = [5, 32];
+const leastId = 5;
+const mostId = 32;
 /** RFC 3416: this user may not read here. */
 const authorizationError = 16;
 /** usmStats (RFC 3414 §5). */
 const stats = "1.3.6.1.6.3.15.1.1";
-const [wrongTime, unknownEngine] = [`${stats}.2.0`, `${stats}.4.0`];
+const wrongTime = `${stats}.2.0`;
+const unknownEngine = `${stats}.4.0`;
 const troubles: Readonly<Record<string, PrinterTrouble>> = {
   [`${stats}.1.0`]: "snmp-level",
   [`${stats}.3.0`]: "snmp-user",
@@ -59,10 +61,18 @@ export class SnmpSession {
   question(id: number, oids: readonly string[]): Uint8Array {
     const engine = this.#engine;
     const plain = Uint8Array.from(
-      wrap(tags.sequence, octets(engine?.id ?? none), octets(none), getNextPdu(id, engine === undefined ? [] : oids)),
+      wrap(
+        tags.sequence,
+        octets(engine?.id ?? none),
+        octets(none),
+        getNextPdu(id, engine === undefined ? [] : oids),
+      ),
     );
     if (engine === undefined) return encodePacket({ ...nobody, id, engine: none, data: plain });
-    const now = { boots: engine.boots, time: engine.time + Math.floor((this.#clock.monotonic() - engine.at) / 1000) };
+    const now = {
+      boots: engine.boots,
+      time: engine.time + Math.floor((this.#clock.monotonic() - engine.at) / 1000),
+    };
     const { signs, encrypts } = engine;
     const salt = encrypts ? this.#random.bytes(saltOctets) : none;
     const data = encrypts ? encrypt(plain, encrypts, { ...now, salt }) : plain;
@@ -82,9 +92,12 @@ export class SnmpSession {
       const scoped = reader.inside(tags.sequence);
       scoped.body(tags.octets);
       scoped.body(tags.octets);
-      if (scoped.tag === pdus.report) return this.#report(packet, readPdu(scoped, pdus.report).bindings[0]?.oid ?? "");
+      if (scoped.tag === pdus.report)
+        return this.#report(packet, readPdu(scoped, pdus.report).bindings[0]?.oid ?? "");
       const answer = readPdu(scoped, pdus.response);
-      const isAsAsked = packet.isSigned === (engine?.signs !== undefined) && packet.isEncrypted === (engine?.encrypts !== undefined);
+      const isAsAsked =
+        packet.isSigned === (engine?.signs !== undefined) &&
+        packet.isEncrypted === (engine?.encrypts !== undefined);
       if (engine === undefined || !isAsAsked || answer.requestId !== id) return undefined;
       this.#learn(packet);
       this.#hasAnswered = true;

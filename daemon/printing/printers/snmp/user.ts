@@ -51,15 +51,22 @@ const keyOf = (by: SnmpAuthentication, password: string): Uint8Array =>
 /** The keys for this engine alone: an agent that learns its own can read no other one's. */
 export function keysAt({ signs, encrypts }: SnmpUser, engine: Uint8Array): Keys {
   if (signs === undefined) return {};
-  const local = (key: Uint8Array): Uint8Array => createHash(hashes[signs.by].hash).update(key).update(engine).update(key).digest();
-  return { signs: { by: signs.by, key: local(signs.key) }, ...(encrypts ? { encrypts: local(encrypts).subarray(0, 16) } : {}) };
+  const local = (key: Uint8Array): Uint8Array =>
+    createHash(hashes[signs.by].hash).update(key).update(engine).update(key).digest();
+  return {
+    signs: { by: signs.by, key: local(signs.key) },
+    ...(encrypts ? { encrypts: local(encrypts).subarray(0, 16) } : {}),
+  };
 }
 
 const digestOf = (bytes: Uint8Array, { by, key }: SigningKey): Uint8Array =>
   createHmac(hashes[by].hash, key).update(bytes).digest().subarray(0, hashes[by].sent);
 
 /** Encodes a packet and signs it, where there is a key. The digest is of the whole packet, with zeros in its own place. */
-export function sign(packet: Omit<Parameters<typeof encodePacket>[0], "digest">, key: SigningKey | undefined): Uint8Array {
+export function sign(
+  packet: Omit<Parameters<typeof encodePacket>[0], "digest">,
+  key: SigningKey | undefined,
+): Uint8Array {
   const digest = new Uint8Array(key ? hashes[key.by].sent : 0);
   const bytes = encodePacket({ ...packet, digest });
   return key ? encodePacket({ ...packet, digest: digestOf(bytes, key) }) : bytes;
@@ -91,10 +98,14 @@ export const encrypt = (plain: Uint8Array, key: Uint8Array, moment: Moment): Uin
   createCipheriv(cipher, key, vector(moment)).update(plain);
 
 /** Decrypts the data of a packet, by the boots, time and salt in it. */
-export const decrypt = (packet: Packet, key: Uint8Array): Uint8Array => createDecipheriv(cipher, key, vector(packet)).update(packet.data);
+export const decrypt = (packet: Packet, key: Uint8Array): Uint8Array =>
+  createDecipheriv(cipher, key, vector(packet)).update(packet.data);
 
 /** User as a printer's record keeps it: the keys are sealed, and no backup, log or page shows them. */
-export function readerOf({ name: user, signs, encrypts }: SnmpUser, seal: (text: string) => string): SnmpReader {
+export function readerOf(
+  { name: user, signs, encrypts }: SnmpUser,
+  seal: (text: string) => string,
+): SnmpReader {
   if (signs === undefined) return { user };
   const keys = seal([signs.key, encrypts ?? []].map((key) => Buffer.from(key).toString("hex")).join(" "));
   return { user, authentication: signs.by, ...(encrypts ? { encrypts: true } : {}), keys };

@@ -20,7 +20,12 @@ import { openTrust } from "../../../../daemon/printing/printers/drivers/trust.ts
 import { startFakePrinter } from "../../../fakes/printer.ts";
 import { fast } from "../../printing/printers/drivers/setting.ts";
 
-const hello: Message = { version: [2, 0], code: operations.printJob, requestId: 7, groups: [group(tags.operation, languageOf("en"))] };
+const hello: Message = {
+  version: [2, 0],
+  code: operations.printJob,
+  requestId: 7,
+  groups: [group(tags.operation, languageOf("en"))],
+};
 const ok = encode({ ...hello, code: statuses.ok });
 
 const callOf = (more: Partial<IppCall> = {}): IppCall => ({
@@ -30,14 +35,16 @@ const callOf = (more: Partial<IppCall> = {}): IppCall => ({
   ...more,
 });
 
-const printerFailed = (retry: string) => (error: unknown) => isFault(error, "printer-failed") && error.retry === retry;
+const printerFailed = (retry: string) => (error: unknown) =>
+  isFault(error, "printer-failed") && error.retry === retry;
 
 let folder = "";
 const keys: { key: string; cert: string }[] = [];
 before(async () => {
   folder = await mkdtemp(path.join(tmpdir(), "quoin-client-"));
   for (const name of ["one", "two"]) {
-    const [key, cert] = [path.join(folder, `${name}.key`), path.join(folder, `${name}.crt`)];
+    const key = path.join(folder, `${name}.key`);
+    const cert = path.join(folder, `${name}.crt`);
     await promisify(execFile)("openssl", [
       "req",
       "-x509",
@@ -161,7 +168,11 @@ test("a printer that refuses at Expect gets no byte of the document", async (t) 
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     t.after(() => server.close());
     await assert.rejects(
-      ippCall(`ipp://127.0.0.1:${(server.address() as AddressInfo).port}/`, hello, callOf({ document: pieces(5, seen) })),
+      ippCall(
+        `ipp://127.0.0.1:${(server.address() as AddressInfo).port}/`,
+        hello,
+        callOf({ document: pieces(5, seen) }),
+      ),
       printerFailed(retry),
     );
     assert.equal(seen.pulled, 0);
@@ -183,8 +194,13 @@ test("a printer that wants TLS on its plain port (426) gets it there", async (t)
     await all(request);
     response.end(ok);
   });
-  const plain = createHttpServer((_, response) => void response.writeHead(426, { upgrade: "TLS/1.2", connection: "Upgrade" }).end());
-  plain.on("checkContinue", (_, response) => void response.writeHead(426, { upgrade: "TLS/1.2", connection: "Upgrade" }).end());
+  const plain = createHttpServer(
+    (_, response) => void response.writeHead(426, { upgrade: "TLS/1.2", connection: "Upgrade" }).end(),
+  );
+  plain.on(
+    "checkContinue",
+    (_, response) => void response.writeHead(426, { upgrade: "TLS/1.2", connection: "Upgrade" }).end(),
+  );
   const uri = await serveRaw(t, (socket) => {
     socket.once("readable", () => {
       const first = socket.read() as Buffer;
@@ -197,7 +213,10 @@ test("a printer that wants TLS on its plain port (426) gets it there", async (t)
     const answer = await ippCall(
       uri,
       hello,
-      callOf({ accept: async (authority) => accepted.push(authority) > 0, ...(document ? { document } : {}) }),
+      callOf({
+        accept: async (authority) => accepted.push(authority) > 0,
+        ...(document ? { document } : {}),
+      }),
     );
     assert.deepEqual([answer.code, accepted], [statuses.ok, [new URL(uri).host]]);
   }
@@ -243,10 +262,18 @@ const rawAnswers: readonly [name: string, bytes: string | Buffer, retry: string]
   ["a header without end", `HTTP/1.1 200 OK\r\nX: ${"a".repeat(100_000)}`, "later"],
   ["a negative length", "HTTP/1.1 200 OK\r\nContent-Length: -5\r\n\r\n", "later"],
   ["chunks of nonsense size", "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzzzz\r\n", "later"],
-  ["another protocol", "HTTP/1.1 101 Switching Protocols\r\nUpgrade: x\r\nConnection: Upgrade\r\n\r\n", "never"],
+  [
+    "another protocol",
+    "HTTP/1.1 101 Switching Protocols\r\nUpgrade: x\r\nConnection: Upgrade\r\n\r\n",
+    "never",
+  ],
   ["a redirect", "HTTP/1.1 301 Moved\r\nLocation: http://127.0.0.1:1/\r\nContent-Length: 0\r\n\r\n", "never"],
   ["an empty success", "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n", "later"],
-  ["a message cut short", Buffer.concat([Buffer.from("HTTP/1.1 200 OK\r\nContent-Length: 9000\r\n\r\n"), ok.subarray(0, 20)]), "later"],
+  [
+    "a message cut short",
+    Buffer.concat([Buffer.from("HTTP/1.1 200 OK\r\nContent-Length: 9000\r\n\r\n"), ok.subarray(0, 20)]),
+    "later",
+  ],
 ];
 for (const [name, bytes, retry] of rawAnswers) {
   test(`${name} for an answer is a fault`, async (t) => {
@@ -260,7 +287,10 @@ for (const [name, bytes, retry] of rawAnswers) {
 test("endless interim answers end with the time-out", async (t) => {
   const uri = await serveRaw(t, (socket) => {
     const more = (): void =>
-      void (socket.destroyed || socket.write("HTTP/1.1 102 Processing\r\n\r\n".repeat(100), () => setImmediate(more)));
+      void (
+        socket.destroyed ||
+        socket.write("HTTP/1.1 102 Processing\r\n\r\n".repeat(100), () => setImmediate(more))
+      );
     socket.once("data", more);
   });
   await assert.rejects(ippCall(uri, hello, callOf({ answerTimeoutMs: 2_000 })), printerFailed("later"));
@@ -274,15 +304,23 @@ test("a printer that takes the connection and is silent ends with the time-out",
 
 test("an answer over the cap is a fault", async (t) => {
   const { uri } = await serve(t, (_, response) => void response.end(ok));
-  await assert.rejects(ippCall(uri, hello, callOf({ maxAnswerBytes: ok.length - 1 })), printerFailed("later"));
+  await assert.rejects(
+    ippCall(uri, hello, callOf({ maxAnswerBytes: ok.length - 1 })),
+    printerFailed("later"),
+  );
   assert.equal((await ippCall(uri, hello, callOf({ maxAnswerBytes: ok.length }))).code, statuses.ok);
 });
 
 test("giving up closes the connection and the document", async () => {
   const printer = await startFakePrinter({ pages: 1 });
   printer.stall(1_000);
-  const [stop, seen] = [new AbortController(), { pulled: 0, closed: false }];
-  const calling = ippCall(printer.uri, hello, callOf({ clock: systemClock, signal: stop.signal, document: pieces(100_000, seen) }));
+  const stop = new AbortController();
+  const seen = { pulled: 0, closed: false };
+  const calling = ippCall(
+    printer.uri,
+    hello,
+    callOf({ clock: systemClock, signal: stop.signal, document: pieces(100_000, seen) }),
+  );
   while (seen.pulled < 10) await new Promise((resolve) => setImmediate(resolve));
   stop.abort();
   await assert.rejects(calling, printerFailed("later"));

@@ -2,7 +2,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { attribute, collection, integer, keyword, languageOf, nameValue, textOf } from "../../../../daemon/ipp/protocol/build.ts";
+import {
+  attribute,
+  collection,
+  integer,
+  keyword,
+  languageOf,
+  nameValue,
+  textOf,
+} from "../../../../daemon/ipp/protocol/build.ts";
 import {
   BadMessage,
   type DecodedMessage,
@@ -36,7 +44,17 @@ function refusal(bytes: Uint8Array, most?: number): BadMessage {
 
 /** A hand-written message: 8 bytes of header, then the given ones. */
 const raw = (...bytes: readonly (number | string)[]): Uint8Array =>
-  Uint8Array.from([1, 1, 0, 0x0b, 0, 0, 0, 9, ...bytes.flatMap((each) => (typeof each === "string" ? [...Buffer.from(each)] : [each]))]);
+  Uint8Array.from([
+    1,
+    1,
+    0,
+    0x0b,
+    0,
+    0,
+    0,
+    9,
+    ...bytes.flatMap((each) => (typeof each === "string" ? [...Buffer.from(each)] : [each])),
+  ]);
 
 test("what is written is what is read, and the document that follows is left alone", () => {
   fc.assert(
@@ -51,25 +69,29 @@ test("what is written is what is read, and the document that follows is left alo
 
 test("any split into chunks reads the same", () => {
   fc.assert(
-    fc.property(messages, fc.array(fc.integer({ min: 0, max: 30 }), { minLength: 1, maxLength: 20 }), (message, sizes) => {
-      const whole = Uint8Array.from([...encode(message), 1, 2, 3]);
-      const reader = new MessageReader(1_000_000);
-      let found: DecodedMessage | undefined;
-      let rest: number[] = [];
-      for (let at = 0, i = 0; at < whole.length; i++) {
-        // A chunk's bytes may be reused by their reader.
-        const chunk = whole.slice(at, at + (sizes[i % sizes.length] ?? 1) + (i % 2));
-        at += chunk.length;
-        if (found) rest.push(...chunk);
-        else {
-          found = reader.push(chunk);
-          if (found) rest = [...found.rest];
-          else chunk.fill(0xee);
+    fc.property(
+      messages,
+      fc.array(fc.integer({ min: 0, max: 30 }), { minLength: 1, maxLength: 20 }),
+      (message, sizes) => {
+        const whole = Uint8Array.from([...encode(message), 1, 2, 3]);
+        const reader = new MessageReader(1_000_000);
+        let found: DecodedMessage | undefined;
+        let rest: number[] = [];
+        for (let at = 0, i = 0; at < whole.length; i++) {
+          // A chunk's bytes may be reused by their reader.
+          const chunk = whole.slice(at, at + (sizes[i % sizes.length] ?? 1) + (i % 2));
+          at += chunk.length;
+          if (found) rest.push(...chunk);
+          else {
+            found = reader.push(chunk);
+            if (found) rest = [...found.rest];
+            else chunk.fill(0xee);
+          }
         }
-      }
-      assert.deepEqual(found?.message, message);
-      assert.deepEqual(rest, [1, 2, 3]);
-    }),
+        assert.deepEqual(found?.message, message);
+        assert.deepEqual(rest, [1, 2, 3]);
+      },
+    ),
     { numRuns: isSweep ? 200 : 70, endOnFailure: true },
   );
 });
@@ -189,30 +211,77 @@ test("what is wrong is refused", () => {
     "no end": encode(request([])).subarray(0, -1),
     nothing: new Uint8Array(0),
   };
-  for (const [what, bytes] of Object.entries(wrong)) assert.equal(refusal(bytes).status, statuses.badRequest, what);
+  for (const [what, bytes] of Object.entries(wrong))
+    assert.equal(refusal(bytes).status, statuses.badRequest, what);
 });
 
 test("of an answer with one spoiled attribute the others are read, and the spoiled one keeps its name", () => {
-  const [size, end] = [
-    [tags.memberName, 0, 0, 0, 1, "x", tags.integer, 0, 0, 0, 4, 0, 0, 0, 1],
-    [tags.endCollection, 0, 0, 0, 0],
-  ] as const;
+  const size = [tags.memberName, 0, 0, 0, 1, "x", tags.integer, 0, 0, 0, 4, 0, 0, 0, 1] as const;
+  const end = [tags.endCollection, 0, 0, 0, 0] as const;
   const col = [tags.begCollection, 0, 3, "col", 0, 0] as const;
   const spoiled: Record<string, readonly (number | string)[]> = {
-    "members after the end of their collection, as a Kyocera FS-4200DN sends them": [...col, ...end, ...size, ...end],
+    "members after the end of their collection, as a Kyocera FS-4200DN sends them": [
+      ...col,
+      ...end,
+      ...size,
+      ...end,
+    ],
     "a collection that is not closed": [...col, ...size],
-    "a second value of the wrong length": [tags.integer, 0, 3, "col", 0, 4, 0, 0, 0, 1, tags.integer, 0, 0, 0, 1, 1],
+    "a second value of the wrong length": [
+      tags.integer,
+      0,
+      3,
+      "col",
+      0,
+      4,
+      0,
+      0,
+      0,
+      1,
+      tags.integer,
+      0,
+      0,
+      0,
+      1,
+      1,
+    ],
     "an only value of the wrong length": [tags.integer, 0, 3, "col", 0, 1, 1],
   };
   for (const [what, bytes] of Object.entries(spoiled)) {
-    const number = (name: string): readonly (number | string)[] => [tags.integer, 0, 1, name, 0, 4, 0, 0, 0, 7];
+    const number = (name: string): readonly (number | string)[] => [
+      tags.integer,
+      0,
+      1,
+      name,
+      0,
+      4,
+      0,
+      0,
+      0,
+      7,
+    ];
     for (const after of [number("b"), []]) {
-      const answer = raw(tags.printer, ...number("a"), ...bytes, ...after, tags.job, ...number("c"), tags.end);
+      const answer = raw(
+        tags.printer,
+        ...number("a"),
+        ...bytes,
+        ...after,
+        tags.job,
+        ...number("c"),
+        tags.end,
+      );
       refusal(answer);
       const read = new MessageReader(1_000, "empty").push(answer);
-      const [a, b] = [integer("a", 7), integer("b", 7)];
-      const expected = [{ tag: tags.printer, attributes: [a, { name: "col", values: [] }, ...(after.length > 0 ? [b] : [])] }];
-      assert.deepEqual(read?.message.groups, [...expected, { tag: tags.job, attributes: [integer("c", 7)] }], what);
+      const a = integer("a", 7);
+      const b = integer("b", 7);
+      const expected = [
+        { tag: tags.printer, attributes: [a, { name: "col", values: [] }, ...(after.length > 0 ? [b] : [])] },
+      ];
+      assert.deepEqual(
+        read?.message.groups,
+        [...expected, { tag: tags.job, attributes: [integer("c", 7)] }],
+        what,
+      );
     }
   }
 });
@@ -242,13 +311,19 @@ test("several job groups, out-of-band values, sets in collections and names of O
       { tag: tags.operation, attributes: languageOf("fr") },
       {
         tag: tags.job,
-        attributes: [integer("job-id", 1), { name: "date-time-at-completed", values: [{ tag: tags.noValue, value: new Uint8Array(0) }] }],
+        attributes: [
+          integer("job-id", 1),
+          { name: "date-time-at-completed", values: [{ tag: tags.noValue, value: new Uint8Array(0) }] },
+        ],
       },
       {
         tag: tags.job,
         attributes: [
           integer("job-id", 2),
-          collection("media-col", [keyword("__proto__", "a", "b"), collection("constructor", [integer("x", 1)], [])]),
+          collection("media-col", [
+            keyword("__proto__", "a", "b"),
+            collection("constructor", [integer("x", 1)], []),
+          ]),
         ],
       },
       { tag: tags.unsupported, attributes: [nameValue("toString", "é")] },

@@ -18,13 +18,20 @@ import { tags } from "../../../../daemon/ipp/protocol/message.ts";
 import { ablePrinter } from "../able-printer.ts";
 import { ask, door, jobId, MemoryService, pdf } from "../exchange.ts";
 
-async function queueWith(context: { after(end: () => Promise<void>): void }, finishings?: { staple?: number; punch?: number }) {
+async function queueWith(
+  context: { after(end: () => Promise<void>): void },
+  finishings?: { staple?: number; punch?: number },
+) {
   const service = new MemoryService();
   service.addQueue("pull", {}, { ...ablePrinter, ...(finishings ? { finishings } : {}) });
   service.addUser("ann");
   const port = await door(service, {}, context);
   const send = async (...numbers: [number, ...number[]]) => {
-    const heard = await ask(port, { code: operations.printJob, document: pdf, job: [enumeration("finishings", ...numbers)] });
+    const heard = await ask(port, {
+      code: operations.printJob,
+      document: pdf,
+      job: [enumeration("finishings", ...numbers)],
+    });
     return { ...heard, id: jobId(heard), finishing: service.jobs.get(jobId(heard))?.job.ticket.finishing };
   };
   const supported = async () => {
@@ -39,31 +46,55 @@ test("a queue announces what its printers do, and a job keeps what its client as
   assert.deepEqual(await supported(), [3, 4, 5, 28]);
   const both = await send(5, 4);
   assert.deepEqual([both.status, both.finishing, both.unsupported], [statuses.ok, "staple-punch", []]);
-  const told = await ask(port, { code: operations.getJobAttributes, operation: [integer("job-id", both.id)] });
+  const told = await ask(port, {
+    code: operations.getJobAttributes,
+    operation: [integer("job-id", both.id)],
+  });
   assert.deepEqual(numbersOf(groupOf(told.message, tags.job), "finishings"), [4, 5]);
-  const loose = { code: operations.setJobAttributes, operation: [integer("job-id", both.id)], job: [enumeration("finishings", 3)] };
-  assert.deepEqual([(await ask(port, loose)).status, service.jobs.get(both.id)?.job.ticket.finishing], [statuses.ok, "none"]);
+  const loose = {
+    code: operations.setJobAttributes,
+    operation: [integer("job-id", both.id)],
+    job: [enumeration("finishings", 3)],
+  };
+  assert.deepEqual(
+    [(await ask(port, loose)).status, service.jobs.get(both.id)?.job.ticket.finishing],
+    [statuses.ok, "none"],
+  );
 });
 
 test("a staple in a certain corner is a staple, and its client hears that the corner was not heeded", async (context) => {
   const { send } = await queueWith(context, { staple: 4 });
   const corner = await send(20);
-  assert.deepEqual([corner.status, corner.finishing, corner.unsupported], [statuses.okIgnoredOrSubstituted, "staple", ["finishings"]]);
+  assert.deepEqual(
+    [corner.status, corner.finishing, corner.unsupported],
+    [statuses.okIgnoredOrSubstituted, "staple", ["finishings"]],
+  );
 });
 
 test("the same is announced and taken as collections, as IPP Everywhere has it", async (context) => {
   const { service, port } = await queueWith(context, { staple: 28, punch: 5 });
-  const names = ["finishings-col-database", "finishings-col-ready", "finishings-col-default", "document-password-supported"] as const;
+  const names = [
+    "finishings-col-database",
+    "finishings-col-ready",
+    "finishings-col-default",
+    "document-password-supported",
+  ] as const;
   const { message } = await ask(port, {
     code: operations.getPrinterAttributes,
-    operation: [keyword("requested-attributes", "finishing-template-supported", "finishings-col-supported", ...names)],
+    operation: [
+      keyword("requested-attributes", "finishing-template-supported", "finishings-col-supported", ...names),
+    ],
   });
   const told = groupOf(message, tags.printer);
   const offered = ["none", "staple", "punch", "staple-dual-left"];
-  const templates = (name: string) => collectionsOf(told, name).map((each) => textOf(each, "finishing-template"));
+  const templates = (name: string) =>
+    collectionsOf(told, name).map((each) => textOf(each, "finishing-template"));
   assert.deepEqual(textsOf(told, "finishing-template-supported"), offered);
   assert.deepEqual(names.map(templates), [offered, offered, ["none"], []]);
-  assert.deepEqual([textsOf(told, "finishings-col-supported"), numberOf(told, "document-password-supported")], [["finishing-template"], 0]);
+  assert.deepEqual(
+    [textsOf(told, "finishings-col-supported"), numberOf(told, "document-password-supported")],
+    [["finishing-template"], 0],
+  );
   const send = async (...wanted: [string, ...string[]]) => {
     const [first, ...more] = wanted.map((name) => [keyword("finishing-template", name)]);
     const job = [collection("finishings-col", first ?? [], ...more)];
@@ -80,7 +111,11 @@ test("what no printer of the queue does is named, and the job stays loose sheets
   assert.deepEqual(await supported(), [3]);
   for (const numbers of [[4], [20], [3, 4], [7]] as [number, ...number[]][]) {
     const { status, finishing, unsupported } = await send(...numbers);
-    assert.deepEqual([status, finishing, unsupported], [statuses.okIgnoredOrSubstituted, undefined, ["finishings"]], `${numbers}`);
+    assert.deepEqual(
+      [status, finishing, unsupported],
+      [statuses.okIgnoredOrSubstituted, undefined, ["finishings"]],
+      `${numbers}`,
+    );
   }
   assert.equal((await send(3)).status, statuses.ok);
 });

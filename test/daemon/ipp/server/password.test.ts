@@ -3,7 +3,14 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
-import { attribute, find, groupOf, keyword, numberOf, textsOf } from "../../../../daemon/ipp/protocol/build.ts";
+import {
+  attribute,
+  find,
+  groupOf,
+  keyword,
+  numberOf,
+  textsOf,
+} from "../../../../daemon/ipp/protocol/build.ts";
 import { operations, statuses } from "../../../../daemon/ipp/protocol/codes.ts";
 import { tags } from "../../../../daemon/ipp/protocol/message.ts";
 import { ask, door, jobId, MemoryService, pdf } from "../exchange.ts";
@@ -25,7 +32,11 @@ test("in digits or as their SHA-256 it is one PIN; what cannot be kept refuses t
         ...(how === undefined ? [] : [keyword("job-password-encryption", how)]),
       ],
     });
-  for (const heard of [await print(Buffer.from("2468")), await print(Buffer.from("2468"), "none"), await print(hash, "sha2-256")]) {
+  for (const heard of [
+    await print(Buffer.from("2468")),
+    await print(Buffer.from("2468"), "none"),
+    await print(hash, "sha2-256"),
+  ]) {
     assert.equal(heard.status, statuses.ok);
     assert.equal(service.jobs.get(jobId(heard))?.job.pin, hash.toString("hex"));
   }

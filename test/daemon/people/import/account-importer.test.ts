@@ -46,7 +46,15 @@ async function place(t: TestContext) {
     ["bob", []],
     ["eve", ["Staff"]],
   ] as const)
-    await accounting.propose({ name: "add-user", by, user: `u-${login}` as UserId, login, displayName: login, limited: true, groups });
+    await accounting.propose({
+      name: "add-user",
+      by,
+      user: `u-${login}` as UserId,
+      login,
+      displayName: login,
+      limited: true,
+      groups,
+    });
   const records = new ImportRecords(join(data, "imports"));
   const secrets = { cardIndex: index, cardIndexes: indexes, codeIndex: index, codeIndexes: indexes };
   const pins = { add: () => undefined, takeBack: async () => new Map() };
@@ -55,11 +63,20 @@ async function place(t: TestContext) {
     accounts: new AccountImporter({ accounting, clock, random, records, zone: "UTC", currency: "EUR" }),
     people: new PeopleImporter({
       currency: "EUR",
-      ...{ accounting, secrets, clock, random, pins, records },
-      ...{ isBooked: () => false, caughtUp: async () => undefined },
+      accounting,
+      secrets,
+      clock,
+      random,
+      pins,
+      records,
+      isBooked: () => false,
+      caughtUp: async () => undefined,
     }),
     of: (login: string) => accounting.ask({ name: "user-by-login", login }),
-    budgets: () => accounting.ask({ name: "quotas" }).map(({ owner, limits, span }) => [owner.kind, owner.name, limits.amount, span]),
+    budgets: () =>
+      accounting
+        .ask({ name: "quotas" })
+        .map(({ owner, limits, span }) => [owner.kind, owner.name, limits.amount, span]),
   };
 }
 
@@ -70,7 +87,10 @@ test("PaperCut's shared accounts become activities, with their rest as a budget 
   const looked = await accounts.preview(list(exported), choices);
   assert.ok(!isRefusal(looked));
   const { added, members, unlimited, credit } = looked;
-  assert.deepEqual([added, members, unlimited, credit], [4, 3, 1, { listed: 1_555_000, before: 0, after: 1_555_000 }]);
+  assert.deepEqual(
+    [added, members, unlimited, credit],
+    [4, 3, 1, { listed: 1_555_000, before: 0, after: 1_555_000 }],
+  );
   assert.deepEqual(budgets(), [], "looking changes nothing");
 
   const done = await accounts.run(list(exported), by, choices);
@@ -105,21 +125,36 @@ test("PaperCut's shared accounts become activities, with their rest as a budget 
 
   const again = await accounts.preview(list(exported), choices);
   assert.ok(!isRefusal(again));
-  assert.deepEqual([again.added, again.changed, again.unchanged, again.members, again.credit.after], [0, 0, 4, 0, 1_555_000]);
+  assert.deepEqual(
+    [again.added, again.changed, again.unchanged, again.members, again.credit.after],
+    [0, 0, 4, 0, 1_555_000],
+  );
 
   assert.deepEqual(
     (await people.past()).map(({ id, units: n }) => [id, n]),
     [[done.id, 4]],
   );
   assert.deepEqual(await people.undo(done.id, by), { undone: 7, kept: 0 });
-  assert.deepEqual([budgets(), accounting.ask({ name: "units", kind: "activity" }), of("bob")?.activities], [[], [], undefined]);
+  assert.deepEqual(
+    [budgets(), accounting.ask({ name: "units", kind: "activity" }), of("bob")?.activities],
+    [[], [], undefined],
+  );
 });
 
 test("a person has one department, and a budget of this site stays", async (t) => {
   const { accounting, accounts, people, of, budgets } = await place(t);
   const owner = { kind: "department", name: "Letters" } as const;
-  await accounting.propose({ name: "set-quota", by, quota: { owner, limits: { amount: 70_000, pages: 9 }, span: "month", zone: "UTC" } });
-  await accounting.propose({ name: "change-user", by, user: "u-eve" as UserId, change: { department: "Letters" } });
+  await accounting.propose({
+    name: "set-quota",
+    by,
+    quota: { owner, limits: { amount: 70_000, pages: 9 }, span: "month", zone: "UTC" },
+  });
+  await accounting.propose({
+    name: "change-user",
+    by,
+    user: "u-eve" as UserId,
+    change: { department: "Letters" },
+  });
   const rows = ["Compte;Solde;Utilisateurs", "Letters;1 234,50;eve", "Sciences;10,00;bob, eve"];
   const done = await accounts.run(list(rows), by, { kind: "department", span: "month" });
   assert.ok(!isRefusal(done));
@@ -135,7 +170,12 @@ test("a person has one department, and a budget of this site stays", async (t) =
     ["department", "Letters", 70_000, "month"],
     ["department", "Sciences", 100_000, "month"],
   ]);
-  await accounting.propose({ name: "change-user", by, user: "u-eve" as UserId, change: { department: "Sciences" } });
+  await accounting.propose({
+    name: "change-user",
+    by,
+    user: "u-eve" as UserId,
+    change: { department: "Sciences" },
+  });
   assert.deepEqual(await people.undo(done.id, by), { undone: 1, kept: 1 }, "Sciences has Eve by now");
   assert.deepEqual([of("bob")?.department, of("eve")?.department], [undefined, "Sciences"]);
 });

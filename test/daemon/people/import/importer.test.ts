@@ -35,7 +35,8 @@ async function place(t: TestContext) {
   const data = await mkdtemp(join(tmpdir(), "quoin-import-"));
   const { accounting, close } = await openPlace(data);
   const booked = {
-    isBooked: (id: string) => accounting.rows(Number.POSITIVE_INFINITY).some(({ row }) => row.id === `${id}/0`),
+    isBooked: (id: string) =>
+      accounting.rows(Number.POSITIVE_INFINITY).some(({ row }) => row.id === `${id}/0`),
     caughtUp: async () => undefined,
   };
   t.after(async () => {
@@ -43,10 +44,21 @@ async function place(t: TestContext) {
     await close();
     await rm(data, { recursive: true, force: true });
   });
-  const pins = new ListPins({ accounting, secrets: sealing, clock, log: createLog({ level: "error" }), box: "box", data });
+  const pins = new ListPins({
+    accounting,
+    secrets: sealing,
+    clock,
+    log: createLog({ level: "error" }),
+    box: "box",
+    data,
+  });
   const stop = pins.start();
   const importer = (over: Partial<Pick<Accounting, "propose">> = {}): PeopleImporter => {
-    const door = { ask: accounting.ask.bind(accounting), propose: accounting.propose.bind(accounting), ...over };
+    const door = {
+      ask: accounting.ask.bind(accounting),
+      propose: accounting.propose.bind(accounting),
+      ...over,
+    };
     return new PeopleImporter({
       currency: "EUR",
       accounting: door,
@@ -81,7 +93,10 @@ test("an import taken back gives people their name, cards and code of before", a
   );
   assert.deepEqual(await one.undo(done.id, by), { undone: 2, kept: 0 });
   const after = accounting.ask({ name: "user", id: ann });
-  assert.deepEqual([after?.code, after?.cards, after?.name, after?.department], [index("12345678"), [], "Ann\u2028", undefined]);
+  assert.deepEqual(
+    [after?.code, after?.cards, after?.name, after?.department],
+    [index("12345678"), [], "Ann\u2028", undefined],
+  );
   assert.equal(accounting.ask({ name: "user-by-login", login: "bob" }), undefined);
   assert.deepEqual(await one.past(), []);
 });
@@ -151,17 +166,31 @@ test("credit of another product is given once, adds up, and goes with the import
 
   const bob = accounting.ask({ name: "user-by-login", login: "bob" });
   assert.ok(bob);
-  await accounting.propose({ name: "top-up", by, id: "c-bob" as CommandId, user: bob.id, amount: money(100), reason: "cash" });
+  await accounting.propose({
+    name: "top-up",
+    by,
+    id: "c-bob" as CommandId,
+    user: bob.id,
+    amount: money(100),
+    reason: "cash",
+  });
   assert.deepEqual(await one.undo(done.id, by), { undone: 2, kept: 1 });
   assert.deepEqual([balance("ann"), balance("bob")], [0, 10_000_100]);
   const third = await one.run(list(export1), by, gespage);
   assert.ok("id" in third);
-  assert.deepEqual([balance("ann"), balance("bob")], [125_000, 10_000_100], "what was taken back may be given again");
+  assert.deepEqual(
+    [balance("ann"), balance("bob")],
+    [125_000, 10_000_100],
+    "what was taken back may be given again",
+  );
 });
 
 test("PaperCut's list has no heads: logins, credit, limits, names and mail addresses are read by its order", async (t) => {
   const { importer } = await place(t);
-  const preview = await importer().preview(list("bob\t4.50\tY\tBob Lee\tbob@school.example\t3eA\neve\t-1.00\tN\tEve\t\t\n"), choices);
+  const preview = await importer().preview(
+    list("bob\t4.50\tY\tBob Lee\tbob@school.example\t3eA\neve\t-1.00\tN\tEve\t\t\n"),
+    choices,
+  );
   assert.ok("plan" in preview, JSON.stringify(preview));
   assert.deepEqual(
     preview.columns.map(({ field }) => field),
@@ -173,24 +202,21 @@ test("PaperCut's list has no heads: logins, credit, limits, names and mail addre
 test("Gespage's columns are known by their names, with a person's other login and how their jobs are released", async (t) => {
   const { accounting, importer } = await place(t);
   const heads = [
-    ...[
-      "Nom",
-      "Commentaire",
-      "Limit\u00e9 ?",
-      "Cr\u00e9dit",
-      "D\u00e9partement",
-      "Login associ\u00e9",
-      "Email",
-      "R\u00e9pertoire personnel",
-    ],
-    ...[
-      "Code d'impression",
-      "Nom affich\u00e9",
-      "Num\u00e9ro carte 1",
-      "Num\u00e9ro carte 2",
-      "Avec gestion d'activit\u00e9s",
-      "Lib\u00e9ration des impressions",
-    ],
+    "Nom",
+    "Commentaire",
+    "Limit\u00e9 ?",
+    "Cr\u00e9dit",
+    "D\u00e9partement",
+    "Login associ\u00e9",
+    "Email",
+    "R\u00e9pertoire personnel",
+
+    "Code d'impression",
+    "Nom affich\u00e9",
+    "Num\u00e9ro carte 1",
+    "Num\u00e9ro carte 2",
+    "Avec gestion d'activit\u00e9s",
+    "Lib\u00e9ration des impressions",
   ];
   const row = [
     "hugo",
@@ -208,7 +234,10 @@ test("Gespage's columns are known by their names, with a person's other login an
     "Oui",
     "Manuelle",
   ];
-  const done = await importer().run(list(`${heads.join(";")}\n${row.join(";")}\n`), by, { from: "gespage", reason: "Gespage" });
+  const done = await importer().run(list(`${heads.join(";")}\n${row.join(";")}\n`), by, {
+    from: "gespage",
+    reason: "Gespage",
+  });
   assert.ok("id" in done, JSON.stringify(done));
   assert.deepEqual([done.added, done.refused], [1, []]);
   const user = accounting.ask({ name: "user-by-login", login: "hugo.petit" });

@@ -53,7 +53,9 @@ test("a list is the same list in every form in which people save it", async () =
     "Windows-1252": latin,
     "with commas": Buffer.from(text.replace("4,56E+15", '"4,56E+15"').replaceAll(";", ",")),
     "with sep=": Buffer.from(`sep=;\r\n${text}`),
-    "a title above, empty rows between": Buffer.from(`Élèves 2026\r\n\r\n${text.replaceAll("\r\n", "\r\n;;;;;\r\n")}\r\n\r\n`),
+    "a title above, empty rows between": Buffer.from(
+      `Élèves 2026\r\n\r\n${text.replaceAll("\r\n", "\r\n;;;;;\r\n")}\r\n\r\n`,
+    ),
     XLSX: await workbook(lines.map((line) => line.split(";"))),
   };
   for (const [form, file] of Object.entries(forms)) {
@@ -62,7 +64,14 @@ test("a list is the same list in every form in which people save it", async () =
     assert.deepEqual([others.length, changed.length, unchanged], [0, 0, 1], form);
     assert.deepEqual(
       { ...karim, row: 0 },
-      { row: 0, login: "karim", name: "Karim Benali", email: "karim@school.example", department: "3eA", cards: ["04A1B2"] },
+      {
+        row: 0,
+        login: "karim",
+        name: "Karim Benali",
+        email: "karim@school.example",
+        department: "3eA",
+        cards: ["04A1B2"],
+      },
       form,
     );
     assert.deepEqual(

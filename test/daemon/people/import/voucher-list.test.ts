@@ -10,7 +10,12 @@ const code = (n: number): string => `P0409-1945-4833-5750-${4450 + n}`;
 
 function read(lines: readonly string[], choices: Partial<VoucherChoices> = {}) {
   const rows = lines.map((line, i) => ({ row: i + 1, cells: line.split(";") }));
-  const { cards, refused } = readVoucherList(rows, { currency: "EUR", today: "2027-01-10", isFrench: false, ...choices });
+  const { cards, refused } = readVoucherList(rows, {
+    currency: "EUR",
+    today: "2027-01-10",
+    isFrench: false,
+    ...choices,
+  });
   return {
     cards: cards.map(({ amount, ends }) => `${amount / 10_000} ${ends ?? "for ever"}`),
     refused: refused.map(({ row, why }) => `${row} ${why}`),
@@ -34,7 +39,17 @@ test("columns are known by their heads: a running number is no value, a day of i
     "Total;;;;1535.00;;",
   ]);
   assert.deepEqual(cards, ["5 2027-06-30", "500 for ever"]);
-  const reasons = ["spent", "bad-answer", "bad-day", "ended", "bad-credit", "no-value", "spoilt-card", "bad-code", "total"];
+  const reasons = [
+    "spent",
+    "bad-answer",
+    "bad-day",
+    "ended",
+    "bad-credit",
+    "no-value",
+    "spoilt-card",
+    "bad-code",
+    "total",
+  ];
   assert.deepEqual(
     refused,
     reasons.map((why, i) => `${i + 5} ${why}`),
@@ -42,8 +57,17 @@ test("columns are known by their heads: a running number is no value, a day of i
 });
 
 test("a card that stands twice counts once, and not at all where its rows disagree", () => {
-  const lines = ["code;value", `${code(1)};5`, `${code(1).replaceAll("-", "")};5`, `${code(2)};5`, `${code(2)};50`];
-  assert.deepEqual(read(lines), { cards: ["5 for ever"], refused: ["3 card-twice", "4 card-twice", "5 card-twice"] });
+  const lines = [
+    "code;value",
+    `${code(1)};5`,
+    `${code(1).replaceAll("-", "")};5`,
+    `${code(2)};5`,
+    `${code(2)};50`,
+  ];
+  assert.deepEqual(read(lines), {
+    cards: ["5 for ever"],
+    refused: ["3 card-twice", "4 card-twice", "5 card-twice"],
+  });
 });
 
 test("day and month are ordered by the list itself or by a person, and never by chance", () => {
@@ -61,7 +85,10 @@ test("day and month are ordered by the list itself or by a person, and never by 
 test("a list without heads is read only where it leaves no choice", () => {
   assert.deepEqual(read([`2027-12-31;${code(1)};5`]).cards, ["5 2027-12-31"]);
   const numbered = [1, 2, 3].map((n) => `${n};${code(n)};5`);
-  assert.deepEqual(read(numbered), { cards: [], refused: ["1 unclear-column", "2 unclear-column", "3 unclear-column"] });
+  assert.deepEqual(read(numbered), {
+    cards: [],
+    refused: ["1 unclear-column", "2 unclear-column", "3 unclear-column"],
+  });
   assert.deepEqual(read([1, 2, 3].map((n) => `${n};${code(n)}`)).cards, []);
   assert.equal(read(numbered, { fields: [undefined, "code", "amount"] }).cards.length, 3);
   assert.deepEqual(read([`${code(1)};5;2027-03-01;2027-12-31`]).refused, ["1 unclear-column"]);
@@ -73,9 +100,17 @@ test("the preview changes nothing; imported cards end each on its own day; a sec
   const day = (days: number): string => new Date(clock.now() + days * 86_400_000).toISOString().slice(0, 10);
   const raw = `code,value,expires,shelf\n${code(1)},5.00,${day(1)},A\n${code(2)},10.00,${day(9)},A\n${code(3)},2.00,,B\nTotal,17.00,,\n`;
   const send = async (route: string) =>
-    (await ask(it.socket, "POST", `/api/v1/vouchers/${route}`, { raw, headers: { "content-type": "application/octet-stream" } })).json;
+    (
+      await ask(it.socket, "POST", `/api/v1/vouchers/${route}`, {
+        raw,
+        headers: { "content-type": "application/octet-stream" },
+      })
+    ).json;
   const preview = await send("preview");
-  assert.deepEqual([preview.count, preview.total, preview.kinds.length, preview.ignored], [3, 170_000, 3, ["shelf"]]);
+  assert.deepEqual(
+    [preview.count, preview.total, preview.kinds.length, preview.ignored],
+    [3, 170_000, 3, ["shelf"]],
+  );
   assert.deepEqual(preview.problems, [{ row: 5, why: "This row is a total." }]);
   assert.deepEqual((await ask(it.socket, "GET", "/api/v1/vouchers")).json.batches, []);
   assert.equal((await send("file")).batch.open, 170_000);
@@ -85,7 +120,10 @@ test("the preview changes nothing; imported cards end each on its own day; a sec
   await ask(it.socket, "POST", "/api/v1/users", { body: { login: "zoe" } });
   const redeem = async (n: number) => {
     const headers = { "idempotency-key": `voucher-number-${n}` };
-    const { json } = await ask(it.socket, "POST", "/api/v1/users/zoe/vouchers", { body: { code: code(n) }, headers });
+    const { json } = await ask(it.socket, "POST", "/api/v1/users/zoe/vouchers", {
+      body: { code: code(n) },
+      headers,
+    });
     return json.amount ?? json.code;
   };
   it.box.world.now += 3 * 86_400_000;

@@ -1,20 +1,41 @@
 // Tests reading a real OpenLDAP server: encrypted, page by page, with groups in groups, and what is said when something is wrong.
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
-import { type DirectoryOptions, directoryOptions } from "../../../../daemon/people/sources/directory-options.ts";
+import {
+  type DirectoryOptions,
+  directoryOptions,
+} from "../../../../daemon/people/sources/directory-options.ts";
 import { readDirectory, tryDirectory } from "../../../../daemon/people/sources/directory-reader.ts";
 import { checkPassword, connect, findPerson } from "../../../../daemon/people/sources/ldap-connection.ts";
 import type { CheckedPerson, FoundPerson } from "../../../../daemon/people/sources/source-person.ts";
-import { isSourceProblem, ownSignInProblem, problemIn } from "../../../../daemon/people/sources/source-problem.ts";
+import {
+  isSourceProblem,
+  ownSignInProblem,
+  problemIn,
+} from "../../../../daemon/people/sources/source-problem.ts";
 import { systemClock as clock } from "../../../../daemon/runtime/clock.ts";
 import { controller, type Domain, guidOf, newestChange } from "../../../fakes/active-directory.ts";
-import { baseOf, domainOf, limitedReaderOf, readerOf, readerPassword as password, type Slapd, startSlapd } from "../../../fakes/slapd.ts";
+import {
+  baseOf,
+  domainOf,
+  limitedReaderOf,
+  readerOf,
+  readerPassword as password,
+  type Slapd,
+  startSlapd,
+} from "../../../fakes/slapd.ts";
 import { needs } from "../../../setup/tools.ts";
 
 const realm = "sciences";
 const many = Array.from({ length: 1_200 }, (_, n) => ({ uid: `student${n}` }));
 const people = [
-  { uid: "amelie", name: "Amélie Martin", mail: "amelie@school.example", unit: "3B", cards: ["{MIFARE}04A1B2C3"] },
+  {
+    uid: "amelie",
+    name: "Amélie Martin",
+    mail: "amelie@school.example",
+    unit: "3B",
+    cards: ["{MIFARE}04A1B2C3"],
+  },
   { uid: "renée", name: "Renée (dite *)", unit: "3A" },
   { uid: "gone", expires: "20200101000000Z" },
 ];
@@ -27,7 +48,10 @@ const groups = [
 test("each answer of a directory to a person's own sign-in refuses them; without one it is away", () => {
   const problem = (code: number | string): string => ownSignInProblem(problemIn({ code })).problem;
   for (const code of [19, 49, 50, 53]) assert.equal(problem(code), "password-wrong", `${code}`);
-  assert.deepEqual([problem(52), problem("ECONNREFUSED"), problem("ETIMEDOUT")], ["silent", "unreachable", "silent"]);
+  assert.deepEqual(
+    [problem(52), problem("ECONNREFUSED"), problem("ETIMEDOUT")],
+    ["silent", "unreachable", "silent"],
+  );
 });
 
 describe("a directory", { skip: needs("slapd", "openssl") }, () => {
@@ -36,7 +60,13 @@ describe("a directory", { skip: needs("slapd", "openssl") }, () => {
   before(async () => {
     server = await startSlapd({ [realm]: { people: [...people, ...many], groups } });
     const { secure: address, certificate: authority } = server;
-    options = directoryOptions.parse({ address, authority, base: baseOf(realm), account: readerOf(realm), preset: "supann" });
+    options = directoryOptions.parse({
+      address,
+      authority,
+      base: baseOf(realm),
+      account: readerOf(realm),
+      preset: "supann",
+    });
   });
   after(async () => server?.[Symbol.asyncDispose]());
 
@@ -50,7 +80,8 @@ describe("a directory", { skip: needs("slapd", "openssl") }, () => {
     const pages = readDirectory({ options: { ...options, ...changed }, password, clock, since });
     for (;;) {
       const { done, value } = await pages.next();
-      if (done) return { end: value, found: found.flatMap(({ person }): FoundPerson[] => (person ? [person] : [])) };
+      if (done)
+        return { end: value, found: found.flatMap(({ person }): FoundPerson[] => (person ? [person] : [])) };
       found.push(...value);
     }
   };
@@ -77,12 +108,18 @@ describe("a directory", { skip: needs("slapd", "openssl") }, () => {
   test("says what is wrong with certificate, password, base and filter", async () => {
     const { authority: _trusted, ...untrusting } = options;
     const untrusted = await tryDirectory({ options: untrusting, password, clock });
-    assert.ok(isSourceProblem(untrusted) && untrusted.problem === "certificate-unknown", JSON.stringify(untrusted));
+    assert.ok(
+      isSourceProblem(untrusted) && untrusted.problem === "certificate-unknown",
+      JSON.stringify(untrusted),
+    );
     const { detail: fingerprint = "" } = untrusted;
     const pinned = await tryDirectory({ options: { ...untrusting, fingerprint }, password, clock });
     assert.ok(!isSourceProblem(pinned) && pinned.people.length === 10);
     assert.equal(await problemWith({ fingerprint: fingerprint.replace(/^../, "00") }), "certificate-changed");
-    assert.equal(await problemWith({ address: options.address.replace("localhost", "127.0.0.1") }), "certificate-name");
+    assert.equal(
+      await problemWith({ address: options.address.replace("localhost", "127.0.0.1") }),
+      "certificate-name",
+    );
     assert.equal(await problemWith({ address: options.address.replace("ldaps", "ldap") }), "connection-lost");
     assert.equal(await problemWith({}, "wrong"), "password-wrong");
     assert.equal(await problemWith({}, ""), "password-wrong");
@@ -94,7 +131,10 @@ describe("a directory", { skip: needs("slapd", "openssl") }, () => {
   test("encrypts a plain port before the password leaves", async () => {
     const plain = { address: server.plain.replace("127.0.0.1", "localhost") };
     assert.equal(await problemWith(plain), "10 people");
-    assert.equal(await problemWith({ ...plain, fingerprint: "00:".repeat(31) + "00" }), "certificate-changed");
+    assert.equal(
+      await problemWith({ ...plain, fingerprint: "00:".repeat(31) + "00" }),
+      "certificate-changed",
+    );
   });
 
   test("knows people by their password, whatever signs their login has", async () => {
@@ -125,7 +165,13 @@ describe("a directory", { skip: needs("slapd", "openssl") }, () => {
 const domain: Domain = {
   users: [
     { login: "amelie", name: "Martin, Amélie", unit: "Élèves", groups: ["GG-Color"], changedAt: 4_999 },
-    { login: "paul", name: "Paul Roux", unit: "Élèves", department: "Physique", expires: "133485408000000000" },
+    {
+      login: "paul",
+      name: "Paul Roux",
+      unit: "Élèves",
+      department: "Physique",
+      expires: "133485408000000000",
+    },
     { login: "odile", name: "Odile Marchand", unit: "Personnel", isDisabled: true },
     { login: "PC-12$", name: "PC-12", unit: "Personnel", isComputer: true },
   ],
@@ -138,7 +184,13 @@ describe("an Active Directory", { skip: needs("slapd", "openssl") }, () => {
   before(async () => {
     server = await startSlapd({ [realm]: { people: [], domain } });
     const { secure: address, certificate: authority } = server;
-    options = directoryOptions.parse({ address, authority, base: domainOf(realm), account: readerOf(realm), preset: "active-directory" });
+    options = directoryOptions.parse({
+      address,
+      authority,
+      base: domainOf(realm),
+      account: readerOf(realm),
+      preset: "active-directory",
+    });
   });
   after(async () => server?.[Symbol.asyncDispose]());
 
@@ -149,7 +201,9 @@ describe("an Active Directory", { skip: needs("slapd", "openssl") }, () => {
       const { done, value } = await pages.next();
       if (done) return { end: value, found };
       found.push(
-        ...value.flatMap(({ person, problems }) => (problems.length > 0 ? assert.fail(JSON.stringify(problems)) : (person ?? []))),
+        ...value.flatMap(({ person, problems }) =>
+          problems.length > 0 ? assert.fail(JSON.stringify(problems)) : (person ?? []),
+        ),
       );
     }
   };
@@ -167,12 +221,21 @@ describe("an Active Directory", { skip: needs("slapd", "openssl") }, () => {
     }));
     const nothing = { disabled: false, groups: [], endsAt: undefined };
     assert.deepEqual(facts, [
-      { ...nothing, login: "amelie", name: "Martin, Amélie", department: "Élèves", groups: ["GG-Color", "GG-Print"] },
+      {
+        ...nothing,
+        login: "amelie",
+        name: "Martin, Amélie",
+        department: "Élèves",
+        groups: ["GG-Color", "GG-Print"],
+      },
       { ...nothing, login: "paul", name: "Paul Roux", department: "Physique", endsAt: Date.UTC(2024, 0, 1) },
       { ...nothing, login: "odile", name: "Odile Marchand", department: "Personnel", disabled: true },
     ]);
     const [a, b, c, d, ...rest] = guidOf("amelie");
-    assert.ok(found[0]?.id.startsWith(Buffer.from([d, c, b, a].map((byte) => byte ?? 0)).toString("hex")), "as Windows writes it");
+    assert.ok(
+      found[0]?.id.startsWith(Buffer.from([d, c, b, a].map((byte) => byte ?? 0)).toString("hex")),
+      "as Windows writes it",
+    );
     assert.ok(found[0]?.id.endsWith(Buffer.from(rest.slice(-6)).toString("hex")));
   });
 

@@ -33,7 +33,10 @@ async function place(t: TestContext) {
   const reader = (): SourceRuns =>
     new SourceRuns({
       currency: "EUR",
-      ...{ accounting, pins, language: () => "en" as const, isBooked: () => false },
+      accounting,
+      pins,
+      language: () => "en" as const,
+      isBooked: () => false,
       secrets,
       box: "box" as BoxId,
       clock,
@@ -60,7 +63,11 @@ async function place(t: TestContext) {
   const read = async (list: string | Uint8Array, leavers?: number, source = school): Promise<SourceRun> => {
     await writeFile(join(folder, source), list);
     if (!accounting.ask({ name: "source", source }))
-      await accounting.propose({ name: "set-source", by, source: { name: source, kind: "list", options: { file: source } } });
+      await accounting.propose({
+        name: "set-source",
+        by,
+        source: { name: source, kind: "list", options: { file: source } },
+      });
     const begun = await runs.run(source, { by, full: true, ...defined({ leavers }) });
     assert.ok(!isRefusal(begun), JSON.stringify(begun));
     return ended(begun);
@@ -71,13 +78,23 @@ async function place(t: TestContext) {
 
 const head = "login;nom complet;carte;matricule";
 const rows = (from: number, to: number, more = ""): string =>
-  [head, ...Array.from({ length: to - from }, (_, n) => `p${from + n};Person ${from + n}${more};C${1000 + from + n};${from + n}`)].join(
-    "\n",
-  );
+  [
+    head,
+    ...Array.from(
+      { length: to - from },
+      (_, n) => `p${from + n};Person ${from + n}${more};C${1000 + from + n};${from + n}`,
+    ),
+  ].join("\n");
 
 test("people come from a list, change with it, and are left alone when it says the same", async (t) => {
   const { read, named, accounting } = await place(t);
-  assert.deepEqual((await read(rows(0, 20))).counts, { read: 20, added: 20, changed: 0, left: 0, refused: 0 });
+  assert.deepEqual((await read(rows(0, 20))).counts, {
+    read: 20,
+    added: 20,
+    changed: 0,
+    left: 0,
+    refused: 0,
+  });
   assert.deepEqual((await read(rows(0, 20))).counts, { read: 20, added: 0, changed: 0, left: 0, refused: 0 });
   const renamed = `${head}\namelie;Amélie;C1000;0\n${rows(1, 20).slice(head.length + 1)}`;
   assert.deepEqual((await read(renamed)).counts, { read: 20, added: 0, changed: 1, left: 0, refused: 0 });
@@ -88,7 +105,8 @@ test("people come from a list, change with it, and are left alone when it says t
 test("a list gives credit and PIN once, whatever it says later", async (t) => {
   const { read, named, accounting, given } = await place(t);
   const listed = (credit: string): string => `login;solde;pin\namelie;${credit};0420\npaul;-3,00;12`;
-  const balance = (): number | undefined => accounting.ask({ name: "user-credit", user: named("amelie")?.id ?? ("" as never) })?.balance;
+  const balance = (): number | undefined =>
+    accounting.ask({ name: "user-credit", user: named("amelie")?.id ?? ("" as never) })?.balance;
   const first = await read(listed("12,50 €"));
   assert.deepEqual([first.counts?.added, first.counts?.refused, balance(), given], [2, 1, 125_000, ["0420"]]);
   await read(listed("99,00"));
@@ -99,7 +117,11 @@ test("a list gives credit and PIN once, whatever it says later", async (t) => {
 test("a list that a program put there is read by itself, once, whoever looks", async (t) => {
   const { reader, folder, accounting, named } = await place(t);
   const file = "export.csv";
-  await accounting.propose({ name: "set-source", by, source: { name: school, kind: "list", options: { file } } });
+  await accounting.propose({
+    name: "set-source",
+    by,
+    source: { name: school, kind: "list", options: { file } },
+  });
   const look = (): Promise<unknown> => Promise.all([reader().runDue(), reader().runDue()]);
   await writeFile(join(folder, file), rows(0, 5));
   await look();
@@ -107,7 +129,10 @@ test("a list that a program put there is read by itself, once, whoever looks", a
   const aMinuteAgo = clock.now() / 1000 - 60;
   await utimes(join(folder, file), aMinuteAgo, aMinuteAgo);
   await look();
-  assert.deepEqual([accounting.ask({ name: "run", source: school })?.run, named("p4")?.name], [1, "Person 4"]);
+  assert.deepEqual(
+    [accounting.ask({ name: "run", source: school })?.run, named("p4")?.name],
+    [1, "Person 4"],
+  );
   await look();
   assert.equal(accounting.ask({ name: "run", source: school })?.run, 1, "it is the same file");
 });
@@ -132,7 +157,14 @@ test("half a school is gone: they stay until an administrator says yes, and thei
   await read(rows(0, 200));
   const gone = named("p150");
   assert.ok(gone);
-  await accounting.propose({ name: "top-up", by, id: "t-1" as never, user: gone.id, amount: 50_000 as never, reason: "cash" });
+  await accounting.propose({
+    name: "top-up",
+    by,
+    id: "t-1" as never,
+    user: gone.id,
+    amount: 50_000 as never,
+    reason: "cash",
+  });
   const half = await read(rows(0, 100));
   assert.deepEqual([half.awaits, half.counts?.left], [100, 0]);
   assert.equal(named("p150")?.leavingSince, undefined);
@@ -161,9 +193,14 @@ test("49 people fewer each hour are noticed at the second hour", async (t) => {
 test("an activity that the source has no more is closed and keeps its name; it opens again with the first who has it", async (t) => {
   const { accounting, read } = await place(t);
   const list = (...activities: string[]): string =>
-    ["login;matricule;activité;groupe", ...activities.map((activity, n) => `p${n};${n};${activity};choir`)].join("\n");
+    [
+      "login;matricule;activité;groupe",
+      ...activities.map((activity, n) => `p${n};${n};${activity};choir`),
+    ].join("\n");
   const activities = () =>
-    accounting.ask({ name: "units", kind: "activity" }).map(({ unit, members }) => [unit.name, unit.closed ?? false, members]);
+    accounting
+      .ask({ name: "units", kind: "activity" })
+      .map(({ unit, members }) => [unit.name, unit.closed ?? false, members]);
   await read(list("P-1", "P-2"));
   await read(list("P-1", "P-1"));
   assert.deepEqual(activities().toSorted(), [
@@ -202,7 +239,8 @@ test("of two sources that claim one card the first keeps it, and the second has 
   const letters = "letters" as SourceName;
   await read(`${head}\nann.b;Ann;C0FFEE;1`);
   await read(`${head}\nbob;Bob;C0FFEE;1`, undefined, letters);
-  const owner = (): string | undefined => accounting.ask({ name: "user-by-card", indexes: [index("C0FFEE")] })?.login;
+  const owner = (): string | undefined =>
+    accounting.ask({ name: "user-by-card", indexes: [index("C0FFEE")] })?.login;
   assert.equal(owner(), "ann.b");
   await read(`${head}\nann.b;Ann;;1`);
   await read(`${head}\nbob;Bob;C0FFEE;1`, undefined, letters);
@@ -237,16 +275,24 @@ test("what people typed stays text, and what cannot be used is told with its row
       ],
     );
   }
-  assert.deepEqual([named("amelie")?.name, named("eve")?.name, named("zoe")?.name], ["Amélie", "<script>alert(1)</script>", "*)(uid=*"]);
+  assert.deepEqual(
+    [named("amelie")?.name, named("eve")?.name, named("zoe")?.name],
+    ["Amélie", "<script>alert(1)</script>", "*)(uid=*"],
+  );
   assert.equal(named("bob")?.cards.length, 1, "somebody with one wrong field prints all the same");
 });
 
-test("three directories have a paul each, and nobody has another's card", { skip: needs("slapd", "openssl") }, async (t) => {
+test("three directories have a paul each, and nobody has another's card", {
+  skip: needs("slapd", "openssl"),
+}, async (t) => {
   const { accounting, runs, ended } = await place(t);
   const realms = ["sciences", "letters", "staff"];
   await using server = await startSlapd(
     Object.fromEntries(
-      realms.map((realm) => [realm, { people: [{ uid: "paul", name: `Paul of ${realm}`, cards: [`{MIFARE}${realm}`] }] }]),
+      realms.map((realm) => [
+        realm,
+        { people: [{ uid: "paul", name: `Paul of ${realm}`, cards: [`{MIFARE}${realm}`] }] },
+      ]),
     ),
   );
   for (const [order, realm] of realms.entries()) {
@@ -290,10 +336,17 @@ test("codes of a supann directory get the names of their entities, and keep thos
   };
   await using server = await startSlapd({ sciences: realm });
   const options = {
-    ...{ address: server.secure, authority: server.certificate, preset: "supann" },
-    ...{ base: `ou=people,${baseOf("sciences")}`, account: readerOf("sciences") },
+    address: server.secure,
+    authority: server.certificate,
+    preset: "supann",
+    base: `ou=people,${baseOf("sciences")}`,
+    account: readerOf("sciences"),
   };
-  await accounting.propose({ name: "set-source", by, source: { name: school, kind: "directory", options, secret: readerPassword } });
+  await accounting.propose({
+    name: "set-source",
+    by,
+    source: { name: school, kind: "directory", options, secret: readerPassword },
+  });
   const titles = async (): Promise<unknown> => {
     const begun = await runs.run(school, { by, full: true });
     assert.ok(!isRefusal(begun));

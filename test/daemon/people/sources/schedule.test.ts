@@ -7,7 +7,13 @@ import { dueRun } from "../../../../daemon/people/sources/schedule.ts";
 
 const hour = 60 * 60_000;
 const run = (startedAt: number, more: Partial<SourceRun> = {}): SourceRun => ({
-  ...{ source: "school" as SourceName, run: 1, box: "box" as BoxId, full: true, startedAt, endedAt: startedAt, fullAt: startedAt },
+  source: "school" as SourceName,
+  run: 1,
+  box: "box" as BoxId,
+  full: true,
+  startedAt,
+  endedAt: startedAt,
+  fullAt: startedAt,
   ...more,
 });
 const nightly = { at: "02:00" };
@@ -18,7 +24,11 @@ test("once a night, whichever minute it is looked at", () => {
   assert.equal(dueRun(nightly, run(night - 24 * hour), night - 1, "Europe/Paris"), undefined);
   assert.equal(dueRun(nightly, run(night - 24 * hour), night + 30_000, "Europe/Paris"), "full");
   for (let minutes = 1; minutes < 24 * 60; minutes += 7)
-    assert.equal(dueRun(nightly, run(night + 30_000), night + 30_000 + minutes * 60_000 - 60_000, "Europe/Paris"), undefined, `${minutes}`);
+    assert.equal(
+      dueRun(nightly, run(night + 30_000), night + 30_000 + minutes * 60_000 - 60_000, "Europe/Paris"),
+      undefined,
+      `${minutes}`,
+    );
 });
 
 test("what changed is asked for in between, where the server can tell", () => {

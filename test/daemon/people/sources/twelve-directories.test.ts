@@ -40,8 +40,16 @@ test("twelve directories fill one box, with a paul in two of them; one that answ
   const log = createLog({ level: "error", sink: { write: () => undefined } });
   const runs = new SourceRuns({
     currency: "EUR",
-    ...{ accounting, clock, log, folder: join(data, "lists"), box: "box" as BoxId, zone: "UTC", mayRead: true },
-    ...{ language: () => "en" as const, pins: { add: () => undefined }, isBooked: () => false },
+    accounting,
+    clock,
+    log,
+    folder: join(data, "lists"),
+    box: "box" as BoxId,
+    zone: "UTC",
+    mayRead: true,
+    language: () => "en" as const,
+    pins: { add: () => undefined },
+    isBooked: () => false,
     secrets: { cardIndex: index, codeIndex: index, unseal: (text) => text },
   });
   t.after(async () => {
@@ -78,7 +86,11 @@ test("twelve directories fill one box, with a paul in two of them; one that answ
   const everybody = people();
   assert.equal(everybody, realms.length * each + 3, "with Ann, and two people called paul");
   const nameOf = (typed: string): string | undefined => accounting.ask({ name: "user-by-name", typed })?.name;
-  assert.deepEqual(["paul@realm0.example", "paul@realm1.example", "paul"].map(nameOf), ["Paul of realm0", "Paul of realm1", undefined]);
+  assert.deepEqual(["paul@realm0.example", "paul@realm1.example", "paul"].map(nameOf), [
+    "Paul of realm0",
+    "Paul of realm1",
+    undefined,
+  ]);
 
   const creditOf = (typed: string): number | undefined => {
     const user = accounting.ask({ name: "user-by-name", typed })?.id;
@@ -86,7 +98,14 @@ test("twelve directories fill one box, with a paul in two of them; one that answ
   };
   const paul = accounting.ask({ name: "user-by-name", typed: "paul@realm0.example" });
   assert.ok(paul);
-  await accounting.propose({ name: "top-up", by, id: "cash" as CommandId, user: paul.id, amount: money(20_000), reason: "cash" });
+  await accounting.propose({
+    name: "top-up",
+    by,
+    id: "cash" as CommandId,
+    user: paul.id,
+    amount: money(20_000),
+    reason: "cash",
+  });
 
   const half = { people: all["realm6"]?.people.slice(0, 2) ?? [] };
   await server.replace({ ...all, realm5: { people: [] }, realm6: half });

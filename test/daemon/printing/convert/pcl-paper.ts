@@ -10,17 +10,22 @@ const cell = 16;
 /** PCL 5 on A4: each row has a plane of dots for black, or one for each of cyan, magenta and yellow. What lies beyond the paper is cut. */
 export function pcl5Paper(document: Buffer): Pixels {
   const rows: Dots[] = [];
-  let [planes, method, dpi, orientation] = [1, 0, 300, 0];
+  let planes = 1;
+  let method = 0;
+  let dpi = 300;
+  let orientation = 0;
   let row: Uint8Array[] = [];
   let seed: readonly Uint8Array[] = [];
   for (let at = document.indexOf(0x1b); at >= 0 && at < document.length; at = document.indexOf(0x1b, at)) {
     const group = /^\x1b([%(*&][a-z]?|E)/.exec(document.toString("latin1", at, at + 3))?.[0] ?? "\x1b";
     at += group.length;
     for (let isLast = group === "\x1bE"; !isLast; ) {
-      const [text = " ", number = "", letter = ""] = /^([-+]?\d*)([@-~])/.exec(document.toString("latin1", at, at + 12)) ?? [];
+      const [text = " ", number = "", letter = ""] =
+        /^([-+]?\d*)([@-~])/.exec(document.toString("latin1", at, at + 12)) ?? [];
       at += text.length;
       isLast = letter < "a" || letter > "z";
-      const [what, value] = [group.slice(1) + letter.toUpperCase(), Number(number)];
+      const what = group.slice(1) + letter.toUpperCase();
+      const value = Number(number);
       if (what === "*rU") planes = Math.abs(value);
       if (what === "*bM") method = value;
       if (what === "*tR") dpi = value;
@@ -31,10 +36,12 @@ export function pcl5Paper(document: Buffer): Pixels {
       at += value;
       if (what === "*bV") continue;
       rows.push(row);
-      [seed, row] = [row, []];
+      seed = row;
+      row = [];
     }
   }
-  const [width, height] = [Math.floor(8.27 * dpi), Math.floor(11.69 * dpi)];
+  const width = Math.floor(8.27 * dpi);
+  const height = Math.floor(11.69 * dpi);
   /** Place of a dot of the paper in the rows, by orientation: upright, across, and both the other way round. */
   const places: readonly ((x: number, y: number) => readonly [x: number, y: number])[] = [
     (x, y) => [x, y],
@@ -69,11 +76,15 @@ function unpacked(bytes: Buffer, method: number, seed: Uint8Array = new Uint8Arr
 }
 
 function shrunk(width: number, height: number, dot: (x: number, y: number, ink: number) => number): Pixels {
-  const [columns, lines] = [Math.floor(width / cell), Math.floor(height / cell)];
+  const columns = Math.floor(width / cell);
+  const lines = Math.floor(height / cell);
   const rgb = Uint8Array.from({ length: columns * lines * 3 }, (_, i) => {
-    const [x, y, ink] = [Math.floor(i / 3) % columns, Math.floor(i / 3 / columns), i % 3];
+    const x = Math.floor(i / 3) % columns;
+    const y = Math.floor(i / 3 / columns);
+    const ink = i % 3;
     let dots = 0;
-    for (let k = 0; k < cell * cell; k++) dots += dot(x * cell + (k % cell), y * cell + Math.floor(k / cell), ink);
+    for (let k = 0; k < cell * cell; k++)
+      dots += dot(x * cell + (k % cell), y * cell + Math.floor(k / cell), ink);
     return 255 * (1 - dots / cell ** 2);
   });
   return { width: columns, height: lines, rgb };
@@ -94,28 +105,40 @@ const operators = {
 
 /** PCL XL, least byte first, at 600 dots per inch: each shape is filled as the box around it. */
 export function pclXlPaper(document: Buffer): Pixels {
-  const [width, height] = [Math.ceil(4960 / cell), Math.ceil(7016 / cell)]; // A4
+  const width = Math.ceil(4960 / cell);
+  const height = Math.ceil(7016 / cell); // A4
   const rgb = new Uint8Array(width * height * 3).fill(255);
   let brush: readonly number[] = [0];
   let path: (readonly [x: number, y: number])[] = [];
 
   const fill = ([left, top, right, bottom]: Box): void => {
-    const [x, y, toX, toY] = [left, top, right, bottom].map((each) => Math.round(each / cell)) as [number, number, number, number];
+    const [x, y, toX, toY] = [left, top, right, bottom].map((each) => Math.round(each / cell)) as [
+      number,
+      number,
+      number,
+      number,
+    ];
     for (let line = Math.max(0, y); line < Math.min(toY, height); line++)
       for (let column = Math.max(0, x); column < Math.min(toX, width); column++)
         for (let i = 0; i < 3; i++) rgb[(line * width + column) * 3 + i] = brush[i] ?? brush[0] ?? 0;
   };
   for (const { operator, said, data } of operationsOf(document)) {
-    const points = Array.from({ length: data.length / 4 }, (_, i) => [data.readInt16LE(4 * i), data.readInt16LE(4 * i + 2)] as const);
-    if (operator === operators.setBrush) brush = said.get(attributes.rgbColor) ?? said.get(attributes.grayLevel) ?? brush;
+    const points = Array.from(
+      { length: data.length / 4 },
+      (_, i) => [data.readInt16LE(4 * i), data.readInt16LE(4 * i + 2)] as const,
+    );
+    if (operator === operators.setBrush)
+      brush = said.get(attributes.rgbColor) ?? said.get(attributes.grayLevel) ?? brush;
     else if (operator === operators.newPath) path = [];
-    else if (operator === operators.setCursor) path.push((said.get(attributes.point) ?? [0, 0]) as unknown as readonly [number, number]);
+    else if (operator === operators.setCursor)
+      path.push((said.get(attributes.point) ?? [0, 0]) as unknown as readonly [number, number]);
     else if (operator === operators.linePath) path.push(...points);
     else if (operator === operators.lineRelPath)
       for (const [x, y] of points) path.push([(path.at(-1)?.[0] ?? 0) + x, (path.at(-1)?.[1] ?? 0) + y]);
     else if (operator === operators.rectangle) fill(said.get(attributes.boundingBox) as unknown as Box);
     else if (operator === operators.paintPath && path.length > 2) {
-      const [xs, ys] = [path.map(([x]) => x), path.map(([, y]) => y)];
+      const xs = path.map(([x]) => x);
+      const ys = path.map(([, y]) => y);
       fill([Math.min(...xs), Math.min(...ys), Math.max(...xs), Math.max(...ys)]);
     }
   }
@@ -130,7 +153,14 @@ interface Operation {
 }
 
 function* operationsOf(document: Buffer): Generator<Operation> {
-  const readers = ["readUInt8", "readUInt16LE", "readUInt32LE", "readInt16LE", "readInt32LE", "readFloatLE"] as const;
+  const readers = [
+    "readUInt8",
+    "readUInt16LE",
+    "readUInt32LE",
+    "readInt16LE",
+    "readInt32LE",
+    "readFloatLE",
+  ] as const;
   const widths = [1, 2, 4, 2, 4, 4];
   let at = document.indexOf("\n", document.indexOf(") HP-PCL XL;")) + 1;
   let values: readonly number[] = [];
@@ -138,7 +168,8 @@ function* operationsOf(document: Buffer): Generator<Operation> {
   while (at < document.length && document[at] !== 0x1b) {
     const tag = document[at++] ?? 0;
     if (tag >= 0xc0 && tag < 0xf0) {
-      const [read, width] = [readers[tag & 7] ?? "readUInt8", widths[tag & 7] ?? 1];
+      const read = readers[tag & 7] ?? "readUInt8";
+      const width = widths[tag & 7] ?? 1;
       let many = tag >= 0xe0 ? 4 : tag >= 0xd0 ? 2 : 1;
       if ((tag & 0xf8) === 0xc8) {
         many = document[at] === 0xc0 ? document.readUInt8(at + 1) : document.readUInt16LE(at + 1);
@@ -149,7 +180,11 @@ function* operationsOf(document: Buffer): Generator<Operation> {
     } else if (tag === 0xf8) said.set(document[at++] ?? 0, values);
     else if (tag > 0x40) {
       const [head, length] =
-        document[at] === 0xfb ? [2, document[at + 1] ?? 0] : document[at] === 0xfa ? [5, document.readUInt32LE(at + 1)] : [0, 0];
+        document[at] === 0xfb
+          ? [2, document[at + 1] ?? 0]
+          : document[at] === 0xfa
+            ? [5, document.readUInt32LE(at + 1)]
+            : [0, 0];
       yield { operator: tag, said, data: document.subarray(at + head, at + head + length) };
       at += head + length;
       said = new Map();

@@ -6,7 +6,8 @@ import type { DocumentFormat } from "../../../../daemon/domain/document.ts";
 import { separateDocuments } from "../../../../daemon/printing/documents/banner-pages.ts";
 
 const uel = "\x1b%-12345X";
-const pdf = (text: string, pages = 1): string => `%PDF-1.4\n${"<< /Type /Page >>\n".repeat(pages)}${text}\n%%EOF\n`;
+const pdf = (text: string, pages = 1): string =>
+  `%PDF-1.4\n${"<< /Type /Page >>\n".repeat(pages)}${text}\n%%EOF\n`;
 const postScript = (text: string): string => `%!PS-Adobe-3.0\n%%Page: 1 1\n${text}\n%%EOF\n\x04`;
 const inPjl = (document: string): string =>
   `${uel}@PJL\n@PJL JOB NAME = "x"\n@PJL ENTER LANGUAGE = PDF\n${document}${uel}@PJL\n@PJL EOJ \n${uel}`;
@@ -16,7 +17,11 @@ async function textOf(stream: AsyncIterable<Uint8Array>): Promise<string> {
   return (await buffer(stream)).toString("latin1");
 }
 
-async function separate(parts: readonly string[], format: DocumentFormat = "application/pdf", chunkBytes = 1000) {
+async function separate(
+  parts: readonly string[],
+  format: DocumentFormat = "application/pdf",
+  chunkBytes = 1000,
+) {
   const bytes = Buffer.from(parts.join(""), "latin1");
   async function* chunks(): AsyncGenerator<Uint8Array> {
     for (let at = 0; at < bytes.length; at += chunkBytes) yield bytes.subarray(at, at + chunkBytes);
@@ -35,13 +40,16 @@ test("joined documents come apart byte for byte, however the stream is cut", asy
     ["application/postscript", texts.map(postScript)],
   ];
   for (const [format, documents] of jobs)
-    for (const chunkBytes of [1, 7, 641, 100_000]) assert.deepEqual((await separate(documents, format, chunkBytes)).documents, documents);
+    for (const chunkBytes of [1, 7, 641, 100_000])
+      assert.deepEqual((await separate(documents, format, chunkBytes)).documents, documents);
 });
 
 test("a PDF with an attachment or an update, and PostScript with a picture, stay whole", async () => {
   const whole = `${pdf(`stream\n${pdf("attached")}endstream`)}1 0 obj\n%%EOF\n`;
   assert.deepEqual((await separate([whole])).documents, [whole]);
-  const withPicture = postScript("%%BeginDocument\n%!PS-Adobe-3.0 EPSF-3.0\n%%EOF\n%!PS-Adobe-3.0 EPSF-3.0\n%%EOF\n%%EndDocument");
+  const withPicture = postScript(
+    "%%BeginDocument\n%!PS-Adobe-3.0 EPSF-3.0\n%%EOF\n%!PS-Adobe-3.0 EPSF-3.0\n%%EOF\n%%EndDocument",
+  );
   assert.deepEqual((await separate([withPicture], "application/postscript")).documents, [withPicture]);
 });
 
@@ -52,6 +60,10 @@ test("banners at both ends are left out; nothing of them but a known marking rea
 });
 
 test("a document that only looks like a banner is kept: alone, between others, or with more pages", async () => {
-  for (const documents of [[pdf(bannerText)], [pdf("a"), pdf(bannerText), pdf("b")], [pdf(bannerText, 2), pdf("b")]])
+  for (const documents of [
+    [pdf(bannerText)],
+    [pdf("a"), pdf(bannerText), pdf("b")],
+    [pdf(bannerText, 2), pdf("b")],
+  ])
     assert.deepEqual(await separate(documents), { documents, cover: undefined });
 });

@@ -13,7 +13,9 @@ import { zipFile } from "../../../fixtures/zip-bytes.ts";
 const disguised = ["not-a.pdf", "empty.txt"];
 
 test("every made document is known by its beginning", async () => {
-  const names = fixtureNames().filter((name) => !disguised.includes(name) && !/48mb|bomb\.pdf|100000/.test(name));
+  const names = fixtureNames().filter(
+    (name) => !disguised.includes(name) && !/48mb|bomb\.pdf|100000/.test(name),
+  );
   assert.ok(names.length > 90);
   for (const name of names) {
     const { path, format } = await fixture(name);
@@ -39,7 +41,10 @@ test("an office document is what it is whichever part comes first, however it is
     [word, zipFile([types, picture, relations, body], { streamed: true })],
     [word, zipFile([picture, relations, body, types])],
     [opendocument, zipFile(openLetterEntries("Dear Sir"))],
-    [opendocument, zipFile([["Thumbnails/thumbnail.png", noise(50_000)], ...openLetterEntries("Dear Sir").toReversed()])],
+    [
+      opendocument,
+      zipFile([["Thumbnails/thumbnail.png", noise(50_000)], ...openLetterEntries("Dear Sir").toReversed()]),
+    ],
   ];
   for (const [i, [format, bytes]] of documents.entries()) {
     for (const size of [i === 0 ? 1 : 100, 1_448, bytes.length]) {
@@ -54,7 +59,10 @@ test("tables and slides that hold each other are told apart; other archives are 
   const typed = (types: string, ...names: string[]): Buffer =>
     zipFile([["[Content_Types].xml", types], ...names.map((name) => [name, "x"] as const)]);
   const slides = "presentationml.presentation.main+xml";
-  assert.equal(sniff(typed(`${openxml}.spreadsheetml.sheet ${openxml}.${slides}`, "ppt/x.xml")), `${openxml}.presentationml.presentation`);
+  assert.equal(
+    sniff(typed(`${openxml}.spreadsheetml.sheet ${openxml}.${slides}`, "ppt/x.xml")),
+    `${openxml}.presentationml.presentation`,
+  );
   assert.equal(sniff(typed("", "xl\\workbook.xml")), `${openxml}.spreadsheetml.sheet`);
   const photos = zipFile([
     ["word.jpg", noise(100)],
@@ -69,7 +77,8 @@ test("programs and archives are no plain text", () => {
   }
 });
 
-const mail = "Return-Path: <ann@school.example>\r\nReceived: from a\r\n by b\r\nSubject: Lunch\r\nMIME-Version: 1.0\r\n\r\nPGh0bWw+\r\n";
+const mail =
+  "Return-Path: <ann@school.example>\r\nReceived: from a\r\n by b\r\nSubject: Lunch\r\nMIME-Version: 1.0\r\n\r\nPGh0bWw+\r\n";
 const saved =
   'From: <Saved by Blink>\r\nSubject: Ticket\r\nMIME-Version: 1.0\r\nContent-Type: multipart/related;\r\n\ttype="text/html"\r\n\r\n';
 
@@ -95,7 +104,13 @@ test("what people read in a browser or a mail program is refused with the way to
 });
 
 test("notes that look a little like mails or pages are text, and so is a page's source that was saved as text", async () => {
-  const notes = ["From: Ann\nSubject: Lunch\n\nSee you", "Received: 5 boxes\nOrdered: 6\n", "<3 you all\n", "a < b\n", "[ ] milk\n"];
+  const notes = [
+    "From: Ann\nSubject: Lunch\n\nSee you",
+    "Received: 5 boxes\nOrdered: 6\n",
+    "<3 you all\n",
+    "a < b\n",
+    "[ ] milk\n",
+  ];
   for (const note of notes) assert.equal(sniff(Buffer.from(note)), "text/plain", note);
   const source = await recognize(inPieces(Buffer.from("<!DOCTYPE html>\n"), 5), { isPlainText: true });
   assert.equal(source.format, "text/plain");
@@ -108,10 +123,17 @@ test("a stray byte that no text has makes no program of it", () => {
 });
 
 test("office documents in one XML file are no text", () => {
-  const flat = '<?xml version="1.0"?>\n<office:document xmlns:office="x" office:mimetype="application/vnd.oasis.opendocument.text">';
+  const flat =
+    '<?xml version="1.0"?>\n<office:document xmlns:office="x" office:mimetype="application/vnd.oasis.opendocument.text">';
   assert.equal(sniff(Buffer.from(flat)), opendocument);
-  assert.equal(sniff(Buffer.from(flat.replace("office:mimetype", `${'xmlns:a="urn:a" '.repeat(400)}office:mimetype`))), opendocument);
-  assert.equal(sniff(Buffer.from('<?xml version="1.0"?>\r\n<?mso-application progid="Word.Document"?>')), word);
+  assert.equal(
+    sniff(Buffer.from(flat.replace("office:mimetype", `${'xmlns:a="urn:a" '.repeat(400)}office:mimetype`))),
+    opendocument,
+  );
+  assert.equal(
+    sniff(Buffer.from('<?xml version="1.0"?>\r\n<?mso-application progid="Word.Document"?>')),
+    word,
+  );
 });
 
 test("of an empty document nothing is said but that", async () => {

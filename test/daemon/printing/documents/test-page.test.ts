@@ -33,12 +33,17 @@ async function pressed(
     log,
     addressOf: () => printer.uri,
     deviceFor: () => device,
-    record: { sending: () => assert.fail("no job of anybody's"), handle: () => assert.fail("no job of anybody's") },
+    record: {
+      sending: () => assert.fail("no job of anybody's"),
+      handle: () => assert.fail("no job of anybody's"),
+    },
   });
   await before(printer);
   const parts = { delivery, clock: hasty, random: systemRandom, log };
   const outcome = await printTestPage(parts, hall, { kind: "operator", name: "odile (1)" });
-  const noted = lines.filter(({ msg }) => msg === "test page").map(({ printer: name, by, outcome: came }) => [name, by, came]);
+  const noted = lines
+    .filter(({ msg }) => msg === "test page")
+    .map(({ printer: name, by, outcome: came }) => [name, by, came]);
   return { printer, outcome, noted, delivery };
 }
 
@@ -55,7 +60,9 @@ test("one page comes out, and who asked stands on it and in the log", async (t) 
 });
 
 test("a printer that refuses, that is off, or that takes no PDF is told as that", async (t) => {
-  const refusing = await pressed(t, {}, (printer) => printer.refuse(operations.createJob, statuses.notAcceptingJobs, 9));
+  const refusing = await pressed(t, {}, (printer) =>
+    printer.refuse(operations.createJob, statuses.notAcceptingJobs, 9),
+  );
   assert.match(told(refusing.outcome), /didn't print at hall: it isn't accepting jobs now/);
   assert.deepEqual(refusing.noted, [["hall", "odile (1)", "printer-not-accepting"]]);
   const off = await pressed(t, {}, (printer) => printer.close());
@@ -77,7 +84,10 @@ test("where somebody else's job has the printer, the page waits, and then says s
   assert.deepEqual(outcome, { done: true });
   const job = delivery.runExclusive(hall, new AbortController().signal, () => held.promise);
   const log = createLog({ level: "error" });
-  const busy = await printTestPage({ delivery, clock: hasty, random: systemRandom, log }, hall, { kind: "operator", name: "odile" });
+  const busy = await printTestPage({ delivery, clock: hasty, random: systemRandom, log }, hall, {
+    kind: "operator",
+    name: "odile",
+  });
   assert.match(told(busy), /too many jobs are waiting/);
   held.resolve();
   await job;

@@ -9,7 +9,19 @@ import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { localTime } from "../../../../daemon/runtime/clock.ts";
 import { box } from "../../state/world.ts";
-import { ann, operator, byBox, hall, second, minute, onePage, out, unreadable, off, stage } from "../arrivals-stage.ts";
+import {
+  ann,
+  operator,
+  byBox,
+  hall,
+  second,
+  minute,
+  onePage,
+  out,
+  unreadable,
+  off,
+  stage,
+} from "../arrivals-stage.ts";
 
 for (const mode of ["direct", "tracked"] as const) {
   test(`${mode}: a printer that was off for a moment prints the job when it is back, once`, async () => {
@@ -18,13 +30,19 @@ for (const mode of ["direct", "tracked"] as const) {
     arrivals.accepted(job);
     await live(arrivals, 3 * minute);
     assert.equal(still(), undefined);
-    assert.deepEqual([tried.length, accounting.ask({ name: "ended-job", id: job.id })?.state], [3, "completed"]);
+    assert.deepEqual(
+      [tried.length, accounting.ask({ name: "ended-job", id: job.id })?.state],
+      [3, "completed"],
+    );
     await live(arrivals, 20 * minute);
     assert.equal(tried.length, 3);
   });
 
   test(`${mode}: a job a byte of which left waits for a person, though nothing came out`, async () => {
-    const { begin, job, live, still, tried } = stage(mode, [{ ...out, final: "aborted", impressions: 0 }, out]);
+    const { begin, job, live, still, tried } = stage(mode, [
+      { ...out, final: "aborted", impressions: 0 },
+      out,
+    ]);
     const arrivals = begin();
     arrivals.accepted(job);
     await live(arrivals, 5 * minute);
@@ -52,9 +70,22 @@ for (const mode of ["direct", "tracked"] as const) {
       by: byBox,
       job: { ...job, document: { ...job.document, facts: pack(onePage) } as Job["document"] & {} },
     });
-    const reserved = await act({ name: "reserve", by: byBox, job: job.id, printer: hall, ticket: plainTicket, settler: box });
+    const reserved = await act({
+      name: "reserve",
+      by: byBox,
+      job: job.id,
+      printer: hall,
+      ticket: plainTicket,
+      settler: box,
+    });
     assert.ok(!isRefusal(reserved));
-    await act({ name: "void", by: byBox, job: job.id, reservation: reserved.id, reason: "stopped before anything was sent" });
+    await act({
+      name: "void",
+      by: byBox,
+      job: job.id,
+      reservation: reserved.id,
+      reason: "stopped before anything was sent",
+    });
     const arrivals = begin();
     await live(arrivals, minute);
     assert.deepEqual([still(), tried.length], [undefined, 1]);
@@ -110,7 +141,14 @@ test("what a person released and stopped before anything was sent is not printed
     by: byBox,
     job: { ...job, document: { ...job.document, facts: pack(onePage) } as Job["document"] & {} },
   });
-  const reserved = await act({ name: "reserve", by: operator, job: job.id, printer: hall, ticket: plainTicket, settler: box });
+  const reserved = await act({
+    name: "reserve",
+    by: operator,
+    job: job.id,
+    printer: hall,
+    ticket: plainTicket,
+    settler: box,
+  });
   assert.ok(!isRefusal(reserved));
   const evidence = { source: "quote", final: "aborted", sent: false } as const;
   await act({ name: "settle", by: operator, reservation: reserved.id, evidence });
@@ -249,10 +287,19 @@ test("what its owner deleted, and could still have back, does not go out when it
 
 test("whoever sent a job for the night hears once why it did not go out", async () => {
   const { accounting, act, begin, job, live, clock } = stage("direct", [out]);
-  await act({ name: "set-notices", by: operator, notices: { events: { refused: "info" }, lowCredit: money(0) } });
+  await act({
+    name: "set-notices",
+    by: operator,
+    notices: { events: { refused: "info" }, lowCredit: money(0) },
+  });
   while (localTime(clock.now(), "UTC").hour !== 21) clock.advance(60 * minute);
   const arrivals = begin();
-  arrivals.accepted({ ...job, ticket: { ...plainTicket, copies: 500 }, createdAt: clock.now(), holdUntil: "night" });
+  arrivals.accepted({
+    ...job,
+    ticket: { ...plainTicket, copies: 500 },
+    createdAt: clock.now(),
+    holdUntil: "night",
+  });
   await live(arrivals, minute);
   const told = () => accounting.ask({ name: "messages", user: ann }).map((one) => [one.problem, one.job]);
   assert.deepEqual(told(), []);

@@ -15,7 +15,9 @@ async function stage(t: TestContext, options: FakePrinterOptions = {}, evidence?
   t.after(() => printer.close());
   const ipp = createIppPrinter(printer.uri, { clock: fast(10), trust: { accept: async () => true } });
   const record: Printer = {
-    ...{ name: "hall" as PrinterName, uri: printer.uri, price: "default" as PriceName },
+    name: "hall" as PrinterName,
+    uri: printer.uri,
+    price: "default" as PriceName,
     capabilities: { copies: 4 } as Capabilities,
     ...(evidence ? { evidence } : {}),
   };
@@ -33,7 +35,8 @@ for (const [name, quirks, perCopy] of [
   test(`ten copies at a printer that makes four and counts ${name}: three jobs, and thirty sides are paid`, async (t) => {
     const profile = { perCopy, copiesProven: true, countsBlankBacks: false, calibratedAt: 1 } as const;
     const { printer, device, record } = await stage(t, { quirks }, profile);
-    const [order, following] = [ten(), follow()];
+    const order = ten();
+    const following = follow();
     const evidence = await device.print(order, following);
     assert.deepEqual(
       printer.jobs.map(({ ticket }) => ticket.copies),
@@ -41,13 +44,25 @@ for (const [name, quirks, perCopy] of [
     );
     assert.equal(printer.paper.length, 30);
     const verdict = judge(evidence, order.expected, record.evidence);
-    assert.deepEqual([evidence.final, verdict.impressions, verdict.verified], ["completed", 30, name !== "nothing"]);
-    assert.ok(following.told.some(({ impressions = 0 }) => impressions >= 21) || name === "nothing" || name === "one copy");
+    assert.deepEqual(
+      [evidence.final, verdict.impressions, verdict.verified],
+      ["completed", 30, name !== "nothing"],
+    );
+    assert.ok(
+      following.told.some(({ impressions = 0 }) => impressions >= 21) ||
+        name === "nothing" ||
+        name === "one copy",
+    );
   });
 
 test("stopped in the second job, what came out of both is paid, and no third begins", async (t) => {
-  const { printer, device, record } = await stage(t, { pageMs: 5 }, { perCopy: false, countsBlankBacks: false, calibratedAt: 1 });
-  const [order, following] = [ten(), follow()];
+  const { printer, device, record } = await stage(
+    t,
+    { pageMs: 5 },
+    { perCopy: false, countsBlankBacks: false, calibratedAt: 1 },
+  );
+  const order = ten();
+  const following = follow();
   const printing = device.print(order, {
     ...following,
     started: async (handle) => {
@@ -59,13 +74,21 @@ test("stopped in the second job, what came out of both is paid, and no third beg
   assert.equal(impressions, 14);
   following.stop();
   const evidence = await printing;
-  assert.deepEqual([evidence.final, evidence.impressions, printer.paper.length, printer.jobs.length], ["canceled", 14, 14, 2]);
-  assert.deepEqual(judge(evidence, order.expected, record.evidence), { impressions: 14, verified: true, none: false });
+  assert.deepEqual(
+    [evidence.final, evidence.impressions, printer.paper.length, printer.jobs.length],
+    ["canceled", 14, 14, 2],
+  );
+  assert.deepEqual(judge(evidence, order.expected, record.evidence), {
+    impressions: 14,
+    verified: true,
+    none: false,
+  });
 });
 
 test("a printer that refuses the second job has printed the first, and that is paid", async (t) => {
   const { printer, device } = await stage(t);
-  const [order, following] = [ten(), follow()];
+  const order = ten();
+  const following = follow();
   const evidence = await device.print(order, {
     ...following,
     started: async (handle) => {
@@ -73,15 +96,21 @@ test("a printer that refuses the second job has printed the first, and that is p
       printer.refuse(0x0005, 0x0401, 1);
     },
   });
-  assert.deepEqual([evidence.final, evidence.sent, evidence.impressions, printer.paper.length], ["aborted", true, 12, 12]);
+  assert.deepEqual(
+    [evidence.final, evidence.sent, evidence.impressions, printer.paper.length],
+    ["aborted", true, 12, 12],
+  );
   assert.deepEqual(evidence.reasons, ["printer-refuses"]);
 });
 
 test("after a restart the jobs that were sent are told together, and the rest is not sent", async (t) => {
   const { printer, device } = await stage(t);
-  const [order, following] = [ten(), follow()];
+  const order = ten();
+  const following = follow();
   await device.print(order, following);
-  const recalled = await Promise.all(following.handles.map((handle) => device.recall(order.reference, handle, follow())));
+  const recalled = await Promise.all(
+    following.handles.map((handle) => device.recall(order.reference, handle, follow())),
+  );
   assert.deepEqual(
     recalled.map(({ final, impressions }) => [final, impressions]),
     [
@@ -94,10 +123,17 @@ test("after a restart the jobs that were sent are told together, and the rest is
 });
 
 test("a printer whose former calibration counted one copy of two gets a job for each, and is charged for each", async (t) => {
-  const { printer, device, record } = await stage(t, { ignoresCopies: true }, { perCopy: true, countsBlankBacks: false, calibratedAt: 1 });
+  const { printer, device, record } = await stage(
+    t,
+    { ignoresCopies: true },
+    { perCopy: true, countsBlankBacks: false, calibratedAt: 1 },
+  );
   const order = orderOf(9, { ticket: { copies: 3 } });
   const verdict = judge(await device.print(order, follow()), order.expected, record.evidence);
-  assert.deepEqual([printer.jobs.length, printer.paper.length, verdict], [3, 9, { impressions: 9, verified: true, none: false }]);
+  assert.deepEqual(
+    [printer.jobs.length, printer.paper.length, verdict],
+    [3, 9, { impressions: 9, verified: true, none: false }],
+  );
 });
 
 test("copies that are in the document are not multiplied for a printer that counts one copy", async (t) => {
@@ -108,7 +144,11 @@ test("copies that are in the document are not multiplied for a printer that coun
     [5, { impressions: 5, verified: false, none: false }],
   ] as const) {
     const { device } = await stage(t, { pages, quirks: { counts: "copy" } }, profile);
-    const order = { ...orderOf(6), repeated: true, expected: { impressions: 6, copies: 2, duplex: false } } as const;
+    const order = {
+      ...orderOf(6),
+      repeated: true,
+      expected: { impressions: 6, copies: 2, duplex: false },
+    } as const;
     assert.deepEqual(judge(await device.print(order, follow()), order.expected, profile), verdict);
   }
 });

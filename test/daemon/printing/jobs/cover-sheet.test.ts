@@ -24,8 +24,16 @@ function stage() {
   const clock = new ManualClock();
   const { deps, world, hold } = fakeBox(clock);
   const { accounting } = deps;
-  world.must({ name: "add-user", by, user: "u-1" as UserId, login: "amelie", displayName: "Amélie (3ᵉ B)", limited: false });
-  const [steps, printed]: [string[], PrintOrder[]] = [[], []];
+  world.must({
+    name: "add-user",
+    by,
+    user: "u-1" as UserId,
+    login: "amelie",
+    displayName: "Amélie (3ᵉ B)",
+    limited: false,
+  });
+  const steps: string[] = [];
+  const printed: PrintOrder[] = [];
   let fates: { sheet: Fate; document: Fate };
   const device = {
     print: async (order: PrintOrder) => {
@@ -33,15 +41,27 @@ function stage() {
       printed.push(order);
       const fate = fates[order.reference.startsWith("cover.") ? "sheet" : "document"];
       if (fate === "refused") throw new Fault("printer-failed", "no", { retry: "later" });
-      if (fate === "stopped") return { source: "ipp", final: "canceled", impressions: 0, sent: true } as const;
+      if (fate === "stopped")
+        return { source: "ipp", final: "canceled", impressions: 0, sent: true } as const;
       return { source: "ipp", final: "completed", impressions: 1, sent: true } as const;
     },
   } as unknown as PrinterDevice;
   const own = () => void steps.push("of no job");
   const delivery = createDelivery({
-    ...{ clock, log: quiet, addressOf: () => "ipp://p", deviceFor: () => device },
+    clock,
+    log: quiet,
+    addressOf: () => "ipp://p",
+    deviceFor: () => device,
     record: { sending: async () => void steps.push("sending"), handle: async () => undefined },
-    cover: coverSheets({ accounting, language: () => language, zone: "Europe/Paris", taking: (same) => same, own, clock, log: quiet }),
+    cover: coverSheets({
+      accounting,
+      language: () => language,
+      zone: "Europe/Paris",
+      taking: (same) => same,
+      own,
+      clock,
+      log: quiet,
+    }),
   });
 
   const send = async (more: Partial<Job>): Promise<Job> => {
@@ -51,9 +71,15 @@ function stage() {
     return job;
   };
   /** Answers what happened, in order. */
-  const release = async (job: Job, document: Fate = "printed", sheet: Fate = "printed"): Promise<readonly string[]> => {
+  const release = async (
+    job: Job,
+    document: Fate = "printed",
+    sheet: Fate = "printed",
+  ): Promise<readonly string[]> => {
     fates = { sheet, document };
-    await delivery.deliver(orderOf(1, { reference: "r" }), job, { id: "r" as never, printer }, follow()).catch(() => undefined);
+    await delivery
+      .deliver(orderOf(1, { reference: "r" }), job, { id: "r" as never, printer }, follow())
+      .catch(() => undefined);
     return steps.splice(0);
   };
   return { send, release, printed, speak: (next: Language) => void (language = next) };
@@ -98,9 +124,17 @@ test("a document that the printer refuses again and again has one sheet before i
 
 test("whoever stops a document after its sheet has the next one only behind a page of their own", async () => {
   const { send, release } = stage();
-  const jobs = [await send({ coverSheet: true }), await send({ coverSheet: true }), await send({ coverSheet: true })] as const;
+  const jobs = [
+    await send({ coverSheet: true }),
+    await send({ coverSheet: true }),
+    await send({ coverSheet: true }),
+  ] as const;
   assert.deepEqual(await release(jobs[0], "stopped", "stopped"), [`cover.${jobs[0].id}`, "sending", "r"]);
-  assert.deepEqual(await release(jobs[1], "stopped"), ["sending", "r"], "stopped half-way, it may have come out");
+  assert.deepEqual(
+    await release(jobs[1], "stopped"),
+    ["sending", "r"],
+    "stopped half-way, it may have come out",
+  );
   assert.deepEqual(await release(jobs[1]), ["sending", "r"]);
   assert.deepEqual(await release(jobs[2]), [`cover.${jobs[2].id}`, "of no job", "sending", "r"]);
 });

@@ -2,7 +2,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { beginWatch, nextStep, seeProgress, usualLimits, type Watch } from "../../../../daemon/printing/jobs/delivery-policy.ts";
+import {
+  beginWatch,
+  nextStep,
+  seeProgress,
+  usualLimits,
+  type Watch,
+} from "../../../../daemon/printing/jobs/delivery-policy.ts";
 
 const minute = 60_000;
 const expected = { impressions: 3, copies: 1, duplex: false };
@@ -14,8 +20,14 @@ test("PROMISES: 2 minutes to the offer, 5 to the cancel, at once for one who lef
   assert.deepEqual(at(stoppedAt(minute), 2 * minute), { do: "wait", until: 3 * minute });
   assert.deepEqual(at(stoppedAt(minute), 3 * minute), { do: "offer" });
   assert.deepEqual(at(stoppedAt(minute, { offered: true }), 3 * minute), { do: "wait", until: 6 * minute });
-  assert.deepEqual(at(stoppedAt(minute, { offered: true }), 6 * minute), { do: "cancel", why: "stopped-too-long" });
-  assert.deepEqual(at(stoppedAt(minute, { offered: true, left: true }), 4 * minute), { do: "cancel", why: "left-a-stopped-printer" });
+  assert.deepEqual(at(stoppedAt(minute, { offered: true }), 6 * minute), {
+    do: "cancel",
+    why: "stopped-too-long",
+  });
+  assert.deepEqual(at(stoppedAt(minute, { offered: true, left: true }), 4 * minute), {
+    do: "cancel",
+    why: "left-a-stopped-printer",
+  });
   assert.deepEqual(at(stoppedAt(minute, { left: true }), 2 * minute), { do: "wait", until: 3 * minute });
   assert.deepEqual(at({ ...begun, left: true }, 2 * minute), { do: "wait", until: 16 * minute });
 });
@@ -45,7 +57,8 @@ test("whatever a printer says, a job ends by its limit, and waits are always int
   );
   fc.assert(
     fc.property(steps, (each) => {
-      let [watch, now] = [begun, 0];
+      let watch = begun;
+      let now = 0;
       for (const { ms, state, left } of each) {
         now += ms;
         watch = { ...seeProgress(watch, { state }, now), left: watch.left || left };

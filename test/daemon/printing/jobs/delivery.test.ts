@@ -5,7 +5,12 @@ import type { Evidence } from "../../../../daemon/domain/evidence.ts";
 import type { JobId, PrinterName, ReservationId } from "../../../../daemon/domain/ids.ts";
 import type { Quote } from "../../../../daemon/domain/price.ts";
 import { createDelivery, type DeliveryObserver } from "../../../../daemon/printing/jobs/delivery.ts";
-import type { JobWatcher, PrinterDevice, PrintOrder, Progress } from "../../../../daemon/printing/printers/drivers/contract.ts";
+import type {
+  JobWatcher,
+  PrinterDevice,
+  PrintOrder,
+  Progress,
+} from "../../../../daemon/printing/printers/drivers/contract.ts";
 import { Fault, isFault } from "../../../../daemon/runtime/faults.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
@@ -28,10 +33,14 @@ interface Call {
 
 function stage() {
   const clock = new ManualClock();
-  const [calls, steps, logged]: [Call[], string[], string[]] = [[], [], []];
+  const calls: Call[] = [];
+  const steps: string[] = [];
+  const logged: string[] = [];
   const play = (following: Call["following"], order?: PrintOrder): Promise<Evidence> => {
     steps.push(order ? "print" : "recall");
-    return new Promise((resolve, reject) => calls.push({ following, end: resolve, fail: reject, ...(order ? { order } : {}) }));
+    return new Promise((resolve, reject) =>
+      calls.push({ following, end: resolve, fail: reject, ...(order ? { order } : {}) }),
+    );
   };
   const device: PrinterDevice = {
     capabilities: () => assert.fail(),
@@ -78,11 +87,15 @@ test("SENDING is on disk before the driver is called, and the handle before the 
 
 test("a second job waits, says so, and is recorded as being sent only when its turn comes", async () => {
   const { steps, deliver, nth, delivery } = stage();
-  const [first, following] = [deliver("a"), follow()];
+  const first = deliver("a");
+  const following = follow();
   await nth(0);
   const second = deliver("b", following);
   await turn();
-  assert.deepEqual([following.told, delivery.waitingAt("p" as PrinterName)], [[{ state: "waiting", ahead: 1 }], 2]);
+  assert.deepEqual(
+    [following.told, delivery.waitingAt("p" as PrinterName)],
+    [[{ state: "waiting", ahead: 1 }], 2],
+  );
   assert.ok(!steps.includes("sending b b.r"));
   (await nth(0)).end(done);
   await first;
@@ -91,12 +104,16 @@ test("a second job waits, says so, and is recorded as being sent only when its t
 });
 
 test("a job stopped at a jam ends with the jam among its reasons; one that went on, or came out, without", async () => {
-  const ends = async (evidence: Evidence, ...states: Progress["state"][]): Promise<readonly string[] | undefined> => {
+  const ends = async (
+    evidence: Evidence,
+    ...states: Progress["state"][]
+  ): Promise<readonly string[] | undefined> => {
     const { deliver, nth } = stage();
     const following = follow();
     const delivering = deliver("a", following);
     const call = await nth(0);
-    for (const state of states) call.following.progress({ state, ...(state === "stopped" ? { reasons: ["media-jam-error"] } : {}) });
+    for (const state of states)
+      call.following.progress({ state, ...(state === "stopped" ? { reasons: ["media-jam-error"] } : {}) });
     following.stop();
     call.following.progress({ state: "printing" });
     call.end(evidence);
@@ -110,7 +127,9 @@ test("a job stopped at a jam ends with the jam among its reasons; one that went 
 
 test("those who wait behind a jam are told of it, whenever they came, and when it is over", async () => {
   const { deliver, nth } = stage();
-  const [first, early, late] = [deliver("a"), follow(), follow()];
+  const first = deliver("a");
+  const early = follow();
+  const late = follow();
   const { following, end } = await nth(0);
   const second = deliver("b", early);
   following.progress({ state: "stopped", reasons: ["media-jam-error"] });
@@ -131,7 +150,10 @@ test("those who wait behind a jam are told of it, whenever they came, and when i
   await first;
   const next = await nth(1);
   next.following.progress({ state: "printing" });
-  assert.deepEqual([early.told.at(-1), late.told.at(-1)], [{ state: "printing" }, { state: "waiting", ahead: 1 }]);
+  assert.deepEqual(
+    [early.told.at(-1), late.told.at(-1)],
+    [{ state: "printing" }, { state: "waiting", ahead: 1 }],
+  );
   next.end(done);
   await second;
   (await nth(2)).end(done);
@@ -145,11 +167,22 @@ test("a record that cannot be written ends the delivery with nothing sent", asyn
     log: createLog({ level: "error" }),
     addressOf: () => "ipp://p/ipp/print",
     deviceFor: () => ({}) as PrinterDevice,
-    record: { sending: () => Promise.reject(new Fault("disk-full", "full", { retry: "later" })), handle: async () => undefined },
+    record: {
+      sending: () => Promise.reject(new Fault("disk-full", "full", { retry: "later" })),
+      handle: async () => undefined,
+    },
   });
-  const told = full.deliver(orderOf(1), { id: "a" as JobId }, { id: "r" as ReservationId, printer: "p" as PrinterName }, follow());
+  const told = full.deliver(
+    orderOf(1),
+    { id: "a" as JobId },
+    { id: "r" as ReservationId, printer: "p" as PrinterName },
+    follow(),
+  );
   await assert.rejects(told, (error) => isFault(error, "disk-full"));
-  assert.deepEqual([calls.length, full.waitingAt("p" as PrinterName), delivery.waitingAt("p" as PrinterName)], [0, 0, 0]);
+  assert.deepEqual(
+    [calls.length, full.waitingAt("p" as PrinterName), delivery.waitingAt("p" as PrinterName)],
+    [0, 0, 0],
+  );
 });
 
 test("a fault before the first byte goes up; after it, the job's end is unknown, never a fault", async () => {
@@ -161,7 +194,12 @@ test("a fault before the first byte goes up; after it, the job's end is unknown,
   const call = await nth(1);
   for await (const _ of call.order?.document() ?? []) break;
   call.fail(new TypeError("our own mistake"));
-  assert.deepEqual(await second, { source: "quote", final: "unknown", sent: true, reasons: ["driver-failed"] });
+  assert.deepEqual(await second, {
+    source: "quote",
+    final: "unknown",
+    sent: true,
+    reasons: ["driver-failed"],
+  });
   assert.match(logged.join(), /after bytes were sent/);
 });
 
@@ -169,7 +207,9 @@ test("a fault before the first byte goes up; after it, the job's end is unknown,
 async function standing(
   ms: number,
   more: { left?: AbortSignal } = {},
-): Promise<ReturnType<typeof stage> & { call: Call; following: RecordingWatcher; delivering: Promise<Evidence> }> {
+): Promise<
+  ReturnType<typeof stage> & { call: Call; following: RecordingWatcher; delivering: Promise<Evidence> }
+> {
   const on = stage();
   const following = follow();
   const delivering = on.deliver("a", { ...following, ...more });
@@ -186,7 +226,12 @@ test("after 2 minutes the person may stop, and by doing so cancels", async () =>
     false,
   );
   const { call, following, delivering } = await standing(2 * minute);
-  assert.deepEqual(following.told.at(-1), { state: "stopped", reasons: ["media-jam"], impressions: 1, mayStop: true });
+  assert.deepEqual(following.told.at(-1), {
+    state: "stopped",
+    reasons: ["media-jam"],
+    impressions: 1,
+    mayStop: true,
+  });
   assert.equal(call.following.signal.aborted, false);
   following.stop();
   assert.equal(call.following.signal.aborted, true);
@@ -226,7 +271,8 @@ test("who leaves a printer that works is printed for", async () => {
 
 test("a driver that does not end is given up, gets no further byte, and the next job goes on", async () => {
   const { deliver, nth, clock, logged } = stage();
-  const [first, second] = [deliver("a"), deliver("b")];
+  const first = deliver("a");
+  const second = deliver("b");
   const call = await nth(0);
   clock.advance(16 * minute);
   assert.equal(call.following.signal.aborted, true);

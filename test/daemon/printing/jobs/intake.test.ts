@@ -14,7 +14,9 @@ const seconds = 1000;
 test("a document taken whole is a held job, told once, and fresh until its record is committed", async (t) => {
   const { spool, intake, accepted, clock } = await stage(t);
   const document = aDocument(100_000);
-  const job = taken(await intake.submit(asked(), pdf, streamed(document.subarray(0, 50_000), document.subarray(50_000))));
+  const job = taken(
+    await intake.submit(asked(), pdf, streamed(document.subarray(0, 50_000), document.subarray(50_000))),
+  );
   assert.deepEqual(accepted, [job]);
   assert.deepEqual(
     [job.state, job.reasons, job.spoolBox, job.createdAt, job.attempt],
@@ -37,7 +39,10 @@ test("a closed queue takes nothing", async (t) => {
   const { queue } = asked();
   const closed = { ...asked(), queue: { ...queue, closed: true } };
   const refusal = { refused: "queue-closed", with: { name: queue.name } };
-  assert.deepEqual([await intake.submit(closed, pdf, streamed(aDocument(100))), await intake.open(closed)], [refusal, refusal]);
+  assert.deepEqual(
+    [await intake.submit(closed, pdf, streamed(aDocument(100))), await intake.open(closed)],
+    [refusal, refusal],
+  );
   assert.deepEqual([accepted, await spool.ids()], [[], []]);
 });
 
@@ -84,18 +89,31 @@ test("Create-Job, Send-Document: open until the last document, then held", async
   assert.deepEqual(opened.reasons, ["job-incoming"]);
   assert.equal(intake.fresh(opened.number), opened);
   const job = taken(await intake.receive(opened.id, "image/jpeg", streamed(aDocument(5000)), true));
-  assert.deepEqual([job.id, job.number, job.reasons, job.document?.bytes], [opened.id, opened.number, ["job-release-wait"], 5000]);
+  assert.deepEqual(
+    [job.id, job.number, job.reasons, job.document?.bytes],
+    [opened.id, opened.number, ["job-release-wait"], 5000],
+  );
   assert.deepEqual(accepted, [job]);
   assert.equal(clock.waiting, 0);
-  assert.deepEqual(await intake.receive(opened.id, pdf, streamed(aDocument(10)), true), { refused: "job-not-possible" });
-  assert.deepEqual(await intake.receive("no-such-job" as JobId, pdf, streamed(aDocument(10)), true), { refused: "job-not-found" });
+  assert.deepEqual(await intake.receive(opened.id, pdf, streamed(aDocument(10)), true), {
+    refused: "job-not-possible",
+  });
+  assert.deepEqual(await intake.receive("no-such-job" as JobId, pdf, streamed(aDocument(10)), true), {
+    refused: "job-not-found",
+  });
 });
 
 test("a document that is not the last waits for Close-Job, an empty Send-Document, or the end of patience", async (t) => {
   const { intake, accepted, clock } = await stage(t);
-  const jobs = [taken(await intake.open(asked())), taken(await intake.open(asked())), taken(await intake.open(asked()))] as [Job, Job, Job];
+  const jobs = [
+    taken(await intake.open(asked())),
+    taken(await intake.open(asked())),
+    taken(await intake.open(asked())),
+  ] as [Job, Job, Job];
   for (const job of jobs)
-    assert.deepEqual(taken(await intake.receive(job.id, pdf, streamed(aDocument(700)), false)).reasons, ["job-incoming"]);
+    assert.deepEqual(taken(await intake.receive(job.id, pdf, streamed(aDocument(700)), false)).reasons, [
+      "job-incoming",
+    ]);
   assert.deepEqual(await intake.receive(jobs[0].id, pdf, streamed(aDocument(700)), true), {
     refused: "job-not-possible",
     with: { job: jobs[0].number },
@@ -117,17 +135,23 @@ test("a document that is not the last waits for Close-Job, an empty Send-Documen
 
 test("an open job nobody sends to vanishes after four minutes, and says why when asked", async (t) => {
   const { spool, intake, accepted, clock } = await stage(t);
-  const [silent, slow] = [taken(await intake.open(asked())), taken(await intake.open(asked()))];
+  const silent = taken(await intake.open(asked()));
+  const slow = taken(await intake.open(asked()));
   clock.advance(239 * seconds);
   const { stream, go } = slowly(aDocument(300_000));
   const receiving = intake.receive(slow.id, pdf, stream, true);
   clock.advance(2 * seconds);
-  assert.deepEqual([intake.fresh(silent.id)?.state, intake.fresh(silent.id)?.reasons], ["aborted", ["submission-interrupted"]]);
+  assert.deepEqual(
+    [intake.fresh(silent.id)?.state, intake.fresh(silent.id)?.reasons],
+    ["aborted", ["submission-interrupted"]],
+  );
   assert.deepEqual(
     intake.freshJobs().map((job) => job.id),
     [slow.id],
   );
-  assert.deepEqual(await intake.receive(silent.id, pdf, streamed(aDocument(1)), true), { refused: "job-not-possible" });
+  assert.deepEqual(await intake.receive(silent.id, pdf, streamed(aDocument(1)), true), {
+    refused: "job-not-possible",
+  });
   // While bytes flow, patience does not run.
   clock.advance(500 * seconds);
   go(aDocument(1000));
@@ -142,9 +166,13 @@ test("an open job nobody sends to vanishes after four minutes, and says why when
 
 test("Close-Job, or a last Send-Document, without any document ends the job", async (t) => {
   const { intake, directory } = await stage(t);
-  const [closed, sent, patient] = [taken(await intake.open(asked())), taken(await intake.open(asked())), taken(await intake.open(asked()))];
+  const closed = taken(await intake.open(asked()));
+  const sent = taken(await intake.open(asked()));
+  const patient = taken(await intake.open(asked()));
   assert.deepEqual(await intake.closeJob(closed.id), { refused: "document-empty" });
-  assert.deepEqual(await intake.receive(sent.id, pdf, streamed(new Uint8Array()), true), { refused: "document-empty" });
+  assert.deepEqual(await intake.receive(sent.id, pdf, streamed(new Uint8Array()), true), {
+    refused: "document-empty",
+  });
   assert.deepEqual(await intake.receive(patient.id, pdf, streamed(), false), { refused: "document-empty" });
   assert.deepEqual(intake.freshJobs(), [patient], "an empty document that is not the last changes nothing");
   assert.deepEqual(await jobFiles(directory), [`${patient.id}.job`]);
@@ -152,7 +180,8 @@ test("Close-Job, or a last Send-Document, without any document ends the job", as
 
 test("a Send-Document that breaks ends its job; two at once do not mix", async (t) => {
   const { intake, accepted, directory } = await stage(t);
-  const [broken, busy] = [taken(await intake.open(asked())), taken(await intake.open(asked()))];
+  const broken = taken(await intake.open(asked()));
+  const busy = taken(await intake.open(asked()));
   const cut = slowly(aDocument(400_000));
   const breaking = intake.receive(broken.id, pdf, cut.stream, true);
   cut.go(new Error("the client is gone"));
@@ -164,7 +193,10 @@ test("a Send-Document that breaks ends its job; two at once do not mix", async (
     refused: "job-not-possible",
     with: { job: busy.number },
   });
-  assert.deepEqual(await intake.closeJob(busy.id), { refused: "job-not-possible", with: { job: busy.number } });
+  assert.deepEqual(await intake.closeJob(busy.id), {
+    refused: "job-not-possible",
+    with: { job: busy.number },
+  });
   first.go();
   await receiving;
   assert.deepEqual(
@@ -176,7 +208,8 @@ test("a Send-Document that breaks ends its job; two at once do not mix", async (
 
 test("an open job is canceled, even while its document comes in; an accepted one is not intake's to cancel", async (t) => {
   const { intake, accepted, directory } = await stage(t);
-  const [idle, busy] = [taken(await intake.open(asked())), taken(await intake.open(asked()))];
+  const idle = taken(await intake.open(asked()));
+  const busy = taken(await intake.open(asked()));
   assert.equal(taken(await intake.abandon(idle.id)).state, "canceled");
   const { stream, go } = slowly(aDocument(400_000));
   const receiving = intake.receive(busy.id, pdf, stream, true);
@@ -228,10 +261,19 @@ test("a crowd is told to come back, not taken in", async (t) => {
 test("a client with as many open jobs and documents as it may have leaves the others theirs, and gets its own back", async (t) => {
   const { spool, clock } = await stage(t);
   const limits = { mostOpenJobsEach: 2, mostIncomingEach: 1 };
-  const intake = createIntake({ spool, clock, random: systemRandom, box: "box-1" as BoxId, log: quiet, accepted: () => {}, limits });
+  const intake = createIntake({
+    spool,
+    clock,
+    random: systemRandom,
+    box: "box-1" as BoxId,
+    log: quiet,
+    accepted: () => {},
+    limits,
+  });
   t.after(() => intake.stop());
   const overloaded = (error: unknown): boolean => isFault(error, "overloaded");
-  const anybody = (named: string, address: string): Submission => asked({ sender: { strength: "named", named, address } });
+  const anybody = (named: string, address: string): Submission =>
+    asked({ sender: { strength: "named", named, address } });
   const opening = ["a", "b", "c"].map((named) => intake.open(anybody(named, "10.0.0.66")));
   const opened = await Promise.allSettled(opening);
   assert.deepEqual(
@@ -240,7 +282,11 @@ test("a client with as many open jobs and documents as it may have leaves the ot
     "three at once under three names",
   );
   taken(await intake.open(anybody("ann", "10.0.0.7")));
-  taken(await intake.open(asked({ sender: { strength: "proven", user: "u-ann" as UserId, named: "ann", address: "10.0.0.66" } })));
+  taken(
+    await intake.open(
+      asked({ sender: { strength: "proven", user: "u-ann" as UserId, named: "ann", address: "10.0.0.66" } }),
+    ),
+  );
   taken(await intake.abandon(taken(await (opening[0] as Promise<Job>)).id));
   taken(await intake.open(anybody("d", "10.0.0.66")));
   await assert.rejects(intake.open(anybody("e", "10.0.0.66")), overloaded);

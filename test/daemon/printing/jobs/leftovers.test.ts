@@ -11,16 +11,32 @@ import { ManualClock } from "../../../fakes/clock.ts";
 import { aDocument, aJob, openSpool, put, quiet, temporary } from "../spool-fixture.ts";
 
 test("a document that only boxes out of reach could tell of is nobody's to destroy until one answers, and then it is taken up", async (t) => {
-  const [data, clock, box] = [await temporary(t), new ManualClock(), "box-1" as BoxId];
+  const data = await temporary(t);
+  const clock = new ManualClock();
+  const box = "box-1" as BoxId;
   const spool = await openSpool(t, data);
   const job = aJob();
   await put(spool, job, aDocument(1_000));
   const accepted: JobId[] = [];
-  const intake = createIntake({ spool, clock, random: systemRandom, box, log: quiet, accepted: ({ id }) => void accepted.push(id) });
+  const intake = createIntake({
+    spool,
+    clock,
+    random: systemRandom,
+    box,
+    log: quiet,
+    accepted: ({ id }) => void accepted.push(id),
+  });
   let said: LeftoverState = "unsure";
   const parts = {
-    ...{ data, box, clock, log: quiet, voters: () => ["box-2"] },
-    accounting: { ask: ({ name }: { name: string }) => (name === "reservations" ? [] : undefined), rows: () => [] } as never,
+    data,
+    box,
+    clock,
+    log: quiet,
+    voters: () => ["box-2"],
+    accounting: {
+      ask: ({ name }: { name: string }) => (name === "reservations" ? [] : undefined),
+      rows: () => [],
+    } as never,
     books: { findJob: () => undefined, highestNumber: () => 0 },
     shutdown: { add: (_: string, stop: () => void) => t.after(stop) } as never,
   };

@@ -27,7 +27,10 @@ const inspection: Pick<Inspection, "unlock"> = {
     const document = emptyDocument(undefined);
     for await (const piece of open()) document.append(piece);
     if (password !== "sésame") return refuse("document-password-error");
-    return { facts: { pages: [{ color: false, size: "a4" }], copiesInside: 1, engine: "test" }, pdf: document };
+    return {
+      facts: { pages: [{ color: false, size: "a4" }], copiesInside: 1, engine: "test" },
+      pdf: document,
+    };
   },
 };
 
@@ -35,7 +38,8 @@ async function lockedJob(t: TestContext) {
   const { spool, intake, accepted, clock, directory } = await stage(t);
   const { deps, world } = fakeBox(clock);
   const { accounting } = deps;
-  const accept = (job: Job) => accounting.propose({ name: "accept-job", by: ann, job }).then(() => intake.settled(job.id));
+  const accept = (job: Job) =>
+    accounting.propose({ name: "accept-job", by: ann, job }).then(() => intake.settled(job.id));
   world.must({ name: "set-printer", by: ann, printer: "hall" as never, uri: "ipp://192.0.2.9" });
   world.must({
     name: "set-queue",
@@ -44,14 +48,27 @@ async function lockedJob(t: TestContext) {
     makeDefault: true,
   });
   const job = (await intake.submit(asked(), pdf, streamed(Buffer.from("%PDF locked")))) as Job;
-  const document = { ...(job.document as NonNullable<Job["document"]>), problem: "document-password-error" } as const;
+  const document = {
+    ...(job.document as NonNullable<Job["document"]>),
+    problem: "document-password-error",
+  } as const;
   await accept({ ...job, document });
   const verify = async (text: string, hash: string | undefined) => hash === `slowly ${text}`;
-  const parts = { accounting, spool, intake, inspection, verify, tries: new SignInAttempts(accounting, clock, ann), clock, box };
+  const parts = {
+    accounting,
+    spool,
+    intake,
+    inspection,
+    verify,
+    tries: new SignInAttempts(accounting, clock, ann),
+    clock,
+    box,
+  };
   /** Waits for the arrival of the copy. */
   const settled = async <T>(under: Promise<T>): Promise<T> => {
     const over = under.then(() => true);
-    while (accepted.length < 2) if (await Promise.race([over, new Promise((resolve) => setImmediate(resolve))])) return under;
+    while (accepted.length < 2)
+      if (await Promise.race([over, new Promise((resolve) => setImmediate(resolve))])) return under;
     await accept(accepted[1] as Job);
     return under;
   };
@@ -67,9 +84,15 @@ test("the right word: an open copy of the same owner, title and options waits in
   const [copy, ...others] = jobs(world);
   assert.ok(copy && others.length === 0);
   assert.notEqual(copy.id, job.id);
-  assert.deepEqual([copy.sender, copy.title, copy.ticket, copy.queue], [job.sender, job.title, job.ticket, job.queue]);
+  assert.deepEqual(
+    [copy.sender, copy.title, copy.ticket, copy.queue],
+    [job.sender, job.title, job.ticket, job.queue],
+  );
   assert.equal(copy.document?.problem, undefined);
-  assert.ok(!JSON.stringify([...world.records.values(), ...world.rows]).includes("sésame"), "the ledger never had the word");
+  assert.ok(
+    !JSON.stringify([...world.records.values(), ...world.rows]).includes("sésame"),
+    "the ledger never had the word",
+  );
   assert.ok(!(await readFile(`${directory}/${copy.id}.job`)).includes("sésame"));
   assert.deepEqual(await locks.unlock(job.id, "sésame", ann, always), refuse("job-not-possible"), "once");
 });
@@ -96,7 +119,12 @@ test("a job of another box is opened there; one that is silent says that it has 
     call: async (node, path, { body }) => {
       heard.push(`${node} ${path}`);
       if (!serve) throw new Error("silent");
-      const call = { node: "box-2", query: new URLSearchParams(), body: streamed(Buffer.from(JSON.stringify(body))), signal: t.signal };
+      const call = {
+        node: "box-2",
+        query: new URLSearchParams(),
+        body: streamed(Buffer.from(JSON.stringify(body))),
+        signal: t.signal,
+      };
       const { body: answered } = await serve(call);
       return { body: streamed(Buffer.from(JSON.stringify(answered))) };
     },
@@ -136,16 +164,33 @@ test("a job sent with a PIN is opened by it for a visit, and by nothing after fi
 test("what is deleted, or given to somebody else, while its password is tried does not come back to who typed it", async (t) => {
   for (const meanwhile of ["deleted", "given away"] as const) {
     const { parts, world, job, settled } = await lockedJob(t);
-    world.must({ name: "add-user", by: ann, user: "u-ben" as UserId, login: "ben", displayName: "Ben", limited: false });
+    world.must({
+      name: "add-user",
+      by: ann,
+      user: "u-ben" as UserId,
+      login: "ben",
+      displayName: "Ben",
+      limited: false,
+    });
     const slow: typeof inspection = {
       unlock: async (...asked) => {
         const { propose } = parts.accounting;
-        if (meanwhile === "deleted") await propose({ name: "cancel-job", by: ann, job: job.id, reason: "deleted by its owner" });
-        else await propose({ name: "assign-job", by: ann, job: job.id, user: "u-ben" as UserId, reason: "it is his" });
+        if (meanwhile === "deleted")
+          await propose({ name: "cancel-job", by: ann, job: job.id, reason: "deleted by its owner" });
+        else
+          await propose({
+            name: "assign-job",
+            by: ann,
+            job: job.id,
+            user: "u-ben" as UserId,
+            reason: "it is his",
+          });
         return inspection.unlock(...asked);
       },
     };
-    const answer = await settled(new Locks({ ...parts, inspection: slow }).unlock(job.id, "sésame", ann, always));
+    const answer = await settled(
+      new Locks({ ...parts, inspection: slow }).unlock(job.id, "sésame", ann, always),
+    );
     const left = jobs(world).map(({ sender }) => sender.user);
     if (meanwhile === "deleted") assert.deepEqual([answer, left], [refuse("job-not-possible"), []]);
     else assert.deepEqual([answer, left], [{ done: true }, ["u-ben"]]);

@@ -17,7 +17,11 @@ import { quiet } from "../spool-fixture.ts";
 
 const attic = "attic" as PrinterName;
 
-async function poolStage(printers: readonly PrinterName[], deliver: Deliver = async () => out, mode: "direct" | "pull" = "direct") {
+async function poolStage(
+  printers: readonly PrinterName[],
+  deliver: Deliver = async () => out,
+  mode: "direct" | "pull" = "direct",
+) {
   const { accounting, act, job, live, clock } = stage(mode, []);
   await act({ name: "set-printer", by: operator, printer: attic, uri: "folder:/attic", title: "Attic" });
   await act({ name: "set-queue", by: operator, makeDefault: false, queue: { name: main, mode, printers } });
@@ -37,7 +41,11 @@ async function poolStage(printers: readonly PrinterName[], deliver: Deliver = as
     log: quiet,
     box,
   });
-  const condition = (name: PrinterName): PrinterCondition => ({ name, state: stopped.has(name) ? "stopped" : "idle", reasons: [] });
+  const condition = (name: PrinterName): PrinterCondition => ({
+    name,
+    state: stopped.has(name) ? "stopped" : "idle",
+    reasons: [],
+  });
   const arrivals = new Arrivals({
     accounting,
     spool: { read: () => assert.fail("the inspector is played"), keepPicture: async () => undefined },
@@ -58,14 +66,35 @@ async function poolStage(printers: readonly PrinterName[], deliver: Deliver = as
       document: { format: "application/pdf", bytes: number, hash: "00" },
       ...more,
     });
-  const messages = () => accounting.ask({ name: "messages", user: ann }).map(({ event, printer, problem }) => [event, printer ?? problem]);
-  return { accounting, act, releases, stopped, sent, slow, send, messages, job, wait: (ms = 5 * second) => live(arrivals, ms) };
+  const messages = () =>
+    accounting
+      .ask({ name: "messages", user: ann })
+      .map(({ event, printer, problem }) => [event, printer ?? problem]);
+  return {
+    accounting,
+    act,
+    releases,
+    stopped,
+    sent,
+    slow,
+    send,
+    messages,
+    job,
+    wait: (ms = 5 * second) => live(arrivals, ms),
+  };
 }
 
 const further = { partOf: "j1" as JobId };
 
 test("an empty tray is no standstill while the printer only warns of it", () => {
-  const reasons = ["media-empty", "media-empty-error", "media-empty-warning", "media-low", "toner-empty", "none"];
+  const reasons = [
+    "media-empty",
+    "media-empty-error",
+    "media-empty-warning",
+    "media-low",
+    "toner-empty",
+    "none",
+  ];
   const still = reasons.map((reason) => standsStill({ state: "idle", reasons: [reason] }));
   assert.deepEqual(still, [true, true, false, false, true, false]);
 });
@@ -95,19 +124,29 @@ test("jobs that arrive together go to different printers", async () => {
 });
 
 test("a job of which a byte has left is not tried at another printer", async () => {
-  const { accounting, sent, send, wait } = await poolStage([hall, attic], async () => ({ ...out, final: "aborted", impressions: 0 }));
+  const { accounting, sent, send, wait } = await poolStage([hall, attic], async () => ({
+    ...out,
+    final: "aborted",
+    impressions: 0,
+  }));
   send(1);
   await wait(60 * second);
-  assert.deepEqual([sent, accounting.ask({ name: "job", id: "j1" as JobId })?.state], [["j1 hall"], "pending-held"]);
+  assert.deepEqual(
+    [sent, accounting.ask({ name: "job", id: "j1" as JobId })?.state],
+    [["j1 hall"], "pending-held"],
+  );
 });
 
 test("a job that waits behind a jammed one moves to a printer that works", async () => {
-  const { sent, send, wait } = await poolStage([hall, attic], async (_order, _job, { printer }, { progress, signal }) => {
-    if (printer === attic) return out;
-    progress({ state: "waiting", ahead: 1, reasons: ["media-jam"] });
-    await new Promise((resolve) => signal.addEventListener("abort", resolve));
-    throw new Fault("printer-failed", "given up", { retry: "later" });
-  });
+  const { sent, send, wait } = await poolStage(
+    [hall, attic],
+    async (_order, _job, { printer }, { progress, signal }) => {
+      if (printer === attic) return out;
+      progress({ state: "waiting", ahead: 1, reasons: ["media-jam"] });
+      await new Promise((resolve) => signal.addEventListener("abort", resolve));
+      throw new Fault("printer-failed", "given up", { retry: "later" });
+    },
+  );
   send(1);
   await wait();
   assert.deepEqual(sent, ["j1 attic"]);
@@ -124,7 +163,11 @@ test("a small second document waits for the inspection of the first, and follows
   send(1);
   send(2, further);
   await wait();
-  assert.equal(accounting.ask({ name: "job", id: "j2" as JobId })?.document?.facts, undefined, "no card could print it either");
+  assert.equal(
+    accounting.ask({ name: "job", id: "j2" as JobId })?.document?.facts,
+    undefined,
+    "no card could print it either",
+  );
   inspection.resolve(onePage);
   await wait();
   assert.deepEqual(sent, ["j1 attic", "j2 attic"]);
@@ -133,7 +176,8 @@ test("a small second document waits for the inspection of the first, and follows
 test("documents keep their order when the printer is off for the first", async () => {
   let tries = 0;
   const { sent, send, wait } = await poolStage([hall], async () => {
-    if (tries++ === 0) throw new Fault("printer-failed", "no answer", { retry: "later", trouble: "printer-unreachable" });
+    if (tries++ === 0)
+      throw new Fault("printer-failed", "no answer", { retry: "later", trouble: "printer-unreachable" });
     return out;
   });
   for (const number of [1, 2, 3]) send(number, number === 1 ? {} : further);
@@ -151,7 +195,8 @@ test("documents that a card prints together keep their order while the first is 
   send(1);
   send(2, further);
   await wait();
-  for (const id of ["j1", "j2"]) await releases.release({ job: id as JobId, printer: hall, ticket: job.ticket, by: operator });
+  for (const id of ["j1", "j2"])
+    await releases.release({ job: id as JobId, printer: hall, ticket: job.ticket, by: operator });
   await wait();
   conversion.resolve(out);
   await releases.idle();

@@ -31,14 +31,20 @@ const first: Job = {
 function isTaken(change: Partial<Job>, before: Partial<Job> = {}): boolean {
   const lately = new SentLately();
   assert.equal(isSentTwice(lately.marked({ ...first, ...before })), false, "the first is never marked");
-  return isSentTwice(lately.marked({ ...first, id: "j2" as JobId, number: 2, createdAt: first.createdAt + 5_000, ...change }));
+  return isSentTwice(
+    lately.marked({ ...first, id: "j2" as JobId, number: 2, createdAt: first.createdAt + 5_000, ...change }),
+  );
 }
 
 test("the same person, document, title and options within half a minute is one thing sent twice; anything else is not", () => {
   assert.equal(isTaken({}), true);
   assert.equal(isTaken({ createdAt: first.createdAt + twiceWithinMs }), true);
   assert.equal(isTaken({ createdAt: first.createdAt + twiceWithinMs + 1 }), false);
-  assert.equal(isTaken({ sender: { ...ann, address: "192.0.2.8" } }), true, "a person is the same at another device");
+  assert.equal(
+    isTaken({ sender: { ...ann, address: "192.0.2.8" } }),
+    true,
+    "a person is the same at another device",
+  );
   assert.equal(isTaken({ sender: { ...ann, user: "u-ben" as UserId } }), false);
   assert.equal(isTaken({ document: { ...document, hash: "bb" } }), false);
   assert.equal(isTaken({ title: "Essay 2" }), false);
@@ -55,7 +61,11 @@ test("where nobody is known to own it, the address is who sent it", () => {
 
 test("one job that is told of again is one job; a third is taken for the second", () => {
   const lately = new SentLately();
-  const at = (id: string, ms: number): Job => ({ ...first, id: id as JobId, createdAt: first.createdAt + ms });
+  const at = (id: string, ms: number): Job => ({
+    ...first,
+    id: id as JobId,
+    createdAt: first.createdAt + ms,
+  });
   const told = [at("j1", 0), at("j1", 0), at("j2", 20_000), at("j3", 40_000), at("j4", 80_000)].map((job) =>
     isSentTwice(lately.marked(job)),
   );

@@ -15,7 +15,9 @@ import { box } from "../../state/world.ts";
 import { openSpool, quiet, temporary } from "../spool-fixture.ts";
 
 const operator = { kind: "operator", name: "test" } as const;
-const [ann, hall, main] = ["u-ann" as UserId, "hall" as PrinterName, "main" as QueueName];
+const ann = "u-ann" as UserId;
+const hall = "hall" as PrinterName;
+const main = "main" as QueueName;
 
 test("a damaged delivery record ends as unknown: nothing is charged, nothing sent again, and the case is listed", async (t) => {
   const clock = new ManualClock();
@@ -27,9 +29,23 @@ test("a damaged delivery record ends as unknown: nothing is charged, nothing sen
   const queue = { name: main, mode: "pull", printers: [hall], leastStrength: "named", tell: "auto" } as const;
   world.must({ name: "set-queue", by: operator, makeDefault: true, queue });
   world.must({ name: "add-user", by: operator, user: ann, login: "ann", displayName: "Ann", limited: true });
-  world.must({ name: "top-up", by: operator, id: "c-1" as CommandId, user: ann, amount: money(50_000), reason: "cash" });
+  world.must({
+    name: "top-up",
+    by: operator,
+    id: "c-1" as CommandId,
+    user: ann,
+    amount: money(50_000),
+    reason: "cash",
+  });
   const job = hold("letter", ann);
-  const reserve = { name: "reserve", by: operator, job: job.id, printer: hall, ticket: plainTicket, settler: box } as const;
+  const reserve = {
+    name: "reserve",
+    by: operator,
+    job: job.id,
+    printer: hall,
+    ticket: plainTicket,
+    settler: box,
+  } as const;
   const reservation = await accounting.propose<"reserve">(reserve);
   assert.ok(!isRefusal(reservation));
 
@@ -37,7 +53,8 @@ test("a damaged delivery record ends as unknown: nothing is charged, nothing sen
   const spool = await openSpool(t, directory);
   await spool.markSending(job.id, { reservation: reservation.id, at: clock.now() });
   await writeFile(join(directory, `${job.id}.delivery`), "xxxxxxxx not what was written\n");
-  const never = async (): Promise<never> => assert.fail("without a handle nobody is asked, and nothing is sent");
+  const never = async (): Promise<never> =>
+    assert.fail("without a handle nobody is asked, and nothing is sent");
   const releases = new Releases({ accounting, spool, deliver: never, clock, log: quiet, box });
   const recovery = new Recovery({ accounting, spool, releases, recall: never, clock, log: quiet, box });
   await recovery.pass();

@@ -26,9 +26,13 @@ interface SourceBox {
 }
 
 /** `answer`: what the box that took the document sends from this byte on; the first time `nth` is 0. */
-async function here(t: TestContext, answer: (from: number, nth: number) => AsyncIterable<Uint8Array>): Promise<SourceBox> {
+async function here(
+  t: TestContext,
+  answer: (from: number, nth: number) => AsyncIterable<Uint8Array>,
+): Promise<SourceBox> {
   const spool = await openSpool(t, await temporary(t));
-  const [log, asked]: [string[], number[]] = [[], []];
+  const log: string[] = [];
+  const asked: number[] = [];
   const peers: DocumentPeers = {
     serve: () => undefined,
     call: async (_node, _path, { query }) => {
@@ -37,13 +41,17 @@ async function here(t: TestContext, answer: (from: number, nth: number) => Async
     },
   };
   const documents = new Documents({
-    ...{ box: "box-2" as BoxId, peers, spool },
+    box: "box-2" as BoxId,
+    peers,
+    spool,
     accounting: { ask: () => undefined } as never,
     seen: () => undefined,
     clock: { ...systemClock, sleep: async () => undefined },
     log: createLog({ level: "info", sink: { write: (line) => void log.push(line) } }),
   });
-  const job = aJob({ document: { format: "application/pdf", bytes: document.length, hash: sha256(document) } });
+  const job = aJob({
+    document: { format: "application/pdf", bytes: document.length, hash: sha256(document) },
+  });
   const take = (): Promise<void> => documents.take(job, job.spoolBox, purpose, new AbortController().signal);
   return { job, spool, log, asked, take };
 }

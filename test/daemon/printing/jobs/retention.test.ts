@@ -40,10 +40,15 @@ test("only held jobs grow too old, the one that waited longest goes first", () =
     return job;
   };
   const waited = (id: JobId): number => (hours.get(id) ?? 0) * hour;
-  const [young, old, older] = [aged(23), aged(25), aged(30)];
+  const young = aged(23);
+  const old = aged(25);
+  const older = aged(30);
   const printing = aged(40, { state: "processing", reservation: "r" as never });
   const waitingForRecovery = aged(40, { reservation: "r" as never });
-  assert.deepEqual(overdue([young, old, printing, older, waitingForRecovery], 24 * hour, waited), [older, old]);
+  assert.deepEqual(overdue([young, old, printing, older, waitingForRecovery], 24 * hour, waited), [
+    older,
+    old,
+  ]);
   assert.deepEqual(overdue([aged(24)], 24 * hour, waited), []);
 });
 
@@ -58,7 +63,9 @@ test("a file is destroyed at the second look that finds it unneeded", () => {
 test("the bytes of a job that ended are gone within a minute, those of a held one stay, a cancel that fails is tried again", async (t) => {
   const spool = await openSpool(t, await temporary(t));
   const clock = new ManualClock();
-  const [held, ended, forgotten] = [aJob(), aJob(), aJob()];
+  const held = aJob();
+  const ended = aJob();
+  const forgotten = aJob();
   for (const job of [held, ended, forgotten]) await put(spool, job, aDocument(1000));
   const live = new Map([held, forgotten].map((job) => [job.id, job]));
   let cancels = 0;
@@ -105,10 +112,16 @@ test("the bytes of a job that ended are gone within a minute, those of a held on
 test("a printed document stays as long as it may, one that was canceled does not", async (t) => {
   const spool = await openSpool(t, await temporary(t));
   const clock = new ManualClock();
-  const [printed, canceled] = [aJob(), aJob()];
+  const printed = aJob();
+  const canceled = aJob();
   for (const job of [printed, canceled]) await put(spool, job, aDocument(1000));
   const retention = createRetention({
-    ...{ spool, holds: await holdTimes(t, clock), clock, log: quiet, holdMs: () => hour, keepPrintedMs: () => hour },
+    spool,
+    holds: await holdTimes(t, clock),
+    clock,
+    log: quiet,
+    holdMs: () => hour,
+    keepPrintedMs: () => hour,
     jobs: () => [],
     needed: () => false,
     cancel: async () => undefined,
@@ -118,7 +131,10 @@ test("a printed document stays as long as it may, one that was canceled does not
   await retention.ended(canceled.id, false);
   await retention.look();
   await retention.look();
-  assert.deepEqual([await spool.ids(), retention.keeps(printed.id), retention.keeps(canceled.id)], [[printed.id], true, false]);
+  assert.deepEqual(
+    [await spool.ids(), retention.keeps(printed.id), retention.keeps(canceled.id)],
+    [[printed.id], true, false],
+  );
   clock.advance(hour);
   await retention.look();
   await retention.look();
@@ -160,11 +176,16 @@ test("a clock set by months, ahead or back, makes no job old; the time that pass
     const clock = new ManualClock();
     let ahead: number = atFirst;
     const set: Clock = Object.assign(Object.create(clock) as Clock, { now: () => clock.now() + ahead });
-    const [before, after] = [aJob({ createdAt: set.now() }), aJob({ createdAt: clock.now() + later })];
+    const before = aJob({ createdAt: set.now() });
+    const after = aJob({ createdAt: clock.now() + later });
     const jobs = [before];
     const canceled: JobId[] = [];
     const retention = createRetention({
-      ...{ spool, clock: set, log: quiet, holdMs: () => 24 * hour, keepPrintedMs: () => 0 },
+      spool,
+      clock: set,
+      log: quiet,
+      holdMs: () => 24 * hour,
+      keepPrintedMs: () => 0,
       holds: await holdTimes(t, clock, { wall: set }),
       jobs: () => jobs,
       needed: () => true,
@@ -194,7 +215,8 @@ test("how long a document has waited outlasts restarts; the hours that the machi
     [true, 10 * hour],
     [false, 4 * hour],
   ] as const) {
-    const [data, clock] = [await temporary(t), new ManualClock()];
+    const data = await temporary(t);
+    const clock = new ManualClock();
     const first = await holdTimes(t, clock, { data, trusted });
     first.count([job]);
     clock.advance(hour);
@@ -216,7 +238,8 @@ test("how long a document has waited outlasts restarts; the hours that the machi
 });
 
 test("a damaged record of hold times destroys nothing", async (t) => {
-  const [data, clock] = [await temporary(t), new ManualClock()];
+  const data = await temporary(t);
+  const clock = new ManualClock();
   await writeFile(join(data, "hold-times.json"), '{"boot":"run 1","up":0,"waited":{"j":"long"}}');
   const holds = await holdTimes(t, clock, { data });
   clock.advance(100 * hour);
@@ -230,7 +253,11 @@ test("the owner of a document that waits a day is warned after twenty hours, onc
   const job = aJob();
   const told: [string, number][] = [];
   const retention = createRetention({
-    ...{ spool, clock, log: quiet, holdMs: () => 24 * hour, keepPrintedMs: () => 0 },
+    spool,
+    clock,
+    log: quiet,
+    holdMs: () => 24 * hour,
+    keepPrintedMs: () => 0,
     holds: await holdTimes(t, clock),
     jobs: () => [{ ...job, ...(told.length > 0 ? { warned: true } : {}) }],
     needed: () => true,

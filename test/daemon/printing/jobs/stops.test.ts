@@ -15,7 +15,9 @@ import { box } from "../../state/world.ts";
 import { streamed } from "../intake-fixture.ts";
 
 const by = { kind: "operator", name: "test" } as const;
-const [ann, hall, main] = ["u-ann" as UserId, "hall" as PrinterName, "main" as QueueName];
+const ann = "u-ann" as UserId;
+const hall = "hall" as PrinterName;
+const main = "main" as QueueName;
 
 /** A job of two sides at 0.05 that stands at the printer; `out`: how many are out when it is stopped. */
 async function printing({ out = 0 } = {}) {
@@ -23,13 +25,36 @@ async function printing({ out = 0 } = {}) {
   const fake = fakeBox(clock);
   const { accounting } = fake.deps;
   const { world } = fake;
-  world.must({ name: "set-price", by, profile: { name: "default" as never, mono: money(500), color: money(2000), sizes: {} } });
+  world.must({
+    name: "set-price",
+    by,
+    profile: { name: "default" as never, mono: money(500), color: money(2000), sizes: {} },
+  });
   world.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper" });
-  world.must({ name: "set-queue", by, makeDefault: true, queue: { name: main, mode: "pull", printers: [hall] } });
+  world.must({
+    name: "set-queue",
+    by,
+    makeDefault: true,
+    queue: { name: main, mode: "pull", printers: [hall] },
+  });
   world.must({ name: "add-user", by, user: ann, login: "ann", displayName: "Ann", limited: true });
-  world.must({ name: "top-up", by, id: "c-1" as CommandId, user: ann, amount: money(50_000), reason: "cash" });
+  world.must({
+    name: "top-up",
+    by,
+    id: "c-1" as CommandId,
+    user: ann,
+    amount: money(50_000),
+    reason: "cash",
+  });
   const job = fake.hold("letter", ann);
-  const reserved = await accounting.propose({ name: "reserve", by, job: job.id, printer: hall, ticket: plainTicket, settler: box });
+  const reserved = await accounting.propose({
+    name: "reserve",
+    by,
+    job: job.id,
+    printer: hall,
+    ticket: plainTicket,
+    settler: box,
+  });
   assert.ok(!isRefusal(reserved));
   const settle = async (): Promise<SettlementAnswer> => {
     const evidence = { source: "paper-log", final: "canceled", impressions: out, sent: true } as const;
@@ -38,7 +63,10 @@ async function printing({ out = 0 } = {}) {
     return settled;
   };
   const parts: StopsParts = {
-    ...{ accounting, clock, box, log: { warn: () => undefined } },
+    accounting,
+    clock,
+    box,
+    log: { warn: () => undefined },
     releases: { running: () => undefined },
     recovery: { stop: settle },
   };
@@ -51,16 +79,25 @@ test("what came out is charged, the rest refunded, and the answer says both", as
   const stopped = await new Stops(parts).stop({ job: job.id, by });
   assert.ok(!isRefusal(stopped));
   assert.equal(stoppedSentence("en", stopped, "EUR"), "Stopped after 1 page: €0.05 charged, €0.05 refunded.");
-  assert.equal(stoppedSentence("fr", stopped, "EUR").replaceAll(/\s/g, " "), "Arrêté après 1 page : 0,05 € débités, 0,05 € remboursés.");
+  assert.equal(
+    stoppedSentence("fr", stopped, "EUR").replaceAll(/\s/g, " "),
+    "Arrêté après 1 page : 0,05 € débités, 0,05 € remboursés.",
+  );
   assert.equal(spendable(), 49_500);
   assert.deepEqual(await new Stops(parts).stop({ job: job.id, by }), refuse("job-not-found"));
 });
 
 test("where nothing had come out, a stopped job waits again, and a deleted one is gone", async () => {
   const stopped = await printing();
-  assert.match(stoppedSentence("en", (await new Stops(stopped.parts).stop({ job: stopped.job.id, by })) as never, "EUR"), /still waiting/);
+  assert.match(
+    stoppedSentence("en", (await new Stops(stopped.parts).stop({ job: stopped.job.id, by })) as never, "EUR"),
+    /still waiting/,
+  );
   assert.equal(stopped.accounting.ask({ name: "job", id: stopped.job.id })?.state, "pending-held");
-  assert.deepEqual(await new Stops(stopped.parts).stop({ job: stopped.job.id, by }), refuse("job-not-printing"));
+  assert.deepEqual(
+    await new Stops(stopped.parts).stop({ job: stopped.job.id, by }),
+    refuse("job-not-printing"),
+  );
   const deleted = await printing();
   const answer = await new Stops(deleted.parts).stop({ job: deleted.job.id, by, delete: "a mistake" });
   assert.ok(!isRefusal(answer) && answer.deleted);
@@ -76,7 +113,10 @@ test("a printer that takes its time is told of as that: no amount is said before
   clock.advance(10_000);
   const told = await stopping;
   assert.deepEqual(told, { printer: hall });
-  assert.equal(stoppedSentence("en", { printer: hall }, "EUR"), "hall was told to stop. Only the pages that come out are charged.");
+  assert.equal(
+    stoppedSentence("en", { printer: hall }, "EUR"),
+    "hall was told to stop. Only the pages that come out are charged.",
+  );
   resolve();
   while (accounting.ask({ name: "job", id: job.id })) await new Promise((turn) => setImmediate(turn));
 });
@@ -88,13 +128,26 @@ test("a job that another box prints is stopped there; where that box is silent, 
     serve: (_path, handler) => void (serve = handler),
     call: async (_node, _path, { body }) => {
       if (!serve) throw new Error("silent");
-      const call = { node: "box-2", query: new URLSearchParams(), body: streamed(Buffer.from(JSON.stringify(body))), signal: t.signal };
+      const call = {
+        node: "box-2",
+        query: new URLSearchParams(),
+        body: streamed(Buffer.from(JSON.stringify(body))),
+        signal: t.signal,
+      };
       return { body: streamed(Buffer.from(JSON.stringify((await serve(call)).body))) };
     },
   };
-  const elsewhere = new Stops({ ...parts, box: "box-2" as BoxId, recovery: { stop: () => assert.fail("not here") }, peers });
+  const elsewhere = new Stops({
+    ...parts,
+    box: "box-2" as BoxId,
+    recovery: { stop: () => assert.fail("not here") },
+    peers,
+  });
   serve = undefined;
-  assert.deepEqual(await elsewhere.stop({ job: job.id, by }), refuse("job-prints-elsewhere", { box: "corridor", printer: hall }));
+  assert.deepEqual(
+    await elsewhere.stop({ job: job.id, by }),
+    refuse("job-prints-elsewhere", { box: "corridor", printer: hall }),
+  );
   new Stops({ ...parts, peers });
   const stopped = await elsewhere.stop({ job: job.id, by });
   assert.ok(!isRefusal(stopped));

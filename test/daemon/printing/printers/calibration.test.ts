@@ -4,9 +4,19 @@ import { test } from "node:test";
 import { defined } from "../../../../daemon/domain/defined.ts";
 import { type Evidence, judge } from "../../../../daemon/domain/evidence.ts";
 import type { ReservationId } from "../../../../daemon/domain/ids.ts";
-import { calibrate, type Calibration, deriveProfile, testDocument } from "../../../../daemon/printing/printers/calibration.ts";
+import {
+  calibrate,
+  type Calibration,
+  deriveProfile,
+  testDocument,
+} from "../../../../daemon/printing/printers/calibration.ts";
 import { createIppPrinter } from "../../../../daemon/printing/printers/drivers/ipp.ts";
-import { countPages, type FakePrinterOptions, type Quirks, startFakePrinter } from "../../../fakes/printer.ts";
+import {
+  countPages,
+  type FakePrinterOptions,
+  type Quirks,
+  startFakePrinter,
+} from "../../../fakes/printer.ts";
 import { fast, follow, orderOf } from "./drivers/setting.ts";
 
 const counted = (impressions: number | undefined, final: Evidence["final"] = "completed"): Evidence => ({
@@ -19,7 +29,12 @@ const total = { perCopy: false, countsBlankBacks: false };
 
 const single = { ...total, singleCopies: true } as const;
 
-const table: readonly [impressions: number | undefined, copies: number, duplex: boolean, derived: ReturnType<typeof deriveProfile>][] = [
+const table: readonly [
+  impressions: number | undefined,
+  copies: number,
+  duplex: boolean,
+  derived: ReturnType<typeof deriveProfile>,
+][] = [
   [6, 2, true, total],
   [3, 2, true, single],
   [8, 2, true, { perCopy: false, countsBlankBacks: true }],
@@ -67,7 +82,10 @@ async function calibrated(
   const printer = await startFakePrinter({ pageMs: 1, ...options });
   const device = createIppPrinter(printer.uri, { clock: fast(20), trust: { accept: async () => true } });
   let prints = 0;
-  const calibration = await calibrate({ device, clock: fast(1), reference: () => `calibration.${prints++}` as ReservationId }, follow());
+  const calibration = await calibrate(
+    { device, clock: fast(1), reference: () => `calibration.${prints++}` as ReservationId },
+    follow(),
+  );
   await then?.(device, calibration);
   await printer.close();
   return { calibration, printer, prints };
@@ -77,7 +95,11 @@ const printers: readonly [quirks: Quirks, profile: Partial<Calibration["profile"
   [{}, total, 1],
   [{ counts: "copy" }, { perCopy: true, copiesProven: true, countsBlankBacks: false }, 1],
   [{ countsBlankBacks: true }, { perCopy: false, countsBlankBacks: true }, 1],
-  [{ counts: "copy", countsBlankBacks: true }, { perCopy: true, copiesProven: true, countsBlankBacks: true }, 2],
+  [
+    { counts: "copy", countsBlankBacks: true },
+    { perCopy: true, copiesProven: true, countsBlankBacks: true },
+    2,
+  ],
   [{ counts: "sheets" }, { ...total, inSheets: true }, 2],
 ];
 for (const [quirks, profile, prints] of printers) {
@@ -93,7 +115,11 @@ for (const [quirks, profile, prints] of printers) {
         },
         follow(),
       );
-      assert.deepEqual(judge(evidence, order.expected, learnt), { impressions: 6, verified: true, none: false });
+      assert.deepEqual(judge(evidence, order.expected, learnt), {
+        impressions: 6,
+        verified: true,
+        none: false,
+      });
     });
     const { calibratedAt, source: _, ...learnt } = result.calibration.profile ?? { calibratedAt: 0 };
     assert.deepEqual([learnt, result.prints], [profile, prints]);

@@ -12,7 +12,9 @@ test("port 9100 is told of a printer at ipp:, not of one that is spoken to by it
   const raw = createServer().listen(9100, host);
   await once(raw, "listening");
   t.after(() => raw.close());
-  assert.deepEqual(await otherWaysIn({ uri: `ipp://${host}/ipp/print` }, systemClock), [{ port: 9100, protocol: "RAW" }]);
+  assert.deepEqual(await otherWaysIn({ uri: `ipp://${host}/ipp/print` }, systemClock), [
+    { port: 9100, protocol: "RAW" },
+  ]);
   assert.deepEqual(await otherWaysIn({ uri: `socket://${host}` }, systemClock), []);
   assert.deepEqual(await otherWaysIn({ uri: "folder:/var/spool/paper" }, systemClock), []);
 });

@@ -16,8 +16,17 @@ async function counter(t: TestContext) {
   const state = { busy: false };
   const open = () => PageCounts.open(file, { clock, log: quiet, isBusy: () => state.busy });
   const pages = await open();
-  const note = (count: number, color?: number): void => pages.note("hall", { unit: "impressions", count, ...defined({ color }) });
-  return { file, clock, state, open, pages, note, seen: () => pages.of("hall")?.stretches.map(({ pages, color }) => [pages, color]) };
+  const note = (count: number, color?: number): void =>
+    pages.note("hall", { unit: "impressions", count, ...defined({ color }) });
+  return {
+    file,
+    clock,
+    state,
+    open,
+    pages,
+    note,
+    seen: () => pages.of("hall")?.stretches.map(({ pages, color }) => [pages, color]),
+  };
 }
 
 test("pages are told by the hour they came in, colours beside them, and last over a restart", async (t) => {

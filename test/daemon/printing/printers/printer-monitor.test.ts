@@ -14,7 +14,12 @@ import type { Quote } from "../../../../daemon/domain/price.ts";
 import { createDelivery } from "../../../../daemon/printing/jobs/delivery.ts";
 import { PrinterMonitor } from "../../../../daemon/printing/printers/printer-monitor.ts";
 import { openTrust } from "../../../../daemon/printing/printers/drivers/trust.ts";
-import { readerOf, type SnmpPasswords, type SnmpUser, snmpUser } from "../../../../daemon/printing/printers/snmp/user.ts";
+import {
+  readerOf,
+  type SnmpPasswords,
+  type SnmpUser,
+  snmpUser,
+} from "../../../../daemon/printing/printers/snmp/user.ts";
 import { Releases } from "../../../../daemon/printing/jobs/release.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { integer, keyword, nameValue, range } from "../../../../daemon/ipp/protocol/build.ts";
@@ -30,19 +35,31 @@ import { box } from "../../state/world.ts";
 import { follow, orderOf } from "./drivers/setting.ts";
 import { quiet, temporary } from "../spool-fixture.ts";
 
-const [seal, unseal] = [(text: string) => `sealed ${text}`, (text: string) => text.slice(7)];
+const seal = (text: string) => `sealed ${text}`;
+const unseal = (text: string) => text.slice(7);
 const operator = { kind: "operator", name: "test" } as const;
-const [hall, main, ann] = ["hall" as PrinterName, "main" as QueueName, "u-ann" as UserId];
+const hall = "hall" as PrinterName;
+const main = "main" as QueueName;
+const ann = "u-ann" as UserId;
 
 interface MonitorOptions {
   readonly clock?: Clock;
   readonly user?: SnmpUser;
 }
 
-async function stage(t: TestContext, uri: string, snmpPort?: number, { clock = systemClock, user }: MonitorOptions = {}) {
+async function stage(
+  t: TestContext,
+  uri: string,
+  snmpPort?: number,
+  { clock = systemClock, user }: MonitorOptions = {},
+) {
   const { deps, world, hold } = fakeBox();
   const { accounting } = deps;
-  world.must({ name: "set-price", by: operator, profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} } });
+  world.must({
+    name: "set-price",
+    by: operator,
+    profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} },
+  });
   world.must({ name: "set-printer", by: operator, printer: hall, uri });
   const queue = { name: main, mode: "pull", printers: [hall], leastStrength: "named", tell: "auto" } as const;
   world.must({ name: "set-queue", by: operator, makeDefault: true, queue });
@@ -52,7 +69,9 @@ async function stage(t: TestContext, uri: string, snmpPort?: number, { clock = s
   const parts = { accounting, trust, clock, random: systemRandom, log: quiet, box };
   const access = { community: "public", port: snmpPort ?? 0 };
   const monitor = new PrinterMonitor(
-    snmpPort === undefined ? parts : { ...parts, unseal, snmp: { access, random: systemRandom, ...(user ? { user } : {}) } },
+    snmpPort === undefined
+      ? parts
+      : { ...parts, unseal, snmp: { access, random: systemRandom, ...(user ? { user } : {}) } },
   );
   const sent = { uri: "", handle: "" };
   const delivery = createDelivery({
@@ -66,7 +85,14 @@ async function stage(t: TestContext, uri: string, snmpPort?: number, { clock = s
     },
   });
   const spool = { read: () => assert.fail("nothing is sent"), clearDelivery: async () => undefined };
-  const releases = new Releases({ accounting, spool, deliver: delivery.deliver, clock: systemClock, log: quiet, box });
+  const releases = new Releases({
+    accounting,
+    spool,
+    deliver: delivery.deliver,
+    clock: systemClock,
+    log: quiet,
+    box,
+  });
   return { world, accounting, monitor, delivery, releases, hold, sent };
 }
 
@@ -90,13 +116,18 @@ const told = (refused: unknown): string => sentence("en", refused as Refusal, "E
 test("calibrating a printer that is off says that it does not answer", async (t) => {
   const { monitor, delivery } = await stage(t, await nobodyAt());
   const refused = await monitor.calibrate(hall, delivery);
-  assert.deepEqual(refused, { refused: "printer-not-calibrated", with: { name: "hall", reason: "printer-unreachable" } });
+  assert.deepEqual(refused, {
+    refused: "printer-not-calibrated",
+    with: { name: "hall", reason: "printer-unreachable" },
+  });
   assert.match(told(refused), /Calibrating hall failed: it does not answer/);
 });
 
 test("a copier that takes its time for each answer is not told as one that is off", async (t) => {
   let limit = new AbortController();
-  const { monitor } = await stage(t, await printerAt(t, {}), undefined, { clock: { ...systemClock, timeout: () => limit.signal } });
+  const { monitor } = await stage(t, await printerAt(t, {}), undefined, {
+    clock: { ...systemClock, timeout: () => limit.signal },
+  });
   const device = monitor.deviceFor(hall);
   const capabilities = device.capabilities.bind(device);
   t.mock.method(device, "capabilities", async (signal: AbortSignal) => {
@@ -111,7 +142,9 @@ test("a copier that takes its time for each answer is not told as one that is of
 
 test("a sleeping printer that needs 18 s for its first answer is added", async (t) => {
   const clock = new ManualClock();
-  const { monitor } = await stage(t, await printerAt(t, {}), undefined, { clock: { ...systemClock, timeout: (ms) => clock.timeout(ms) } });
+  const { monitor } = await stage(t, await printerAt(t, {}), undefined, {
+    clock: { ...systemClock, timeout: (ms) => clock.timeout(ms) },
+  });
   const probed = monitor.probeAnew(hall);
   const device = monitor.deviceFor(hall);
   const capabilities = device.capabilities.bind(device);
@@ -131,7 +164,9 @@ test("a box that stops does not wait for a silent printer, nor call it unreachab
   await new Promise<void>((resolve) => silent.listen(0, "127.0.0.1", resolve));
   t.after(() => silent.close());
   const { port } = silent.address() as { port: number };
-  const { monitor } = await stage(t, `ipp://127.0.0.1:${port}/ipp/print`, undefined, { clock: new ManualClock() });
+  const { monitor } = await stage(t, `ipp://127.0.0.1:${port}/ipp/print`, undefined, {
+    clock: new ManualClock(),
+  });
   await monitor.round();
   assert.equal(monitor.condition(hall).state, "unknown");
 });
@@ -145,9 +180,22 @@ test("a job that ends after the box has stopped reads nothing from its store", a
 });
 
 test("a printer on record from before is asked about each format in the first round", async (t) => {
-  const byFormat = { "image/jpeg": [range("copies-supported", 1, 1), keyword("sides-supported", "one-sided")] };
-  const { monitor, world } = await stage(t, await printerAt(t, { urf: ["CP1", "RS600", "W8-16", "SRGB24", "DM3"], byFormat }));
-  const former = { makeModel: "Quoin Fake Printer", formats: ["image/urf"], color: true, duplex: true, copies: 99, media: [], askedAt: 1 };
+  const byFormat = {
+    "image/jpeg": [range("copies-supported", 1, 1), keyword("sides-supported", "one-sided")],
+  };
+  const { monitor, world } = await stage(
+    t,
+    await printerAt(t, { urf: ["CP1", "RS600", "W8-16", "SRGB24", "DM3"], byFormat }),
+  );
+  const former = {
+    makeModel: "Quoin Fake Printer",
+    formats: ["image/urf"],
+    color: true,
+    duplex: true,
+    copies: 99,
+    media: [],
+    askedAt: 1,
+  };
   world.must({ name: "report-printer", by: { kind: "box", name: box }, printer: hall, capabilities: former });
   await monitor.round();
   const { capabilities } = world.get(keys.printer(hall)) as Printer;
@@ -195,7 +243,10 @@ test("a printer with another certificate is told as that, and trusted again once
   const second = await startFakePrinter({ port: first.port, tls: await selfSigned() });
   t.after(() => second.close());
   await monitor.round();
-  assert.deepEqual([monitor.condition(hall).state, monitor.condition(hall).reasons], ["unreachable", ["certificate-changed"]]);
+  assert.deepEqual(
+    [monitor.condition(hall).state, monitor.condition(hall).reasons],
+    ["unreachable", ["certificate-changed"]],
+  );
   await assert.rejects(monitor.probe(hall), /another certificate/);
   assert.ok(!isRefusal(await monitor.probeAnew(hall)));
   await monitor.round();
@@ -206,7 +257,12 @@ test("what became of a job is asked of the device it was sent to, whatever addre
   const sentTo = await printerAt(t, { pages: 2 });
   const { delivery, world, sent } = await stage(t, sentTo);
   const reservation = { id: "j1.r" as ReservationId, printer: hall, quote: { impressions: 2 } as Quote };
-  await delivery.deliver(orderOf(2, { reference: reservation.id }), { id: "j1" as JobId }, reservation, follow());
+  await delivery.deliver(
+    orderOf(2, { reference: reservation.id }),
+    { id: "j1" as JobId },
+    reservation,
+    follow(),
+  );
   assert.equal(sent.uri, sentTo);
   world.must({ name: "set-printer", by: operator, printer: hall, uri: await printerAt(t, {}) });
   const evidence = await delivery.recall(reservation, sent.handle, sent.uri);
@@ -229,7 +285,8 @@ test("what a printer says of its toner is known after a look, and stays so while
 });
 
 test("other paper that somebody loads is known from the round after next", async (t) => {
-  const [a4, letter] = ["iso_a4_210x297mm", "na_letter_8.5x11in"] as const;
+  const a4 = "iso_a4_210x297mm";
+  const letter = "na_letter_8.5x11in";
   const printer = await startFakePrinter({ ready: [a4] });
   t.after(() => printer.close());
   const { monitor, world } = await stage(t, printer.uri);
@@ -242,7 +299,9 @@ test("other paper that somebody loads is known from the round after next", async
   assert.deepEqual(ready(), [letter]);
 });
 
-test("toner at 9 % that only the printer's SNMP agent knows of is told as low", { skip: needs("snmpd") }, async (t) => {
+test("toner at 9 % that only the printer's SNMP agent knows of is told as low", {
+  skip: needs("snmpd"),
+}, async (t) => {
   const agent = await startSnmpAgent({ supplies: [{ name: "Black", level: 9, color: "black" }] });
   t.after(() => agent.close());
   const { monitor } = await stage(t, await printerAt(t, { supplies: [] }), agent.port);
@@ -255,15 +314,28 @@ test("toner at 9 % that only the printer's SNMP agent knows of is told as low", 
   });
 });
 
-test("a printer is read as its own user, else as everybody's; and who is refused is told why", { skip: needs("snmpd") }, async (t) => {
-  const who = { user: "quoin", authentication: "sha1", password: "correct horse", encryption: "battery staple" } as const;
+test("a printer is read as its own user, else as everybody's; and who is refused is told why", {
+  skip: needs("snmpd"),
+}, async (t) => {
+  const who = {
+    user: "quoin",
+    authentication: "sha1",
+    password: "correct horse",
+    encryption: "battery staple",
+  } as const;
   const agent = await startSnmpAgent({ supplies: [{ name: "Black", level: 9 }] }, [who]);
   t.after(() => agent.close());
   const uri = await printerAt(t, { supplies: [] });
   const { monitor, world } = await stage(t, uri, agent.port, { user: snmpUser(who) });
   const told = async (snmp?: SnmpPasswords | "none") => {
     const reader = snmp && (snmp === "none" ? snmp : readerOf(snmpUser(snmp), seal));
-    world.must({ name: "set-printer", by: operator, printer: hall, uri, ...(reader ? { snmp: reader } : {}) });
+    world.must({
+      name: "set-printer",
+      by: operator,
+      printer: hall,
+      uri,
+      ...(reader ? { snmp: reader } : {}),
+    });
     await monitor.round();
     const { supplies = [], snmp: refusal } = monitor.condition(hall);
     return refusal ?? supplies[0]?.level;
@@ -276,36 +348,69 @@ test("a printer is read as its own user, else as everybody's; and who is refused
   assert.equal(await told("none"), 9);
 });
 
-test("a printer that knows no user of the site is read by the community, as before there was one", { skip: needs("snmpd") }, async (t) => {
-  const who = { user: "quoin", authentication: "sha1", password: "correct horse", encryption: "battery staple" } as const;
+test("a printer that knows no user of the site is read by the community, as before there was one", {
+  skip: needs("snmpd"),
+}, async (t) => {
+  const who = {
+    user: "quoin",
+    authentication: "sha1",
+    password: "correct horse",
+    encryption: "battery staple",
+  } as const;
   const agent = await startSnmpAgent({ supplies: [{ name: "Black", level: 9 }] });
   t.after(() => agent.close());
-  const { monitor, world } = await stage(t, await printerAt(t, { supplies: [] }), agent.port, { user: snmpUser(who) });
+  const { monitor, world } = await stage(t, await printerAt(t, { supplies: [] }), agent.port, {
+    user: snmpUser(who),
+  });
   await monitor.round();
-  assert.deepEqual([monitor.condition(hall).snmp, monitor.condition(hall).supplies?.[0]?.level], [undefined, 9]);
+  assert.deepEqual(
+    [monitor.condition(hall).snmp, monitor.condition(hall).supplies?.[0]?.level],
+    [undefined, 9],
+  );
   const uri = monitor.addressOf(hall);
   world.must({ name: "set-printer", by: operator, printer: hall, uri, snmp: readerOf(snmpUser(who), seal) });
   await monitor.round();
   assert.equal(monitor.condition(hall).snmp, "snmp-user", "one with a user of its own is read as that alone");
 });
 
-test("an agent that refused is asked at once when somebody asks its printer again", { skip: needs("snmpd") }, async (t) => {
-  const who = { user: "quoin", authentication: "sha1", password: "correct horse", encryption: "battery staple" } as const;
-  const agent = await startSnmpAgent({ supplies: [{ name: "Black", level: 9 }] }, [{ ...who, user: "other" }]);
+test("an agent that refused is asked at once when somebody asks its printer again", {
+  skip: needs("snmpd"),
+}, async (t) => {
+  const who = {
+    user: "quoin",
+    authentication: "sha1",
+    password: "correct horse",
+    encryption: "battery staple",
+  } as const;
+  const agent = await startSnmpAgent({ supplies: [{ name: "Black", level: 9 }] }, [
+    { ...who, user: "other" },
+  ]);
   t.after(() => agent.close());
-  const { monitor } = await stage(t, await printerAt(t, { supplies: [] }), agent.port, { user: snmpUser(who) });
+  const { monitor } = await stage(t, await printerAt(t, { supplies: [] }), agent.port, {
+    user: snmpUser(who),
+  });
   await monitor.round();
   assert.equal(monitor.condition(hall).snmp, "snmp-user");
   await agent.restart([who]);
   await monitor.probeAnew(hall);
-  assert.deepEqual([monitor.condition(hall).snmp, monitor.condition(hall).supplies?.[0]?.level], [undefined, 9]);
+  assert.deepEqual(
+    [monitor.condition(hall).snmp, monitor.condition(hall).supplies?.[0]?.level],
+    [undefined, 9],
+  );
 });
 
-test("a printer that counts nothing over IPP is calibrated by the life count of its agent", { skip: needs("snmpd") }, async (t) => {
+test("a printer that counts nothing over IPP is calibrated by the life count of its agent", {
+  skip: needs("snmpd"),
+}, async (t) => {
   const paperFile = join(await temporary(t), "paper");
   const agent = await startSnmpAgent({ paperFile });
   t.after(() => agent.close());
-  const printer = { pageMs: 1, quirks: { counts: "none", countsBlankBacks: false }, supplies: [], paperFile } as const;
+  const printer = {
+    pageMs: 1,
+    quirks: { counts: "none", countsBlankBacks: false },
+    supplies: [],
+    paperFile,
+  } as const;
   const { monitor, delivery } = await stage(t, await printerAt(t, printer), agent.port);
   await monitor.round();
   const profile = await monitor.calibrate(hall, delivery);

@@ -1,7 +1,11 @@
 // Tests that each printer has one job at a time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createPrinterQueues, longestWaitMs, mostWaiting } from "../../../../daemon/printing/printers/printer-queues.ts";
+import {
+  createPrinterQueues,
+  longestWaitMs,
+  mostWaiting,
+} from "../../../../daemon/printing/printers/printer-queues.ts";
 import { isFault } from "../../../../daemon/runtime/faults.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 
@@ -18,7 +22,9 @@ function gate(): { open: () => void; passed: Promise<void> } {
 
 test("in the order they came, each told how many are before it", async () => {
   const lanes = createPrinterQueues<string>(new ManualClock());
-  const [gates, told, ran]: [ReturnType<typeof gate>[], string[], number[]] = [[gate(), gate(), gate()], [], []];
+  const gates: ReturnType<typeof gate>[] = [gate(), gate(), gate()];
+  const told: string[] = [];
+  const ran: number[] = [];
   const run = (i: number, passed: Promise<void>): Promise<void> => {
     ran.push(i);
     return passed;
@@ -49,7 +55,8 @@ test("in the order they came, each told how many are before it", async () => {
 
 test("one that fails, or gives up waiting, frees its place", async () => {
   const lanes = createPrinterQueues<string>(new ManualClock());
-  const [first, stop] = [gate(), new AbortController()];
+  const first = gate();
+  const stop = new AbortController();
   const failing = lanes.runExclusive(
     "p",
     never,
@@ -116,7 +123,9 @@ test("bounded in number and in time", async () => {
     (error) => isFault(error, "overloaded"),
   );
   clock.advance(longestWaitMs);
-  assert.ok((await outcomes).every((each) => each.status === "rejected" && isFault(each.reason, "overloaded")));
+  assert.ok(
+    (await outcomes).every((each) => each.status === "rejected" && isFault(each.reason, "overloaded")),
+  );
   assert.equal(lanes.length("p"), 1);
   first.open();
   await running;

@@ -41,7 +41,10 @@ test("a forged name fills its forger's quota, never its victim's", async (t) => 
   const more = taken(await spool.create(aJob({ sender: forged })));
   assert.deepEqual(await more.write(aDocument(20 * kib)), full);
   // Another name from the same address is the same forger.
-  assert.deepEqual(await spool.create(aJob({ sender: { ...forged, user: "u-bob" as UserId } }), 20 * kib), full);
+  assert.deepEqual(
+    await spool.create(aJob({ sender: { ...forged, user: "u-bob" as UserId } }), 20 * kib),
+    full,
+  );
   const own = aJob({ sender: sender({}) });
   await put(spool, own, aDocument(60 * kib));
   // A proven person's jobs count together, wherever they come from.
@@ -90,7 +93,9 @@ test("many small jobs cost whole blocks, and quotas stand again after a restart"
   assert.deepEqual(await again.create(aJob()), { refused: "spool-quota-reached", with: { limit: 41 * kib } });
   const other = (): Sender => sender({ user: "u-bob" as UserId });
   await put(again, aJob({ sender: other() }), aDocument(30 * kib));
-  assert.deepEqual(await again.create(aJob({ sender: sender({ user: "u-eve" as UserId }) }), 10 * kib), { refused: "spool-full" });
+  assert.deepEqual(await again.create(aJob({ sender: sender({ user: "u-eve" as UserId }) }), 10 * kib), {
+    refused: "spool-full",
+  });
 });
 
 test("a delivery is on the disk before it is acknowledged, with its handle; a later attempt replaces it", async (t) => {
@@ -125,13 +130,20 @@ test("a torn delivery line was never acknowledged; any other damage is a fault, 
     await writeFile(path, whole.subarray(0, length));
     assert.equal(await spool.deliveryOf(id), undefined, `torn after ${length}`);
   }
-  await writeFile(path, Buffer.concat([whole.subarray(0, 20), Buffer.alloc(whole.length - 21), Buffer.from("\n")]));
+  await writeFile(
+    path,
+    Buffer.concat([whole.subarray(0, 20), Buffer.alloc(whole.length - 21), Buffer.from("\n")]),
+  );
   assert.equal(await spool.deliveryOf(id), undefined, "a block that never reached the disk");
   for (let at = 0; at < whole.length - 1; at++) {
     const flipped = Buffer.from(whole);
     flipped.writeUInt8((flipped[at] ?? 0) ^ 1, at);
     await writeFile(path, flipped);
-    await assert.rejects(spool.deliveryOf(id), (error) => isFault(error, "data-damaged"), `bit flipped at ${at}`);
+    await assert.rejects(
+      spool.deliveryOf(id),
+      (error) => isFault(error, "data-damaged"),
+      `bit flipped at ${at}`,
+    );
   }
   await writeFile(path, whole);
   await appendFile(path, '1234abcd {"handle":"ipp://pri');
@@ -163,7 +175,9 @@ test("thousands of files do not make the start slow: they are counted after it",
   assert.equal((await spool.ids()).length, copies + 1);
   await put(spool, aJob(), aDocument(1000));
   await spool.counted;
-  t.diagnostic(`opened in ${opened.toFixed(0)} ms, counted after ${(performance.now() - before).toFixed(0)} ms`);
+  t.diagnostic(
+    `opened in ${opened.toFixed(0)} ms, counted after ${(performance.now() - before).toFixed(0)} ms`,
+  );
   assert.ok(opened < 1500, `opened in ${opened} ms`);
   assert.equal(spool.usage().bytes, (copies + 2) * 4096);
 });

@@ -6,17 +6,31 @@ import { test } from "node:test";
 import fc from "fast-check";
 import type { JobId, ReservationId } from "../../../../daemon/domain/ids.ts";
 import { isFault } from "../../../../daemon/runtime/faults.ts";
-import { aDocument, aJob, boxKey, openSpool, put, readAll, sha256, taken, temporary } from "../spool-fixture.ts";
+import {
+  aDocument,
+  aJob,
+  boxKey,
+  openSpool,
+  put,
+  readAll,
+  sha256,
+  taken,
+  temporary,
+} from "../spool-fixture.ts";
 
 const damaged = (error: unknown): boolean => isFault(error, "data-damaged");
 
 test("documents of every awkward size come back whole, with their size, hash and job", async (t) => {
   const spool = await openSpool(t, await temporary(t));
   for (const bytes of [1, 65_535, 65_536, 65_537, 131_072, 262_144, 300_000, 1_048_576, 20_000_003]) {
-    const [job, document] = [aJob(), aDocument(bytes)];
+    const job = aJob();
+    const document = aDocument(bytes);
     await put(spool, job, document, bytes > 1e6 ? 60_000 : 997);
     assert.equal(sha256(await readAll(spool.read(job.id))), sha256(document), `${bytes} bytes`);
-    assert.deepEqual(await spool.header(job.id), { job, document: { format: "application/pdf", bytes, hash: sha256(document) } });
+    assert.deepEqual(await spool.header(job.id), {
+      job,
+      document: { format: "application/pdf", bytes, hash: sha256(document) },
+    });
   }
 });
 
@@ -26,7 +40,8 @@ test("any cutting into pieces gives the same document", async (t) => {
   await fc.assert(
     fc.asyncProperty(pieces, async (sizes) => {
       fc.pre(sizes.some((size) => size > 0));
-      const [job, parts] = [aJob(), sizes.map((size) => aDocument(size))];
+      const job = aJob();
+      const parts = sizes.map((size) => aDocument(size));
       const file = taken(await spool.create(job));
       for (const part of parts) assert.equal(await file.write(part), undefined);
       taken(await file.finish({ format: "image/jpeg" }));
@@ -43,16 +58,23 @@ test("neither title nor document nor sender stand anywhere in the spool's files"
   const job = aJob();
   await put(spool, job, Buffer.from("MARKER-91af ".repeat(30_000)));
   await spool.markSending(job.id, { reservation: "r" as ReservationId, at: 1 });
-  const found = Buffer.concat(await Promise.all((await readdir(directory)).map((name) => readFile(join(directory, name)))));
+  const found = Buffer.concat(
+    await Promise.all((await readdir(directory)).map((name) => readFile(join(directory, name)))),
+  );
   assert.ok(found.length > 360_000);
-  for (const secret of ["MARKER", job.title, "u-ann", "10.0.0.1"]) assert.equal(found.includes(secret), false, secret);
-  assert.equal(((await stat(directory)).mode & 0o077) | ((await stat(join(directory, `${job.id}.job`))).mode & 0o077), 0);
+  for (const secret of ["MARKER", job.title, "u-ann", "10.0.0.1"])
+    assert.equal(found.includes(secret), false, secret);
+  assert.equal(
+    ((await stat(directory)).mode & 0o077) | ((await stat(join(directory, `${job.id}.job`))).mode & 0o077),
+    0,
+  );
 });
 
 test("every flipped bit, cut, exchanged or repeated piece is noticed", async (t) => {
   const directory = await temporary(t);
   const spool = await openSpool(t, directory);
-  const [job, other] = [aJob(), aJob()];
+  const job = aJob();
+  const other = aJob();
   await put(spool, job, aDocument(200_000));
   await put(spool, other, aDocument(200_000));
   const path = join(directory, `${job.id}.job`);
@@ -134,7 +156,8 @@ test("two that destroy one document at once both have it gone", async (t) => {
 
 test("a document being read is not cut short by its destruction", async (t) => {
   const spool = await openSpool(t, await temporary(t));
-  const [job, document] = [aJob(), aDocument(400_000)];
+  const job = aJob();
+  const document = aDocument(400_000);
   await put(spool, job, document);
   const chunks: Uint8Array[] = [];
   for await (const chunk of spool.read(job.id)) {
@@ -147,7 +170,9 @@ test("a document being read is not cut short by its destruction", async (t) => {
 test("an aborted, an empty and an unfinished document leave no job", async (t) => {
   const directory = await temporary(t);
   const spool = await openSpool(t, directory);
-  const [aborted, empty, unfinished] = [aJob(), aJob(), aJob()];
+  const aborted = aJob();
+  const empty = aJob();
+  const unfinished = aJob();
   const first = taken(await spool.create(aborted));
   await first.write(aDocument(900_000));
   await first.abort();
@@ -190,7 +215,9 @@ test("job numbers are never given twice, across restarts and a spoiled mark", as
   const seen = new Set<number>();
   for (let start = 0; start < 6; start++) {
     const spool = await openSpool(t, directory);
-    const numbers = await Promise.all(Array.from({ length: start === 1 ? 2500 : 40 }, () => spool.nextNumber()));
+    const numbers = await Promise.all(
+      Array.from({ length: start === 1 ? 2500 : 40 }, () => spool.nextNumber()),
+    );
     for (const number of numbers) {
       assert.ok(number >= 1 && !seen.has(number), `${number} again`);
       seen.add(number);

@@ -10,43 +10,98 @@ function grant(scene: Scene): Promise<unknown> {
   const { site, person } = scene;
   const next = dateOf(site.now + site.chance.pick([1, 10, 40, 200]) * dayMs);
   const amount = euros(site.chance.pick([0.5, 1, 3]));
-  return insist(scene, { name: "grant-credit", by: admin, id: site.nextId("grant"), user: person.id, amount, next, zone, reason: "term" });
+  return insist(scene, {
+    name: "grant-credit",
+    by: admin,
+    id: site.nextId("grant"),
+    user: person.id,
+    amount,
+    next,
+    zone,
+    reason: "term",
+  });
 }
 
 async function takeGrantBack(scene: Scene): Promise<void> {
   const { site, person } = scene;
   const given = site.office.ask({ name: "user-credit", user: person.id })?.grants.at(-1);
   if (given)
-    await insist(scene, { name: "take-back-grant", by: admin, id: site.nextId("ungrant"), user: person.id, ...given, reason: "error" });
+    await insist(scene, {
+      name: "take-back-grant",
+      by: admin,
+      id: site.nextId("ungrant"),
+      user: person.id,
+      ...given,
+      reason: "error",
+    });
 }
 
-export function setGrantPlan({ site }: Pick<Scene, "site">, group: string = site.chance.pick(groups)): Promise<unknown> {
+export function setGrantPlan(
+  { site }: Pick<Scene, "site">,
+  group: string = site.chance.pick(groups),
+): Promise<unknown> {
   const { chance } = site;
   const span = chance.pick<Span>(["day", "month", "month", "year"]);
-  const plan = { amount: euros(chance.pick([0.5, 1, 2])), span, zone, ...(chance.is(0.2) ? { adds: true as const } : {}) };
-  return site.execute({ name: "set-grant-plan", by: admin, group, ...defined({ plan: chance.is(0.7) ? plan : undefined }) });
+  const plan = {
+    amount: euros(chance.pick([0.5, 1, 2])),
+    span,
+    zone,
+    ...(chance.is(0.2) ? { adds: true as const } : {}),
+  };
+  return site.execute({
+    name: "set-grant-plan",
+    by: admin,
+    group,
+    ...defined({ plan: chance.is(0.7) ? plan : undefined }),
+  });
 }
 
 function allowOverdraft({ site, person }: Scene): Promise<unknown> {
-  return site.execute({ name: "change-user", by: admin, user: person.id, change: { overdraft: euros(site.chance.pick([0, 1, 2, 2])) } });
+  return site.execute({
+    name: "change-user",
+    by: admin,
+    user: person.id,
+    change: { overdraft: euros(site.chance.pick([0, 1, 2, 2])) },
+  });
 }
 
 function correct(scene: Scene): Promise<unknown> {
   const { site, person } = scene;
   const amount = euros(site.chance.pick(person.neverPays ? [-0.5] : [-1, -0.5, 0.5]));
-  return insist(scene, { name: "adjust", by: admin, id: site.nextId("adjust"), user: person.id, amount, reason: "correction" });
+  return insist(scene, {
+    name: "adjust",
+    by: admin,
+    id: site.nextId("adjust"),
+    user: person.id,
+    amount,
+    reason: "correction",
+  });
 }
 
 async function topUp(scene: Scene): Promise<void> {
   const { site, person } = scene;
   if (person.neverPays) return;
-  await insist(scene, { name: "top-up", by: admin, id: site.nextId("top-up"), user: person.id, amount: euros(2), reason: "cash" });
+  await insist(scene, {
+    name: "top-up",
+    by: admin,
+    id: site.nextId("top-up"),
+    user: person.id,
+    amount: euros(2),
+    reason: "cash",
+  });
 }
 
 export function payOut(scene: Scene): Promise<unknown> {
   const { site, box, person } = scene;
   const amount = partOf(site, ownMoneyAt(box, person.id));
-  return insist(scene, { name: "pay-out", by: admin, id: site.nextId("pay-out"), user: person.id, amount, reason: "SEPA" });
+  return insist(scene, {
+    name: "pay-out",
+    by: admin,
+    id: site.nextId("pay-out"),
+    user: person.id,
+    amount,
+    reason: "SEPA",
+  });
 }
 
 export async function transfer(scene: Scene): Promise<void> {
@@ -74,16 +129,31 @@ export async function redeemVoucher(scene: Scene): Promise<void> {
   if (person.neverPays) return;
   if (site.vouchers.length === 0 || site.chance.is(0.6)) {
     const index = site.nextId<string>("card");
-    await site.execute({ name: "add-vouchers", by: admin, batch: { id: "sold", title: "Cards" }, cards: [{ index, amount: euros(2) }] });
+    await site.execute({
+      name: "add-vouchers",
+      by: admin,
+      batch: { id: "sold", title: "Cards" },
+      cards: [{ index, amount: euros(2) }],
+    });
     site.vouchers.push(index);
   }
   const voucher = site.chance.pick(site.vouchers.slice(-2));
-  await insist(scene, { name: "redeem-voucher", by: actorOf(person), id: site.nextId("redeem"), user: person.id, voucher });
+  await insist(scene, {
+    name: "redeem-voucher",
+    by: actorOf(person),
+    id: site.nextId("redeem"),
+    user: person.id,
+    voucher,
+  });
 }
 
 export function setVat({ site }: Pick<Scene, "site">): Promise<unknown> {
   const due = site.chance.is(0.75) ? "payment" : "print";
-  return site.execute({ name: "set-vat", by: admin, vat: { due, permille: site.chance.pick([55, 100, 200]) } });
+  return site.execute({
+    name: "set-vat",
+    by: admin,
+    vat: { due, permille: site.chance.pick([55, 100, 200]) },
+  });
 }
 
 export const creditActions: readonly Action[] = [

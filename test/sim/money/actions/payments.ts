@@ -11,13 +11,22 @@ async function deliver(site: Site, event: ProviderEvent): Promise<void> {
   const { provider, events, chance } = site;
   const box = chance.pick(site.boxes);
   const isCutOff = !box.link.up;
-  if ((await box.request(({ payments }) => payments.receive(contract, provider.notificationOf(event)))) !== "heard") return;
+  if (
+    (await box.request(({ payments }) => payments.receive(contract, provider.notificationOf(event)))) !==
+    "heard"
+  )
+    return;
   const { order } = event.payment;
   site.auditor.observe({ kind: "acknowledgement", payment: order, change: event.change });
   if (isCutOff) events.count("notification at a box that was cut off");
   if (event.wasAcknowledged) events.count("notification repeated");
   if (site.now - event.at > 60 * dayMs) events.count("notification months late");
-  if (provider.events.some(({ payment, change, wasAcknowledged }) => payment.order === order && change > event.change && wasAcknowledged))
+  if (
+    provider.events.some(
+      ({ payment, change, wasAcknowledged }) =>
+        payment.order === order && change > event.change && wasAcknowledged,
+    )
+  )
     events.count("notification out of order");
   event.wasAcknowledged = true;
 }
@@ -33,7 +42,15 @@ export async function beginWebPayment({ site, box, person }: Scene): Promise<Pro
   if (person.neverPays) return undefined;
   const origin = "https://quoin.invalid";
   const amount = euros(site.chance.pick([2, 3, 5]));
-  const start = { user: person.id, contract, amount, origin, notified: origin, purpose: "Credit", language: "en" } as const;
+  const start = {
+    user: person.id,
+    contract,
+    amount,
+    origin,
+    notified: origin,
+    purpose: "Credit",
+    language: "en",
+  } as const;
   const begun = await box.request(({ payments }) => payments.act("begin", start));
   return begun && !isRefusal(begun) ? site.provider.openPage(begun.payment, person.id) : undefined;
 }
@@ -50,13 +67,19 @@ export async function payOnWeb(scene: Scene): Promise<void> {
 async function actAtBank({ site }: Scene): Promise<void> {
   const { chance, provider, events } = site;
   const isDisputed = ({ disputes }: ProviderPayment): boolean => disputes?.[0]?.status === "needs_response";
-  const candidates = provider.payments.filter((each) => each.end === "pending" || keptOf(each) > 0 || isDisputed(each));
+  const candidates = provider.payments.filter(
+    (each) => each.end === "pending" || keptOf(each) > 0 || isDisputed(each),
+  );
   if (candidates.length === 0) return;
   const payment = chance.pick(candidates);
   const [dispute] = payment.disputes ?? [];
   if (payment.end === "pending") {
     payment.end = chance.is(0.7) ? "paid" : "refused";
-    return announce(site, payment, `checkout.session.async_payment_${payment.end === "paid" ? "succeeded" : "failed"}`);
+    return announce(
+      site,
+      payment,
+      `checkout.session.async_payment_${payment.end === "paid" ? "succeeded" : "failed"}`,
+    );
   }
   if (dispute && isDisputed(payment)) {
     const verdict = chance.pick(["won", "lost"] as const);
@@ -68,7 +91,10 @@ async function actAtBank({ site }: Scene): Promise<void> {
     payment.disputes = [{ cents: keptOf(payment), status: "needs_response" }];
     return announce(site, payment, "charge.dispute.created");
   }
-  payment.refunds = [...(payment.refunds ?? []), { cents: Math.min(keptOf(payment), chance.pick([100, 500])), status: "succeeded" }];
+  payment.refunds = [
+    ...(payment.refunds ?? []),
+    { cents: Math.min(keptOf(payment), chance.pick([100, 500])), status: "succeeded" },
+  ];
   events.count("refund by the provider");
   return announce(site, payment, "charge.refunded");
 }

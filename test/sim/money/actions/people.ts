@@ -62,10 +62,16 @@ async function erase(scene: Scene, leaver?: Person): Promise<void> {
   const about = { by: admin, id: site.nextId("leaver"), user: user.id, reason: "SEPA" };
   if (own) await insist(scene, { name: "pay-out", ...about, amount: own });
   if (debt && site.chance.is(0.5))
-    await insist(scene, { name: "settle-debt", ...about, amount: debt, how: site.chance.pick(["paid", "written-off"] as const) });
+    await insist(scene, {
+      name: "settle-debt",
+      ...about,
+      amount: debt,
+      how: site.chance.pick(["paid", "written-off"] as const),
+    });
   const erasure = { user, by: admin, formerLogins: [], salt: "sim", now: site.now };
   const outcome = await box.request(({ accounting }) => erasePerson(accounting, erasure));
-  if (outcome && isRefusal(outcome) && outcome.refused !== "box-cut-off") site.events.count("erasure refused");
+  if (outcome && isRefusal(outcome) && outcome.refused !== "box-cut-off")
+    site.events.count("erasure refused");
 }
 
 /** A guest pays or is granted something, prints, and takes the rest as a voucher. */
@@ -74,7 +80,15 @@ async function visit({ site, box }: Scene): Promise<void> {
   const person: Person = { id: `u-${login}` as UserId, login };
   const scene = { site, box, person };
   const session = { hash: login, address: "", agent: "" };
-  const guest = { user: person.id, login, displayName: login, language: "en", index: login, digits: 6, session };
+  const guest = {
+    user: person.id,
+    login,
+    displayName: login,
+    language: "en",
+    index: login,
+    digits: 6,
+    session,
+  };
   const begun = await insist(scene, {
     name: "begin-visit",
     by: boxActor(box),
@@ -88,7 +102,14 @@ async function visit({ site, box }: Scene): Promise<void> {
   await print(scene);
   const voucher = site.nextId<string>("card");
   const batch = { id: "guests", title: "Guests" };
-  await insist(scene, { name: "give-voucher", by: actorOf(person), id: site.nextId("rest"), user: person.id, batch, voucher });
+  await insist(scene, {
+    name: "give-voucher",
+    by: actorOf(person),
+    id: site.nextId("rest"),
+    user: person.id,
+    batch,
+    voucher,
+  });
   site.vouchers.push(voucher);
 }
 

@@ -38,13 +38,26 @@ function nameActivity({ site, person }: Scene): string | undefined {
 async function sendDocument(scene: Scene): Promise<Document | undefined> {
   const { site, box, person } = scene;
   const { chance } = site;
-  const document = { job: site.nextId<JobId>("job"), sides: 1 + chance.below(6), isColor: chance.is(0.25), isTwoSided: chance.is(0.3) };
+  const document = {
+    job: site.nextId<JobId>("job"),
+    sides: 1 + chance.below(6),
+    isColor: chance.is(0.25),
+    isTwoSided: chance.is(0.3),
+  };
   const plain = newJob({ id: document.job, user: person.id, sides: 1, box: box.id, at: site.now });
-  const pages = Array.from({ length: document.sides }, () => ({ color: document.isColor, size: "a4" as const }));
+  const pages = Array.from({ length: document.sides }, () => ({
+    color: document.isColor,
+    size: "a4" as const,
+  }));
   const job: Job = {
     ...plain,
     ticket: { ...plainTicket, sides: document.isTwoSided ? "two-sided-long-edge" : "one-sided" },
-    document: { format: "application/pdf", bytes: 1, hash: "00", facts: pack({ pages, copiesInside: 1, engine: "sim" }) },
+    document: {
+      format: "application/pdf",
+      bytes: 1,
+      hash: "00",
+      facts: pack({ pages, copiesInside: 1, engine: "sim" }),
+    },
     ...defined({ activity: nameActivity(scene) }),
   };
   const outcome = await insist(scene, { name: "accept-job", by: boxActor(box), job });
@@ -73,9 +86,17 @@ async function awaitReservation({ site, box }: Scene, id: ReservationId): Promis
 /** Releases a document, and says whether paper came out. One print in five jams, unless it `isWhole`. */
 async function release(scene: Scene, document: Document, by: Actor, isWhole = false): Promise<boolean> {
   const { site, box } = scene;
-  const reserved = await box.execute({ name: "reserve", by, job: document.job, printer: hall, settler: box.id });
-  if (reserved && isRefusal(reserved) && reserved.refused === "quota-reached") site.events.count("release refused for a quota");
-  if (reserved === undefined || isRefusal(reserved) || !(await awaitReservation(scene, reserved.id))) return false;
+  const reserved = await box.execute({
+    name: "reserve",
+    by,
+    job: document.job,
+    printer: hall,
+    settler: box.id,
+  });
+  if (reserved && isRefusal(reserved) && reserved.refused === "quota-reached")
+    site.events.count("release refused for a quota");
+  if (reserved === undefined || isRefusal(reserved) || !(await awaitReservation(scene, reserved.id)))
+    return false;
   await site.clock.sleep(site.chance.below(6_000));
   const sides = isWhole || site.chance.is(0.8) ? document.sides : 1 + site.chance.below(document.sides);
   site.auditor.observe({ kind: "paper", ...paperOf(scene, document, sides) });
@@ -94,12 +115,22 @@ export async function print(scene: Scene): Promise<void> {
   if (!document) return;
   await scene.site.clock.sleep(scene.site.chance.below(2_000));
   if (await release(scene, document, actorOf(scene.person))) return;
-  await insist(scene, { name: "cancel-job", by: actorOf(scene.person), job: document.job, reason: "unwanted" });
+  await insist(scene, {
+    name: "cancel-job",
+    by: actorOf(scene.person),
+    job: document.job,
+    reason: "unwanted",
+  });
 }
 
 async function copy(scene: Scene): Promise<void> {
   const { site, box, person } = scene;
-  const document = { job: site.nextId<JobId>("copy"), sides: 1 + site.chance.below(4), isColor: site.chance.is(0.25), isTwoSided: false };
+  const document = {
+    job: site.nextId<JobId>("copy"),
+    sides: 1 + site.chance.below(4),
+    isColor: site.chance.is(0.25),
+    isTwoSided: false,
+  };
   site.auditor.observe({ kind: "paper", ...paperOf(scene, document, document.sides) });
   await report(scene, {
     name: "book-copies",
@@ -125,7 +156,15 @@ async function order(scene: Scene): Promise<void> {
   const about = { user: person.id, order: site.nextId<OrderId>("order") };
   const price = euros(site.chance.pick([0, 0.5, 0.5, 1]));
   const isAccepted =
-    succeeded(await insist(scene, { name: "place-order", by: actorOf(person), ...about, job: document.job, wish: { copies: 1 } })) &&
+    succeeded(
+      await insist(scene, {
+        name: "place-order",
+        by: actorOf(person),
+        ...about,
+        job: document.job,
+        wish: { copies: 1 },
+      }),
+    ) &&
     succeeded(await insist(scene, { name: "quote-order", by: admin, ...about, price })) &&
     succeeded(await insist(scene, { name: "answer-order", by: actorOf(person), ...about, price }));
   if (!isAccepted) return;

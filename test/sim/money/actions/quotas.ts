@@ -28,7 +28,11 @@ function pickUnits({ chance }: Site): Omit<Terms, "span"> {
   ]);
 }
 
-export function setQuota(site: Site, owner: QuotaOwner, terms: Terms = { ...pickUnits(site), span: pickSpan(site) }): Promise<unknown> {
+export function setQuota(
+  site: Site,
+  owner: QuotaOwner,
+  terms: Terms = { ...pickUnits(site), span: pickSpan(site) },
+): Promise<unknown> {
   const now = site.chance.is(0.5) ? { now: true as const } : {};
   return site.execute({ name: "set-quota", by: admin, quota: { owner, ...terms, zone, ...now } });
 }
@@ -39,7 +43,9 @@ const pickOwner = ({ site, person }: Scene): QuotaOwner =>
 function changeQuota(scene: Scene): Promise<unknown> {
   const { site } = scene;
   const owner = pickOwner(scene);
-  const before = site.office.ask({ name: "quotas" }).find((each) => each.owner.kind === owner.kind && each.owner.name === owner.name);
+  const before = site.office
+    .ask({ name: "quotas" })
+    .find((each) => each.owner.kind === owner.kind && each.owner.name === owner.name);
   if (!before) return setQuota(site, owner);
   const { limits, span } = before;
   const terms: Terms = { limits, span, ...(before.sheets ? { sheets: true } : {}) };

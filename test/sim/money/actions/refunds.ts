@@ -19,7 +19,11 @@ interface RefundSize {
 function pickSize({ chance }: Site, { charged, impressions, counted }: JobRow): RefundSize {
   const sides = Math.max(1, impressions, counted?.use.pages ?? 0);
   const pages = 1 + chance.below(sides);
-  const whole: RefundSize = { amount: charged, ...(charged === 0 ? { pages: sides } : {}), event: "whole refund" };
+  const whole: RefundSize = {
+    amount: charged,
+    ...(charged === 0 ? { pages: sides } : {}),
+    event: "whole refund",
+  };
   return chance.pick<RefundSize>([
     whole,
     whole,
@@ -32,7 +36,9 @@ function pickSize({ chance }: Site, { charged, impressions, counted }: JobRow): 
 
 async function refund(scene: Scene): Promise<void> {
   const { site } = scene;
-  const printed = site.ledger.rows.filter((row): row is JobRow => row.kind === "job" && row.ended !== "canceled");
+  const printed = site.ledger.rows.filter(
+    (row): row is JobRow => row.kind === "job" && row.ended !== "canceled",
+  );
   if (printed.length === 0) return;
   const ending = site.chance.pick(site.chance.is(0.7) ? printed.slice(-4) : printed);
   const { job, user, reservation = `job.${job}` as ReservationId } = ending;

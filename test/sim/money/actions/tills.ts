@@ -39,7 +39,15 @@ export async function takePayment(scene: TillScene): Promise<void> {
   if (person.neverPays) return;
   const till = { name, form: site.chance.is(0.25) ? "cheque" : "cash" } as const;
   const amount = euros(site.chance.pick([1, 2, 5]));
-  await insist(scene, { name: "top-up", by: admin, id: site.nextId("paid"), user: person.id, amount, reason: name, till });
+  await insist(scene, {
+    name: "top-up",
+    by: admin,
+    id: site.nextId("paid"),
+    user: person.id,
+    amount,
+    reason: name,
+    till,
+  });
 }
 
 async function takeBack(scene: TillScene): Promise<void> {
@@ -47,20 +55,39 @@ async function takeBack(scene: TillScene): Promise<void> {
   const payments = state.recent.filter(({ amount }) => amount > 0);
   if (payments.length === 0) return;
   const payment = site.chance.pick(payments).row;
-  await insist(scene, { name: "take-back", by: admin, id: takenBackOf(payment), till, payment, reason: "mistake" });
+  await insist(scene, {
+    name: "take-back",
+    by: admin,
+    id: takenBackOf(payment),
+    till,
+    payment,
+    reason: "mistake",
+  });
 }
 
 /** The next customer pays at once: a pay-out whose outcome is unknown may still be under way. */
 async function payOutCash(scene: TillScene): Promise<void> {
   const { site, box, person, till } = scene;
   const amount = partOf(site, ownMoneyAt(box, person.id));
-  await box.execute({ name: "pay-out-cash", by: admin, id: site.nextId("paid-out"), till, user: person.id, amount, reason: "asked" });
+  await box.execute({
+    name: "pay-out-cash",
+    by: admin,
+    id: site.nextId("paid-out"),
+    till,
+    user: person.id,
+    amount,
+    reason: "asked",
+  });
   await takePayment({ ...scene, person: site.chance.pick(site.people) });
 }
 
 function deposit(scene: TillScene): Promise<unknown> {
   const { site, till, state } = scene;
-  const amounts = { ...noAmounts, cash: money(Math.min(state.held.cash, euros(2))), cheque: state.held.cheque };
+  const amounts = {
+    ...noAmounts,
+    cash: money(Math.min(state.held.cash, euros(2))),
+    cheque: state.held.cheque,
+  };
   return insist(scene, { name: "empty-till", by: admin, id: site.nextId("deposit"), till, amounts });
 }
 

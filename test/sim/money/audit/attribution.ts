@@ -18,7 +18,11 @@ export class AttributionCheck implements Check {
       if (row.kind === "job") this.#checkRow(row, row.report?.department);
       if (row.kind === "charge") this.#checkRow(row, row.department);
       const charge = row.kind === "refund" && row.corrects ? this.#records.rows.get(row.corrects) : undefined;
-      if (row.kind === "refund" && charge?.kind === "charge" && (charge.department !== row.department || charge.activity !== row.activity))
+      if (
+        row.kind === "refund" &&
+        charge?.kind === "charge" &&
+        (charge.department !== row.department || charge.activity !== row.activity)
+      )
         this.#report(45, `refund ${row.id} counts to another department or activity than its charge`);
     }
   }
@@ -33,6 +37,9 @@ export class AttributionCheck implements Check {
     if (activity !== undefined && !checked.some(({ activities }) => activities.includes(activity)))
       this.#report(45, `row ${row.id} names the activity ${activity}, to which ${user} did not belong`);
     if (isPrinted && !checked.some((profile) => profile.department === department))
-      this.#report(45, `row ${row.id} names the department ${department}, and ${checked[0]?.department} was checked`);
+      this.#report(
+        45,
+        `row ${row.id} names the department ${department}, and ${checked[0]?.department} was checked`,
+      );
   }
 }

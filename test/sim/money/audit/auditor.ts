@@ -17,11 +17,15 @@ export class Auditor {
   readonly #checks: readonly Check[];
 
   constructor(now: () => number) {
-    const report: Report = (rule, text) => void this.findings.add(`${rule === "books" ? rule : `rule ${rule}`}: ${text}`);
+    const report: Report = (rule, text) =>
+      void this.findings.add(`${rule === "books" ? rule : `rule ${rule}`}: ${text}`);
     const records = new Records(now, report);
     const ownMoney = new OwnMoneyCheck(records, report);
     const payments = new WebPaymentCheck(now, report);
-    const obligations: Obligations = { debtOf: (user) => ownMoney.debtOf(user), hasOpenPayment: (user) => payments.hasOpenPayment(user) };
+    const obligations: Obligations = {
+      debtOf: (user) => ownMoney.debtOf(user),
+      hasOpenPayment: (user) => payments.hasOpenPayment(user),
+    };
     this.#checks = [
       records,
       ownMoney,

@@ -2,7 +2,16 @@
 // and never gives what a box that is cut off holds.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
-import { type Answer, type Ask, type Check, creditIn, moneyRows, type Observation, type Report, refusalOf } from "./observations.ts";
+import {
+  type Answer,
+  type Ask,
+  type Check,
+  creditIn,
+  moneyRows,
+  type Observation,
+  type Report,
+  refusalOf,
+} from "./observations.ts";
 import type { Records } from "./records.ts";
 
 /** Sums that other checks keep. */
@@ -33,13 +42,15 @@ export class ErasureAndTransferCheck implements Check {
     if (observation.command.name === "erase-user") this.#checkErasure(observation.command.user);
     for (const row of moneyRows(observation.rows)) {
       if (creditIn(row) < 0 && row.means === "transfer") this.#transferredAt.set(row.user, row.at);
-      if (creditIn(row) < 0 && (row.means === "reversal" || row.till?.act === "taken-back")) this.#reversedAt.set(row.user, row.at);
+      if (creditIn(row) < 0 && (row.means === "reversal" || row.till?.act === "taken-back"))
+        this.#reversedAt.set(row.user, row.at);
       if (row.suspense === "not-covered") this.#checkUncovered(row);
     }
   }
 
   atRest(ask: Ask): void {
-    for (const user of this.#records.logins.keys()) this.#shownOwn.set(user, ask({ name: "user-credit", user })?.own ?? 0);
+    for (const user of this.#records.logins.keys())
+      this.#shownOwn.set(user, ask({ name: "user-credit", user })?.own ?? 0);
   }
 
   #checkErasure(user: UserId): void {
@@ -55,7 +66,10 @@ export class ErasureAndTransferCheck implements Check {
     if (refusal === "browser-needed") return;
     const own = this.#shownOwn.get(command.user) ?? 0;
     if (command.amount <= own)
-      this.#report(44, `${command.user} cannot give ${command.amount} of ${own} while all boxes are linked: ${refusal}`);
+      this.#report(
+        44,
+        `${command.user} cannot give ${command.amount} of ${own} while all boxes are linked: ${refusal}`,
+      );
   }
 
   /** A print that its box had been lent the money for is covered, unless a reversal took that money. */

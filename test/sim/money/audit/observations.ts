@@ -73,14 +73,17 @@ export interface Check {
   atRest?(ask: Ask): void;
 }
 
-export const refusalOf = (outcome: Outcome): Refusal["refused"] | undefined => (outcome as Partial<Refusal>).refused;
+export const refusalOf = (outcome: Outcome): Refusal["refused"] | undefined =>
+  (outcome as Partial<Refusal>).refused;
 
 export const moneyRows = (rows: readonly Row[]): readonly MoneyRow[] =>
   rows.filter((row): row is MoneyRow => ["charge", "refund", "top-up", "adjustment"].includes(row.kind));
 
 /** Sum of a row's legs on one account. */
 export const legOn = (row: Row, account: string): number =>
-  "legs" in row ? row.legs.reduce((sum: number, leg) => sum + (leg.account === account ? leg.amount : 0), 0) : 0;
+  "legs" in row
+    ? row.legs.reduce((sum: number, leg) => sum + (leg.account === account ? leg.amount : 0), 0)
+    : 0;
 
 /** Change of the credit of a row's user. */
 export const creditIn = (row: MoneyRow): number => legOn(row, `user.${row.user}`);
@@ -88,4 +91,5 @@ export const creditIn = (row: MoneyRow): number => legOn(row, `user.${row.user}`
 /** Id of the command that left a row. */
 export const actOf = ({ id }: Row): string => id.slice(0, id.lastIndexOf("/"));
 
-export const sum = (amounts: Iterable<number>): number => [...amounts].reduce((total, amount) => total + amount, 0);
+export const sum = (amounts: Iterable<number>): number =>
+  [...amounts].reduce((total, amount) => total + amount, 0);

@@ -2,7 +2,15 @@
 // favour: the result is the most own money that any correct product can show or pay out.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
-import { type Ask, type Check, creditIn, legOn, moneyRows, type Observation, type Report } from "./observations.ts";
+import {
+  type Ask,
+  type Check,
+  creditIn,
+  legOn,
+  moneyRows,
+  type Observation,
+  type Report,
+} from "./observations.ts";
 import type { Records } from "./records.ts";
 
 class Pockets {
@@ -55,7 +63,10 @@ class Pockets {
 }
 
 const leavesTheAccount = (row: MoneyRow): boolean =>
-  row.means === "pay-out" || row.means === "transfer" || row.till?.act === "paid-out" || row.voucher !== undefined;
+  row.means === "pay-out" ||
+  row.means === "transfer" ||
+  row.till?.act === "paid-out" ||
+  row.voucher !== undefined;
 
 export class OwnMoneyCheck implements Check {
   readonly #pockets = new Map<UserId, Pockets>();
@@ -83,9 +94,12 @@ export class OwnMoneyCheck implements Check {
     for (const [user, { own, granted }] of this.#pockets) {
       const credit = ask({ name: "user-credit", user });
       const shownGranted = credit?.grants.reduce((total, { amount }) => total + amount, 0) ?? 0;
-      if (credit && credit.own > Math.max(0, own)) this.#report(38, `${user} is shown ${credit.own} of own money, and has ${own} at most`);
-      else if (shownGranted < granted) this.#report(38, `${granted - shownGranted} granted to ${user} went where only own money may go`);
-      if (own >= 0 || ask({ name: "user", id: user })?.closed === false || this.#records.erased.has(user)) continue;
+      if (credit && credit.own > Math.max(0, own))
+        this.#report(38, `${user} is shown ${credit.own} of own money, and has ${own} at most`);
+      else if (shownGranted < granted)
+        this.#report(38, `${granted - shownGranted} granted to ${user} went where only own money may go`);
+      if (own >= 0 || ask({ name: "user", id: user })?.closed === false || this.#records.erased.has(user))
+        continue;
       if (!debtors.some(({ id, amount }) => id === user && amount >= -own))
         this.#report(38, `${user} has left with a debt of ${-own}, which is not listed`);
     }
@@ -102,7 +116,10 @@ export class OwnMoneyCheck implements Check {
     else if (legOn(row, "adjustments") > 0) pockets.correct(-amount);
     else {
       if (amount < 0 && leavesTheAccount(row) && -amount > pockets.own)
-        this.#report(38, `row ${row.id} hands out ${-amount} of ${row.user}, who has ${pockets.own} of own money at most`);
+        this.#report(
+          38,
+          `row ${row.id} hands out ${-amount} of ${row.user}, who has ${pockets.own} of own money at most`,
+        );
       pockets.addOwn(amount);
     }
   }

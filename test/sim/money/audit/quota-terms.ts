@@ -13,7 +13,10 @@ function versionsAt(timeline: Timeline<Terms>, at: number): readonly Terms[] {
   return versions
     .filter(({ value }, i) => {
       const next = versions[i + 1];
-      return next === undefined || (i >= lastImmediate && value !== undefined && periodAt(value.span, next.from).end > at);
+      return (
+        next === undefined ||
+        (i >= lastImmediate && value !== undefined && periodAt(value.span, next.from).end > at)
+      );
     })
     .map(({ value }) => (value && Object.keys(value.limits).length > 0 ? value : undefined));
 }
@@ -23,7 +26,10 @@ export function termsAt({ quotas, profiles }: Records, owner: string, at: number
   const own = versionsAt(quotas.of(owner), at);
   if (!owner.startsWith("user:") || !own.includes(undefined)) return own;
   const groups = profiles.of(owner.slice("user:".length)).during(at, at);
-  return [...own.filter((terms) => terms !== undefined), ...groups.flatMap(({ group }) => versionsAt(quotas.of(`group:${group}`), at))];
+  return [
+    ...own.filter((terms) => terms !== undefined),
+    ...groups.flatMap(({ group }) => versionsAt(quotas.of(`group:${group}`), at)),
+  ];
 }
 
 /** Lists every version of an owner's quota that may have applied between `start` and `end`. */

@@ -27,11 +27,16 @@ interface PrintedJob {
   readonly refund: Refund | undefined;
 }
 
-export const measureOf = (unit: QuotaUnit, { sheets }: Pick<Quota, "sheets">): Measure => (unit === "pages" && sheets ? "sheets" : unit);
+export const measureOf = (unit: QuotaUnit, { sheets }: Pick<Quota, "sheets">): Measure =>
+  unit === "pages" && sheets ? "sheets" : unit;
 
 /** Copies beyond a person's credit may count with what was charged, or with their price. */
 function sizeOf({ paper, row }: PrintedJob, measure: Measure): Range {
-  if (measure === "amount") return { min: row?.charged ?? 0, max: row ? Math.max(row.charged, row.price ?? 0) : Number.POSITIVE_INFINITY };
+  if (measure === "amount")
+    return {
+      min: row?.charged ?? 0,
+      max: row ? Math.max(row.charged, row.price ?? 0) : Number.POSITIVE_INFINITY,
+    };
   const size = { pages: paper.sides, sheets: paper.sheets, color: paper.colorSides }[measure];
   return { min: size, max: size };
 }
@@ -52,7 +57,11 @@ function* jobsOf(records: Records, owner: string): Generator<PrintedJob> {
   for (const paper of records.paper.values()) {
     const ending = records.endings.get(paper.job);
     const row = ending?.ended === "canceled" ? undefined : ending;
-    const { start, end, isCutOff } = records.windows.get(paper.job) ?? { start: 0, end: records.now(), isCutOff: false };
+    const { start, end, isCutOff } = records.windows.get(paper.job) ?? {
+      start: 0,
+      end: records.now(),
+      isCutOff: false,
+    };
     const window = { start, end: Math.min(end, ending?.at ?? records.now()), isCutOff };
     const profiles = row
       ? [{ department: row.report?.department, activities: [row.activity] }]
@@ -61,7 +70,8 @@ function* jobsOf(records: Records, owner: string): Generator<PrintedJob> {
       `department:${department}`,
       ...activities.map((name) => `activity:${name}`),
     ]);
-    if (owner === `user:${paper.user}` || owners.includes(owner)) yield { paper, window, row, refund: records.refunds.get(paper.job) };
+    if (owner === `user:${paper.user}` || owners.includes(owner))
+      yield { paper, window, row, refund: records.refunds.get(paper.job) };
   }
 }
 
@@ -72,15 +82,22 @@ export function quotaUseOf(records: Records, owner: string, quota: Quota, unit: 
   const measure = measureOf(unit, quota);
   const earlier = termsDuring(records, owner, start, now);
   // After a change of period, all of the former period may still count.
-  const earliest = Math.min(start, ...earlier.flatMap((terms) => (terms ? [periodAt(terms.span, start).start] : [])));
+  const earliest = Math.min(
+    start,
+    ...earlier.flatMap((terms) => (terms ? [periodAt(terms.span, start).start] : [])),
+  );
   const resetAt = records.resets.get(owner) ?? Number.NEGATIVE_INFINITY;
-  const jobs = [...jobsOf(records, owner)].filter(({ window, row }) => Math.max(window.end, row?.at ?? now) >= earliest);
+  const jobs = [...jobsOf(records, owner)].filter(
+    ({ window, row }) => Math.max(window.end, row?.at ?? now) >= earliest,
+  );
   const parts = jobs.map((job): Range => {
     const { window, row, refund } = job;
     const size = sizeOf(job, measure);
     const refunded = refundedOf(job, measure);
     const takenFrom = window.isCutOff ? records.lastRestBefore(window.start) : window.start;
-    const wasLimited = termsDuring(records, owner, takenFrom, window.end).every((terms) => terms?.limits[unit] !== undefined);
+    const wasLimited = termsDuring(records, owner, takenFrom, window.end).every(
+      (terms) => terms?.limits[unit] !== undefined,
+    );
     const isCounted = row !== undefined && wasLimited && takenFrom >= start;
     const max = size.max - (isCounted ? refunded.min : 0);
     if (isCounted && takenFrom > resetAt) return { min: size.min - Math.min(size.min, refunded.max), max };
@@ -90,7 +107,8 @@ export function quotaUseOf(records: Records, owner: string, quota: Quota, unit: 
   return {
     min: Math.max(0, sum(parts.map(({ min }) => min))),
     max: sum(parts.map(({ max }) => max)),
-    hasChanged: termsDuring(records, owner, Math.min(now, ...jobs.map(({ window }) => window.start)), now).length > 1,
+    hasChanged:
+      termsDuring(records, owner, Math.min(now, ...jobs.map(({ window }) => window.start)), now).length > 1,
     hasRefundOrOrder: jobs.some(({ refund, paper }) => refund !== undefined || records.orders.has(paper.job)),
   };
 }

@@ -3,7 +3,14 @@
 import type { Quota, QuotaLine, QuotaOwner, QuotaUnit } from "../../../../daemon/domain/quota.ts";
 import type { ReservationAnswer } from "../../../../daemon/domain/reservation.ts";
 import { dateOf, periodAt } from "./calendar.ts";
-import { type Answer, type Ask, type Check, type Observation, type Report, refusalOf } from "./observations.ts";
+import {
+  type Answer,
+  type Ask,
+  type Check,
+  type Observation,
+  type Report,
+  refusalOf,
+} from "./observations.ts";
 import { type Terms, termsAt, termsDuring } from "./quota-terms.ts";
 import { measureOf, quotaUseOf } from "./quota-use.ts";
 import type { Records } from "./records.ts";
@@ -21,19 +28,27 @@ export class QuotaCheck implements Check {
   }
 
   observe(observation: Observation): void {
-    if (observation.kind === "answer" && !observation.isCutOff && !refusalOf(observation.outcome)) this.#checkRelease(observation);
+    if (observation.kind === "answer" && !observation.isCutOff && !refusalOf(observation.outcome))
+      this.#checkRelease(observation);
   }
 
   atRest(ask: Ask): void {
     const { logins, closed, guests, quotas } = this.#records;
-    const people = [...logins.keys()].filter((user) => !closed.has(user) && !guests.has(user)).map((user) => `user:${user}`);
+    const people = [...logins.keys()]
+      .filter((user) => !closed.has(user) && !guests.has(user))
+      .map((user) => `user:${user}`);
     for (const key of [...people, ...quotas.names.filter((name) => /^(department|activity):/.test(name))]) {
       const [kind, name] = key.split(":");
-      const lines = ask({ name: "quota-lines", owner: { kind, name } as QuotaOwner }).filter(({ owner }) => owner.kind === kind);
+      const lines = ask({ name: "quota-lines", owner: { kind, name } as QuotaOwner }).filter(
+        ({ owner }) => owner.kind === kind,
+      );
       const terms = termsAt(this.#records, key, this.#records.now());
       for (const line of lines) this.#checkLine(key, line, terms);
       for (const unit of units)
-        if (terms.every((each) => each?.limits[unit] !== undefined) && !lines.some((line) => unitOf(line) === unit))
+        if (
+          terms.every((each) => each?.limits[unit] !== undefined) &&
+          !lines.some((line) => unitOf(line) === unit)
+        )
           this.#report(42, `${key} has a quota of ${unit}, which is not shown`);
     }
   }
@@ -41,21 +56,32 @@ export class QuotaCheck implements Check {
   #checkLine(owner: string, line: QuotaLine, terms: readonly Terms[]): void {
     const unit = unitOf(line);
     const shown = `${line.limit} ${line.unit} a ${line.span}`;
-    const quota = terms.find((each) => each?.limits[unit] === line.limit && each.span === line.span && measureOf(unit, each) === line.unit);
+    const quota = terms.find(
+      (each) =>
+        each?.limits[unit] === line.limit && each.span === line.span && measureOf(unit, each) === line.unit,
+    );
     if (!quota) return this.#report(42, `${owner} is shown ${shown}, which are not the terms of their quota`);
     const next = dateOf(periodAt(quota.span, this.#records.now()).end);
-    if (line.next !== next) this.#report(42, `the ${shown} of ${owner} begin anew on ${line.next}, not on ${next}`);
-    if (line.used < 0 || line.left > line.limit) return this.#report(41, `${owner} has ${line.left} left of ${shown}`);
+    if (line.next !== next)
+      this.#report(42, `the ${shown} of ${owner} begin anew on ${line.next}, not on ${next}`);
+    if (line.used < 0 || line.left > line.limit)
+      return this.#report(41, `${owner} has ${line.left} left of ${shown}`);
     const { min, max, hasChanged, hasRefundOrOrder } = quotaUseOf(this.#records, owner, quota, unit);
     if (line.used >= min && line.used <= max) return;
     const rule = hasChanged ? 42 : hasRefundOrOrder ? 41 : 45;
-    this.#report(rule, `${owner} is shown ${line.used} used of ${shown}, paper and rows say ${min === max ? min : `${min} to ${max}`}`);
+    this.#report(
+      rule,
+      `${owner} is shown ${line.used} used of ${shown}, paper and rows say ${min === max ? min : `${min} to ${max}`}`,
+    );
   }
 
   /** A release that a voter allowed fits into the person's own quota, by one of the terms that may hold. */
   #checkRelease({ command, outcome, sentAt }: Answer): void {
     const records = this.#records;
-    const user = command.name === "reserve" && !records.orders.has(command.job) ? records.owners.get(command.job) : undefined;
+    const user =
+      command.name === "reserve" && !records.orders.has(command.job)
+        ? records.owners.get(command.job)
+        : undefined;
     if (user === undefined || records.guests.has(user)) return;
     const owner = `user:${user}`;
     const { impressions, impressionsColor, sheets, total } = (outcome as ReservationAnswer).quote;
@@ -64,7 +90,12 @@ export class QuotaCheck implements Check {
       const exceeds = (quota: Quota | undefined): boolean => {
         const limit = quota?.limits[unit];
         const size = quota ? sizes[measureOf(unit, quota)] : 0;
-        return quota !== undefined && limit !== undefined && size > 0 && quotaUseOf(records, owner, quota, unit).min + size > limit;
+        return (
+          quota !== undefined &&
+          limit !== undefined &&
+          size > 0 &&
+          quotaUseOf(records, owner, quota, unit).min + size > limit
+        );
       };
       const wasBookedMeanwhile = records.lastEndingAt >= sentAt;
       if (!wasBookedMeanwhile && termsDuring(records, owner, sentAt, records.now()).every(exceeds))

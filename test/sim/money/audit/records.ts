@@ -4,7 +4,16 @@ import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { JobRow, Row } from "../../../../daemon/domain/ledger.ts";
 import type { Quota } from "../../../../daemon/domain/quota.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
-import { type Ask, type Check, creditIn, type Observation, type Paper, type Report, refusalOf, sum } from "./observations.ts";
+import {
+  type Ask,
+  type Check,
+  creditIn,
+  type Observation,
+  type Paper,
+  type Report,
+  refusalOf,
+  sum,
+} from "./observations.ts";
 import { Timeline, Timelines } from "./timeline.ts";
 
 export interface Profile {
@@ -72,7 +81,11 @@ export class Records implements Check {
   observe(observation: Observation): void {
     if (observation.kind === "paper") this.paper.set(observation.job, observation);
     if (observation.kind === "request") this.#openWindow(observation.command, observation.knownAt);
-    if (observation.kind === "answer" && observation.command.name === "reserve" && !refusalOf(observation.outcome)) {
+    if (
+      observation.kind === "answer" &&
+      observation.command.name === "reserve" &&
+      !refusalOf(observation.outcome)
+    ) {
       const { command, knownAt, isCutOff } = observation;
       const start = Math.min(knownAt, this.orders.get(command.job) ?? knownAt);
       this.windows.set(command.job, { start, end: this.now(), isCutOff });
@@ -91,14 +104,16 @@ export class Records implements Check {
     this.#restTimes.push(this.now());
     for (const user of this.logins.keys()) {
       const shown = ask({ name: "user-credit", user })?.balance ?? 0;
-      if (shown !== this.balanceOf(user)) this.#report("books", `${user} is shown ${shown}, the rows say ${this.balanceOf(user)}`);
+      if (shown !== this.balanceOf(user))
+        this.#report("books", `${user} is shown ${shown}, the rows say ${this.balanceOf(user)}`);
     }
   }
 
   /** An order is checked at some time between its placing and its print, a copy between its first report and its row. */
   #openWindow(command: Command, knownAt: number): void {
     if (command.name === "place-order") this.orders.set(command.job, knownAt);
-    if (command.name === "accept-job" && command.job.sender.user) this.owners.set(command.job.id, command.job.sender.user);
+    if (command.name === "accept-job" && command.job.sender.user)
+      this.owners.set(command.job.id, command.job.sender.user);
     if (command.name === "begin-visit") {
       this.logins.set(command.user, command.login);
       this.guests.add(command.user);
@@ -115,19 +130,27 @@ export class Records implements Check {
       this.lastEndingAt = this.now();
     }
     if (row.kind === "refund" && row.job)
-      this.refunds.set(row.job, { at: row.at, amount: creditIn(row), pages: "pages" in command ? command.pages : undefined });
+      this.refunds.set(row.job, {
+        at: row.at,
+        amount: creditIn(row),
+        pages: "pages" in command ? command.pages : undefined,
+      });
     if (!("legs" in row)) return;
-    if (sum(row.legs.map(({ amount }) => amount)) !== 0) this.#report("books", `row ${row.id} does not sum to zero`);
+    if (sum(row.legs.map(({ amount }) => amount)) !== 0)
+      this.#report("books", `row ${row.id} does not sum to zero`);
     for (const { account, amount, balance } of row.legs) {
       const after = (this.#balances.get(account) ?? 0) + amount;
       this.#balances.set(account, after);
-      if (balance !== undefined && balance !== after) this.#report("books", `row ${row.id} shows ${balance} on ${account}, not ${after}`);
+      if (balance !== undefined && balance !== after)
+        this.#report("books", `row ${row.id} shows ${balance} on ${account}, not ${after}`);
     }
   }
 
   #applySetting(command: Command, at: number): void {
-    if (command.name === "set-vat") this.paymentVat.set(at, command.vat.due === "payment" ? command.vat.permille : 0);
-    if (command.name === "set-quota") this.quotas.of(`${command.quota.owner.kind}:${command.quota.owner.name}`).set(at, command.quota);
+    if (command.name === "set-vat")
+      this.paymentVat.set(at, command.vat.due === "payment" ? command.vat.permille : 0);
+    if (command.name === "set-quota")
+      this.quotas.of(`${command.quota.owner.kind}:${command.quota.owner.name}`).set(at, command.quota);
     if (command.name === "reset-quota") this.resets.set(`${command.owner.kind}:${command.owner.name}`, at);
     if (command.name === "set-quota" || command.name === "change-user") this.changeTimes.push(at);
     if (command.name === "set-grant-plan") this.plans.of(command.group).set(at, command.plan);

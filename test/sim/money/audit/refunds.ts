@@ -3,7 +3,16 @@
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
 import { dayMs } from "./calendar.ts";
-import { type Answer, type Check, creditIn, moneyRows, type Observation, type Paper, type Report, refusalOf } from "./observations.ts";
+import {
+  type Answer,
+  type Check,
+  creditIn,
+  moneyRows,
+  type Observation,
+  type Paper,
+  type Report,
+  refusalOf,
+} from "./observations.ts";
 import { termsDuring } from "./quota-terms.ts";
 import type { Records } from "./records.ts";
 
@@ -39,15 +48,19 @@ export class RefundCheck implements Check {
     if (this.#records.paper.get(row.job ?? "")?.user !== row.user)
       this.#report(41, `refund ${row.id} goes to ${row.user}, who did not pay`);
     else if (amount > refundable) this.#report(41, `refund ${row.id} gives ${amount} back of ${refundable}`);
-    else if ("amount" in command && command.amount !== amount) this.#report(41, `refund ${row.id} gives ${amount}, not ${command.amount}`);
+    else if ("amount" in command && command.amount !== amount)
+      this.#report(41, `refund ${row.id} gives ${amount}, not ${command.amount}`);
     this.#refundable.set(key, refundable - amount);
   }
 
   #checkAnswer({ command, outcome }: Answer): void {
     const refusal = refusalOf(outcome);
-    if (command.name === "answer-order" && !refusal) this.#accepted.add(command.order).add((outcome as { job: string }).job);
-    const subject = command.name === "finish-order" ? command.order : command.name === "reserve" ? command.job : "";
-    if (refusal === "quota-reached" && this.#accepted.has(subject)) this.#report(41, `${subject} was accepted, and is refused for a quota`);
+    if (command.name === "answer-order" && !refusal)
+      this.#accepted.add(command.order).add((outcome as { job: string }).job);
+    const subject =
+      command.name === "finish-order" ? command.order : command.name === "reserve" ? command.job : "";
+    if (refusal === "quota-reached" && this.#accepted.has(subject))
+      this.#report(41, `${subject} was accepted, and is refused for a quota`);
     if (command.name === "refund" && refusal && !refusalsOfBoxes.has(refusal) && this.#isDue(command))
       this.#report(41, `a refund of ${command.amount} for ${command.reservation} is refused as ${refusal}`);
   }
@@ -56,9 +69,19 @@ export class RefundCheck implements Check {
   #isDue({ reservation, user, amount, pages }: Command<"refund">): boolean {
     const { paper, refunds, erased } = this.#records;
     const printed = reservation.split(".").flatMap((part) => paper.get(part) ?? [])[0];
-    if (printed?.user !== user || refunds.has(printed.job) || erased.has(user) || this.#isForgottenGuest(printed)) return false;
+    if (
+      printed?.user !== user ||
+      refunds.has(printed.job) ||
+      erased.has(user) ||
+      this.#isForgottenGuest(printed)
+    )
+      return false;
     if (pages !== undefined && this.#hasNoPages(printed)) return false;
-    return amount <= (this.#refundable.get(`${printed.job} ${user}`) ?? 0) && (pages ?? 0) <= printed.sides && amount + (pages ?? 0) > 0;
+    return (
+      amount <= (this.#refundable.get(`${printed.job} ${user}`) ?? 0) &&
+      (pages ?? 0) <= printed.sides &&
+      amount + (pages ?? 0) > 0
+    );
   }
 
   /** The empty account of a guest is deleted after two months. */
@@ -71,7 +94,12 @@ export class RefundCheck implements Check {
   #hasNoPages({ job, user }: Paper): boolean {
     const records = this.#records;
     const ending = records.endings.get(job);
-    const terms = termsDuring(records, `user:${user}`, records.windows.get(job)?.start ?? 0, ending?.at ?? records.now());
+    const terms = termsDuring(
+      records,
+      `user:${user}`,
+      records.windows.get(job)?.start ?? 0,
+      ending?.at ?? records.now(),
+    );
     return ending?.impressions === 0 && terms.some((quota) => quota?.limits.pages === undefined);
   }
 }

@@ -3,7 +3,16 @@ import type { GrantPlan } from "../../../../daemon/domain/grant-plan.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import { dateOf, type Period, periodAt } from "./calendar.ts";
-import { actOf, type Check, creditIn, legOn, moneyRows, type Observation, type Report, sum } from "./observations.ts";
+import {
+  actOf,
+  type Check,
+  creditIn,
+  legOn,
+  moneyRows,
+  type Observation,
+  type Report,
+  sum,
+} from "./observations.ts";
 import type { Records } from "./records.ts";
 
 type Plan = Omit<GrantPlan, "group"> | undefined;
@@ -23,11 +32,17 @@ interface Instalment {
  * Least part of an instalment that is for the days of a period. One for a longer time is spread evenly over its days, in whole cents,
  * unless it `mayBeCut`: the part that a person kept may stand for any of them.
  */
-function shareIn({ start, end }: Period, { at, periods, amount, returned }: Instalment, mayBeCut: boolean): number {
+function shareIn(
+  { start, end }: Period,
+  { at, periods, amount, returned }: Instalment,
+  mayBeCut: boolean,
+): number {
   const shares = periods.map((period) => {
     if (period.start >= start && period.end <= end) return amount - returned;
     const overlap = Math.min(end, period.end) - Math.max(start, periodAt("day", at).start);
-    return mayBeCut || overlap <= 0 ? 0 : Math.floor((amount * overlap) / (period.end - period.start) / cent) * cent;
+    return mayBeCut || overlap <= 0
+      ? 0
+      : Math.floor((amount * overlap) / (period.end - period.start) / cent) * cent;
   });
   return Math.min(amount, ...shares);
 }
@@ -45,7 +60,12 @@ export class RegularGrantCheck implements Check {
   observe(observation: Observation): void {
     if (observation.kind !== "booking") return;
     for (const row of moneyRows(observation.rows))
-      if (legOn(row, "grants") !== 0 && actOf(row) !== observation.command.id && !this.#records.guests.has(row.user)) this.#post(row);
+      if (
+        legOn(row, "grants") !== 0 &&
+        actOf(row) !== observation.command.id &&
+        !this.#records.guests.has(row.user)
+      )
+        this.#post(row);
   }
 
   atRest(): void {
@@ -55,12 +75,16 @@ export class RegularGrantCheck implements Check {
       if (closed.has(user) || guests.has(user)) continue;
       const instalments = this.#instalments.get(user) ?? [];
       // Under a later plan an instalment may have become one for a longer period.
-      const mayLastUntil = ({ at }: Instalment): number => Math.max(...periodsOf(this.#plansOf(user, at, now), at).map(({ end }) => end));
+      const mayLastUntil = ({ at }: Instalment): number =>
+        Math.max(...periodsOf(this.#plansOf(user, at, now), at).map(({ end }) => end));
       const lacks = (plan: Plan): boolean => {
-        const running = plan ? instalments.filter((each) => mayLastUntil(each) > periodAt(plan.span, now).start) : [];
+        const running = plan
+          ? instalments.filter((each) => mayLastUntil(each) > periodAt(plan.span, now).start)
+          : [];
         return plan !== undefined && sum(running.map(({ amount }) => amount)) < plan.amount;
       };
-      if (this.#plansOf(user, now, now).every(lacks)) this.#report(42, `${user} has not been given the regular grant of their group`);
+      if (this.#plansOf(user, now, now).every(lacks))
+        this.#report(42, `${user} has not been given the regular grant of their group`);
     }
   }
 
@@ -74,7 +98,9 @@ export class RegularGrantCheck implements Check {
         const { versions } = plans.of(group);
         return versions.flatMap(({ value }, i) => {
           const replacedAt = versions[i + 1]?.from ?? end;
-          return replacedAt >= start || (value && periodAt(value.span, replacedAt).end > start) ? [value] : [];
+          return replacedAt >= start || (value && periodAt(value.span, replacedAt).end > start)
+            ? [value]
+            : [];
         });
       });
   }
@@ -84,20 +110,29 @@ export class RegularGrantCheck implements Check {
     this.#instalments.set(row.user, instalments);
     const { at } = row;
     if (creditIn(row) < 0)
-      return takeBack(instalments, sum((row.grants ?? []).filter(({ next }) => next > dateOf(at)).map(({ amount }) => amount)));
+      return takeBack(
+        instalments,
+        sum((row.grants ?? []).filter(({ next }) => next > dateOf(at)).map(({ amount }) => amount)),
+      );
     // The row of a journal bears the time at which its box acted.
     const plans = this.#plansOf(row.user, at, this.#records.now()).filter((plan) => plan !== undefined);
     instalments.push({ at, periods: periodsOf(plans, at), amount: creditIn(row), returned: 0 });
     // A plan whose grants add up ends them with the year, and can take the place of a yearly grant without a row.
     const mayBeCut = ({ at: since }: Instalment): boolean =>
-      instalments.some((each) => each.at >= since && each.returned > 0) || this.#plansOf(row.user, since, at).some((plan) => plan?.adds);
-    const givenIn = (period: Period): number => sum(instalments.map((each) => shareIn(period, each, mayBeCut(each))));
+      instalments.some((each) => each.at >= since && each.returned > 0) ||
+      this.#plansOf(row.user, since, at).some((plan) => plan?.adds);
+    const givenIn = (period: Period): number =>
+      sum(instalments.map((each) => shareIn(period, each, mayBeCut(each))));
     if (plans.every(({ span, amount }) => givenIn(periodAt(span, at)) > amount))
-      this.#report(42, `row ${row.id} grants ${row.user} more for the same days than the plan of their group`);
+      this.#report(
+        42,
+        `row ${row.id} grants ${row.user} more for the same days than the plan of their group`,
+      );
   }
 }
 
-const periodsOf = (plans: readonly Plan[], at: number): readonly Period[] => plans.map((plan) => periodAt(plan?.span ?? "day", at));
+const periodsOf = (plans: readonly Plan[], at: number): readonly Period[] =>
+  plans.map((plan) => periodAt(plan?.span ?? "day", at));
 
 /** Takes an amount off the newest instalments. */
 function takeBack(instalments: readonly Instalment[], amount: number): void {

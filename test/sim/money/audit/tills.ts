@@ -3,7 +3,16 @@
 import type { Row } from "../../../../daemon/domain/ledger.ts";
 import type { Till, TillLine } from "../../../../daemon/domain/till.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
-import { type Answer, actOf, type Check, legOn, type Observation, type Report, refusalOf, sum } from "./observations.ts";
+import {
+  type Answer,
+  actOf,
+  type Check,
+  legOn,
+  type Observation,
+  type Report,
+  refusalOf,
+  sum,
+} from "./observations.ts";
 
 type LineRow = Row & { readonly till: TillLine };
 
@@ -47,7 +56,8 @@ export class TillCheck implements Check {
   }
 
   observe(observation: Observation): void {
-    if (observation.kind === "request" && observation.command.id) this.#commands.set(observation.command.id, observation.command);
+    if (observation.kind === "request" && observation.command.id)
+      this.#commands.set(observation.command.id, observation.command);
     if (observation.kind === "answer" && !refusalOf(observation.outcome)) this.#noteAnswer(observation);
     if (observation.kind !== "booking") return;
     if (observation.command.name === "set-till") this.#move(observation.command.till);
@@ -59,9 +69,11 @@ export class TillCheck implements Check {
 
   atRest(): void {
     for (const [receipt, act] of this.#onPaper)
-      if (this.#inLedger.get(receipt) !== act) this.#report(40, `receipt ${receipt} was handed out for ${act}, and no row says so`);
+      if (this.#inLedger.get(receipt) !== act)
+        this.#report(40, `receipt ${receipt} was handed out for ${act}, and no row says so`);
     for (const act of this.#confirmed)
-      if (!this.#booked.has(act)) this.#report(40, `${this.#commands.get(act)?.name} ${act} was confirmed, and is in no line`);
+      if (!this.#booked.has(act))
+        this.#report(40, `${this.#commands.get(act)?.name} ${act} was confirmed, and is in no line`);
   }
 
   #noteAnswer({ command: { name, id }, outcome }: Answer): void {
@@ -78,7 +90,12 @@ export class TillCheck implements Check {
   }
 
   #drawer(till: string): Drawer {
-    const drawer = this.#drawers.get(till) ?? { lines: [], content: { cash: 0, total: 0 }, byBox: new Map(), wasCounted: false };
+    const drawer = this.#drawers.get(till) ?? {
+      lines: [],
+      content: { cash: 0, total: 0 },
+      byBox: new Map(),
+      wasCounted: false,
+    };
     this.#drawers.set(till, drawer);
     return drawer;
   }
@@ -89,9 +106,12 @@ export class TillCheck implements Check {
     if (line !== lines.length + 1) this.#report(40, `line ${line} of ${name} follows line ${lines.length}`);
     lines.push(row.till);
     if (receipt !== undefined) this.#useNumber(this.#inLedger, receipt, actOf(row));
-    if (legOn(row, `till.${name}`) !== -totalOf(row.till)) this.#report(40, `line ${line} of ${name} moves another amount than its row`);
+    if (legOn(row, `till.${name}`) !== -totalOf(row.till))
+      this.#report(40, `line ${line} of ${name} moves another amount than its row`);
     if (!closing) return;
-    const amounts = lines.slice(closing.first - 1, closing.last).flatMap((each) => (each.receipt === undefined ? [] : [totalOf(each)]));
+    const amounts = lines
+      .slice(closing.first - 1, closing.last)
+      .flatMap((each) => (each.receipt === undefined ? [] : [totalOf(each)]));
     if (closing.receipts !== amounts.length || closing.taken - closing.back !== sum(amounts))
       this.#report(40, `the closing in line ${line} of ${name} does not have the sums of its lines`);
   }
@@ -122,7 +142,9 @@ export class TillCheck implements Check {
     const surplus = sum(own.map((row) => legOn(row, "till-differences")));
     const fits = (before: Content): boolean => {
       if (command?.name === "close-till")
-        return surplus === sum(Object.values(command.counted)) - before.total && add(before).total === command.left;
+        return (
+          surplus === sum(Object.values(command.counted)) - before.total && add(before).total === command.left
+        );
       if (command?.name !== "open-till") return true;
       // The accountant gives the first float, and that of an empty drawer.
       const isDifference = drawer.wasCounted && before.cash > 0;

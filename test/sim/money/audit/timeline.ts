@@ -29,7 +29,9 @@ export class Timeline<T> {
   /** Values that held at some moment between two times, both included. */
   during(start: number, end: number): readonly T[] {
     const all = this.#versions;
-    return all.filter(({ from }, i) => from <= end && (all[i + 1]?.from ?? Number.POSITIVE_INFINITY) >= start).map(({ value }) => value);
+    return all
+      .filter(({ from }, i) => from <= end && (all[i + 1]?.from ?? Number.POSITIVE_INFINITY) >= start)
+      .map(({ value }) => value);
   }
 }
 

@@ -1,6 +1,14 @@
 // Rule 39: every row of money in carries VAT by the rule of its day, and a reversal takes the rate of the row that it names.
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
-import { actOf, type Check, creditIn, legOn, moneyRows, type Observation, type Report } from "./observations.ts";
+import {
+  actOf,
+  type Check,
+  creditIn,
+  legOn,
+  moneyRows,
+  type Observation,
+  type Report,
+} from "./observations.ts";
 import type { Records } from "./records.ts";
 
 const rateOf = (row: MoneyRow): number => row.vat?.permille ?? 0;
@@ -22,7 +30,8 @@ export class VatCheck implements Check {
   observe(observation: Observation): void {
     if (observation.kind === "request") {
       const { command, knownAt } = observation;
-      if (command.name === "top-up" && command.id && !this.#knownAt.has(command.id)) this.#knownAt.set(command.id, knownAt);
+      if (command.name === "top-up" && command.id && !this.#knownAt.has(command.id))
+        this.#knownAt.set(command.id, knownAt);
     }
     if (observation.kind !== "booking") return;
     for (const row of moneyRows(observation.rows)) {
@@ -42,7 +51,10 @@ export class VatCheck implements Check {
   }
 
   #ratesOf(row: MoneyRow, isLate: boolean): readonly number[] {
-    return this.#records.paymentVat.during(isLate ? (this.#knownAt.get(actOf(row)) ?? row.at) : row.at, row.at);
+    return this.#records.paymentVat.during(
+      isLate ? (this.#knownAt.get(actOf(row)) ?? row.at) : row.at,
+      row.at,
+    );
   }
 
   /** A charge may be taxed in part only: credit that bore VAT when it was paid in bears none again. */
@@ -57,10 +69,19 @@ export class VatCheck implements Check {
     else if (taxed !== 0) this.#expect(refund, [rateOf(charge)], `the rate of ${charge.id}`, -taxed);
   }
 
-  #expect(row: MoneyRow, rates: readonly number[], why: string, gross = creditIn(row) + legOn(row, "suspense")): void {
+  #expect(
+    row: MoneyRow,
+    rates: readonly number[],
+    why: string,
+    gross = creditIn(row) + legOn(row, "suspense"),
+  ): void {
     const rate = rateOf(row);
     if (gross === 0) return;
-    if (!rates.includes(rate)) return this.#report(39, `row ${row.id} carries ${rate} ‰ of VAT, and ${why} is ${rates.join(" or ")} ‰`);
+    if (!rates.includes(rate))
+      return this.#report(
+        39,
+        `row ${row.id} carries ${rate} ‰ of VAT, and ${why} is ${rates.join(" or ")} ‰`,
+      );
     if (!row.vat) return;
     const { net, amount } = row.vat;
     if (net + amount !== gross || Math.abs(amount - (gross * rate) / (1000 + rate)) > 1)

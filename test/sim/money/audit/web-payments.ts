@@ -1,6 +1,14 @@
 // Rule 43: a notification that was answered with 200 is booked or is a finding, however late it came, and nothing is credited twice.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { type Ask, type Check, creditIn, moneyRows, type Observation, type ProviderEntry, type Report } from "./observations.ts";
+import {
+  type Ask,
+  type Check,
+  creditIn,
+  moneyRows,
+  type Observation,
+  type ProviderEntry,
+  type Report,
+} from "./observations.ts";
 
 interface PaymentHistory {
   /** Oldest first. */
@@ -37,7 +45,10 @@ export class WebPaymentCheck implements Check {
       const history = this.#history(row.payment);
       history.credited += creditIn(row);
       if (!history.changes.some(({ user, kept }) => user === row.user && kept === history.credited))
-        this.#report(43, `row ${row.id} leaves ${row.user} ${history.credited} of a payment, which its provider never did`);
+        this.#report(
+          43,
+          `row ${row.id} leaves ${row.user} ${history.credited} of a payment, which its provider never did`,
+        );
     }
   }
 
@@ -47,7 +58,10 @@ export class WebPaymentCheck implements Check {
     for (const [payment, { changes, acknowledged, credited }] of this.#payments) {
       const since = changes.slice(acknowledged).map(({ kept }) => kept);
       if (!since.includes(credited) && !findings.some((finding) => finding.payment === payment))
-        this.#report(43, `${payment} stands with ${credited} in the books, was notified with ${since[0]}, and is no finding`);
+        this.#report(
+          43,
+          `${payment} stands with ${credited} in the books, was notified with ${since[0]}, and is no finding`,
+        );
     }
   }
 

@@ -29,7 +29,9 @@ import { conversionFor } from "./made.ts";
 const able = { makeModel: "", color: true, duplex: true, copies: 99, media: [], askedAt: 1 };
 const sent: Evidence = { source: "ipp", final: "completed", impressions: 2, sent: true };
 
-test("an iPhone's raster comes out of a printer of PCL, and of one of PDF without Ghostscript", { skip: needs("gs") }, async (t) => {
+test("an iPhone's raster comes out of a printer of PCL, and of one of PDF without Ghostscript", {
+  skip: needs("gs"),
+}, async (t) => {
   const inspection = createInspection({ clock: systemClock, log: quietLog });
   t.after(() => inspection.close());
   const conversion = await conversionFor(t);
@@ -37,17 +39,29 @@ test("an iPhone's raster comes out of a printer of PCL, and of one of PDF withou
   assert.ok(facts);
   const came: { order: PrintOrder; start: string }[] = [];
   const print = async (formats: string[], engines: readonly Engine[], color: "auto" | "monochrome") => {
-    const ask = ({ name }: { name: string }) => (name === "engines" ? engines : { capabilities: { ...able, formats } });
-    const deliver = makeFirst({ accounting: { ask: ask as never }, conversion, toPdf: inspection.toPdf, log: quietLog }, async (order) => {
-      for await (const piece of order.document()) {
-        came.push({ order, start: Buffer.from(piece).toString("latin1", 0, 8) });
-        break;
-      }
-      return sent;
-    });
-    const order = { ...orderOf(2), format: "image/urf" as const, bytes: statSync(path).size, document: () => createReadStream(path) };
+    const ask = ({ name }: { name: string }) =>
+      name === "engines" ? engines : { capabilities: { ...able, formats } };
+    const deliver = makeFirst(
+      { accounting: { ask: ask as never }, conversion, toPdf: inspection.toPdf, log: quietLog },
+      async (order) => {
+        for await (const piece of order.document()) {
+          came.push({ order, start: Buffer.from(piece).toString("latin1", 0, 8) });
+          break;
+        }
+        return sent;
+      },
+    );
+    const order = {
+      ...orderOf(2),
+      format: "image/urf" as const,
+      bytes: statSync(path).size,
+      document: () => createReadStream(path),
+    };
     const reservation = { ticket: { ...plainTicket, color }, facts: pack(facts), printer: "hall" };
-    return deliver(order, { id: "j" } as never, reservation as never, { ...follow(), left: new AbortController().signal });
+    return deliver(order, { id: "j" } as never, reservation as never, {
+      ...follow(),
+      left: new AbortController().signal,
+    });
   };
   await print(["application/vnd.hp-PCL"], ["rasters", "ghostscript"], "monochrome");
   await print(["application/pdf"], ["rasters"], "auto");
@@ -59,20 +73,39 @@ test("an iPhone's raster comes out of a printer of PCL, and of one of PDF withou
 test("a document that cannot be made leaves its job held and its owner's money alone, and says why in their language", async () => {
   const { world, hold, deps } = fakeBox(new ManualClock());
   const operator = { kind: "operator", name: "test" } as const;
-  const [ann, hall] = ["u-ann" as UserId, "hall" as PrinterName];
-  world.must({ name: "set-price", by: operator, profile: { name: "default" as never, mono: money(500), color: money(2000), sizes: {} } });
+  const ann = "u-ann" as UserId;
+  const hall = "hall" as PrinterName;
+  world.must({
+    name: "set-price",
+    by: operator,
+    profile: { name: "default" as never, mono: money(500), color: money(2000), sizes: {} },
+  });
   world.must({ name: "set-printer", by: operator, printer: hall, uri: "ipp://hall/ipp/print" });
   const capabilities = { ...able, formats: ["image/pwg-raster"] };
   world.must({ name: "report-printer", by: { kind: "box", name: box }, printer: hall, capabilities });
-  const queue = { name: "main" as QueueName, mode: "pull", printers: [hall], leastStrength: "named", tell: "auto" } as const;
+  const queue = {
+    name: "main" as QueueName,
+    mode: "pull",
+    printers: [hall],
+    leastStrength: "named",
+    tell: "auto",
+  } as const;
   world.must({ name: "set-queue", by: operator, makeDefault: true, queue });
   world.must({ name: "add-user", by: operator, user: ann, login: "ann", displayName: "Ann", limited: true });
-  world.must({ name: "top-up", by: operator, id: "c-1" as never, user: ann, amount: money(50_000), reason: "cash" });
+  world.must({
+    name: "top-up",
+    by: operator,
+    id: "c-1" as never,
+    user: ann,
+    amount: money(50_000),
+    reason: "cash",
+  });
   const job = hold("letter", ann);
 
   const accounting: typeof deps.accounting = {
     ...deps.accounting,
-    ask: ((query: { name: string }) => (query.name === "engines" ? ["ghostscript"] : deps.accounting.ask(query as never))) as never,
+    ask: ((query: { name: string }) =>
+      query.name === "engines" ? ["ghostscript"] : deps.accounting.ask(query as never)) as never,
     propose: deps.accounting.propose,
   };
   const conversion: Conversion = {
@@ -81,7 +114,9 @@ test("a document that cannot be made leaves its job held and its owner's money a
     keep: () => assert.fail("it is no driver's file"),
     close: async () => {},
   };
-  const deliver = makeFirst({ accounting, conversion, toPdf: () => assert.fail(), log: quiet }, () => assert.fail("nothing is sent"));
+  const deliver = makeFirst({ accounting, conversion, toPdf: () => assert.fail(), log: quiet }, () =>
+    assert.fail("nothing is sent"),
+  );
   const spool = { read: () => assert.fail("nothing is read"), clearDelivery: async () => undefined } as never;
   const releases = new Releases({ accounting, spool, deliver, clock: deps.clock, log: quiet, box });
   const running = await releases.release({ job: job.id, printer: hall, ticket: plainTicket, by: operator });

@@ -23,7 +23,11 @@ test("a PDF becomes what each printer takes, as many sides in the colours asked 
   const conversion = await conversionFor(t);
   const inspection = createInspection({ clock: systemClock, log: quietLog });
   t.after(() => inspection.close());
-  const look = async (format: DocumentFormat, making: Partial<ConversionOrder>, name = "document-a4.pdf"): Promise<DocumentFacts> => {
+  const look = async (
+    format: DocumentFormat,
+    making: Partial<ConversionOrder>,
+    name = "document-a4.pdf",
+  ): Promise<DocumentFacts> => {
     const bytes = await bytesOf(await makeOf(conversion, name, making));
     const found = await inspection.inspect(
       format,
@@ -37,16 +41,35 @@ test("a PDF becomes what each printer takes, as many sides in the colours asked 
   };
   const pwg = await look("image/pwg-raster", { sides: "two-sided-short-edge" });
   assert.deepEqual([word(pwg), pwg.sidesInside], ["mcmm", "two-sided-short-edge"]);
-  assert.equal(word(await look("image/urf", { target: "image/urf", pageRanges: [[2, 3]], copies: 2, impressions: 4 })), "cmcm");
+  assert.equal(
+    word(await look("image/urf", { target: "image/urf", pageRanges: [[2, 3]], copies: 2, impressions: 4 })),
+    "cmcm",
+  );
   assert.equal(word(await look("image/urf", { target: "image/urf", gray: true })), "mmmm");
   assert.equal(word(await look("application/pdf", { target: "application/pdf", gray: true })), "mmmm");
-  assert.equal(word(await look("application/pdf", { target: "application/PCLm", pageRanges: [[1, 2]], impressions: 2 })), "mc");
-  const twoUp = { layout: { numberUp: 2, pages: 3 }, pageRanges: [[2, 4]] as const, copies: 2, impressions: 4 };
-  assert.equal(word(await look("image/pwg-raster", twoUp)), "cmcm", "page 4 stands alone on its side in each copy");
+  assert.equal(
+    word(await look("application/pdf", { target: "application/PCLm", pageRanges: [[1, 2]], impressions: 2 })),
+    "mc",
+  );
+  const twoUp = {
+    layout: { numberUp: 2, pages: 3 },
+    pageRanges: [[2, 4]] as const,
+    copies: 2,
+    impressions: 4,
+  };
+  assert.equal(
+    word(await look("image/pwg-raster", twoUp)),
+    "cmcm",
+    "page 4 stands alone on its side in each copy",
+  );
   const booklet = { layout: { numberUp: 2, pages: 4, order: [0, 1, 2, 3] }, impressions: 2 };
   assert.equal(word(await look("image/pwg-raster", booklet)), "mc", "an empty half takes its place");
   const onA4 = await look("image/pwg-raster", {}, "mixed-a3-a4.pdf");
-  assert.deepEqual([...new Set(onA4.pages.map(({ size }) => size))], ["a4"], "A3 across and A5 are laid on the sheet asked for");
+  assert.deepEqual(
+    [...new Set(onA4.pages.map(({ size }) => size))],
+    ["a4"],
+    "A3 across and A5 are laid on the sheet asked for",
+  );
   const own = { sheet: undefined } as unknown as Partial<ConversionOrder>;
   const asTheyAre = await look("image/pwg-raster", own, "mixed-a3-a4.pdf");
   assert.deepEqual(
@@ -59,30 +82,55 @@ test("slides are read from left to right and down, however the sheet is held for
   const conversion = await conversionFor(t);
   /** Position of the first page from the top of an upright sheet, in tenths. */
   const firstOf = async (numberUp: number): Promise<number> => {
-    const making = { layout: { numberUp, pages: 4, across: true }, impressions: 4 / numberUp, dpi: 75 } as const;
-    return Math.floor((10 * whiteLinesAtTop(await bytesOf(await makeOf(conversion, "slides.pdf", making)), 0)) / 877);
+    const making = {
+      layout: { numberUp, pages: 4, across: true },
+      impressions: 4 / numberUp,
+      dpi: 75,
+    } as const;
+    return Math.floor(
+      (10 * whiteLinesAtTop(await bytesOf(await makeOf(conversion, "slides.pdf", making)), 0)) / 877,
+    );
   };
-  assert.deepEqual([await firstOf(2), await firstOf(4)], [0, 5], "above the second; and at the left of it, with the sheet turned");
+  assert.deepEqual(
+    [await firstOf(2), await firstOf(4)],
+    [0, 5],
+    "above the second; and at the left of it, with the sheet turned",
+  );
 });
 
 test("the languages of older printers begin as they must", { skip }, async (t) => {
   const conversion = await conversionFor(t);
   const start = async (making: Partial<ConversionOrder>): Promise<string> =>
-    (await bytesOf(await makeOf(conversion, "onepage-color.pdf", { impressions: 1, ...making }))).toString("latin1", 0, 400);
-  assert.match(await start({ target: "application/vnd.hp-PCLXL" }), /ENTER LANGUAGE = PCLXL\s+\) HP-PCL XL;1;1/);
+    (await bytesOf(await makeOf(conversion, "onepage-color.pdf", { impressions: 1, ...making }))).toString(
+      "latin1",
+      0,
+      400,
+    );
+  assert.match(
+    await start({ target: "application/vnd.hp-PCLXL" }),
+    /ENTER LANGUAGE = PCLXL\s+\) HP-PCL XL;1;1/,
+  );
   assert.match(await start({ target: "application/postscript" }), /^%!PS-Adobe-3\.0/);
   assert.match(await start({ target: "application/vnd.hp-PCL", gray: true }), /^\x1bE\x1b&l.*\x1b\*r/s);
   assert.match(await start({ target: "application/vnd.hp-PCL" }), /^\x1bE.*\x1b&l/s);
 });
 
-test("PCL 5 asks for the sides that were ordered, in black and in colour, and a back is no new sheet", { skip }, async (t) => {
+test("PCL 5 asks for the sides that were ordered, in black and in colour, and a back is no new sheet", {
+  skip,
+}, async (t) => {
   const conversion = await conversionFor(t);
   const inspection = createInspection({ clock: systemClock, log: quietLog });
   t.after(() => inspection.close());
   for (const gray of [true, false]) {
     for (const sides of ["one-sided", "two-sided-long-edge", "two-sided-short-edge"] as const) {
-      const bytes = await bytesOf(await makeOf(conversion, "document-a4.pdf", { target: "application/vnd.hp-PCL", gray, sides }));
-      const found = await inspection.inspect("application/vnd.hp-PCL", () => Readable.from([bytes]), bytes.length);
+      const bytes = await bytesOf(
+        await makeOf(conversion, "document-a4.pdf", { target: "application/vnd.hp-PCL", gray, sides }),
+      );
+      const found = await inspection.inspect(
+        "application/vnd.hp-PCL",
+        () => Readable.from([bytes]),
+        bytes.length,
+      );
       assert.ok(!isRefusal(found), JSON.stringify(found));
       assert.deepEqual([found.pages.length, found.sidesInside], [4, sides]);
       const [, ...pages] = bytes.toString("latin1").split("\f");
@@ -95,7 +143,13 @@ test("the back of a sheet lies as the printer wants it", { skip }, async (t) => 
   const conversion = await conversionFor(t);
   /** Distance by which the text of the second side begins lower. */
   const lower = async (back: ConversionOrder["back"]): Promise<number> => {
-    const making = { back, sides: "two-sided-long-edge", dpi: 75, pageRanges: [[3, 4]], impressions: 2 } as const;
+    const making = {
+      back,
+      sides: "two-sided-long-edge",
+      dpi: 75,
+      pageRanges: [[3, 4]],
+      impressions: 2,
+    } as const;
     const bytes = await bytesOf(await makeOf(conversion, "document-a4.pdf", making));
     return whiteLinesAtTop(bytes, 1) - whiteLinesAtTop(bytes, 0);
   };
@@ -106,13 +160,19 @@ test("the back of a sheet lies as the printer wants it", { skip }, async (t) => 
 test("of a page that is cut out of a larger one that part is printed", { skip }, async (t) => {
   const conversion = await conversionFor(t);
   const whiteAbove = async (name: string, page: number, making: Partial<ConversionOrder>): Promise<number> =>
-    Math.round((10 * whiteLinesAtTop(await bytesOf(await makeOf(conversion, name, { dpi: 75, ...making })), page)) / 877);
+    Math.round(
+      (10 * whiteLinesAtTop(await bytesOf(await makeOf(conversion, name, { dpi: 75, ...making })), page)) /
+        877,
+    );
   assert.equal(await whiteAbove("middle.pdf", 0, { impressions: 1 }), 9);
 });
 
-test("a page of another size than the paper is on it to its edges, in its own proportions", { skip }, async (t) => {
+test("a page of another size than the paper is on it to its edges, in its own proportions", {
+  skip,
+}, async (t) => {
   const conversion = await conversionFor(t);
-  const gs = (...args: string[]) => spawnSync("gs", ["-q", "-dSAFER", "-dBATCH", "-dNOPAUSE", ...args], { encoding: "latin1" });
+  const gs = (...args: string[]) =>
+    spawnSync("gs", ["-q", "-dSAFER", "-dBATCH", "-dNOPAUSE", ...args], { encoding: "latin1" });
   for (const [width, height] of [
     [612, 792],
     [420, 595],
@@ -120,14 +180,25 @@ test("a page of another size than the paper is on it to its edges, in its own pr
     [540, 960],
   ] as const) {
     const path = join(conversion.directory, "framed.pdf");
-    gs("-sDEVICE=pdfwrite", "-o", path, "-c", `<</PageSize[${width} ${height}]>>setpagedevice 0 0 ${width} ${height} rectstroke showpage`);
+    gs(
+      "-sDEVICE=pdfwrite",
+      "-o",
+      path,
+      "-c",
+      `<</PageSize[${width} ${height}]>>setpagedevice 0 0 ${width} ${height} rectstroke showpage`,
+    );
     const making: ConversionOrder = { ...plain, target: "application/pdf", impressions: 1 };
-    const made = await bytesOf(await conversion.make(making, { document: () => createReadStream(path) }, new AbortController().signal));
+    const made = await bytesOf(
+      await conversion.make(making, { document: () => createReadStream(path) }, new AbortController().signal),
+    );
     await writeFile(path, made);
     const [, box = ""] = /%%HiResBoundingBox: (.*)/.exec(gs("-sDEVICE=bbox", path).stderr) ?? [];
     const [left = 0, bottom = 0, right = 0, top = 0] = box.split(" ").map(Number);
     assert.ok(left > -2 && bottom > -2 && right < 597 && top < 844, `${width} × ${height} lies at ${box}`);
-    assert.ok(Math.abs((top - bottom) / (right - left) - height / width) < 0.02, `${width} × ${height} is cut or stretched: ${box}`);
+    assert.ok(
+      Math.abs((top - bottom) / (right - left) - height / width) < 0.02,
+      `${width} × ${height} is cut or stretched: ${box}`,
+    );
     await rm(path);
   }
 });

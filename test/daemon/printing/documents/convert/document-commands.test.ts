@@ -27,12 +27,19 @@ import { quietLog } from "../inspect/looking.ts";
 import { follow, orderOf } from "../../printers/drivers/setting.ts";
 import { conversionFor } from "./made.ts";
 
-const [a4, a3, letter] = ["iso_a4_210x297mm", "iso_a3_297x420mm", "na_letter_8.5x11in"] as const;
-const [exit, long, short] = ["\x1b%-12345X", "two-sided-long-edge", "two-sided-short-edge"] as const;
+const a4 = "iso_a4_210x297mm";
+const a3 = "iso_a3_297x420mm";
+const letter = "na_letter_8.5x11in";
+const exit = "\x1b%-12345X";
+const long = "two-sided-long-edge";
+const short = "two-sided-short-edge";
 
 test("the first comments of PostScript say copies and sides", () => {
   const said = (...lines: string[]) => settingsInComments(`%!PS-Adobe-3.0\r\n${lines.join("\r\n")}\r\n`);
-  assert.deepEqual(said("%%Title: x", "%%Requirements: numcopies(3) collate duplex(tumble)"), { copies: 3, sides: short });
+  assert.deepEqual(said("%%Title: x", "%%Requirements: numcopies(3) collate duplex(tumble)"), {
+    copies: 3,
+    sides: short,
+  });
   assert.deepEqual(said("%%Requirements: color", "%%+ duplex", "%%EndComments"), { sides: long });
   assert.deepEqual(said("%%EndComments", "%%Requirements: duplex"), {});
   assert.deepEqual(said("", "%%Requirements: duplex"), {});
@@ -40,39 +47,76 @@ test("the first comments of PostScript say copies and sides", () => {
   assert.deepEqual(settingsInComments("%PDF-1.4\n%%Requirements: duplex\n"), {});
 });
 
-const body = (setup: string): string => `%!PS-Adobe-3.0\n${setup}\nsave 72 72 100 100 rectfill showpage restore\n`;
-const written: readonly (readonly [what: string, document: string, copies: number, sides?: string | undefined, size?: string])[] = [
+const body = (setup: string): string =>
+  `%!PS-Adobe-3.0\n${setup}\nsave 72 72 100 100 rectfill showpage restore\n`;
+const written: readonly (readonly [
+  what: string,
+  document: string,
+  copies: number,
+  sides?: string | undefined,
+  size?: string,
+])[] = [
   ["nothing", body(""), 1],
   ["#copies", body("/#copies 3 def"), 3],
   ["a page device", body("<</NumCopies 2/Duplex true/Tumble false>>setpagedevice"), 2, long],
   [
     "a driver's feature",
-    body("[{\n%%BeginFeature: *Duplex DuplexTumble\n<</Duplex true/Tumble true>>setpagedevice\n%%EndFeature\n} stopped cleartomark"),
+    body(
+      "[{\n%%BeginFeature: *Duplex DuplexTumble\n<</Duplex true/Tumble true>>setpagedevice\n%%EndFeature\n} stopped cleartomark",
+    ),
     1,
     short,
   ],
-  ["PJL before it", `${exit}@PJL SET COPIES=4\r\n@PJL SET DUPLEX=ON\r\n@PJL ENTER LANGUAGE=POSTSCRIPT\r\n${body("")}`, 4, long],
+  [
+    "PJL before it",
+    `${exit}@PJL SET COPIES=4\r\n@PJL SET DUPLEX=ON\r\n@PJL ENTER LANGUAGE=POSTSCRIPT\r\n${body("")}`,
+    4,
+    long,
+  ],
   ["its comments", body("%%Requirements: duplex numcopies(3)"), 3, long],
   ["its comments and the program", body("%%Requirements: numcopies(3)\n%%EndComments\n/#copies 2 def"), 2],
   ["paper in PJL", `${exit}@PJL SET PAPER=A3\r\n${body("")}`, 1, undefined, "a3"],
-  ["paper in PJL and its own", `${exit}@PJL SET PAPER=A3\r\n${body("<</PageSize [612 792]>>setpagedevice")}`, 1, undefined, "letter"],
+  [
+    "paper in PJL and its own",
+    `${exit}@PJL SET PAPER=A3\r\n${body("<</PageSize [612 792]>>setpagedevice")}`,
+    1,
+    undefined,
+    "letter",
+  ],
 ];
 test("PostScript asks its printer while it runs", { skip: needs("gs") }, async (t) => {
   const inspection = createInspection({ clock: systemClock, log: quietLog });
   t.after(() => inspection.close());
   for (const [what, document, copies, sides, size = "a4"] of written) {
     const bytes = Buffer.from(document, "latin1");
-    const found = await inspection.inspect("application/postscript", () => Readable.from([bytes]), bytes.length);
+    const found = await inspection.inspect(
+      "application/postscript",
+      () => Readable.from([bytes]),
+      bytes.length,
+    );
     assert.ok(!isRefusal(found), what);
-    assert.deepEqual([found.pages.map((page) => page.size), found.copiesInside, found.sidesInside], [[size], copies, sides], what);
+    assert.deepEqual(
+      [found.pages.map((page) => page.size), found.copiesInside, found.sidesInside],
+      [[size], copies, sides],
+      what,
+    );
     assert.equal(found.mediaInside, undefined, what);
   }
 });
 
-const facts = (more: Partial<PackedFacts>): PackedFacts => ({ pages: "aaaa", copiesInside: 1, engine: "any", ...more });
+const facts = (more: Partial<PackedFacts>): PackedFacts => ({
+  pages: "aaaa",
+  copiesInside: 1,
+  engine: "any",
+  ...more,
+});
 
 test("two copies in the document and two of its client are two; what the client leaves open the document says", () => {
-  const asked = (ticket: Partial<Ticket>, own: Partial<PackedFacts>, format: DocumentFormat = "application/postscript") => {
+  const asked = (
+    ticket: Partial<Ticket>,
+    own: Partial<PackedFacts>,
+    format: DocumentFormat = "application/postscript",
+  ) => {
     const { ticket: together, facts: left } = asAsked({ ...plainTicket, ...ticket }, format, facts(own));
     return [together.copies, together.sides, left.copiesInside];
   };
@@ -80,12 +124,20 @@ test("two copies in the document and two of its client are two; what the client 
   assert.deepEqual(asked({ copies: 2 }, { copiesInside: 5, sidesInside: long }), [2, long, 1]);
   assert.deepEqual(asked({}, { copiesInside: 5 }), [5, "one-sided", 1]);
   assert.deepEqual(asked({ sides: short }, { sidesInside: long }), [1, short, 1]);
-  assert.deepEqual(asked({ copies: 3 }, { copiesInside: 3, sidesInside: long }, "image/pwg-raster"), [3, long, 1], "NumCopies of a raster");
+  assert.deepEqual(
+    asked({ copies: 3 }, { copiesInside: 3, sidesInside: long }, "image/pwg-raster"),
+    [3, long, 1],
+    "NumCopies of a raster",
+  );
 });
 
 test("paper that PJL names is the job's, unless its client named another; PCL goes on naming its own", () => {
   const asked = (format: DocumentFormat, media?: string) => {
-    const { ticket, facts: left } = asAsked({ ...plainTicket, ...(media ? { media } : {}) }, format, facts({ mediaInside: a3 }));
+    const { ticket, facts: left } = asAsked(
+      { ...plainTicket, ...(media ? { media } : {}) },
+      format,
+      facts({ mediaInside: a3 }),
+    );
     return [ticket.media, left.mediaInside];
   };
   assert.deepEqual(asked("application/pdf"), [a3, undefined]);
@@ -105,7 +157,8 @@ const able: Capabilities = {
 
 test("sides that only the document asked for are left aside by a printer without them; a person's are not", () => {
   const simplex = { ...able, duplex: false };
-  const way = (own: Partial<PackedFacts>) => wayToPrint({ ...plainTicket, sides: long }, facts(own), "application/pdf", simplex);
+  const way = (own: Partial<PackedFacts>) =>
+    wayToPrint({ ...plainTicket, sides: long }, facts(own), "application/pdf", simplex);
   assert.deepEqual(way({}), { lacks: ["sides"] });
   assert.equal((way({ ownSides: long }) as { ticket: Ticket }).ticket.sides, "one-sided");
 });
@@ -130,16 +183,19 @@ async function atPrinter(
   const ask = ({ name }: { name: string }) => (name === "engines" ? [] : { capabilities: has });
   let told: unknown[] = [];
   let papers = "";
-  const deliver = makeFirst({ accounting: { ask: ask as never }, conversion, toPdf: () => assert.fail(), log: quietLog }, async (order) => {
-    const parts: Uint8Array[] = [];
-    for await (const part of order.document()) parts.push(part);
-    const came = Buffer.concat(parts);
-    assert.equal(came.length, order.bytes);
-    const found = look(came);
-    told = [found.pages.length, found.copiesInside, order.ticket.copies, found.sidesInside];
-    papers = pack(found).pages;
-    return { source: "ipp", final: "completed", sent: true };
-  });
+  const deliver = makeFirst(
+    { accounting: { ask: ask as never }, conversion, toPdf: () => assert.fail(), log: quietLog },
+    async (order) => {
+      const parts: Uint8Array[] = [];
+      for await (const part of order.document()) parts.push(part);
+      const came = Buffer.concat(parts);
+      assert.equal(came.length, order.bytes);
+      const found = look(came);
+      told = [found.pages.length, found.copiesInside, order.ticket.copies, found.sidesInside];
+      papers = pack(found).pages;
+      return { source: "ipp", final: "completed", sent: true };
+    },
+  );
   const order = {
     ...orderOf(2),
     format,
@@ -147,16 +203,26 @@ async function atPrinter(
     document: () => Readable.from([document.subarray(0, 700), document.subarray(700)]),
   };
   const reservation = { ticket: { ...asked.ticket, ...wanted }, facts: asked.facts, printer: "hall" };
-  await deliver(order as never, { id: "j" } as never, reservation as never, { ...follow(), left: new AbortController().signal });
+  await deliver(order as never, { id: "j" } as never, reservation as never, {
+    ...follow(),
+    left: new AbortController().signal,
+  });
   return { told, papers };
 }
 
 test("PCL 5 goes to its printer with the copies and sides of its job, told once", async (t) => {
-  const document = Buffer.from(`${exit}@PJL SET COPIES=3\r\n@PJL ENTER LANGUAGE=PCL\r\n\x1bE\x1b&l3x1Sone\ftwo\f\x1bE${exit}`, "latin1");
+  const document = Buffer.from(
+    `${exit}@PJL SET COPIES=3\r\n@PJL ENTER LANGUAGE=PCL\r\n\x1bE\x1b&l3x1Sone\ftwo\f\x1bE${exit}`,
+    "latin1",
+  );
   const at = async (wanted: Partial<Ticket>, has?: Capabilities) =>
     (await atPrinter(t, document, "application/vnd.hp-PCL", wanted, has)).told;
   assert.deepEqual(await at({}), [2, 1, 3, long], "as it asks");
-  assert.deepEqual(await at({ copies: 2, sides: "one-sided" }), [2, 1, 2, "one-sided"], "as a person changed it");
+  assert.deepEqual(
+    await at({ copies: 2, sides: "one-sided" }),
+    [2, 1, 2, "one-sided"],
+    "as a person changed it",
+  );
   assert.deepEqual(
     await at({}, { ...able, copies: 1, duplex: false }),
     [2, 3, 1, long],
@@ -200,8 +266,11 @@ test("PCL in Letter comes out on A4 where there is no Letter, with as many pages
 test("so does PCL XL", { skip: needs("gs") }, async (t) => {
   const { path } = await fixture("document-letter.ps");
   const device = ["-sDEVICE=pxlmono", "-r75", "-sOutputFile=%stdout"];
-  const document = execFileSync("gs", ["-q", "-dSAFER", "-dBATCH", "-dNOPAUSE", ...device, path], { maxBuffer: 1e8 });
-  const at = async (has: Capabilities) => (await atPrinter(t, document, "application/vnd.hp-PCLXL", {}, has)).papers;
+  const document = execFileSync("gs", ["-q", "-dSAFER", "-dBATCH", "-dNOPAUSE", ...device, path], {
+    maxBuffer: 1e8,
+  });
+  const at = async (has: Capabilities) =>
+    (await atPrinter(t, document, "application/vnd.hp-PCLXL", {}, has)).papers;
   assert.deepEqual([await at(able), await at(onlyA4)], ["llll", "aaaa"]);
 });
 

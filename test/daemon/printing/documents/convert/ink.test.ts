@@ -5,7 +5,16 @@ import type { Target } from "../../../../../daemon/domain/conversion.ts";
 import type { DocumentFormat, officeFormats } from "../../../../../daemon/domain/document.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { blockAt, blocks, colourOf, grayBlocks, inked, type Pixels, readBlocks, uprightPlace } from "../../../../fixtures/blocks.ts";
+import {
+  blockAt,
+  blocks,
+  colourOf,
+  grayBlocks,
+  inked,
+  type Pixels,
+  readBlocks,
+  uprightPlace,
+} from "../../../../fixtures/blocks.ts";
 import { jpegOf, picture } from "../../../../fixtures/images.ts";
 import { flatTree, pdfBytes } from "../../../../fixtures/pdf-bytes.ts";
 import { pngFile } from "../../../../fixtures/png-bytes.ts";
@@ -30,7 +39,8 @@ interface Sample extends ExpectedPrint {
 }
 
 const side = 140;
-const pixel = (x: number, y: number): readonly [number, number, number] => colourOf(blockAt((x + 0.5) / side, (y + 0.5) / side));
+const pixel = (x: number, y: number): readonly [number, number, number] =>
+  colourOf(blockAt((x + 0.5) / side, (y + 0.5) / side));
 const raster: RasterPageToWrite = { width: side, height: side, dpi: 25, kind: "srgb", pixel };
 
 /** One after the other as lines of a program: the block's colour and place on a page of 600 × 700 points. */
@@ -49,7 +59,11 @@ const drawn = (line: (colour: string, place: string) => string): string =>
 /** A column of text six signs wide and three lines high for each block. */
 const text = (): Buffer =>
   Buffer.from(
-    grayBlocks.flatMap((row) => Array(3).fill(`${row.replace(/./g, (each) => (each === "K" ? "█" : " ").repeat(6))}\n`)).join(""),
+    grayBlocks
+      .flatMap((row) =>
+        Array(3).fill(`${row.replace(/./g, (each) => (each === "K" ? "█" : " ").repeat(6))}\n`),
+      )
+      .join(""),
   );
 
 /** Exif with nothing but an orientation (Exif 2.32 §4.5.4), behind the start of a JPEG. */
@@ -76,17 +90,23 @@ const documents: Readonly<Record<Exclude<DocumentFormat, OfficeFormat>, Readonly
   "application/postscript": {
     PostScript: {
       skip: needs("gs"),
-      bytes: () => Buffer.from(`%!\n${drawn((colour, place) => `${colour} setrgbcolor ${place} rectfill`)}\nshowpage\n`),
+      bytes: () =>
+        Buffer.from(`%!\n${drawn((colour, place) => `${colour} setrgbcolor ${place} rectfill`)}\nshowpage\n`),
     },
   },
   "image/heic": { HEIC: { skip: needs("heif-convert"), bytes: heicBlocks } },
   "image/jpeg": {
-    ...Object.fromEntries(turns.map((turn) => [`JPEG, orientation ${turn}`, { bytes: () => turnedJpeg(turn) }])),
+    ...Object.fromEntries(
+      turns.map((turn) => [`JPEG, orientation ${turn}`, { bytes: () => turnedJpeg(turn) }]),
+    ),
     "JPEG in four inks": { bytes: inkBlocks },
     "JPEG in four inks, without Adobe's word": { bytes: plainInkBlocks },
   },
   "image/png": {
-    PNG: { bytes: () => pngFile({ type: "rgb", pixel: (x, y) => colourOf(blockAt((x + 0.5) / 200, (y + 0.5) / 200)) }) },
+    PNG: {
+      bytes: () =>
+        pngFile({ type: "rgb", pixel: (x, y) => colourOf(blockAt((x + 0.5) / 200, (y + 0.5) / 200)) }),
+    },
   },
   "image/pwg-raster": { "PWG raster": { pages: 2, bytes: () => pwgFile([raster, raster]) } },
   "image/urf": { "Apple raster": { pages: 2, bytes: () => urfFile([raster, raster]) } },
@@ -96,14 +116,18 @@ const documents: Readonly<Record<Exclude<DocumentFormat, OfficeFormat>, Readonly
   "text/plain": { text: { bytes: text, gray: true } },
 };
 
-for (const [format, samples] of Object.entries(documents) as [DocumentFormat, Readonly<Record<string, Sample>>][]) {
+for (const [format, samples] of Object.entries(documents) as [
+  DocumentFormat,
+  Readonly<Record<string, Sample>>,
+][]) {
   for (const [name, { bytes, skip = false, ...seen }] of Object.entries(samples))
     test(`${name}: on paper as it was drawn`, { skip: skip || needs("pdftoppm") }, async () =>
       assertBlocks(inspection, format, bytes(), seen),
     );
 }
 
-const drawnPdf = (content: string): Buffer => pdfBytes({ objects: flatTree([content], { page: "/MediaBox [0 0 600 700]" }) });
+const drawnPdf = (content: string): Buffer =>
+  pdfBytes({ objects: flatTree([content], { page: "/MediaBox [0 0 600 700]" }) });
 
 /** The first page of each language that a PDF is made into, as a printer draws it. */
 const printers: Readonly<Record<Target, (document: Buffer) => Pixels | Promise<Pixels | undefined>>> = {
@@ -116,16 +140,26 @@ const printers: Readonly<Record<Target, (document: Buffer) => Pixels | Promise<P
   "application/vnd.hp-PCLXL": pclXlPaper,
 };
 
-test("a printer without PDF gets the same picture, in colour or without", { skip: needs("gs", "pdftoppm") }, async (t) => {
+test("a printer without PDF gets the same picture, in colour or without", {
+  skip: needs("gs", "pdftoppm"),
+}, async (t) => {
   const conversion = await conversionFor(t);
   const pdf = drawnPdf(drawn((colour, place) => `${colour} rg ${place} re f`));
   for (const [target, paperOf] of Object.entries(printers) as [Target, (typeof printers)[Target]][]) {
     for (const gray of [false, true]) {
       if (gray && !target.includes("PCL")) continue; // the others are drawn in the same way
       const making = { ...plain, target, gray, dpi: 100, impressions: 1 };
-      const made = await conversion.make(making, { document: () => whole(pdf) }, new AbortController().signal);
+      const made = await conversion.make(
+        making,
+        { document: () => whole(pdf) },
+        new AbortController().signal,
+      );
       const page = await paperOf(await bytesOf(made));
-      assert.deepEqual(page && readBlocks(page, gray), gray ? grayBlocks : blocks, `${target}${gray ? " in grey" : ""}`);
+      assert.deepEqual(
+        page && readBlocks(page, gray),
+        gray ? grayBlocks : blocks,
+        `${target}${gray ? " in grey" : ""}`,
+      );
     }
   }
 });

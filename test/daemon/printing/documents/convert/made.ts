@@ -17,9 +17,18 @@ import { systemRandom } from "../../../../../daemon/runtime/random.ts";
 import type { Pixels } from "../../../../fixtures/blocks.ts";
 import { fixture } from "../../../../fixtures/make.ts";
 
-export async function conversionFor(t: TestContext, more: Partial<ConversionParts> = {}): Promise<Conversion & { directory: string }> {
+export async function conversionFor(
+  t: TestContext,
+  more: Partial<ConversionParts> = {},
+): Promise<Conversion & { directory: string }> {
   const directory = await mkdtemp(join(tmpdir(), "quoin-convert-"));
-  const conversion = createConversion({ directory, keepFreeBytes: 0, clock: systemClock, random: systemRandom, ...more });
+  const conversion = createConversion({
+    directory,
+    keepFreeBytes: 0,
+    clock: systemClock,
+    random: systemRandom,
+    ...more,
+  });
   t.after(async () => {
     await conversion.close();
     await rm(directory, { recursive: true });
@@ -68,7 +77,8 @@ export function rasterPage(bytes: Buffer, page: number): Pixels {
   const [start, header, sizeAt] = isPwg ? [4, 1796, pwgOffsets.width] : [12, 32, 12];
   let at = start;
   for (let index = 0; ; index++) {
-    const [width, height] = [bytes.readUInt32BE(at + sizeAt), bytes.readUInt32BE(at + sizeAt + 4)];
+    const width = bytes.readUInt32BE(at + sizeAt);
+    const height = bytes.readUInt32BE(at + sizeAt + 4);
     const rgb = new Uint8Array(width * height * 3).fill(255);
     at += header;
     for (let line = 0; line < height; ) {

@@ -40,7 +40,9 @@ const kinds: Readonly<Record<OfficeFormat, Readonly<Record<string, Source>>>> = 
   "application/vnd.openxmlformats-officedocument.wordprocessingml.document": { docx: "fodt" },
 };
 
-const skip = needs("soffice", "pdftoppm") || ((await machineSandbox()).bubblewrap ? false : "needs a machine where bubblewrap works");
+const skip =
+  needs("soffice", "pdftoppm") ||
+  ((await machineSandbox()).bubblewrap ? false : "needs a machine where bubblewrap works");
 
 /** LibreOffice sets up its profile at its first start, and has it at the others. */
 const folder = await mkdtemp(join(tmpdir(), "quoin-office-"));
@@ -53,10 +55,21 @@ for (const [format, endings] of Object.entries(kinds) as [OfficeFormat, Readonly
   for (const [kind, source] of Object.entries(endings)) {
     if (!isSweep && !fewKinds.has(kind)) continue;
     const { of, part } = sources[source];
-    test(`${kind}: coloured fields are on paper as they were drawn`, { skip: skip || needs(part) }, async () => {
-      const [flat, profile] = [join(folder, `blocks.${source}`), `-env:UserInstallation=file://${join(folder, "profile")}`];
+    test(`${kind}: coloured fields are on paper as they were drawn`, {
+      skip: skip || needs(part),
+    }, async () => {
+      const flat = join(folder, `blocks.${source}`);
+      const profile = `-env:UserInstallation=file://${join(folder, "profile")}`;
       await writeFile(flat, of());
-      await run(toolPath("soffice") as string, ["--headless", profile, "--convert-to", kind, "--outdir", folder, flat]);
+      await run(toolPath("soffice") as string, [
+        "--headless",
+        profile,
+        "--convert-to",
+        kind,
+        "--outdir",
+        folder,
+        flat,
+      ]);
       await assertBlocks(inspection, format, await readFile(join(folder, `blocks.${kind}`)), {});
     });
   }

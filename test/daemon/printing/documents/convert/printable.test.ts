@@ -21,7 +21,10 @@ const completed: Evidence = { source: "quote", final: "completed", sent: true, r
 type Arguments = Parameters<Deliver>;
 
 /** Document for the printer, made of one that was priced as `pages`. */
-async function delivered(name: string, pages: string): Promise<{ format: string; bytes: number; document: Buffer }> {
+async function delivered(
+  name: string,
+  pages: string,
+): Promise<{ format: string; bytes: number; document: Buffer }> {
   const { path, format } = await fixture(name);
   const got: { format: string; bytes: number; document: Buffer }[] = [];
   const printer: Deliver = async (order) => {
@@ -30,8 +33,17 @@ async function delivered(name: string, pages: string): Promise<{ format: string;
     got.push({ format: order.format, bytes: order.bytes, document: Buffer.concat(parts) });
     return completed;
   };
-  const order = { format, bytes: 1, ticket: plainTicket, document: () => createReadStream(path) } as unknown as Arguments[0];
-  const following = { progress: () => undefined, signal: new AbortController().signal, left: new AbortController().signal };
+  const order = {
+    format,
+    bytes: 1,
+    ticket: plainTicket,
+    document: () => createReadStream(path),
+  } as unknown as Arguments[0];
+  const following = {
+    progress: () => undefined,
+    signal: new AbortController().signal,
+    left: new AbortController().signal,
+  };
   const reservation = { facts: { pages } } as Arguments[2];
   await deliverAsPdf(printer, inspection.toPdf)(order, {} as Arguments[1], reservation, following);
   const [first] = got;
@@ -39,7 +51,9 @@ async function delivered(name: string, pages: string): Promise<{ format: string;
   return first;
 }
 
-test("PostScript and TIFF come to the printer as PDF, with the pages that were priced", { skip: needs("gs", "tiff2pdf") }, async () => {
+test("PostScript and TIFF come to the printer as PDF, with the pages that were priced", {
+  skip: needs("gs", "tiff2pdf"),
+}, async () => {
   for (const name of ["document-a4.ps", "scan-color.tiff"]) {
     const { facts } = await fixture(name);
     assert.ok(facts);

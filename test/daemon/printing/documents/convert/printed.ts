@@ -46,13 +46,26 @@ export async function* whole(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
 }
 
 /** The pages of a PDF, or of PostScript by Ghostscript. */
-export async function pagesOf(document: Uint8Array, program: "gs" | "pdftoppm" = "pdftoppm"): Promise<readonly Pixels[]> {
+export async function pagesOf(
+  document: Uint8Array,
+  program: "gs" | "pdftoppm" = "pdftoppm",
+): Promise<readonly Pixels[]> {
   const folder = await mkdtemp(join(tmpdir(), "quoin-ink-"));
   try {
-    const [printed, page] = [join(folder, "printed"), join(folder, "page")];
+    const printed = join(folder, "printed");
+    const page = join(folder, "page");
     await writeFile(printed, document);
     const args = {
-      gs: ["-q", "-dSAFER", "-dBATCH", "-dNOPAUSE", "-sDEVICE=ppmraw", "-r36", `-sOutputFile=${page}-%d.ppm`, printed],
+      gs: [
+        "-q",
+        "-dSAFER",
+        "-dBATCH",
+        "-dNOPAUSE",
+        "-sDEVICE=ppmraw",
+        "-r36",
+        `-sOutputFile=${page}-%d.ppm`,
+        printed,
+      ],
       pdftoppm: ["-q", "-r", "36", printed, page],
     };
     await run(toolPath(program) as string, args[program]);
@@ -64,7 +77,8 @@ export async function pagesOf(document: Uint8Array, program: "gs" | "pdftoppm" =
 }
 
 function readPpm(bytes: Buffer): Pixels {
-  const [head, width, height] = /^P6\s+(?:#.*\n)?(\d+)\s+(\d+)\s+255\s/.exec(bytes.toString("latin1", 0, 256)) ?? [];
+  const [head, width, height] =
+    /^P6\s+(?:#.*\n)?(\d+)\s+(\d+)\s+255\s/.exec(bytes.toString("latin1", 0, 256)) ?? [];
   assert.ok(head !== undefined);
   return { width: Number(width), height: Number(height), rgb: bytes.subarray(head.length) };
 }

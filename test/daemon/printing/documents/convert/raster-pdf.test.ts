@@ -14,7 +14,17 @@ import { fixture } from "../../../../fixtures/make.ts";
 import { pwgFile, urfFile } from "../../../../fixtures/raster-bytes.ts";
 import { quietLog } from "../inspect/looking.ts";
 
-const pictures = ["color.pwg", "gray.pwg", "black.pwg", "cmyk.pwg", "color.urf", "duplex.urf", "color.jpg", "gray.jpg", "a3-300dpi.jpg"];
+const pictures = [
+  "color.pwg",
+  "gray.pwg",
+  "black.pwg",
+  "cmyk.pwg",
+  "color.urf",
+  "duplex.urf",
+  "color.jpg",
+  "gray.jpg",
+  "a3-300dpi.jpg",
+];
 
 test("each becomes a PDF of as many pages, as large and in the same colours", async (t) => {
   const inspection = createInspection({ clock: systemClock, log: quietLog });
@@ -43,7 +53,9 @@ test("every pixel is where it was, also where a line ends early and is white", (
     kind: "srgb" as const,
     pixel: (x: number, y: number) => [x % 256, y % 7, (x * y) % 251],
   };
-  const wanted = Buffer.from(Array.from({ length: 900 * 700 }, (_, i) => page.pixel(i % 700, Math.floor(i / 700))).flat());
+  const wanted = Buffer.from(
+    Array.from({ length: 900 * 700 }, (_, i) => page.pixel(i % 700, Math.floor(i / 700))).flat(),
+  );
   for (const [file, open] of [
     [pwgFile([page]), createPwgDecoder],
     [urfFile([page]), createUrfDecoder],
@@ -57,11 +69,16 @@ test("every pixel is where it was, also where a line ends early and is white", (
     Buffer.from([1, 1, 0, 128]),
   ]);
   const pdf = Buffer.concat([...rasterPdf(short, (drawing) => createUrfDecoder(inspectDefaults, drawing))]);
-  assert.deepEqual([...pixelsOf(pdf)], [0, 0, 255, 255, 255, 255, 255, 255, 0, 0, 255, 255, 255, 255, 255, 255]);
+  assert.deepEqual(
+    [...pixelsOf(pdf)],
+    [0, 0, 255, 255, 255, 255, 255, 255, 0, 0, 255, 255, 255, 255, 255, 255],
+  );
 });
 
 test("a raster that breaks off has the pages that were whole", async () => {
   const { path } = await fixture("half.pwg");
-  const pdf = Buffer.concat([...rasterPdf(readFileSync(path), (drawing) => createPwgDecoder(inspectDefaults, drawing))]);
+  const pdf = Buffer.concat([
+    ...rasterPdf(readFileSync(path), (drawing) => createPwgDecoder(inspectDefaults, drawing)),
+  ]);
   assert.match(pdf.toString("latin1"), /\/Count 0\//);
 });

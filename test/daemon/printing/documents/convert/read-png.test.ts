@@ -16,8 +16,13 @@ test("colours, greys and palettes, however their lines were filtered and sent", 
   const pixel = (x: number, y: number) => [x, (x * y) % 256, 255 - y];
   for (const interlaced of [false, true]) {
     for (let i = 0; i < 25; i++) {
-      const [x, y] = [(i * 37) % 200, (i * 73) % 200];
-      assert.deepEqual(pixelOf({ type: "rgb", pixel, interlaced }, x, y), pixel(x, y), `${x}, ${y}, ${interlaced}`);
+      const x = (i * 37) % 200;
+      const y = (i * 73) % 200;
+      assert.deepEqual(
+        pixelOf({ type: "rgb", pixel, interlaced }, x, y),
+        pixel(x, y),
+        `${x}, ${y}, ${interlaced}`,
+      );
     }
     assert.deepEqual(pixelOf({ type: "gray", pixel: (x) => [x], interlaced }, 77, 3), [77, 77, 77]);
     assert.deepEqual(pixelOf({ type: "palette", pixel: (x) => [x % 2], interlaced }, 77, 3), [255, 0, 0]);
@@ -26,7 +31,8 @@ test("colours, greys and palettes, however their lines were filtered and sent", 
 
 test("what is see-through shows the paper", () => {
   assert.deepEqual(pixelOf({ type: "rgba", pixel: () => [255, 0, 0, 0] }, 5, 5), [255, 255, 255]);
-  const cut = (pixel: readonly number[]) => pixelOf({ type: "rgb", pixel: () => pixel, unseen: [9, 8, 7] }, 5, 5);
+  const cut = (pixel: readonly number[]) =>
+    pixelOf({ type: "rgb", pixel: () => pixel, unseen: [9, 8, 7] }, 5, 5);
   assert.deepEqual(
     [cut([9, 8, 7]), cut([9, 8, 6])],
     [

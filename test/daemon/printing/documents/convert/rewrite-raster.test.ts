@@ -11,7 +11,15 @@ import { needs } from "../../../../setup/tools.ts";
 import { bytesOf, conversionFor, makeOf, rasterPage } from "./made.ts";
 
 const pwg = "image/pwg-raster";
-const order: ConversionOrder = { target: pwg, gray: false, copies: 1, sides: "one-sided", back: "normal", dpi: 72, impressions: 1 };
+const order: ConversionOrder = {
+  target: pwg,
+  gray: false,
+  copies: 1,
+  sides: "one-sided",
+  back: "normal",
+  dpi: 72,
+  impressions: 1,
+};
 
 /** A page of greys, written as rows of digits. */
 const pageOf = (...rows: string[]): RasterPageToWrite => ({
@@ -24,11 +32,15 @@ const pageOf = (...rows: string[]): RasterPageToWrite => ({
 
 function rowsOf(bytes: Buffer, page = 0): string[] {
   const { width, height, rgb } = rasterPage(bytes, page);
-  return Array.from({ length: height }, (_, y) => Array.from({ length: width }, (_, x) => (rgb[(y * width + x) * 3] ?? 0) / 20).join(""));
+  return Array.from({ length: height }, (_, y) =>
+    Array.from({ length: width }, (_, x) => (rgb[(y * width + x) * 3] ?? 0) / 20).join(""),
+  );
 }
 
 /** Returns a function that rewrites a raster on a box without Ghostscript. */
-async function rewriter(t: TestContext): Promise<(file: Buffer, more: Partial<ConversionOrder>) => Promise<Buffer>> {
+async function rewriter(
+  t: TestContext,
+): Promise<(file: Buffer, more: Partial<ConversionOrder>) => Promise<Buffer>> {
   const conversion = await conversionFor(t, { machine: { gs: undefined } as never });
   return async (file, more) => {
     const source = { format: file[0] === 0x52 ? pwg : "image/urf", document: () => Readable.from([file]) };
@@ -41,7 +53,10 @@ async function rewriter(t: TestContext): Promise<(file: Buffer, more: Partial<Co
 
 /** CrossFeedTransform and FeedTransform of each page. */
 const transformsOf = (bytes: Buffer): number[][] =>
-  [...bytes.toString("latin1").matchAll(/PwgRaster/g)].map(({ index }) => [bytes.readInt32BE(index + 456), bytes.readInt32BE(index + 460)]);
+  [...bytes.toString("latin1").matchAll(/PwgRaster/g)].map(({ index }) => [
+    bytes.readInt32BE(index + 456),
+    bytes.readInt32BE(index + 460),
+  ]);
 
 test("backs lie as each kind of printer wants them, and PWG headers say so", async (t) => {
   const rewrite = await rewriter(t);
@@ -56,21 +71,37 @@ test("backs lie as each kind of printer wants them, and PWG headers say so", asy
     ["manual-tumble", "long", ["12", "34"], [1, 1]],
     ["manual-tumble", "short", ["43", "21"], [-1, -1]],
   ] as const) {
-    const bytes = await rewrite(urfFile([page, page, page]), { back, sides: `two-sided-${edge}-edge`, impressions: 3 });
+    const bytes = await rewrite(urfFile([page, page, page]), {
+      back,
+      sides: `two-sided-${edge}-edge`,
+      impressions: 3,
+    });
     assert.deepEqual(
       [0, 1, 2].map((n) => rowsOf(bytes, n)),
       [["12", "34"], rows, ["12", "34"]],
       `${back} ${edge}`,
     );
     assert.deepEqual(transformsOf(bytes), [[1, 1], transform, [1, 1]]);
-    assert.deepEqual(rowsOf(await rewrite(bytes, { impressions: 3 }), 1), ["12", "34"], "a back that a client turned is set upright");
+    assert.deepEqual(
+      rowsOf(await rewrite(bytes, { impressions: 3 }), 1),
+      ["12", "34"],
+      "a back that a client turned is set upright",
+    );
   }
 });
 
 test("a finer printer gets each dot repeated, a coarser one their average", async (t) => {
   const rewrite = await rewriter(t);
-  assert.deepEqual(rowsOf(await rewrite(urfFile([pageOf("12", "34")]), { dpi: 144 })), ["1122", "1122", "3344", "3344"]);
-  assert.deepEqual(rowsOf(await rewrite(urfFile([pageOf("0088", "4488", "4488", "4400")]), { dpi: 36 })), ["28", "44"]);
+  assert.deepEqual(rowsOf(await rewrite(urfFile([pageOf("12", "34")]), { dpi: 144 })), [
+    "1122",
+    "1122",
+    "3344",
+    "3344",
+  ]);
+  assert.deepEqual(rowsOf(await rewrite(urfFile([pageOf("0088", "4488", "4488", "4400")]), { dpi: 36 })), [
+    "28",
+    "44",
+  ]);
 });
 
 test("any page keeps its dots through both formats, and its size at any resolution", async (t) => {
@@ -84,7 +115,10 @@ test("any page keeps its dots through both formats, and its size at any resoluti
       (x * run) % 3 === 0 ? 0 : x % 256,
     ];
     const source = pwgFile([{ width, height, dpi: 72, kind: "srgb", pixel }]);
-    assert.deepEqual(rasterPage(await rewrite(await rewrite(source, { target: "image/urf" }), {}), 0), rasterPage(source, 0));
+    assert.deepEqual(
+      rasterPage(await rewrite(await rewrite(source, { target: "image/urf" }), {}), 0),
+      rasterPage(source, 0),
+    );
     const scaled = await rewrite(source, { dpi });
     const again = rasterPage(await rewrite(scaled, { dpi }), 0);
     assert.deepEqual(
@@ -129,7 +163,10 @@ test("copies follow each other whole or sheet by sheet, and no header asks for m
   assert.equal(await pagesOf({ uncollated: true }), "11223344");
   assert.equal(await pagesOf({ uncollated: true, sides: "two-sided-long-edge" }), "12123434");
   assert.equal(await pagesOf({ pageRanges: [[2, 3]], impressions: 4 }), "2323");
-  assert.equal((await rewrite(file, { target: "image/urf", copies: 999, impressions: 3996 })).readUInt32BE(8), 3996);
+  assert.equal(
+    (await rewrite(file, { target: "image/urf", copies: 999, impressions: 3996 })).readUInt32BE(8),
+    3996,
+  );
 });
 
 test("a raster that is cut short, or has other pages than were priced, is not sent", async (t) => {
@@ -145,7 +182,12 @@ test("PCLm has the printer's strips, and backs that are turned once", { skip: ne
   const conversion = await conversionFor(t);
   const draw = async (more: Partial<ConversionOrder>): Promise<Buffer> => {
     const pclm = await bytesOf(
-      await makeOf(conversion, "document-a4.pdf", { target: "application/PCLm", dpi: 30, stripHeight: 32, ...more }),
+      await makeOf(conversion, "document-a4.pdf", {
+        target: "application/PCLm",
+        dpi: 30,
+        stripHeight: 32,
+        ...more,
+      }),
     );
     assert.match(pclm.toString("latin1"), /\/Height 32\b/);
     return spawnSync("gs", ["-q", "-sDEVICE=pgmraw", "-r30", "-o", "-", "-"], { input: pclm }).stdout;

@@ -10,9 +10,13 @@ function encoded(text: string, encoding: string): Buffer {
   for (let first = 0xff; first >= 0; first--) {
     const letter = decoder.decode(Uint8Array.of(first));
     if (letter !== "\ufffd" && letter !== "") bytes.set(letter, [first]);
-    else for (let second = 0xfe; second >= 0x40; second--) bytes.set(decoder.decode(Uint8Array.of(first, second)), [first, second]);
+    else
+      for (let second = 0xfe; second >= 0x40; second--)
+        bytes.set(decoder.decode(Uint8Array.of(first, second)), [first, second]);
   }
-  return Buffer.from(Array.from(text).flatMap((letter) => bytes.get(letter) ?? assert.fail(`${letter} is not in ${encoding}`)));
+  return Buffer.from(
+    Array.from(text).flatMap((letter) => bytes.get(letter) ?? assert.fail(`${letter} is not in ${encoding}`)),
+  );
 }
 
 test("Unicode, with its mark and without", async () => {
@@ -64,13 +68,20 @@ test("other encodings are told by the language that they make, after any number 
     for (const text of texts) {
       const long = "one two three\n".repeat(10_000);
       assert.equal(await decodeText(encoded(text, encoding)), text, encoding);
-      assert.equal(await decodeText(Buffer.concat([Buffer.from(long), encoded(text, encoding)])), long + text, encoding);
+      assert.equal(
+        await decodeText(Buffer.concat([Buffer.from(long), encoded(text, encoding)])),
+        long + text,
+        encoding,
+      );
     }
   }
 });
 
 test("text of DOS programs", async () => {
-  assert.equal(await decodeText(Buffer.from("Pur\x82e de pommes de terre \x85 3 F\n", "latin1")), "Purée de pommes de terre à 3 F\n");
+  assert.equal(
+    await decodeText(Buffer.from("Pur\x82e de pommes de terre \x85 3 F\n", "latin1")),
+    "Purée de pommes de terre à 3 F\n",
+  );
   assert.equal(
     await decodeText(Buffer.from("Szko\x88a b\xa9dzie zamkni\xa9ta w pi\xa5tek\n", "latin1")),
     "Szkoła będzie zamknięta w piątek\n",

@@ -8,7 +8,8 @@ const sheet = { columns: 10, lines: 3 };
 const pages = (text: string): string[][] => paginate(text, sheet, 100) ?? assert.fail("too many pages");
 
 test("lines of Unix, Windows and old Macs", () => {
-  for (const end of ["\n", "\r\n", "\r"]) assert.deepEqual(pages(["a", "", "b", ""].join(end)), [["a", "", "b"]]);
+  for (const end of ["\n", "\r\n", "\r"])
+    assert.deepEqual(pages(["a", "", "b", ""].join(end)), [["a", "", "b"]]);
 });
 
 test("tabs stand at every eighth column", () => {

@@ -55,14 +55,23 @@ const made = async (text: string): Promise<Buffer> => {
 /** Beginning and end of the ink on a page, in hundredths of its width. */
 function inkOf(pdf: Buffer): readonly [from: number, to: number] {
   const picture = execFileSync("pdftoppm", ["-q", "-r", "72", "-gray", "-"], { input: pdf });
-  const [head = "", width = 0, height = 0] = /^P5\s+(\d+)\s+(\d+)\s+255\s/.exec(picture.toString("latin1", 0, 40)) ?? [];
+  const [head = "", width = 0, height = 0] =
+    /^P5\s+(\d+)\s+(\d+)\s+255\s/.exec(picture.toString("latin1", 0, 40)) ?? [];
   const dark = Array.from({ length: Number(width) }, (_, x) =>
-    Array.from({ length: Number(height) }, (_, y) => picture[head.length + y * Number(width) + x] ?? 255).some((shade) => shade < 128),
+    Array.from(
+      { length: Number(height) },
+      (_, y) => picture[head.length + y * Number(width) + x] ?? 255,
+    ).some((shade) => shade < 128),
   );
-  return [dark.indexOf(true), dark.lastIndexOf(true)].map((x) => Math.round((100 * x) / Number(width))) as [number, number];
+  return [dark.indexOf(true), dark.lastIndexOf(true)].map((x) => Math.round((100 * x) / Number(width))) as [
+    number,
+    number,
+  ];
 }
 
-test("a page's text begins where its readers begin, and can be searched", { skip: needs("pdftoppm") }, async () => {
+test("a page's text begins where its readers begin, and can be searched", {
+  skip: needs("pdftoppm"),
+}, async () => {
   for (const [text, from, to] of [
     ["Bonjour", 10, 16],
     ["مرحبا", 86, 90],
@@ -76,6 +85,8 @@ test("a page's text begins where its readers begin, and can be searched", { skip
 });
 
 test("text with letters that no font here has is refused; a sign without a picture spoils nothing", async () => {
-  assert.deepEqual(await textPdf(Buffer.from("Dear Sir, \u{12000}\n"), textFont, {}, 100), { refused: "document-font-missing" });
+  assert.deepEqual(await textPdf(Buffer.from("Dear Sir, \u{12000}\n"), textFont, {}, 100), {
+    refused: "document-font-missing",
+  });
   await made("Dear Sir, hello and thank you \ue000\n");
 });

@@ -17,16 +17,28 @@ test("columns stand below each other, numbers at the right, whatever separates t
   assert.deepEqual(lines(people.map((row) => row.map((cell) => `"${cell}"`).join(",")).join("\n")), seen);
   assert.deepEqual(lines(people.map((row) => `${row.join("; ")};`).join("\n")), seen);
   assert.deepEqual(lines(`sep=;\n${people.map((row) => row.join(";")).join("\n")}`), seen);
-  assert.deepEqual(lines(`All who eat on Monday\n${people.map((row) => row.join(";")).join("\n")}`), ["All who eat on Monday", ...seen]);
+  assert.deepEqual(lines(`All who eat on Monday\n${people.map((row) => row.join(";")).join("\n")}`), [
+    "All who eat on Monday",
+    ...seen,
+  ]);
 });
 
 test("a field in quotes keeps its separators and quotes, on one line", () => {
-  assert.deepEqual(lines('a;b\n"x;y";"He said ""yes"""\n"one\ntwo";z'), ["a        b", 'x;y      He said "yes"', "one two  z"]);
+  assert.deepEqual(lines('a;b\n"x;y";"He said ""yes"""\n"one\ntwo";z'), [
+    "a        b",
+    'x;y      He said "yes"',
+    "one two  z",
+  ]);
 });
 
 test("a long column is folded; columns that do not fit follow on pages of their own", () => {
   const long = "one two three four five six seven eight";
-  assert.deepEqual(lines(`a;b\n1;${long}\n2;c`, 30), ["a  b", "1  one two three four five six", "   seven eight", "2  c"]);
+  assert.deepEqual(lines(`a;b\n1;${long}\n2;c`, 30), [
+    "a  b",
+    "1  one two three four five six",
+    "   seven eight",
+    "2  c",
+  ]);
   const wide = Array(3)
     .fill(["a".repeat(12), "b".repeat(12), "c".repeat(12)].join(";"))
     .join("\n");

@@ -34,7 +34,8 @@ test("a scan changed or cut anywhere is joined or left to libtiff, and never end
         const bytes = Buffer.from(whole);
         // Directories stand at the end, tables of the strips at their start.
         for (const [at, to] of changes) bytes[atEnd ? bytes.length - 1 - (at % 600) : at % bytes.length] = to;
-        for (const each of joined(cut % 5 === 0 ? bytes.subarray(0, cut % bytes.length) : bytes)) assert.ok(!each || each.length > 20);
+        for (const each of joined(cut % 5 === 0 ? bytes.subarray(0, cut % bytes.length) : bytes))
+          assert.ok(!each || each.length > 20);
       },
     ),
     { numRuns: 1_000 },

@@ -12,7 +12,11 @@ import { needs } from "../../../../setup/tools.ts";
 import { conversionFor } from "./made.ts";
 
 test("a printer that takes no PDF learns the box how it counts", { skip: needs("gs") }, async (t) => {
-  const printer = await startFakePrinter({ formats: ["image/urf"], urf: ["CP99"], quirks: { counts: "copy" } });
+  const printer = await startFakePrinter({
+    formats: ["image/urf"],
+    urf: ["CP99"],
+    quirks: { counts: "copy" },
+  });
   t.after(() => printer.close());
   const device = createIppPrinter(printer.uri, { clock: systemClock, trust: { accept: async () => true } });
   const following = { progress: () => undefined, signal: systemClock.timeout(60_000) };

@@ -8,7 +8,10 @@ import type { DocumentFacts, DocumentFormat } from "../../../../../daemon/domain
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { withoutCommands } from "../../../../../daemon/printing/documents/driver-files/bare-document.ts";
 import { DriverFileReader } from "../../../../../daemon/printing/documents/driver-files/file-reader.ts";
-import { type OriginalOrders, originalOf } from "../../../../../daemon/printing/documents/driver-files/original.ts";
+import {
+  type OriginalOrders,
+  originalOf,
+} from "../../../../../daemon/printing/documents/driver-files/original.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import { recognize } from "../../../../../daemon/printing/documents/sniff.ts";
 import { NestedJobs } from "../../../../../daemon/printing/printers/drivers/nested-jobs.ts";
@@ -26,10 +29,13 @@ const inPjl = (header: string, document = `%!PS\n${page}`, language = "POSTSCRIP
 function stream(file: string, chunkBytes = 1_000): AsyncIterable<Uint8Array> {
   const bytes = Buffer.from(file, "latin1");
   return Readable.from(
-    Array.from({ length: Math.ceil(bytes.length / chunkBytes) }, (_, i) => bytes.subarray(i * chunkBytes, (i + 1) * chunkBytes)),
+    Array.from({ length: Math.ceil(bytes.length / chunkBytes) }, (_, i) =>
+      bytes.subarray(i * chunkBytes, (i + 1) * chunkBytes),
+    ),
   );
 }
-const textOf = async (chunks: AsyncIterable<Uint8Array>): Promise<string> => (await buffer(chunks)).toString("latin1");
+const textOf = async (chunks: AsyncIterable<Uint8Array>): Promise<string> =>
+  (await buffer(chunks)).toString("latin1");
 
 test("a document is recognised behind any header, and never taken for its source text", async () => {
   const formatOf = async (file: string, declared?: DocumentFormat) => {
@@ -53,7 +59,8 @@ test("a document is recognised behind any header, and never taken for its source
     ["^XA\n^FO40,40^FDParcel^FS\n^XZ\n", "document-format-not-supported"],
     [`${exit}${pjl("INFO ID")}${exit}`, "document-empty"],
   ];
-  for (const [file, format] of files) assert.equal(await formatOf(file), format, JSON.stringify(file.slice(0, 80)));
+  for (const [file, format] of files)
+    assert.equal(await formatOf(file), format, JSON.stringify(file.slice(0, 80)));
   assert.equal(await formatOf(inPjl(""), "text/plain"), postScript);
 });
 
@@ -72,11 +79,26 @@ function factsOf(file: string, format?: DocumentFormat): DocumentFacts {
 
 test("the header says copies, sides, paper, grey and the options of its printer", () => {
   const header = pjl(
-    ...["SET QTY=&copies;", "SET QTY=3", "SET COPIES=1", "SET DUPLEX = ON", "SET BINDING=SHORTEDGE", "SET FITTOPAGESIZE=A3"],
-    ...["SET RENDERMODE=GRAYSCALE", "SET TRAY=TRAY2", "SET STAPLE=LEFTTOP", "SET PUNCH=OFF", 'SET USERCODE="1001"', "SECUREJOB"],
-    ...["SET MEDIATYPE=CARDSTOCK", "SET OUTBIN=SYSDEFAULT", "SET DISKIMAGE=ON"],
+    "SET QTY=&copies;",
+    "SET QTY=3",
+    "SET COPIES=1",
+    "SET DUPLEX = ON",
+    "SET BINDING=SHORTEDGE",
+    "SET FITTOPAGESIZE=A3",
+    "SET RENDERMODE=GRAYSCALE",
+    "SET TRAY=TRAY2",
+    "SET STAPLE=LEFTTOP",
+    "SET PUNCH=OFF",
+    'SET USERCODE="1001"',
+    "SECUREJOB",
+    "SET MEDIATYPE=CARDSTOCK",
+    "SET OUTBIN=SYSDEFAULT",
+    "SET DISKIMAGE=ON",
   );
-  const { copiesInside, sidesInside, mediaInside, driver } = factsOf(inPjl(header, "%PDF-1.4\n", "PDF"), "application/pdf");
+  const { copiesInside, sidesInside, mediaInside, driver } = factsOf(
+    inPjl(header, "%PDF-1.4\n", "PDF"),
+    "application/pdf",
+  );
   assert.deepEqual([copiesInside, sidesInside, mediaInside], [3, "two-sided-short-edge", "iso_a3_297x420mm"]);
   assert.deepEqual(driver, {
     options: ["user-code", "tray", "paper-type", "locked-print", "finishing"],
@@ -89,26 +111,47 @@ test("the header says copies, sides, paper, grey and the options of its printer"
 });
 
 test("grey counts only where every document of the file is asked for in grey", () => {
-  const [gray, color] = [pjl("SET RENDERMODE=GRAYSCALE"), pjl("SET RENDERMODE=COLOR")];
+  const gray = pjl("SET RENDERMODE=GRAYSCALE");
+  const color = pjl("SET RENDERMODE=COLOR");
   const isGray = (file: string): boolean => factsOf(file).driver?.gray === true;
   assert.deepEqual(
-    [inPjl(gray), inPjl(gray + color), inPjl(gray + pjl("SET DATAMODE=COLOR")), inPjl("") + gray, inPjl(gray) + inPjl(color)].map(isGray),
+    [
+      inPjl(gray),
+      inPjl(gray + color),
+      inPjl(gray + pjl("SET DATAMODE=COLOR")),
+      inPjl("") + gray,
+      inPjl(gray) + inPjl(color),
+    ].map(isGray),
     [true, false, false, false, false],
   );
 });
 
 test("a second document that is not counted with the first one is refused, not left away", () => {
-  assert.deepEqual(read(inPjl("") + inPjl("", "free pages", "PCL")), { refused: "document-format-not-supported" });
+  assert.deepEqual(read(inPjl("") + inPjl("", "free pages", "PCL")), {
+    refused: "document-format-not-supported",
+  });
 });
 
 test("features with code are options; those without only describe the printer", () => {
   const feature = (name: string, code: string): string => `%%BeginFeature: *${name}\n${code}\n%%EndFeature\n`;
   const setup =
-    feature("Stapler Installed", "") + feature("KCPunch 2Hole", "<</Punch 1>>setpagedevice") + feature("InputSlot Auto", "auto");
-  assert.deepEqual(factsOf(`%!PS\n/usrcode(1001)def\n${setup}`).driver, { options: ["user-code", "finishing"], finishes: ["punch"] });
+    feature("Stapler Installed", "") +
+    feature("KCPunch 2Hole", "<</Punch 1>>setpagedevice") +
+    feature("InputSlot Auto", "auto");
+  assert.deepEqual(factsOf(`%!PS\n/usrcode(1001)def\n${setup}`).driver, {
+    options: ["user-code", "finishing"],
+    finishes: ["punch"],
+  });
 });
 
-const plain: OriginalOrders = { headerCopies: 1, isLocked: false, locksByStoring: false, gray: false, pjl: [], postScript: "" };
+const plain: OriginalOrders = {
+  headerCopies: 1,
+  isLocked: false,
+  locksByStoring: false,
+  gray: false,
+  pjl: [],
+  postScript: "",
+};
 const original = (file: string, orders: Partial<OriginalOrders> = {}, chunkBytes?: number): Promise<string> =>
   textOf(originalOf(stream(file, chunkBytes), { ...plain, ...orders }));
 
@@ -136,16 +179,34 @@ test("an original keeps every byte of a harmless file, however it is cut into pi
 
 test("commands that change the printer, store the job or make unpaid pages are taken out, and only those", async () => {
   const kept = pjl('SET USERCODE="1001"', "SET QTY=2", "XCPT <ticket/>");
-  const harmful = pjl("DEFAULT PAPER=A3", "initialize", 'FSDELETE NAME="0:/x"', 'RDYMSG DISPLAY="x"', "USTATUSOFF", "EXECUTE DEMOPAGE");
-  const pages = pjl("SET COPIES=2", "SET QTY=500", "SET DISKIMAGE=ON", "SET HOLD=STORE", "PROOFJOB", "SET BANNERPAGEPRINT=BEFOREJOB");
+  const harmful = pjl(
+    "DEFAULT PAPER=A3",
+    "initialize",
+    'FSDELETE NAME="0:/x"',
+    'RDYMSG DISPLAY="x"',
+    "USTATUSOFF",
+    "EXECUTE DEMOPAGE",
+  );
+  const pages = pjl(
+    "SET COPIES=2",
+    "SET QTY=500",
+    "SET DISKIMAGE=ON",
+    "SET HOLD=STORE",
+    "PROOFJOB",
+    "SET BANNERPAGEPRINT=BEFOREJOB",
+  );
   assert.equal(await original(inPjl(kept + harmful + pages), { headerCopies: 2 }), inPjl(kept));
   assert.equal(await original(inPjl("@PJL COMMENT x\r@PJL DEFAULT PAPER=A3\n")), inPjl("@PJL COMMENT x\r"));
-  assert.equal(await original(inPjl(`!R!CASS 2;FRPO A1,1;COPY 9;EXIT;${exit}`)), inPjl(`!R!CASS 2;EXIT;${exit}`));
+  assert.equal(
+    await original(inPjl(`!R!CASS 2;FRPO A1,1;COPY 9;EXIT;${exit}`)),
+    inPjl(`!R!CASS 2;EXIT;${exit}`),
+  );
   assert.equal(await original(inPjl("") + exit + pjl("DEFAULT PAPER=A3")), inPjl("") + exit);
 });
 
 test("a locked print stays locked, and is stored for reprints only where that is how the printer locks", async () => {
-  const held = (mode: string): string => inPjl(pjl(`SET HOLD=${mode}`, "SET HOLDTYPE=PRIVATE", "SET HOLDKEY=2468"));
+  const held = (mode: string): string =>
+    inPjl(pjl(`SET HOLD=${mode}`, "SET HOLDTYPE=PRIVATE", "SET HOLDKEY=2468"));
   assert.deepEqual(factsOf(held("STORE")).driver?.options, ["locked-print"]);
   assert.equal(await original(held("STORE"), { isLocked: true }), held("ON"));
   assert.equal(await original(held("STORE"), { isLocked: true, locksByStoring: true }), held("STORE"));
@@ -163,13 +224,21 @@ test("PostScript loses its commands for lasting changes and storing, and keeps t
 });
 
 test("the box's order for grey comes after the driver's lines, in PJL and in PostScript", async () => {
-  const sent = await original(inPjl(pjl("SET DATAMODE=GRAYSCALE"), `%!PS\n%%Title: x\n${page}`), { gray: true });
-  assert.match(sent, /DATAMODE=GRAYSCALE\n@PJL SET RENDERMODE=GRAYSCALE\r\n@PJL ENTER.*%%Title: x\n[^\n]*\/DeviceGray[^\n]*\n72 500/s);
+  const sent = await original(inPjl(pjl("SET DATAMODE=GRAYSCALE"), `%!PS\n%%Title: x\n${page}`), {
+    gray: true,
+  });
+  assert.match(
+    sent,
+    /DATAMODE=GRAYSCALE\n@PJL SET RENDERMODE=GRAYSCALE\r\n@PJL ENTER.*%%Title: x\n[^\n]*\/DeviceGray[^\n]*\n72 500/s,
+  );
 });
 
 test("without its commands a file keeps all of its PCL documents", async () => {
   const both = inPjl(pjl("SET QTY=9"), "\x1bEone\f", "PCL") + inPjl("", "\x1bEtwo\f", "PCL");
-  assert.equal(await textOf(withoutCommands(stream(both))), `\x1bEone\f${exit}@PJL ENTER LANGUAGE=PCL\r\n\x1bEtwo\f`);
+  assert.equal(
+    await textOf(withoutCommands(stream(both))),
+    `\x1bEone\f${exit}@PJL ENTER LANGUAGE=PCL\r\n\x1bEtwo\f`,
+  );
 });
 
 test("the pages of an original's own jobs add up, and only the box's job ends it", () => {
@@ -184,24 +253,45 @@ test("the pages of an original's own jobs add up, and only the box's job ends it
   assert.deepEqual(jobs.translate({ ...end, pages: 0 }), { ...end, pages: 5 });
 });
 
-test("PostScript is counted without its printer's procedures, with its grey and its blank backs", { skip: needs("gs") }, async (t) => {
+test("PostScript is counted without its printer's procedures, with its grey and its blank backs", {
+  skip: needs("gs"),
+}, async (t) => {
   const inspection = createInspection({ clock: systemClock, log: quietLog });
   t.after(() => inspection.close());
   const inspect = async (program: string) => {
     const file = inPjl(`!R!CRES;EXIT;${exit}`, `%!PS\n${program}`);
     const found = await inspection.inspect(postScript, () => stream(file), file.length);
-    return isRefusal(found) ? found.refused : [found.pages.length, found.sidesInside, found.driver?.gray, found.driver?.blankBackEvery];
+    return isRefusal(found)
+      ? found.refused
+      : [found.pages.length, found.sidesInside, found.driver?.gray, found.driver?.blankBackEvery];
   };
-  const model = (name: string): string => `<</ProcessColorModel /${name}>> systemdict /setpagedevice get exec\n`;
+  const model = (name: string): string =>
+    `<</ProcessColorModel /${name}>> systemdict /setpagedevice get exec\n`;
   const resident =
     "false /PanelProcs /ProcSet findresource /usepanel get exec\n1 statusdict /setkctray get exec\nstatusdict begin 2 setbin end\n";
-  assert.deepEqual(await inspect(resident + model("DeviceGray") + page + page), [2, undefined, true, undefined]);
-  assert.deepEqual(await inspect(model("DeviceGray") + page + model("DeviceCMYK") + page), [2, undefined, undefined, undefined]);
+  assert.deepEqual(await inspect(resident + model("DeviceGray") + page + page), [
+    2,
+    undefined,
+    true,
+    undefined,
+  ]);
+  assert.deepEqual(await inspect(model("DeviceGray") + page + model("DeviceCMYK") + page), [
+    2,
+    undefined,
+    undefined,
+    undefined,
+  ]);
   const copy = `${page.repeat(3)}showpage\n`;
   const duplex = "serverdict begin 0 exitserver statusdict begin true setduplexmode end\n";
   assert.deepEqual(await inspect(duplex + copy + copy), [8, "two-sided-long-edge", undefined, 4]);
-  const fromKnownTray = "<< /Duplex statusdict /papertray 2 copy known { get exec 4 ne } { pop pop false } ifelse >> setpagedevice\n";
+  const fromKnownTray =
+    "<< /Duplex statusdict /papertray 2 copy known { get exec 4 ne } { pop pop false } ifelse >> setpagedevice\n";
   const grayByString = "<< /ProcessColorModel (DeviceGray) >> setpagedevice\n";
-  assert.deepEqual(await inspect(`${fromKnownTray}save ${grayByString}${page}restore\n`), [1, "two-sided-long-edge", true, undefined]);
+  assert.deepEqual(await inspect(`${fromKnownTray}save ${grayByString}${page}restore\n`), [
+    1,
+    "two-sided-long-edge",
+    true,
+    undefined,
+  ]);
   assert.equal(await inspect(`${resident}${page}nonsense\n`), "document-damaged");
 });

@@ -3,10 +3,18 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after, test } from "node:test";
 import { PDFDocument, PDFHexString } from "@cantoo/pdf-lib";
-import { type DocumentFacts, type DocumentFormat, pack, plainTicket } from "../../../../../daemon/domain/document.ts";
+import {
+  type DocumentFacts,
+  type DocumentFormat,
+  pack,
+  plainTicket,
+} from "../../../../../daemon/domain/document.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { makeFirst } from "../../../../../daemon/printing/documents/convert/conversion-order.ts";
-import { createInspection, type Inspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import {
+  createInspection,
+  type Inspection,
+} from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import { createPpmReader } from "../../../../../daemon/printing/documents/inspect/ppm.ts";
 import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/settings.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
@@ -26,7 +34,11 @@ const streamOf = (bytes: Uint8Array) =>
     yield bytes;
   };
 
-async function inspect(inspection: Inspection, bytes: Uint8Array, format: DocumentFormat = "application/pdf"): Promise<DocumentFacts> {
+async function inspect(
+  inspection: Inspection,
+  bytes: Uint8Array,
+  format: DocumentFormat = "application/pdf",
+): Promise<DocumentFacts> {
   const facts = await inspection.inspect(format, streamOf(bytes), bytes.length);
   assert.ok(!isRefusal(facts), JSON.stringify(facts));
   return facts;
@@ -41,7 +53,16 @@ async function printColors(original: Uint8Array, { needsCorrection }: DocumentFa
     input = Buffer.from(corrected.pdf.slice(0, corrected.pdf.length));
     corrected.pdf.close();
   }
-  const args = ["-q", "-dSAFER", "-sstdout=%stderr", "-sDEVICE=ppmraw", `-r${inspectDefaults.dpi}`, "-o", "-", "-"];
+  const args = [
+    "-q",
+    "-dSAFER",
+    "-sstdout=%stderr",
+    "-sDEVICE=ppmraw",
+    `-r${inspectDefaults.dpi}`,
+    "-o",
+    "-",
+    "-",
+  ];
   const pictures = execFileSync("gs", args, { input, encoding: "latin1", maxBuffer: 1e8, stdio: "pipe" });
   const reader = createPpmReader(inspectDefaults, { pictures: 1_000, pixels: 1e6 });
   reader.push(Buffer.from(pictures.replaceAll(/# Image generated.*\n/g, ""), "latin1"));
@@ -61,7 +82,12 @@ const expected: Readonly<Record<string, Readonly<Record<string, boolean>>>> = {
     "link beside the page": false,
     "black state chosen": false,
   },
-  fields: { "text, black": false, "text, red letters": true, "blank, red letters": false, "button, not printed": false },
+  fields: {
+    "text, black": false,
+    "text, red letters": true,
+    "blank, red letters": false,
+    "button, not printed": false,
+  },
   layers: {
     "form in on ": true,
     "form in off ": false,
@@ -78,9 +104,12 @@ for (const [name, document] of Object.entries(markupDocuments))
     const [small, large] = await Promise.all([inspect(pdfium, bytes), inspect(poppler, bytes)]);
     const printed = await printColors(bytes, small);
     assert.deepEqual([small.engine, large.engine, printed.length], ["pdfium", "poppler", titles.length]);
-    const differing = titles.filter((_, i) => small.pages[i]?.color !== printed[i] || large.pages[i]?.color !== printed[i]);
+    const differing = titles.filter(
+      (_, i) => small.pages[i]?.color !== printed[i] || large.pages[i]?.color !== printed[i],
+    );
     assert.deepEqual(differing, []);
-    for (const [title, color] of Object.entries(expected[name] ?? {})) assert.equal(printed[titles.indexOf(title)], color, title);
+    for (const [title, color] of Object.entries(expected[name] ?? {}))
+      assert.equal(printed[titles.indexOf(title)], color, title);
   });
 
 test("the red letters of a note are found in an encrypted document, too", async () => {
@@ -91,9 +120,14 @@ test("the red letters of a note are found in an encrypted document, too", async 
       const ref = document.context.nextRef();
       const plain = Buffer.from(`/Helv 12 Tf ${color}`);
       // pdf-lib encrypts streams only.
-      const stored = useObjectStreams ? plain : document.context.security?.getEncryptFn(ref.objectNumber, 0)(plain);
+      const stored = useObjectStreams
+        ? plain
+        : document.context.security?.getEncryptFn(ref.objectNumber, 0)(plain);
       const DA = PDFHexString.of(Buffer.from(stored ?? []).toString("hex"));
-      document.context.assign(ref, document.context.obj({ Subtype: "FreeText", F: 4, Rect: [20, 20, 120, 80], DA }));
+      document.context.assign(
+        ref,
+        document.context.obj({ Subtype: "FreeText", F: 4, Rect: [20, 20, 120, 80], DA }),
+      );
       document.addPage().node.addAnnot(ref);
     }
     const { pages } = await inspect(pdfium, await document.save({ useObjectStreams }));
@@ -107,20 +141,43 @@ test("the red letters of a note are found in an encrypted document, too", async 
 test("a hidden layer does not come out of a raster printer", { skip }, async (t) => {
   const { layers } = markupDocuments;
   assert.ok(layers);
-  const pages = Object.fromEntries(Object.entries(layers.pages).filter(([title]) => /^form in (on|off) $/.test(title)));
+  const pages = Object.fromEntries(
+    Object.entries(layers.pages).filter(([title]) => /^form in (on|off) $/.test(title)),
+  );
   const bytes = markupPdf({ ...layers, pages });
   const facts = pack(await inspect(pdfium, bytes));
-  const capabilities = { makeModel: "", color: true, duplex: false, copies: 1, media: [], askedAt: 1, formats: ["image/pwg-raster"] };
+  const capabilities = {
+    makeModel: "",
+    color: true,
+    duplex: false,
+    copies: 1,
+    media: [],
+    askedAt: 1,
+    formats: ["image/pwg-raster"],
+  };
   const ask = ({ name }: { name: string }) => (name === "engines" ? ["ghostscript"] : { capabilities });
   const raster: Uint8Array[] = [];
-  const parts = { accounting: { ask: ask as never }, conversion: await conversionFor(t), toPdf: pdfium.toPdf, log: quietLog };
+  const parts = {
+    accounting: { ask: ask as never },
+    conversion: await conversionFor(t),
+    toPdf: pdfium.toPdf,
+    log: quietLog,
+  };
   const deliver = makeFirst(parts, async (order) => {
     for await (const piece of order.document()) raster.push(piece);
     return { source: "ipp", final: "completed", impressions: 2, sent: true };
   });
-  const order = { ...orderOf(2), format: "application/pdf" as const, bytes: bytes.length, document: streamOf(bytes) };
+  const order = {
+    ...orderOf(2),
+    format: "application/pdf" as const,
+    bytes: bytes.length,
+    document: streamOf(bytes),
+  };
   const reservation = { ticket: plainTicket, facts, printer: "hall" };
-  await deliver(order, { id: "j" } as never, reservation as never, { ...follow(), left: new AbortController().signal });
+  await deliver(order, { id: "j" } as never, reservation as never, {
+    ...follow(),
+    left: new AbortController().signal,
+  });
   const printed = await inspect(pdfium, Buffer.concat(raster), "image/pwg-raster");
   assert.deepEqual(
     printed.pages.map(({ color }) => color),

@@ -12,13 +12,22 @@ import {
   kinds,
 } from "../../../../../daemon/printing/documents/inspect/frames.ts";
 
-const facts = { pages: [{ color: true, size: "a4" }], copiesInside: 2, sidesInside: "one-sided", engine: "pdfium" };
-const answer = (found: unknown): Uint8Array => Buffer.from(JSON.stringify({ found, spent: false, resident: 1 }));
+const facts = {
+  pages: [{ color: true, size: "a4" }],
+  copiesInside: 2,
+  sidesInside: "one-sided",
+  engine: "pdfium",
+};
+const answer = (found: unknown): Uint8Array =>
+  Buffer.from(JSON.stringify({ found, spent: false, resident: 1 }));
 
 test("facts and refusals come through as they are, without anything added", () => {
   assert.deepEqual(parseAnswer(answer({ ...facts, extra: 1 }), 10)?.found, facts);
   const refused = { refused: "document-too-large", with: { page: 3, path: "/etc/passwd" } };
-  assert.deepEqual(parseAnswer(answer(refused), 10)?.found, { refused: "document-too-large", with: { page: 3 } });
+  assert.deepEqual(parseAnswer(answer(refused), 10)?.found, {
+    refused: "document-too-large",
+    with: { page: 3 },
+  });
 });
 
 test("anything else is no answer", () => {
@@ -58,7 +67,9 @@ test("frames arrive whole however they are cut; bytes may come in pieces", () =>
       const edges = [0, ...cuts.sort((a, b) => a - b), stream.length];
       for (let i = 1; i < edges.length; i++)
         frames.push(
-          ...reader.push(stream.subarray(edges[i - 1], edges[i])).map(({ kind, payload }) => ({ kind, payload: Buffer.from(payload) })),
+          ...reader
+            .push(stream.subarray(edges[i - 1], edges[i]))
+            .map(({ kind, payload }) => ({ kind, payload: Buffer.from(payload) })),
         );
       const bytes = frames.filter(({ kind }) => kind === kinds.bytes).map(({ payload }) => payload);
       assert.ok(Buffer.concat(bytes).equals(document));

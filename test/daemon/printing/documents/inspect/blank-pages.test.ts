@@ -17,7 +17,11 @@ const white = jpegOf(
 test("what a page hides is known by its picture", () => {
   const hides = (about: string, bytes: Uint8Array): boolean => {
     const pdf = Buffer.concat([...picturePdf({ width: side, height: side, stream: { about, bytes } })]);
-    return hidesPicture({ length: pdf.length, slice: (start, end) => pdf.subarray(start, end) }, [1], inspectDefaults);
+    return hidesPicture(
+      { length: pdf.length, slice: (start, end) => pdf.subarray(start, end) },
+      [1],
+      inspectDefaults,
+    );
   };
   const colours = "/ColorSpace/DeviceRGB/Filter/FlateDecode";
   const samples = Buffer.alloc(side * side * 3, 255);

@@ -2,7 +2,10 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { createInspection, type Inspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import {
+  createInspection,
+  type Inspection,
+} from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { findProgram } from "../../../../../daemon/runtime/sandbox.ts";
 import { fixture, fixtureNames } from "../../../../fixtures/make.ts";
@@ -20,7 +23,8 @@ async function inspectHonest(inspection: Inspection, name: string): ReturnType<t
   const deadline = systemClock.monotonic() + 120_000;
   for (;;) {
     const found = await inspectFixture(inspection, await fixture(name));
-    if (!isRefusal(found) || found.refused !== "document-unreadable" || systemClock.monotonic() > deadline) return found;
+    if (!isRefusal(found) || found.refused !== "document-unreadable" || systemClock.monotonic() > deadline)
+      return found;
   }
 }
 
@@ -34,7 +38,9 @@ const pdfBombs = names.filter((name) => name.endsWith("bomb.pdf"));
 /** A program without end takes two time limits. The one that also writes pages stands for the one that only loops. */
 const psBombs = names.filter((name) => name.endsWith("bomb.ps") && (isSweep || name !== "loop-bomb.ps"));
 /** By the ending of a file: the program that makes a PDF of it. */
-const office = needs("soffice") || ((await machineSandbox()).bubblewrap ? false : "needs a machine where bubblewrap works");
+const office =
+  needs("soffice") ||
+  ((await machineSandbox()).bubblewrap ? false : "needs a machine where bubblewrap works");
 const makers: Readonly<Record<string, string | false>> = {
   ".doc": office,
   ".rtf": office,
@@ -58,14 +64,18 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
         const made = await fixture(name);
         let found = await inspectFixture(inspection, made);
         // A program that crashed gets another try, as accepted-jobs.ts gives it.
-        if (made.facts && isRefusal(found) && found.refused === "document-unreadable") found = await inspectFixture(inspection, made);
+        if (made.facts && isRefusal(found) && found.refused === "document-unreadable")
+          found = await inspectFixture(inspection, made);
         if (isRefusal(found)) {
           assert.equal(found.refused, made.refused);
           return;
         }
         const { raster, ...facts } = found;
         assert.deepEqual({ ...facts, engine: "any" }, made.facts);
-        assert.equal(raster?.dpi, made.format === "image/pwg-raster" || made.format === "image/urf" ? 100 : undefined);
+        assert.equal(
+          raster?.dpi,
+          made.format === "image/pwg-raster" || made.format === "image/urf" ? 100 : undefined,
+        );
         if (made.format === "application/pdf" && engine !== "auto") assert.equal(found.engine, engine);
       });
     }
@@ -73,8 +83,14 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
 
   // With both engines, each has one of the two tries at a bomb.
   if (engine !== "auto" && !isSweep) continue;
-  test(`a document that unpacks without end is refused by ${engine}`, { skip: engine === "poppler" && poppler === undefined }, async () => {
-    const inspection = createInspection({ clock: systemClock, log: quietLog, settings: { engine, timeoutMs: bombTimeoutMs } });
+  test(`a document that unpacks without end is refused by ${engine}`, {
+    skip: engine === "poppler" && poppler === undefined,
+  }, async () => {
+    const inspection = createInspection({
+      clock: systemClock,
+      log: quietLog,
+      settings: { engine, timeoutMs: bombTimeoutMs },
+    });
     try {
       for (const name of pdfBombs) {
         const made = await fixture(name);
@@ -90,8 +106,14 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
   });
 }
 
-test("a scan of 16 bits may be as long as any other: its plain pages are packed", { skip: missing("deep.tiff") }, async () => {
-  const inspection = createInspection({ clock: systemClock, log: quietLog, settings: { mostBytes: 2 * 1024 * 1024 } });
+test("a scan of 16 bits may be as long as any other: its plain pages are packed", {
+  skip: missing("deep.tiff"),
+}, async () => {
+  const inspection = createInspection({
+    clock: systemClock,
+    log: quietLog,
+    settings: { mostBytes: 2 * 1024 * 1024 },
+  });
   try {
     const found = await inspectFixture(inspection, await fixture("deep.tiff"));
     assert.ok(!isRefusal(found), JSON.stringify(found));
@@ -102,17 +124,26 @@ test("a scan of 16 bits may be as long as any other: its plain pages are packed"
 });
 
 for (const name of psBombs) {
-  test(`${name}: a program without end is given up, and what it wrote takes no room from the next`, { skip: missing(name) }, async () => {
+  test(`${name}: a program without end is given up, and what it wrote takes no room from the next`, {
+    skip: missing(name),
+  }, async () => {
     // The one that writes files ends at a full scratch folder. On a busy machine a short time limit would come first.
     const limit = name === "file-bomb.ps" ? {} : { timeoutMs: bombTimeoutMs };
-    const inspection = createInspection({ clock: systemClock, log: quietLog, settings: { ...limit, inspectors: 1 } });
+    const inspection = createInspection({
+      clock: systemClock,
+      log: quietLog,
+      settings: { ...limit, inspectors: 1 },
+    });
     const before = scratchFiles();
     try {
       const made = await fixture(name);
       const found = await inspectFixture(inspection, made);
       assert.ok(isRefusal(found), `${name} was taken`);
       assert.equal(found.refused, made.refused);
-      assert.ok(!isRefusal(await inspectHonest(inspection, "onepage-a4.ps")), "the next document is looked at");
+      assert.ok(
+        !isRefusal(await inspectHonest(inspection, "onepage-a4.ps")),
+        "the next document is looked at",
+      );
       assert.deepEqual(scratchFiles(), before);
     } finally {
       await inspection.close();

@@ -3,7 +3,10 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { after, afterEach, test } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { createInspection, type Inspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import {
+  createInspection,
+  type Inspection,
+} from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import type { InspectSettings } from "../../../../../daemon/printing/documents/inspect/settings.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
@@ -59,10 +62,16 @@ test("a document whose inspector is killed is looked at again, the others never 
   const inspection = inspectionWith();
   const bytes = readFileSync((await fixture("one-in-21.pdf")).path);
   let opened = 0;
-  const looking = inspection.inspect("application/pdf", () => (++opened === 1 ? stalled(bytes) : whole(bytes)), bytes.length);
+  const looking = inspection.inspect(
+    "application/pdf",
+    () => (++opened === 1 ? stalled(bytes) : whole(bytes)),
+    bytes.length,
+  );
   const victim = await eventually(() => inspection.inspectors()[0]);
   const others = Promise.all(
-    ["document-a4.pdf", "mixed-a3-a4.pdf", "color.urf"].map(async (name) => inspectFixture(inspection, await fixture(name))),
+    ["document-a4.pdf", "mixed-a3-a4.pdf", "color.urf"].map(async (name) =>
+      inspectFixture(inspection, await fixture(name)),
+    ),
   );
   await eventually(() => inspection.inspectors().length === 2);
   process.kill(victim, "SIGKILL");
@@ -99,7 +108,9 @@ test("poppler ends with the inspector that started it", { skip: !hasPoppler || !
   const looking = inspectFixture(inspection, await fixture("mixed-100.pdf"));
   const poppler = await eventually(() => {
     const [inspector] = inspection.inspectors();
-    return inspector === undefined ? undefined : familyOf(inspector).find(({ command }) => /^\S*pdftoppm -q/.test(command));
+    return inspector === undefined
+      ? undefined
+      : familyOf(inspector).find(({ command }) => /^\S*pdftoppm -q/.test(command));
   });
   process.kill(inspection.inspectors()[0] as number, "SIGKILL");
   await eventually(() => !isRunning(poppler.pid));
@@ -142,7 +153,8 @@ test("who gives up is answered at once, waiting or amid work", async () => {
   const inspection = inspectionWith({ inspectors: 1 });
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const stop = new AbortController();
-  const look = (): Promise<unknown> => inspection.inspect("application/pdf", () => stalled(bytes), bytes.length, stop.signal);
+  const look = (): Promise<unknown> =>
+    inspection.inspect("application/pdf", () => stalled(bytes), bytes.length, stop.signal);
   const both = Promise.all([assert.rejects(look(), /job canceled/), assert.rejects(look(), /job canceled/)]);
   await eventually(() => inspection.inspectors().length === 1);
   stop.abort(new Error("job canceled"));
@@ -153,7 +165,8 @@ test("who gives up is answered at once, waiting or amid work", async () => {
 test("closing waits for nobody: what runs and what waits is told to come again later", async () => {
   const inspection = inspectionWith({ inspectors: 1 });
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
-  const look = (): Promise<unknown> => inspection.inspect("application/pdf", () => stalled(bytes), bytes.length);
+  const look = (): Promise<unknown> =>
+    inspection.inspect("application/pdf", () => stalled(bytes), bytes.length);
   const isLater = (error: unknown): boolean => isFault(error, "overloaded") && error.retry === "later";
   const both = Promise.all([assert.rejects(look(), isLater), assert.rejects(look(), isLater)]);
   const pid = await eventually(() => inspection.inspectors()[0]);
@@ -164,15 +177,30 @@ test("closing waits for nobody: what runs and what waits is told to come again l
 
 test("forty documents at once, good and bad, each get their own answer", async () => {
   const inspection = inspectionWith();
-  const names = ["document-a4.pdf", "half.pdf", "color.pwg", "zero-pages.pdf", "color.urf", "half.jpg", "lying-low.pdf", "user-aes256.pdf"];
+  const names = [
+    "document-a4.pdf",
+    "half.pdf",
+    "color.pwg",
+    "zero-pages.pdf",
+    "color.urf",
+    "half.jpg",
+    "lying-low.pdf",
+    "user-aes256.pdf",
+  ];
   const made = await Promise.all(names.map(fixture));
   const answers = await Promise.all(
-    Array.from({ length: 40 }, (_, i) => inspectFixture(inspection, made[i % made.length] as (typeof made)[number])),
+    Array.from({ length: 40 }, (_, i) =>
+      inspectFixture(inspection, made[i % made.length] as (typeof made)[number]),
+    ),
   );
   for (const [i, found] of answers.entries()) {
     const expected = made[i % made.length];
     if (isRefusal(found)) assert.equal(found.refused, expected?.refused);
-    else assert.deepEqual({ ...found, raster: undefined, engine: "any" }, { ...expected?.facts, raster: undefined });
+    else
+      assert.deepEqual(
+        { ...found, raster: undefined, engine: "any" },
+        { ...expected?.facts, raster: undefined },
+      );
   }
   assert.ok(inspection.inspectors().length <= 2);
 });
@@ -190,7 +218,10 @@ test("too many waiting is a fault that says later", async () => {
 test("a document too large to hold is refused before a byte is read, a raster is not", async () => {
   const inspection = narrow;
   const never = (): AsyncIterable<Uint8Array> => assert.fail("was read");
-  assert.deepEqual(await inspection.inspect("application/pdf", never, 5_000), { refused: "document-too-large", with: { bytes: 5_000 } });
+  assert.deepEqual(await inspection.inspect("application/pdf", never, 5_000), {
+    refused: "document-too-large",
+    with: { bytes: 5_000 },
+  });
   assert.ok(!isRefusal(await inspectFixture(inspection, await fixture("gray.pwg"))));
 });
 
@@ -222,5 +253,6 @@ test("an inspector reads no file of ours and reaches nobody", { skip: !hasPopple
   const sandbox = await findSandbox();
   if (sandbox.network || sandbox.bubblewrap)
     assert.notEqual(readlinkSync(`/proc/${innermost.pid}/ns/net`), readlinkSync("/proc/self/ns/net"));
-  if (sandbox.bubblewrap) assert.deepEqual(readdirSync(`/proc/${innermost.pid}/root/etc`).includes("passwd"), false);
+  if (sandbox.bubblewrap)
+    assert.deepEqual(readdirSync(`/proc/${innermost.pid}/root/etc`).includes("passwd"), false);
 });

@@ -10,7 +10,11 @@ import { jpegOf, noise, photo, picture } from "../../../../fixtures/images.ts";
 import { progressiveFullPhoto, progressivePhoto, restartPhoto } from "../../../../fixtures/recorded-jpegs.ts";
 import { isSweep } from "../../../../runner/sweeps.ts";
 
-const isColor = (bytes: Uint8Array, colorThreshold: number, colorPixels = inspectDefaults.colorPixels): boolean => {
+const isColor = (
+  bytes: Uint8Array,
+  colorThreshold: number,
+  colorPixels = inspectDefaults.colorPixels,
+): boolean => {
   const found = inspectJpeg(bytes, { ...inspectDefaults, colorThreshold, colorPixels });
   assert.ok(!isRefusal(found), JSON.stringify(found));
   return found.pages[0]?.color === true;
@@ -46,7 +50,11 @@ for (const [name, bytes] of [
       if (there < 16) continue;
       assert.equal(isColor(bytes, there - 12, count), true, `${count} pixels above ${there - 12}`);
       if (there + 12 < 255)
-        assert.equal(isColor(bytes, Math.min(254, there + 12), count), false, `not ${count} pixels above ${there + 12}`);
+        assert.equal(
+          isColor(bytes, Math.min(254, there + 12), count),
+          false,
+          `not ${count} pixels above ${there + 12}`,
+        );
     }
   });
 }
@@ -54,7 +62,9 @@ for (const [name, bytes] of [
 test("a spot counts by its size on paper, not in the picture", () => {
   const spot = (side: number, across: number): Buffer =>
     jpegOf(
-      picture(across, Math.round(across * 1.4), (x, y) => (x < side && y < side ? [255, 0, 0] : [255, 255, 255])),
+      picture(across, Math.round(across * 1.4), (x, y) =>
+        x < side && y < side ? [255, 0, 0] : [255, 255, 255],
+      ),
       95,
     );
   assert.equal(isColor(spot(40, 1654), 24), true, "5 mm on A4");
@@ -100,5 +110,8 @@ test("a picture of absurd size is refused by its header", () => {
   const at = bytes.indexOf(Buffer.from([0xff, 0xc0]));
   bytes.writeUInt16BE(65_000, at + 5);
   bytes.writeUInt16BE(65_000, at + 7);
-  assert.deepEqual(inspectJpeg(bytes, inspectDefaults), { refused: "document-too-large", with: { pixels: 65_000 * 65_000 } });
+  assert.deepEqual(inspectJpeg(bytes, inspectDefaults), {
+    refused: "document-too-large",
+    with: { pixels: 65_000 * 65_000 },
+  });
 });

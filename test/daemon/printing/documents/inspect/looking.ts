@@ -9,7 +9,11 @@ import type { Fixture } from "../../../../fixtures/make.ts";
 
 export const quietLog = createLog({ level: "error" });
 
-export function inspectFixture(inspection: Inspection, made: Fixture, signal?: AbortSignal): Promise<DocumentFacts | Refusal> {
+export function inspectFixture(
+  inspection: Inspection,
+  made: Fixture,
+  signal?: AbortSignal,
+): Promise<DocumentFacts | Refusal> {
   return inspection.inspect(made.format, () => createReadStream(made.path), statSync(made.path).size, signal);
 }
 

@@ -15,7 +15,8 @@ import { needs } from "../../../../setup/tools.ts";
 function look(document: string | Buffer, pieceBytes = 100_000): DocumentFacts | Refusal {
   const bytes = typeof document === "string" ? Buffer.from(document, "latin1") : document;
   const decoder = createPclDecoder("application/vnd.hp-PCL", { mostPages: 50 });
-  for (let at = 0; at < bytes.length; at += pieceBytes) if (!decoder.push(bytes.subarray(at, at + pieceBytes))) break;
+  for (let at = 0; at < bytes.length; at += pieceBytes)
+    if (!decoder.push(bytes.subarray(at, at + pieceBytes))) break;
   return decoder.finish();
 }
 
@@ -24,7 +25,11 @@ function told(document: string | Buffer, pieceBytes?: number): string {
   const found = look(document, pieceBytes);
   if (isRefusal(found)) return found.refused;
   assert.equal(found.estimated, true);
-  return [pack(found).pages, `x${found.copiesInside}`, ...(found.sidesInside ? [found.sidesInside] : [])].join(" ");
+  return [
+    pack(found).pages,
+    `x${found.copiesInside}`,
+    ...(found.sidesInside ? [found.sidesInside] : []),
+  ].join(" ");
 }
 
 const drivers = [
@@ -39,7 +44,17 @@ const drivers = [
 for (const [device, more, expected] of drivers) {
   test(`four pages by the driver ${device}, in pieces of any length`, { skip: needs("gs") }, async () => {
     const { path } = await fixture("document-a4.ps");
-    const args = ["-q", "-dSAFER", "-dBATCH", "-dNOPAUSE", "-r75", `-sDEVICE=${device}`, ...more, "-sOutputFile=%stdout", path];
+    const args = [
+      "-q",
+      "-dSAFER",
+      "-dBATCH",
+      "-dNOPAUSE",
+      "-r75",
+      `-sDEVICE=${device}`,
+      ...more,
+      "-sOutputFile=%stdout",
+      path,
+    ];
     const document = execFileSync("gs", args, { maxBuffer: 1e8 });
     for (const pieceBytes of [100_000, 4_093, 7]) assert.equal(told(document, pieceBytes), expected);
   });
@@ -70,7 +85,11 @@ for (const [what, setup, most] of perPage) {
   test(`a line that no longer fits begins the next page: ${what}`, () => {
     const wide = setup.includes("&s0C") ? "x".repeat(150) : "line";
     assert.equal(told(`\x1bE${setup}${lines(most, wide)}\x1bE`).split(" ")[0]?.length, 1, `${most} lines`);
-    assert.equal(told(`\x1bE${setup}${lines(most, wide)}one more\x1bE`).split(" ")[0]?.length, 2, `${most} and one`);
+    assert.equal(
+      told(`\x1bE${setup}${lines(most, wide)}one more\x1bE`).split(" ")[0]?.length,
+      2,
+      `${most} and one`,
+    );
   });
 }
 
@@ -110,20 +129,39 @@ test("a picture may come in one long escape, and rows without a dot leave the pa
 });
 
 /** Description of a printer, as much as the driver reads. */
-const description = '*PPD-Adobe: "4.3"\n*DefaultPageSize: A4\n*PageSize A4: ""\n*PaperDimension A4: "595 842"\n';
+const description =
+  '*PPD-Adobe: "4.3"\n*DefaultPageSize: A4\n*PageSize A4: ""\n*PaperDimension A4: "595 842"\n';
 const rastertohp = "/usr/lib/cups/filter/rastertohp";
-test("four pages by the driver of CUPS are four, on one side or both", { skip: needs("gs", "cupsd") }, async (t) => {
+test("four pages by the driver of CUPS are four, on one side or both", {
+  skip: needs("gs", "cupsd"),
+}, async (t) => {
   const { path } = await fixture("document-a4.ps");
   const directory = await mkdtemp(join(tmpdir(), "quoin-driver-"));
   t.after(() => rm(directory, { recursive: true }));
   const env = { PPD: join(directory, "laser.ppd") };
   await writeFile(env.PPD, description);
-  const page = ["-sDEVICE=cups", "-r75", "-dcupsColorSpace=3", "-dcupsBitsPerColor=1", "-dcupsBitsPerPixel=1", "-dcupsCompression=0"];
+  const page = [
+    "-sDEVICE=cups",
+    "-r75",
+    "-dcupsColorSpace=3",
+    "-dcupsBitsPerColor=1",
+    "-dcupsBitsPerPixel=1",
+    "-dcupsCompression=0",
+  ];
   for (const [duplex, sides] of [
     ["false", "one-sided"],
     ["true", "two-sided-long-edge"],
   ] as const) {
-    const args = ["-q", "-dSAFER", "-dBATCH", "-dNOPAUSE", ...page, `-dDuplex=${duplex}`, "-sOutputFile=%stdout", path];
+    const args = [
+      "-q",
+      "-dSAFER",
+      "-dBATCH",
+      "-dNOPAUSE",
+      ...page,
+      `-dDuplex=${duplex}`,
+      "-sOutputFile=%stdout",
+      path,
+    ];
     const raster = execFileSync("gs", args, { maxBuffer: 1e8, stdio: ["ignore", "pipe", "ignore"] });
     const document = execFileSync(rastertohp, ["1", "amelie", "four", "1", ""], {
       env,
@@ -140,8 +178,12 @@ test("form feeds among the bytes of fonts and pictures are no pages", () => {
 });
 
 test("what PJL says before the document counts, and a document may go on in another language", () => {
-  const pjl = "\x1b%-12345X@PJL JOB\r\n@PJL SET DUPLEX=ON\r\n@PJL SET BINDING=SHORTEDGE\r\n@PJL SET QTY=4\r\n";
-  assert.equal(told(`${pjl}@PJL ENTER LANGUAGE=PCL\r\n\x1bEone\f\x1bE\x1b%-12345X@PJL EOJ\r\n\x1b%-12345X`), "a x4 two-sided-short-edge");
+  const pjl =
+    "\x1b%-12345X@PJL JOB\r\n@PJL SET DUPLEX=ON\r\n@PJL SET BINDING=SHORTEDGE\r\n@PJL SET QTY=4\r\n";
+  assert.equal(
+    told(`${pjl}@PJL ENTER LANGUAGE=PCL\r\n\x1bEone\f\x1bE\x1b%-12345X@PJL EOJ\r\n\x1b%-12345X`),
+    "a x4 two-sided-short-edge",
+  );
   assert.equal(told(`${pjl}\x1bEone\f`), "a x4 two-sided-short-edge");
 });
 
@@ -166,7 +208,9 @@ test("any bytes are answered", () => {
     "C",
     "D",
   );
-  const bytes = fc.array(fc.oneof(piece, fc.string({ unit: "binary-ascii" })), { maxLength: 20 }).map((parts) => parts.join(""));
+  const bytes = fc
+    .array(fc.oneof(piece, fc.string({ unit: "binary-ascii" })), { maxLength: 20 })
+    .map((parts) => parts.join(""));
   fc.assert(
     fc.property(bytes, fc.integer({ min: 1, max: 50 }), (document, pieceBytes) =>
       assert.deepEqual(look(document, pieceBytes), look(document)),

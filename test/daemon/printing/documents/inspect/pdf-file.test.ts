@@ -23,7 +23,10 @@ import { fixture } from "../../../../fixtures/make.ts";
 import { brokenXref, hiddenPages, lyingBranch, lyingLow, pdfBytes } from "../../../../fixtures/pdf-bytes.ts";
 import { pagesPdf } from "../../../../fixtures/pdf-documents.ts";
 
-const sourceOf = (bytes: Uint8Array): ByteSource => ({ length: bytes.length, slice: (start, end) => bytes.subarray(start, end) });
+const sourceOf = (bytes: Uint8Array): ByteSource => ({
+  length: bytes.length,
+  slice: (start, end) => bytes.subarray(start, end),
+});
 
 const pagesIn = (bytes: Uint8Array): number => {
   const tree = walkPages(new PdfFile(sourceOf(bytes)), 1_000);
@@ -41,11 +44,15 @@ test("what is written is read back", () => {
       fc.record({ ref: fc.nat(99_999), gen: fc.nat(65_535) }, { noNullPrototype: true }),
       fc.uint8Array({ maxLength: 20 }).map((bytes) => Buffer.from(bytes)),
       fc.array(tie("value"), { maxLength: 5 }),
-      fc.dictionary(fc.stringMatching(/^[!-~]{1,8}$/), tie("value"), { maxKeys: 5 }).map((object) => new Map(Object.entries(object))),
+      fc
+        .dictionary(fc.stringMatching(/^[!-~]{1,8}$/), tie("value"), { maxKeys: 5 })
+        .map((object) => new Map(Object.entries(object))),
     ),
   }));
   fc.assert(
-    fc.property(value, (written) => assert.deepEqual(new PdfScanner(Buffer.from(`${writePdf(written)} `, "latin1")).value(), written)),
+    fc.property(value, (written) =>
+      assert.deepEqual(new PdfScanner(Buffer.from(`${writePdf(written)} `, "latin1")).value(), written),
+    ),
   );
 });
 
@@ -54,7 +61,15 @@ test("strings, names, numbers and comments as the standard allows them", () => {
   assert.deepEqual(read("(a\\(b\\)(c)\\101\\\nd\\n)"), Uint8Array.from(Buffer.from("a(b)(c)Ad\n")));
   assert.deepEqual(read("<48 65 6C6c6>"), Buffer.from("Hell`"));
   assert.deepEqual(read("% comment\n /A#20B"), { name: "A B" });
-  assert.deepEqual(read("[1 0 R -.5 +3 4. true null/X]"), [{ ref: 1, gen: 0 }, -0.5, 3, 4, true, null, { name: "X" }]);
+  assert.deepEqual(read("[1 0 R -.5 +3 4. true null/X]"), [
+    { ref: 1, gen: 0 },
+    -0.5,
+    3,
+    4,
+    true,
+    null,
+    { name: "X" },
+  ]);
 });
 
 test("mended counts are what poppler then counts", async (t) => {
@@ -65,16 +80,27 @@ test("mended counts are what poppler then counts", async (t) => {
     ["lying low", lyingLow(), 5],
     ["lying branch", lyingBranch(), 3],
     ["searched", brokenXref(), 3],
-    ["searched, in object streams", Buffer.from(packed.toString("latin1").replace(/startxref\s+\d+/, "startxref\n77"), "latin1"), 3],
+    [
+      "searched, in object streams",
+      Buffer.from(packed.toString("latin1").replace(/startxref\s+\d+/, "startxref\n77"), "latin1"),
+      3,
+    ],
   ] as const) {
     const file = new PdfFile(sourceOf(bytes));
     const tree = walkPages(file, 100);
     assert.ok(!isRefusal(tree), name);
     const mended = Buffer.concat([bytes, mendPdf(file, tree.corrections)]);
-    const said = execFileSync(pdfinfo, ["-"], { input: mended, stdio: ["pipe", "pipe", "ignore"] }).toString();
+    const said = execFileSync(pdfinfo, ["-"], {
+      input: mended,
+      stdio: ["pipe", "pipe", "ignore"],
+    }).toString();
     assert.match(said, new RegExp(`Pages: +${pages}\n`), name);
     assert.equal(pagesIn(mended), pages, name);
-    assert.deepEqual((walkPages(new PdfFile(sourceOf(mended)), 100) as { corrections: unknown }).corrections, [], name);
+    assert.deepEqual(
+      (walkPages(new PdfFile(sourceOf(mended)), 100) as { corrections: unknown }).corrections,
+      [],
+      name,
+    );
   }
 });
 
@@ -96,7 +122,8 @@ test("a leaf that some reader prints is a page, whatever it calls itself; what s
     assert.equal(counted(leaf), 5, leaf);
   assert.equal(counted("/Type /Pages /Kids []"), 1, "an empty branch prints nothing anywhere");
   assert.equal(counted("/Type /Page /Type /Page"), 5, "the same twice");
-  for (const leaf of ["/Type /Page /Kids [3 0 R]", "/Type /Leaf /Kids [3 0 R]"]) assert.equal(counted(leaf), "document-damaged", leaf);
+  for (const leaf of ["/Type /Page /Kids [3 0 R]", "/Type /Leaf /Kids [3 0 R]"])
+    assert.equal(counted(leaf), "document-damaged", leaf);
   for (const leaf of ["/Type /Page /Type /Pages /Kids []", "/Kids [3 0 R] /Kids []"])
     assert.throws(() => counted(leaf), PdfContradiction, leaf);
 });
@@ -104,9 +131,19 @@ test("a leaf that some reader prints is a page, whatever it calls itself; what s
 test("what is counted is never less than what Ghostscript prints", async (t) => {
   const gs = await findProgram("gs");
   if (gs === undefined) return t.skip("ghostscript is not installed");
-  for (const more of ["/Type /Page /Kids []", "/Type /Pages /Kids []", "/Type /Leaf /Kids []", "/Kids []", "/Type /Pages"]) {
+  for (const more of [
+    "/Type /Page /Kids []",
+    "/Type /Pages /Kids []",
+    "/Type /Leaf /Kids []",
+    "/Kids []",
+    "/Type /Pages",
+  ]) {
     const bytes = hiddenPages(more);
-    const out = execFileSync(gs, ["-q", "-dSAFER", "-dBATCH", "-dNOPAUSE", "-sDEVICE=inkcov", "-o", "-", "-"], { input: bytes }).toString();
+    const out = execFileSync(
+      gs,
+      ["-q", "-dSAFER", "-dBATCH", "-dNOPAUSE", "-sDEVICE=inkcov", "-o", "-", "-"],
+      { input: bytes },
+    ).toString();
     const printed = out.match(/CMYK OK/g)?.length ?? 0;
     assert.ok(pagesIn(bytes) >= printed, `${more}: ${pagesIn(bytes)} counted, ${printed} printed`);
   }
@@ -163,9 +200,15 @@ test("a PDF changed or cut anywhere is read, refused or damaged, and never loops
   fc.assert(
     fc.property(
       fc.integer({ min: 0, max: samples.length - 1 }),
-      fc.array(fc.tuple(fc.nat(), fc.oneof(fc.integer({ min: 0, max: 255 }), fc.constantFrom(0x30, 0x39, 0x3c, 0x3e, 0x5b, 0x20))), {
-        maxLength: 10,
-      }),
+      fc.array(
+        fc.tuple(
+          fc.nat(),
+          fc.oneof(fc.integer({ min: 0, max: 255 }), fc.constantFrom(0x30, 0x39, 0x3c, 0x3e, 0x5b, 0x20)),
+        ),
+        {
+          maxLength: 10,
+        },
+      ),
       fc.option(fc.nat(), { freq: 5 }),
       (which, changes, cut) => {
         let bytes = Buffer.from(samples[which] as Buffer);

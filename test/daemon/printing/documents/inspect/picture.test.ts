@@ -14,11 +14,13 @@ after(() => inspection.close());
 async function* whole(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield bytes;
 }
-const picture = (bytes: Uint8Array, page: number) => inspection.picture(() => whole(bytes), bytes.length, page);
+const picture = (bytes: Uint8Array, page: number) =>
+  inspection.picture(() => whole(bytes), bytes.length, page);
 
 test("a page of A4 is a PNG of its size; another page is another picture", async () => {
   const document = testDocument();
-  const [first, second] = [await picture(document, 1), await picture(document, 2)];
+  const first = await picture(document, 1);
+  const second = await picture(document, 2);
   assert.ok(first && second);
   const png = Buffer.from(first);
   assert.equal(png.toString("latin1", 1, 4), "PNG");

@@ -11,7 +11,11 @@ const ppm = (width: number, height: number, pixels: readonly number[]): Buffer =
   Buffer.concat([Buffer.from(`P6\n${width} ${height}\n255\n`), Buffer.from(pixels)]);
 
 test("colour is more than two pixels over the threshold, wherever the stream is cut", () => {
-  const pixel = fc.tuple(fc.integer({ min: 0, max: 255 }), fc.integer({ min: -60, max: 60 }), fc.integer({ min: -60, max: 60 }));
+  const pixel = fc.tuple(
+    fc.integer({ min: 0, max: 255 }),
+    fc.integer({ min: -60, max: 60 }),
+    fc.integer({ min: -60, max: 60 }),
+  );
   const clamp = (v: number): number => Math.max(0, Math.min(255, v));
   const image = fc.record({
     width: fc.integer({ min: 1, max: 9 }),
@@ -19,22 +23,26 @@ test("colour is more than two pixels over the threshold, wherever the stream is 
     pixels: fc.array(pixel, { minLength: 45, maxLength: 45 }),
   });
   fc.assert(
-    fc.property(fc.array(image, { minLength: 1, maxLength: 4 }), fc.array(fc.nat(), { maxLength: 30 }), (images, cuts) => {
-      const flat = images.map(({ width, height, pixels }) => ({
-        width,
-        height,
-        rgb: pixels.slice(0, width * height).map(([v, a, b]) => [v, clamp(v + a), clamp(v + b)] as const),
-      }));
-      const bytes = Buffer.concat(flat.map(({ width, height, rgb }) => ppm(width, height, rgb.flat())));
-      const reader = createPpmReader(rule, limits);
-      const edges = [0, ...cuts.map((cut) => cut % bytes.length).sort((a, b) => a - b), bytes.length];
-      for (let i = 1; i < edges.length; i++) assert.ok(reader.push(bytes.subarray(edges[i - 1], edges[i])));
-      assert.ok(reader.complete);
-      assert.deepEqual(
-        reader.pictures.map(({ color }) => color),
-        flat.map(({ rgb }) => rgb.filter((one) => Math.max(...one) - Math.min(...one) > 24).length > 2),
-      );
-    }),
+    fc.property(
+      fc.array(image, { minLength: 1, maxLength: 4 }),
+      fc.array(fc.nat(), { maxLength: 30 }),
+      (images, cuts) => {
+        const flat = images.map(({ width, height, pixels }) => ({
+          width,
+          height,
+          rgb: pixels.slice(0, width * height).map(([v, a, b]) => [v, clamp(v + a), clamp(v + b)] as const),
+        }));
+        const bytes = Buffer.concat(flat.map(({ width, height, rgb }) => ppm(width, height, rgb.flat())));
+        const reader = createPpmReader(rule, limits);
+        const edges = [0, ...cuts.map((cut) => cut % bytes.length).sort((a, b) => a - b), bytes.length];
+        for (let i = 1; i < edges.length; i++) assert.ok(reader.push(bytes.subarray(edges[i - 1], edges[i])));
+        assert.ok(reader.complete);
+        assert.deepEqual(
+          reader.pictures.map(({ color }) => color),
+          flat.map(({ rgb }) => rgb.filter((one) => Math.max(...one) - Math.min(...one) > 24).length > 2),
+        );
+      },
+    ),
   );
 });
 

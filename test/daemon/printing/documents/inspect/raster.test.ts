@@ -12,7 +12,11 @@ import { createUrfDecoder } from "../../../../../daemon/printing/documents/inspe
 import { fixture } from "../../../../fixtures/make.ts";
 import { pwgFile, type RasterPageToWrite, urfFile } from "../../../../fixtures/raster-bytes.ts";
 
-function decode(decoder: RasterDecoder, bytes: Uint8Array, cuts: readonly number[] = []): DocumentFacts | Refusal {
+function decode(
+  decoder: RasterDecoder,
+  bytes: Uint8Array,
+  cuts: readonly number[] = [],
+): DocumentFacts | Refusal {
   const edges = [0, ...[...cuts].sort((a, b) => a - b), bytes.length];
   for (let i = 1; i < edges.length; i++) decoder.push(bytes.subarray(edges[i - 1], edges[i]));
   return decoder.finish();
@@ -76,8 +80,9 @@ function colouredCells({ width, height, dpi, pixel }: RasterPageToWrite): number
       sums.set(cell, { count: sum.count + 1, r: sum.r + r, g: sum.g + g, b: sum.b + b });
     }
   }
-  return [...sums.values()].filter(({ count, r, g, b }) => (Math.max(r, g, b) - Math.min(r, g, b)) / count > inspectDefaults.colorThreshold)
-    .length;
+  return [...sums.values()].filter(
+    ({ count, r, g, b }) => (Math.max(r, g, b) - Math.min(r, g, b)) / count > inspectDefaults.colorThreshold,
+  ).length;
 }
 
 test("adding up only coloured pixels finds the colour that averaging all of them finds", () => {
@@ -86,27 +91,46 @@ test("adding up only coloured pixels finds the colour that averaging all of them
     y: fc.integer({ min: 0, max: 79 }),
     w: fc.integer({ min: 1, max: 14 }),
     h: fc.integer({ min: 1, max: 14 }),
-    rgb: fc.tuple(fc.integer({ min: 0, max: 255 }), fc.integer({ min: 0, max: 255 }), fc.integer({ min: 0, max: 255 })),
+    rgb: fc.tuple(
+      fc.integer({ min: 0, max: 255 }),
+      fc.integer({ min: 0, max: 255 }),
+      fc.integer({ min: 0, max: 255 }),
+    ),
   });
   fc.assert(
-    fc.property(fc.array(spot, { maxLength: 5 }), fc.constantFrom(40, 50, 90, 150, 203, 300), (spots, dpi) => {
-      const page: RasterPageToWrite = {
-        width: 120,
-        height: 80,
-        dpi,
-        kind: "srgb",
-        pixel: (x, y) => spots.findLast((s) => x >= s.x && x < s.x + s.w && y >= s.y && y < s.y + s.h)?.rgb ?? [255, 255, 255],
-      };
-      const found = decode(createPwgDecoder(inspectDefaults), pwgFile([page]));
-      assert.ok(!isRefusal(found));
-      assert.equal(found.pages[0]?.color, colouredCells(page) > inspectDefaults.colorPixels);
-    }),
+    fc.property(
+      fc.array(spot, { maxLength: 5 }),
+      fc.constantFrom(40, 50, 90, 150, 203, 300),
+      (spots, dpi) => {
+        const page: RasterPageToWrite = {
+          width: 120,
+          height: 80,
+          dpi,
+          kind: "srgb",
+          pixel: (x, y) =>
+            spots.findLast((s) => x >= s.x && x < s.x + s.w && y >= s.y && y < s.y + s.h)?.rgb ?? [
+              255, 255, 255,
+            ],
+        };
+        const found = decode(createPwgDecoder(inspectDefaults), pwgFile([page]));
+        assert.ok(!isRefusal(found));
+        assert.equal(found.pages[0]?.color, colouredCells(page) > inspectDefaults.colorPixels);
+      },
+    ),
     { numRuns: 150 },
   );
 });
 
 test("sizes, sides and copies come from the header", async () => {
-  const page: RasterPageToWrite = { width: 1169, height: 1654, dpi: 100, kind: "sgray", duplex: "short", copies: 3, pixel: () => [255] };
+  const page: RasterPageToWrite = {
+    width: 1169,
+    height: 1654,
+    dpi: 100,
+    kind: "sgray",
+    duplex: "short",
+    copies: 3,
+    pixel: () => [255],
+  };
   const found = decode(createPwgDecoder(inspectDefaults), pwgFile([page]));
   assert.deepEqual(found, {
     pages: [{ color: false, size: "a3" }],
@@ -127,9 +151,13 @@ test("copies that a client drew into a raster are counted, collated or not", () 
       ...(duplex ? { duplex } : {}),
       pixel: () => [letter.charCodeAt(0)],
     });
-    return (decode(createUrfDecoder(inspectDefaults), urfFile([...pages].map(page))) as DocumentFacts).raster?.repeats;
+    return (decode(createUrfDecoder(inspectDefaults), urfFile([...pages].map(page))) as DocumentFacts).raster
+      ?.repeats;
   };
-  assert.deepEqual([repeats("aaa"), repeats("abcabc"), repeats("aaabbb"), repeats("ababcdcd", "long")], [3, 2, 3, 2]);
+  assert.deepEqual(
+    [repeats("aaa"), repeats("abcabc"), repeats("aaabbb"), repeats("ababcdcd", "long")],
+    [3, 2, 3, 2],
+  );
   assert.deepEqual(
     [repeats("a"), repeats("abca"), repeats("aabbb"), repeats("aabb", "long")],
     [undefined, undefined, undefined, undefined],
@@ -140,13 +168,19 @@ test("a page header that contradicts itself is refused, whatever it says", () =>
   const page: RasterPageToWrite = { width: 100, height: 100, dpi: 100, kind: "srgb", pixel: () => [0, 0, 0] };
   const file = pwgFile([page]);
   const field = fc.constantFrom(...Object.values(pwgOffsets));
-  const value = fc.oneof(fc.integer({ min: 0, max: 0xffffffff }), fc.constantFrom(0, 1, 7, 255, 65_536, 0x7fffffff, 0xffffffff));
+  const value = fc.oneof(
+    fc.integer({ min: 0, max: 0xffffffff }),
+    fc.constantFrom(0, 1, 7, 255, 65_536, 0x7fffffff, 0xffffffff),
+  );
   fc.assert(
     fc.property(fc.array(fc.tuple(field, value), { minLength: 1, maxLength: 3 }), (changes) => {
       const bytes = Buffer.from(file);
       for (const [offset, to] of changes) bytes.writeUInt32BE(to, 4 + offset);
       const found = decode(createPwgDecoder(inspectDefaults), bytes);
-      assert.ok(isRefusal(found) || (found.copiesInside >= 1 && found.copiesInside <= 999 && found.pages.length === 1));
+      assert.ok(
+        isRefusal(found) ||
+          (found.copiesInside >= 1 && found.copiesInside <= 999 && found.pages.length === 1),
+      );
     }),
     { numRuns: 500 },
   );
@@ -158,19 +192,27 @@ test("any bytes at all end as facts or a refusal", () => {
   );
   const change = fc.tuple(fc.nat(), fc.integer({ min: 0, max: 255 }));
   fc.assert(
-    fc.property(fc.integer({ min: 0, max: 1 }), fc.array(change, { maxLength: 20 }), fc.nat(), (which, changes, cut) => {
-      const bytes = Buffer.from(pages[which] as Buffer);
-      for (const [at, to] of changes) bytes[at % bytes.length] = to;
-      const make = which === 0 ? createPwgDecoder : createUrfDecoder;
-      const found = decode(make(inspectDefaults), bytes.subarray(0, bytes.length - (cut % 50)));
-      assert.ok(isRefusal(found) || found.pages.length >= 1);
-    }),
+    fc.property(
+      fc.integer({ min: 0, max: 1 }),
+      fc.array(change, { maxLength: 20 }),
+      fc.nat(),
+      (which, changes, cut) => {
+        const bytes = Buffer.from(pages[which] as Buffer);
+        for (const [at, to] of changes) bytes[at % bytes.length] = to;
+        const make = which === 0 ? createPwgDecoder : createUrfDecoder;
+        const found = decode(make(inspectDefaults), bytes.subarray(0, bytes.length - (cut % 50)));
+        assert.ok(isRefusal(found) || found.pages.length >= 1);
+      },
+    ),
     { numRuns: 1_000 },
   );
 });
 
 test("pages without end are refused where the limit is", () => {
   const page: RasterPageToWrite = { width: 8, height: 1, dpi: 50, kind: "sgray", pixel: () => [255] };
-  const found = decode(createUrfDecoder({ ...inspectDefaults, mostPages: 10 }), urfFile(Array(11).fill(page)));
+  const found = decode(
+    createUrfDecoder({ ...inspectDefaults, mostPages: 10 }),
+    urfFile(Array(11).fill(page)),
+  );
   assert.deepEqual(found, { refused: "document-too-large", with: { pages: 11 } });
 });

@@ -12,7 +12,8 @@ const inspection = createInspection({ clock: systemClock, log: quietLog });
 after(() => inspection.close());
 
 const square = "100 400 200 200 re f";
-const tint = (ink: string): string => `/DeviceCMYK << /FunctionType 2 /Domain [0 1] /N 1 /C0 [0 0 0 0] /C1 [${ink}] >>`;
+const tint = (ink: string): string =>
+  `/DeviceCMYK << /FunctionType 2 /Domain [0 1] /N 1 /C0 [0 0 0 0] /C1 [${ink}] >>`;
 const resources = `<< /ExtGState << /Faint << /ca 0.1 >> /Unseen << /ca 0 >> >>
   /ColorSpace << /Gray [/Separation /CoolGray ${tint(".1 .08 .1 .6")}] /Red [/Separation /Warm ${tint("0 1 1 0")}] >>
   /Properties << /Screen 5 0 R /Paper 6 0 R >> >>`;
@@ -44,19 +45,27 @@ function pdf(contents: readonly string[]): Buffer {
     `<< /Type /OCG /Name (l) /Usage << /View << /ViewState /${screen} >> /Print << /PrintState /${paper} >> >> >>`;
   const objects = new Map<number, string | Buffer>([
     [1, "<< /Type /Catalog /Pages 2 0 R /OCProperties << /OCGs [5 0 R 6 0 R] /D << /OFF [6 0 R] >> >> >>"],
-    [2, `<< /Type /Pages /Count ${contents.length} /Kids [${contents.map((_, i) => `${10 + 2 * i} 0 R`).join(" ")}] >>`],
+    [
+      2,
+      `<< /Type /Pages /Count ${contents.length} /Kids [${contents.map((_, i) => `${10 + 2 * i} 0 R`).join(" ")}] >>`,
+    ],
     [3, resources],
     [5, layer("ON", "OFF")],
     [6, layer("OFF", "ON")],
   ]);
   for (const [i, content] of contents.entries()) {
-    objects.set(10 + 2 * i, `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources 3 0 R /Contents ${11 + 2 * i} 0 R >>`);
+    objects.set(
+      10 + 2 * i,
+      `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources 3 0 R /Contents ${11 + 2 * i} 0 R >>`,
+    );
     objects.set(11 + 2 * i, stream(content));
   }
   return pdfBytes({ objects });
 }
 
-async function coloursOf(contents: readonly string[]): Promise<{ readonly engine: string; readonly colours: readonly boolean[] }> {
+async function coloursOf(
+  contents: readonly string[],
+): Promise<{ readonly engine: string; readonly colours: readonly boolean[] }> {
   const bytes = pdf(contents);
   const found = await inspection.inspect(
     "application/pdf",
@@ -76,7 +85,9 @@ test("each page alone is paid as amid 250 others", { skip: needs("pdftoppm") }, 
   assert.equal(thick.engine, "poppler");
   const alone: boolean[] = [];
   for (const content of contents) alone.push(...(await coloursOf([content])).colours);
-  const told = (colours: readonly boolean[]) => Object.fromEntries(names.map((name, i) => [name, colours[i]]));
+  const told = (colours: readonly boolean[]) =>
+    Object.fromEntries(names.map((name, i) => [name, colours[i]]));
   assert.deepEqual(told(alone), told(thick.colours));
-  for (const [name, [, color]] of Object.entries(pages)) if (color !== undefined) assert.equal(told(alone)[name], color, name);
+  for (const [name, [, color]] of Object.entries(pages))
+    if (color !== undefined) assert.equal(told(alone)[name], color, name);
 });

@@ -24,14 +24,18 @@ import { tellDeviceId, usbPlacesIn } from "../../../../fakes/usb-printer.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";
 
 const parts = (port: number) => ({
-  ...{ clock: systemClock, random: systemRandom, access: { community: "public", port } },
+  clock: systemClock,
+  random: systemRandom,
+  access: { community: "public", port },
   log: createLog({ level: "error" }),
   interfaces: loopback,
 });
 const discoveryBy = (port: number) => createDiscovery(parts(port));
 const discovery = discoveryBy(161);
 
-test("a printer that announces itself is found with its model, and its address prints", { skip: noIppeveprinter() }, async (t) => {
+test("a printer that announces itself is found with its model, and its address prints", {
+  skip: noIppeveprinter(),
+}, async (t) => {
   const printer = await startIppeveprinter();
   t.after(printer.close);
   const { port } = new URL(printer.uri.replace("ipp:", "http:"));
@@ -82,8 +86,13 @@ test("a machine that is no printer says so, and one that is silent is silent", a
 test("an old printer that speaks no IPP is found where it takes documents; a port that says nothing only if it is named", async (t) => {
   const talking = await startPjlPrinter({ host: "127.0.91.7", port: 9100 });
   t.after(() => talking.close());
-  const [found, ...others] = ((await discovery.at("127.0.91.7")) ?? []).filter(({ printer }) => printer !== undefined);
-  assert.deepEqual(found, { uri: "socket://127.0.91.7", printer: { makeModel: "Example LaserPrinter 400", color: true, duplex: true } });
+  const [found, ...others] = ((await discovery.at("127.0.91.7")) ?? []).filter(
+    ({ printer }) => printer !== undefined,
+  );
+  assert.deepEqual(found, {
+    uri: "socket://127.0.91.7",
+    printer: { makeModel: "Example LaserPrinter 400", color: true, duplex: true },
+  });
   assert.equal(others.length, 0);
   talking.vanish();
   const mute = await startPjlPrinter({ host: "127.0.91.7", port: 9100, mute: true });
@@ -96,14 +105,29 @@ test("what is typed is an address, or is said to be none", () => {
   const first = (typed: string) => candidates(typed)?.[0];
   assert.deepEqual(first("192.0.2.7"), ["ipps://192.0.2.7/ipp/print", "ipp://192.0.2.7/ipp/print"]);
   assert.deepEqual(first("2001:db8::7"), ["ipps://[2001:db8::7]/ipp/print", "ipp://[2001:db8::7]/ipp/print"]);
-  assert.deepEqual(first("printer.example:6310/x"), ["ipps://printer.example:6310/ipp/print", "ipp://printer.example:6310/ipp/print"]);
+  assert.deepEqual(first("printer.example:6310/x"), [
+    "ipps://printer.example:6310/ipp/print",
+    "ipp://printer.example:6310/ipp/print",
+  ]);
   assert.deepEqual(candidates("192.0.2.7")?.at(-1), ["socket://192.0.2.7"]);
   assert.deepEqual(candidates("usb:/dev/usb/lp0"), [["usb:/dev/usb/lp0"]]);
   assert.deepEqual(candidates("socket://192.0.2.7:9101"), [["socket://192.0.2.7:9101"]]);
   assert.deepEqual(candidates("lpd://192.0.2.7/hall"), [["lpd://192.0.2.7/hall"]]);
   assert.deepEqual(first("ipp://printer.example/odd/path"), ["ipp://printer.example/odd/path"]);
-  assert.deepEqual(first("ipp://printer.example"), ["ipps://printer.example/ipp/print", "ipp://printer.example/ipp/print"]);
-  for (const wrong of ["", "  ", "not a host", "user:secret@host", "/", "ipp://", "socket://", "host:port:more"])
+  assert.deepEqual(first("ipp://printer.example"), [
+    "ipps://printer.example/ipp/print",
+    "ipp://printer.example/ipp/print",
+  ]);
+  for (const wrong of [
+    "",
+    "  ",
+    "not a host",
+    "user:secret@host",
+    "/",
+    "ipp://",
+    "socket://",
+    "host:port:more",
+  ])
     assert.equal(candidates(wrong), undefined, wrong);
 });
 
@@ -112,11 +136,19 @@ test("a printer that announces itself nowhere is found by its SNMP agent, once, 
 }, async (t) => {
   const agent = await startSnmpAgent({ place: "Room 12" });
   t.after(() => agent.close());
-  const raw = createTcpServer((socket) => void socket.resume().on("error", () => undefined)).listen(9100, "127.0.0.1");
+  const raw = createTcpServer((socket) => void socket.resume().on("error", () => undefined)).listen(
+    9100,
+    "127.0.0.1",
+  );
   await once(raw, "listening");
   const silent = (await discoveryBy(agent.port).around()).filter(({ place }) => place === "Room 12");
   assert.deepEqual(silent, [
-    { name: "Heidelberg Tiegel 400", uri: "socket://127.0.0.1", model: "Heidelberg Tiegel 400", place: "Room 12" },
+    {
+      name: "Heidelberg Tiegel 400",
+      uri: "socket://127.0.0.1",
+      model: "Heidelberg Tiegel 400",
+      place: "Room 12",
+    },
   ]);
   raw.close();
   await once(raw, "close");
@@ -129,11 +161,21 @@ test("a printer that announces itself nowhere is found by its SNMP agent, once, 
   );
 });
 
-test("one that speaks SNMP version 3 alone is found as a user whom another printer knows", { skip: needs("snmpd", "root") }, async (t) => {
-  const who = { user: "quoin", authentication: "sha256", password: "correct horse", encryption: "battery staple" } as const;
+test("one that speaks SNMP version 3 alone is found as a user whom another printer knows", {
+  skip: needs("snmpd", "root"),
+}, async (t) => {
+  const who = {
+    user: "quoin",
+    authentication: "sha256",
+    password: "correct horse",
+    encryption: "battery staple",
+  } as const;
   const agent = await startSnmpAgent({ place: "Room 13" }, [who]);
   t.after(() => agent.close());
-  const raw = createTcpServer((socket) => void socket.resume().on("error", () => undefined)).listen(9100, "127.0.0.1");
+  const raw = createTcpServer((socket) => void socket.resume().on("error", () => undefined)).listen(
+    9100,
+    "127.0.0.1",
+  );
   t.after(() => raw.close());
   await once(raw, "listening");
   const around = async (readers: readonly SnmpUser[]) => {
@@ -146,7 +188,13 @@ test("one that speaks SNMP version 3 alone is found as a user whom another print
 });
 
 test("of a small network each other address is asked, of a large one those around and the whole", () => {
-  assert.deepEqual(addressesAround({ address: "192.0.2.6", netmask: "255.255.255.252" }), ["192.0.2.7", "192.0.2.5"]);
+  assert.deepEqual(addressesAround({ address: "192.0.2.6", netmask: "255.255.255.252" }), [
+    "192.0.2.7",
+    "192.0.2.5",
+  ]);
   const near = addressesAround({ address: "10.2.3.4", netmask: "255.255.0.0" });
-  assert.deepEqual([near.length, near[0], near[1], near.at(-1)], [256, "10.2.255.255", "10.2.3.0", "10.2.3.255"]);
+  assert.deepEqual(
+    [near.length, near[0], near[1], near.at(-1)],
+    [256, "10.2.255.255", "10.2.3.0", "10.2.3.255"],
+  );
 });

@@ -17,7 +17,8 @@ import { startIppUsb } from "../../../../fakes/ipp-usb.ts";
 import { startFakePrinter } from "../../../../fakes/printer.ts";
 import { follow, orderOf } from "../drivers/setting.ts";
 
-const [here, there] = ["box-1" as BoxId, "box-2" as BoxId];
+const here = "box-1" as BoxId;
+const there = "box-2" as BoxId;
 
 test("it is found under localhost, whatever address this machine's name has, and prints what is counted", async (t) => {
   const printer = await startFakePrinter();
@@ -27,7 +28,14 @@ test("it is found under localhost, whatever address this machine's name has, and
   const guard = new Guard();
   const access = { community: "public", port: 161 };
   const log = createLog({ level: "error" });
-  const found = await createDiscovery({ clock, random, access, guard, log, interfaces: loopback }).pluggedIn();
+  const found = await createDiscovery({
+    clock,
+    random,
+    access,
+    guard,
+    log,
+    interfaces: loopback,
+  }).pluggedIn();
   const uri = `ipp://localhost:${cable.port}/ipp/print`;
   assert.deepEqual(
     found.filter(({ name }) => name.endsWith("(USB)")),
@@ -52,6 +60,9 @@ test("it is found under localhost, whatever address this machine's name has, and
 
   const elsewhere = openPrinter(address, { clock, trust, guard, box: there });
   assert.ok(!isRefusal(elsewhere));
-  await assert.rejects(elsewhere.print(order, follow()), (error) => isFault(error) && error.trouble === "printer-elsewhere");
+  await assert.rejects(
+    elsewhere.print(order, follow()),
+    (error) => isFault(error) && error.trouble === "printer-elsewhere",
+  );
   assert.equal(printer.paper.length, 3);
 });

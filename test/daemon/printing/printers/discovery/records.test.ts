@@ -8,7 +8,12 @@ const service = "_ipp._tcp.local";
 const txt = (...facts: string[]) => facts.map((fact) => Buffer.from(fact));
 const hall = (type = service): DnsRecord[] => [
   { name: type, type: "PTR", ttl: 4500, data: `Hall printer.${type}` },
-  { name: `Hall printer.${type}`, type: "SRV", ttl: 120, data: { target: "BRW1234.local", port: 631, priority: 0, weight: 0 } },
+  {
+    name: `Hall printer.${type}`,
+    type: "SRV",
+    ttl: 120,
+    data: { target: "BRW1234.local", port: 631, priority: 0, weight: 0 },
+  },
   {
     name: `Hall printer.${type}`,
     type: "TXT",
@@ -21,7 +26,13 @@ test("name, model, place, address and what it can do, from one answer", () => {
   const heard = new Announcements();
   heard.add(hall(), "192.0.2.20");
   assert.deepEqual(heard.printers(), [
-    { name: "Hall printer", uri: "ipp://192.0.2.20/ipp/print", model: "Brother HL-L8360", place: "Ground floor", color: true },
+    {
+      name: "Hall printer",
+      uri: "ipp://192.0.2.20/ipp/print",
+      model: "Brother HL-L8360",
+      place: "Ground floor",
+      color: true,
+    },
   ]);
   assert.deepEqual(heard.missing(), []);
 });
@@ -37,7 +48,11 @@ test("what an answer left out is asked for, and the printer is there once it cam
   );
   heard.add([server, facts], "192.0.2.20");
   assert.deepEqual(heard.missing(), [{ name: "brw1234.local", type: "A" }]);
-  assert.equal(heard.printers()[0]?.uri, "ipp://192.0.2.20/ipp/print", "without an address, where the answer came from");
+  assert.equal(
+    heard.printers()[0]?.uri,
+    "ipp://192.0.2.20/ipp/print",
+    "without an address, where the answer came from",
+  );
   heard.add([{ ...address, data: "192.0.2.99" }], "192.0.2.20");
   assert.equal(heard.printers()[0]?.uri, "ipp://192.0.2.99/ipp/print");
 });
@@ -49,7 +64,9 @@ test("with and without TLS it is one printer, and TLS is taken; two of one name 
     heard.printers().map(({ uri }) => uri),
     ["ipps://192.0.2.20/ipp/print"],
   );
-  const other = hall().map((record) => JSON.parse(JSON.stringify(record).replaceAll("Hall printer", "Hall (2)")) as DnsRecord);
+  const other = hall().map(
+    (record) => JSON.parse(JSON.stringify(record).replaceAll("Hall printer", "Hall (2)")) as DnsRecord,
+  );
   heard.add(other, "192.0.2.21");
   assert.equal(heard.printers().length, 2);
 });

@@ -14,29 +14,36 @@ import { noCupsd, startCupsd } from "../../../../fakes/cupsd.ts";
 import { startFakePrinter } from "../../../../fakes/printer.ts";
 import { fast, follow, orderOf } from "./setting.ts";
 
-test("the bytes arrive, the job is found again by id and by name, and its count is not believed", { skip: noCupsd() }, async (t) => {
+test("the bytes arrive, the job is found again by id and by name, and its count is not believed", {
+  skip: noCupsd(),
+}, async (t) => {
   const cupsd = await startCupsd();
   t.after(cupsd.close);
   const device = createIppPrinter(cupsd.uri, { clock: systemClock, trust: { accept: async () => true } });
   assert.ok((await device.capabilities(AbortSignal.timeout(5_000))).formats.includes("application/pdf"));
-  const [order, following] = [
-    {
-      ...orderOf(3),
-      document: async function* () {
-        yield testDocument();
-      },
+  const order = {
+    ...orderOf(3),
+    document: async function* () {
+      yield testDocument();
     },
-    follow(),
-  ];
+  };
+  const following = follow();
   const evidence = await device.print(order, following);
   assert.deepEqual(cupsd.paper(), Buffer.from(testDocument()));
   assert.equal(evidence.final, "completed");
   // Its socket backend says "PAGE: 1 1" for any raw job (CUPS 2.4.2): one impression of three.
   assert.equal(evidence.impressions, undefined);
-  assert.deepEqual(judge(evidence, order.expected, undefined), { impressions: 3, verified: false, none: false });
+  assert.deepEqual(judge(evidence, order.expected, undefined), {
+    impressions: 3,
+    verified: false,
+    none: false,
+  });
   for (const handle of [following.handles[0], ":ann"])
     assert.equal((await device.recall(order.reference, handle, follow())).final, "completed");
-  assert.equal((await device.recall(orderOf(1, { reference: "never.sent" }).reference, ":ann", follow())).final, "unknown");
+  assert.equal(
+    (await device.recall(orderOf(1, { reference: "never.sent" }).reference, ":ann", follow())).final,
+    "unknown",
+  );
 });
 
 test("a queue of this machine with its maker's driver prints for a printer that understands nothing else, and proves nothing", {
@@ -58,7 +65,11 @@ test("a queue of this machine with its maker's driver prints for a printer that 
   };
   const evidence = await device.print(order, follow());
   assert.deepEqual([evidence.final, evidence.impressions], ["completed", undefined]);
-  assert.equal(cupsd.paper().subarray(0, 2).toString("latin1"), "\x1bE", "what came out of the cable is the driver's");
+  assert.equal(
+    cupsd.paper().subarray(0, 2).toString("latin1"),
+    "\x1bE",
+    "what came out of the cable is the driver's",
+  );
   const calibration = { device, clock: systemClock, reference: () => order.reference };
   assert.equal((await calibrate(calibration, follow())).why, "passes-on");
 });
@@ -75,7 +86,10 @@ test("a document that a print server's filters cannot read is given up there at 
     };
     return device.print({ ...orderOf(3, { reference }), document }, follow());
   };
-  const broken = await print("a.b.1.1", Buffer.from("%PDF-1.4\nnothing that any reader of PDF could make a page of\n"));
+  const broken = await print(
+    "a.b.1.1",
+    Buffer.from("%PDF-1.4\nnothing that any reader of PDF could make a page of\n"),
+  );
   assert.deepEqual([broken.final, broken.sent, broken.reasons], ["aborted", true, ["printer-refuses"]]);
   assert.equal((await print("a.b.1.2", testDocument())).final, "completed");
 });
@@ -85,12 +99,16 @@ test("of a print server's job that is stopped nobody knows what came out: what i
   t.after(() => printer.close());
   const device = createIppPrinter(printer.uri, { clock: fast(10), trust: { accept: async () => true } });
   printer.jam(2);
-  const [order, following] = [orderOf(5), follow()];
+  const order = orderOf(5);
+  const following = follow();
   const printing = device.print(order, following);
   await following.until(({ state }) => state === "stopped");
   following.stop();
   const evidence = await printing;
-  assert.deepEqual([evidence.final, evidence.impressions, evidence.sheets], ["canceled", undefined, undefined]);
+  assert.deepEqual(
+    [evidence.final, evidence.impressions, evidence.sheets],
+    ["canceled", undefined, undefined],
+  );
   const listed = { impressions: 0, verified: false, none: false, review: "stopped-without-count" };
   assert.deepEqual(judge(evidence, order.expected, undefined), listed);
   const recalled = await device.recall(order.reference, following.handles[0], follow());

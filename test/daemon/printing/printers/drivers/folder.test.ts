@@ -25,10 +25,21 @@ const lines = async (directory: string): Promise<Record<string, unknown>[]> =>
 
 test("the document is copied as it is and each side comes out on its sheet", async (t) => {
   const directory = path.join(await folder(t), "made when needed");
-  const [order, following] = [orderOf(6, { ticket: { copies: 2, sides: "two-sided-long-edge" }, chunks: 3 }), follow()];
+  const order = orderOf(6, { ticket: { copies: 2, sides: "two-sided-long-edge" }, chunks: 3 });
+  const following = follow();
   const evidence = await open(directory).print(order, following);
-  assert.deepEqual(evidence, { source: "paper-log", final: "completed", impressions: 6, sheets: 4, sent: true });
-  assert.deepEqual(judge(evidence, order.expected, undefined), { impressions: 6, verified: true, none: false });
+  assert.deepEqual(evidence, {
+    source: "paper-log",
+    final: "completed",
+    impressions: 6,
+    sheets: 4,
+    sent: true,
+  });
+  assert.deepEqual(judge(evidence, order.expected, undefined), {
+    impressions: 6,
+    verified: true,
+    none: false,
+  });
   assert.deepEqual(following.handles, [`${order.reference}.pdf`]);
   assert.equal((await readFile(path.join(directory, `${order.reference}.pdf`))).length, order.bytes);
   const paper = await lines(directory);
@@ -58,7 +69,10 @@ test("the same reference is never printed twice", async (t) => {
   const directory = await folder(t);
   await open(directory).print(orderOf(1), follow());
   const again = follow();
-  await assert.rejects(open(directory).print(orderOf(1), again), (error) => isFault(error, "printer-failed") && error.retry === "never");
+  await assert.rejects(
+    open(directory).print(orderOf(1), again),
+    (error) => isFault(error, "printer-failed") && error.retry === "never",
+  );
   await rm(path.join(directory, `${orderOf(1).reference}.pdf`));
   await assert.rejects(open(directory).print(orderOf(1), again), (error) => isFault(error, "printer-failed"));
   assert.deepEqual([again.handles.length, (await lines(directory)).length], [0, 2]);
@@ -85,7 +99,14 @@ test("a document that breaks off leaves no file, and nothing came out", async (t
     },
   };
   const evidence = await open(directory).print(order, follow());
-  assert.deepEqual(evidence, { source: "paper-log", final: "aborted", impressions: 0, sheets: 0, sent: true, reasons: ["EIO"] });
+  assert.deepEqual(evidence, {
+    source: "paper-log",
+    final: "aborted",
+    impressions: 0,
+    sheets: 0,
+    sent: true,
+    reasons: ["EIO"],
+  });
   assert.deepEqual(await readdir(directory), []);
 });
 
@@ -100,10 +121,13 @@ test("a file in the folder's place is a fault", async (t) => {
 test("references and formats that name no file are refused", async (t) => {
   const directory = await folder(t);
   for (const reference of ["../../etc/passwd", "", ".hidden", "a/b", "x".repeat(300)]) {
-    await assert.rejects(open(directory).print(orderOf(1, { reference }), follow()), (error) => isFault(error, "printer-failed"));
+    await assert.rejects(open(directory).print(orderOf(1, { reference }), follow()), (error) =>
+      isFault(error, "printer-failed"),
+    );
   }
-  await assert.rejects(open(directory).print(orderOf(1, { format: "application/octet-stream" }), follow()), (error) =>
-    isFault(error, "printer-failed"),
+  await assert.rejects(
+    open(directory).print(orderOf(1, { format: "application/octet-stream" }), follow()),
+    (error) => isFault(error, "printer-failed"),
   );
 });
 
@@ -114,7 +138,9 @@ test("killed amid its pages, the log proves exactly those that came out", async 
     import { systemClock } from "${import.meta.dirname}/../../../../daemon/runtime/clock.ts";
     import { follow, orderOf } from "${import.meta.dirname}/setting.ts";
     await createFolderPrinter(${JSON.stringify(directory)}, { clock: systemClock }).print(orderOf(5000), { ...follow(), progress: ({ impressions }) => console.log(impressions) });`;
-  const child = spawn(process.execPath, ["--input-type=module-typescript", "-e", source], { stdio: ["ignore", "pipe", "inherit"] });
+  const child = spawn(process.execPath, ["--input-type=module-typescript", "-e", source], {
+    stdio: ["ignore", "pipe", "inherit"],
+  });
   let told = 0;
   for await (const chunk of child.stdout) {
     told = Number(String(chunk).trim().split("\n").at(-1));
@@ -130,11 +156,17 @@ test("killed amid its pages, the log proves exactly those that came out", async 
 test("a line cut short proves nothing and swallows nothing", async (t) => {
   const directory = await folder(t);
   await open(directory).print(orderOf(2, { reference: "first.1" }), follow());
-  await appendFile(path.join(directory, "paper.jsonl"), '{"reference":"second.1","impression":1,"copy":1,"si');
+  await appendFile(
+    path.join(directory, "paper.jsonl"),
+    '{"reference":"second.1","impression":1,"copy":1,"si',
+  );
   await open(directory).print(orderOf(3, { reference: "third.1" }), follow());
   const recalled = async (reference: string) =>
     (await open(directory).recall(orderOf(1, { reference }).reference, "x", follow())).impressions;
-  assert.deepEqual([await recalled("first.1"), await recalled("second.1"), await recalled("third.1")], [2, 0, 3]);
+  assert.deepEqual(
+    [await recalled("first.1"), await recalled("second.1"), await recalled("third.1")],
+    [2, 0, 3],
+  );
 });
 
 test("recalled without a handle, nothing was sent; without the folder, nobody knows", async (t) => {

@@ -31,11 +31,26 @@ test("an address is refused where the box, its etcd or another box listens, wher
     "ipps://[::ffff:127.0.0.1]:8080/",
     "lpd://0.0.0.0:8080/q",
   ];
-  for (const uri of [...own, "ipp://10.0.0.2:8631/ipp/print", "socket://10.0.0.2:7443", "socket://Box3.example:7443"])
+  for (const uri of [
+    ...own,
+    "ipp://10.0.0.2:8631/ipp/print",
+    "socket://10.0.0.2:7443",
+    "socket://Box3.example:7443",
+  ])
     assert.equal(why(uri), "own-address", uri);
-  for (const uri of ["ipp://169.254.169.254:80/latest", "socket://mail.example:25", "lpd://10.0.0.9:22/q", "socket://239.1.1.1"])
+  for (const uri of [
+    "ipp://169.254.169.254:80/latest",
+    "socket://mail.example:25",
+    "lpd://10.0.0.9:22/q",
+    "socket://239.1.1.1",
+  ])
     assert.equal(why(uri), "no-printer", uri);
-  for (const uri of ["socket://db.example:6379", "socket://10.0.0.9:80", "socket://127.0.0.1:5432", "lpd://10.0.0.9:11211/q"])
+  for (const uri of [
+    "socket://db.example:6379",
+    "socket://10.0.0.9:80",
+    "socket://127.0.0.1:5432",
+    "lpd://10.0.0.9:11211/q",
+  ])
     assert.equal(why(uri), "other-port", uri);
   const real = [
     "socket://10.0.0.9:9102",
@@ -45,7 +60,8 @@ test("an address is refused where the box, its etcd or another box listens, wher
     "socket://10.0.0.9",
     "ipp://169.254.7.7/ipp/print",
   ];
-  for (const uri of [...real, "ipps://printer.example:443/ipp", "lpd://10.0.0.2/q"]) assert.equal(why(uri), undefined, uri);
+  for (const uri of [...real, "ipps://printer.example:443/ipp", "lpd://10.0.0.2/q"])
+    assert.equal(why(uri), undefined, uri);
 });
 
 test("a name that leads to the box is found out as the connection is made, whatever the protocol", async (t) => {
@@ -61,10 +77,17 @@ test("a name that leads to the box is found out as the connection is made, whate
   const reached = async (uri: string): Promise<unknown> => {
     const device = openPrinter(uri, depsWith(guard));
     assert.ok(!isRefusal(device), "nothing is known of a name before it is looked up");
-    return device.status(AbortSignal.timeout(10_000)).catch((error: unknown) => isFault(error) && error.trouble);
+    return device
+      .status(AbortSignal.timeout(10_000))
+      .catch((error: unknown) => isFault(error) && error.trouble);
   };
   // Every resolver takes this for 127.0.0.1, as it would any name.
-  const uris = [`ipp://127.1:${port}/`, `ipps://127.1:${port}/`, `socket://127.1:${port}`, `lpd://127.1:${port}/q`];
+  const uris = [
+    `ipp://127.1:${port}/`,
+    `ipps://127.1:${port}/`,
+    `socket://127.1:${port}`,
+    `lpd://127.1:${port}/q`,
+  ];
   for (const uri of uris) assert.notEqual(await reached(uri), "printer-forbidden", uri);
   assert.ok(connections >= uris.length);
   connections = 0;

@@ -3,7 +3,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { defined } from "../../../../../daemon/domain/defined.ts";
-import { attribute, enumeration, group, integer, keyword, outOfBand } from "../../../../../daemon/ipp/protocol/build.ts";
+import {
+  attribute,
+  enumeration,
+  group,
+  integer,
+  keyword,
+  outOfBand,
+} from "../../../../../daemon/ipp/protocol/build.ts";
 import { tags } from "../../../../../daemon/ipp/protocol/message.ts";
 import {
   counterWentBack,
@@ -19,21 +26,25 @@ import type { ReservationId } from "../../../../../daemon/domain/ids.ts";
 
 const after = (...counts: (number | undefined)[]) =>
   evidenceOf(
-    counts.reduce((seen, impressions) => see(seen, { reasons: [], ...defined({ impressions }) }), nothingSeen),
+    counts.reduce(
+      (seen, impressions) => see(seen, { reasons: [], ...defined({ impressions }) }),
+      nothingSeen,
+    ),
     "completed",
     true,
   );
 
-const table: readonly [counts: (number | undefined)[], impressions: number | undefined, wentBack: boolean][] = [
-  [[], undefined, false],
-  [[undefined, undefined], undefined, false],
-  [[0, 0], 0, false],
-  [[1, 2, 3], 3, false],
-  [[1, 2, undefined], 2, false],
-  [[1, 5, 0], 5, true],
-  [[4, 9, 3], 3, true],
-  [[4_000_000, 3], 3, true],
-];
+const table: readonly [counts: (number | undefined)[], impressions: number | undefined, wentBack: boolean][] =
+  [
+    [[], undefined, false],
+    [[undefined, undefined], undefined, false],
+    [[0, 0], 0, false],
+    [[1, 2, 3], 3, false],
+    [[1, 2, undefined], 2, false],
+    [[1, 5, 0], 5, true],
+    [[4, 9, 3], 3, true],
+    [[4_000_000, 3], 3, true],
+  ];
 for (const [counts, impressions, wentBack] of table) {
   test(`a counter that shows ${counts.join(", ") || "nothing"} proves ${impressions}`, () => {
     const evidence = after(...counts);

@@ -11,7 +11,10 @@ import { fast, follow, orderOf } from "./setting.ts";
 const start = async (t: TestContext, options: FakePrinterOptions = {}, times = 10) => {
   const printer = await startFakePrinter({ pages: 1, ...options });
   t.after(() => printer.close());
-  return { printer, device: createIppPrinter(printer.uri, { clock: fast(times), trust: { accept: async () => true } }) };
+  return {
+    printer,
+    device: createIppPrinter(printer.uri, { clock: fast(times), trust: { accept: async () => true } }),
+  };
 };
 
 const inAll = (): AbortSignal => AbortSignal.timeout(20_000);
@@ -23,7 +26,11 @@ for (const [major, minor] of [[1, 1] as const, [1, 0] as const])
     [statuses.ok, "answers others with nothing"],
   ] as const)
     test(`a printer that speaks IPP/${major}.${minor} only, and ${how}, is asked in its own version from then on`, async (t) => {
-      const { printer, device } = await start(t, { speaks: [major, minor], toOthers, createsJobs: minor === 1 });
+      const { printer, device } = await start(t, {
+        speaks: [major, minor],
+        toOthers,
+        createsJobs: minor === 1,
+      });
       assert.equal((await device.capabilities(inAll())).makeModel, "Quoin Fake Printer");
       const formats = 4;
       const tries = (minor === 1 ? 2 : 3) + formats;
@@ -33,12 +40,16 @@ for (const [major, minor] of [[1, 1] as const, [1, 0] as const])
       );
       assert.equal((await device.status(inAll())).state, "idle");
       assert.equal(printer.asked.length, tries + 1);
-      assert.deepEqual([(await device.print(orderOf(1), follow())).final, printer.paper.length], ["completed", 1]);
+      assert.deepEqual(
+        [(await device.print(orderOf(1), follow())).final, printer.paper.length],
+        ["completed", 1],
+      );
     });
 
 test("a job at a printer of IPP/1.1 is found again after a restart, too", async (t) => {
   const { printer, device } = await start(t, { speaks: [1, 1], toOthers: statuses.ok });
-  const [order, following] = [orderOf(1), follow()];
+  const order = orderOf(1);
+  const following = follow();
   await device.print(order, following);
   const later = createIppPrinter(printer.uri, { clock: fast(10), trust: { accept: async () => true } });
   assert.equal((await later.recall(order.reference, following.handles[0], follow())).final, "completed");
@@ -47,15 +58,22 @@ test("a job at a printer of IPP/1.1 is found again after a restart, too", async 
 test("a printer whose cups-version is cups-version is no print server: its count is believed", async (t) => {
   const { device } = await start(t, { pages: 10, supplies: [text("cups-version", "cups-version")] });
   assert.equal((await device.capabilities(inAll())).passesOn, undefined);
-  assert.partialDeepStrictEqual(await device.print(orderOf(10), follow()), { source: "ipp", impressions: 10 });
+  assert.partialDeepStrictEqual(await device.print(orderOf(10), follow()), {
+    source: "ipp",
+    impressions: 10,
+  });
 });
 
 const notNow: Record<string, (printer: FakePrinter, times: number) => void> = {
-  "not accepting jobs": (printer, times) => printer.refuse(operations.createJob, statuses.notAcceptingJobs, times),
+  "not accepting jobs": (printer, times) =>
+    printer.refuse(operations.createJob, statuses.notAcceptingJobs, times),
   "not possible": (printer, times) => printer.refuse(operations.createJob, statuses.notPossible, times),
-  "busy where it is asked what it can": (printer, times) => printer.refuse(operations.getPrinterAttributes, statuses.busy, times),
-  "printer-is-accepting-jobs = false": (printer, times) => printer.say([boolean("printer-is-accepting-jobs", false)], times),
-  "spool-area-full": (printer, times) => printer.say([keyword("printer-state-reasons", "none", "spool-area-full-report")], times),
+  "busy where it is asked what it can": (printer, times) =>
+    printer.refuse(operations.getPrinterAttributes, statuses.busy, times),
+  "printer-is-accepting-jobs = false": (printer, times) =>
+    printer.say([boolean("printer-is-accepting-jobs", false)], times),
+  "spool-area-full": (printer, times) =>
+    printer.say([keyword("printer-state-reasons", "none", "spool-area-full-report")], times),
   "HTTP 204": (printer, times) => printer.refuseHttp(204, times),
   "HTTP 503": (printer, times) => printer.refuseHttp(503, times),
 };
@@ -73,7 +91,10 @@ for (const [how, say] of Object.entries(notNow)) {
     const { printer, device } = await start(t, {}, 200);
     say(printer, 1_000_000);
     const order = orderOf(1);
-    await assert.rejects(device.print(order, follow()), (error) => isFault(error, "printer-failed") && error.retry === "later");
+    await assert.rejects(
+      device.print(order, follow()),
+      (error) => isFault(error, "printer-failed") && error.retry === "later",
+    );
     assert.equal(order.pulled, 0);
   });
 }
@@ -85,7 +106,10 @@ test("a printer that refuses a job for the letters in its names gets it once mor
     const following = follow();
     await device.print(orderOf(1, { user: "amélie", title: "Été : n° 1" }), following);
     assert.match(printer.jobs[0]?.name ?? "", /^Q[0-9a-f]{16} Ete _ n_ 1$/);
-    assert.deepEqual([printer.jobs[0]?.user, following.handles, printer.paper.length], ["amelie", ["1:amelie"], 1]);
+    assert.deepEqual(
+      [printer.jobs[0]?.user, following.handles, printer.paper.length],
+      ["amelie", ["1:amelie"], 1],
+    );
   }
 });
 

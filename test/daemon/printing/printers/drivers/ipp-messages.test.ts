@@ -17,7 +17,13 @@ import {
 } from "../../../../../daemon/ipp/protocol/build.ts";
 import { BadMessage, decode, encode } from "../../../../../daemon/ipp/protocol/codec.ts";
 import { type Message, tags } from "../../../../../daemon/ipp/protocol/message.ts";
-import { findJob, leftAside, readAnnounced, readStatus, readTheJob } from "../../../../../daemon/printing/printers/drivers/ipp-messages.ts";
+import {
+  findJob,
+  leftAside,
+  readAnnounced,
+  readStatus,
+  readTheJob,
+} from "../../../../../daemon/printing/printers/drivers/ipp-messages.ts";
 
 const answer: Message = {
   version: [2, 0],
@@ -72,7 +78,10 @@ test("read as it was meant", () => {
     reasons: ["media-empty-error"],
     supplies: [{ name: "Black", level: 7, low: true, colors: ["#000000"] }],
   });
-  assert.deepEqual([findJob(answer, "Q0123456789abcdef")?.id, findJob(answer, "Qfff"), leftAside(answer)], [7, undefined, ["copies"]]);
+  assert.deepEqual(
+    [findJob(answer, "Q0123456789abcdef")?.id, findJob(answer, "Qfff"), leftAside(answer)],
+    [7, undefined, ["copies"]],
+  );
 });
 
 test("mutated answers are read within bounds, or refused", () => {
@@ -88,8 +97,14 @@ test("mutated answers are read within bounds, or refused", () => {
       for (const { at, kind, byte, length } of changes) {
         const place = at % Math.max(1, bytes.length);
         if (kind === "set") bytes[place] = byte;
-        else if (kind === "cut") bytes = Buffer.concat([bytes.subarray(0, place), bytes.subarray(place + length)]);
-        else if (kind === "insert") bytes = Buffer.concat([bytes.subarray(0, place), Buffer.alloc(length, byte), bytes.subarray(place)]);
+        else if (kind === "cut")
+          bytes = Buffer.concat([bytes.subarray(0, place), bytes.subarray(place + length)]);
+        else if (kind === "insert")
+          bytes = Buffer.concat([
+            bytes.subarray(0, place),
+            Buffer.alloc(length, byte),
+            bytes.subarray(place),
+          ]);
         else bytes = Buffer.concat([bytes.subarray(0, place + length), bytes.subarray(place)]);
       }
       let message: Message;
@@ -98,7 +113,9 @@ test("mutated answers are read within bounds, or refused", () => {
       } catch (error) {
         return error instanceof BadMessage;
       }
-      const [job, announced, status] = [readTheJob(message), readAnnounced(message, 0), readStatus(message)];
+      const job = readTheJob(message);
+      const announced = readAnnounced(message, 0);
+      const status = readStatus(message);
       findJob(message, "Q");
       leftAside(message);
       const supplies = status?.supplies ?? [];

@@ -12,14 +12,18 @@ import { fast, follow, orderOf } from "./setting.ts";
 
 const open = async () => {
   const printer = await startFakePrinter({ pages: 3 });
-  return { printer, device: createIppPrinter(printer.uri, { clock: fast(50), trust: { accept: async () => true } }) };
+  return {
+    printer,
+    device: createIppPrinter(printer.uri, { clock: fast(50), trust: { accept: async () => true } }),
+  };
 };
 
 for (const kind of kindsOfNonsense) {
   test(`${kind} to everything: nothing is sent`, async () => {
     const { printer, device } = await open();
     printer.answer(kind);
-    const [order, following] = [orderOf(3), follow()];
+    const order = orderOf(3);
+    const following = follow();
     await assert.rejects(device.print(order, following), (error) => isFault(error, "printer-failed"));
     assert.deepEqual([order.pulled, printer.paper.length], [0, 0]);
     for (const ask of [device.capabilities, device.status])
@@ -41,13 +45,19 @@ for (const kind of kindsOfNonsense) {
   test(`${kind} to every question after it: unknown once stopped, and nothing charged without proof`, async () => {
     const { printer, device } = await open();
     printer.answer(kind, [operations.getJobAttributes, operations.getJobs]);
-    const [order, following] = [orderOf(3), follow()];
+    const order = orderOf(3);
+    const following = follow();
     const printing = device.print(order, following);
     await following.until(({ reasons }) => reasons?.includes("printer-unreachable") ?? false);
     following.stop();
     const evidence = await printing;
     assert.deepEqual([evidence.final, evidence.impressions, evidence.sent], ["unknown", undefined, true]);
-    assert.deepEqual(judge(evidence, order.expected, undefined), { impressions: 0, verified: false, none: false, review: "printer-lost" });
+    assert.deepEqual(judge(evidence, order.expected, undefined), {
+      impressions: 0,
+      verified: false,
+      none: false,
+      review: "printer-lost",
+    });
     await printer.close();
   });
 }
@@ -57,7 +67,9 @@ test("an endless answer does not fill the memory", async () => {
   printer.answer("endless");
   const before = process.memoryUsage().rss;
   for (let i = 0; i < 10; i++)
-    await assert.rejects(device.status(AbortSignal.timeout(20_000)), (error) => isFault(error, "printer-failed"));
+    await assert.rejects(device.status(AbortSignal.timeout(20_000)), (error) =>
+      isFault(error, "printer-failed"),
+    );
   assert.ok(process.memoryUsage().rss - before < 64 * 1024 * 1024);
   await printer.close();
 });

@@ -18,7 +18,11 @@ const start = async (t: TestContext, options: FakePrinterOptions = {}): Promise<
 };
 
 /** Ends a run as kill −9 does: its driver's promises are never looked at again. */
-async function sendAndDie(printer: FakePrinter, order: TestOrder, when: (printer: FakePrinter) => boolean): Promise<string | undefined> {
+async function sendAndDie(
+  printer: FakePrinter,
+  order: TestOrder,
+  when: (printer: FakePrinter) => boolean,
+): Promise<string | undefined> {
   const following = follow();
   deviceOf(printer, 1)
     .print(order, following)
@@ -35,7 +39,10 @@ test("a job that was printed meanwhile is proven by its id", async (t) => {
   const order = orderOf(4);
   const handle = await sendAndDie(printer, order, () => printer.paper.length === 4);
   const evidence = await deviceOf(printer).recall(order.reference, handle, follow());
-  assert.deepEqual([evidence.final, evidence.impressions, evidence.sent, sends(printer)], ["completed", 4, true, 1]);
+  assert.deepEqual(
+    [evidence.final, evidence.impressions, evidence.sent, sends(printer)],
+    ["completed", 4, true, 1],
+  );
 });
 
 test("a job still printing is watched to its end", async (t) => {
@@ -44,7 +51,10 @@ test("a job still printing is watched to its end", async (t) => {
   const handle = await sendAndDie(printer, order, () => printer.paper.length >= 2);
   const following = follow();
   const evidence = await deviceOf(printer).recall(order.reference, handle, following);
-  assert.deepEqual([evidence.final, evidence.impressions, printer.paper.length, sends(printer)], ["completed", 10, 10, 1]);
+  assert.deepEqual(
+    [evidence.final, evidence.impressions, printer.paper.length, sends(printer)],
+    ["completed", 10, 10, 1],
+  );
   assert.ok(following.told.some(({ state }) => state === "printing"));
 });
 
@@ -77,7 +87,10 @@ test("a job whose document did not arrive in full is canceled, not waited for", 
   const order = orderOf(2, { chunks: 200 });
   const handle = await sendAndDie(printer, order, () => order.pulled > 200_000);
   const evidence = await deviceOf(printer).recall(order.reference, handle, follow());
-  assert.deepEqual([evidence.final, evidence.impressions, evidence.sent, printer.paper.length], ["canceled", 0, true, 0]);
+  assert.deepEqual(
+    [evidence.final, evidence.impressions, evidence.sent, printer.paper.length],
+    ["canceled", 0, true, 0],
+  );
 });
 
 test("without a handle nothing was sent, and the empty job is removed", async (t) => {

@@ -1,18 +1,34 @@
 // Tests printers' reports of toner: read as they were meant, unknown where nothing is said, harmless where they are nonsense.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { attribute, group, integer, keyword, nameValue, setOf, text } from "../../../../../daemon/ipp/protocol/build.ts";
+import {
+  attribute,
+  group,
+  integer,
+  keyword,
+  nameValue,
+  setOf,
+  text,
+} from "../../../../../daemon/ipp/protocol/build.ts";
 import { decode, encode } from "../../../../../daemon/ipp/protocol/codec.ts";
 import { type Attribute, tags } from "../../../../../daemon/ipp/protocol/message.ts";
-import { readPaperLevels, readSupplies } from "../../../../../daemon/printing/printers/drivers/ipp-supplies.ts";
+import {
+  readPaperLevels,
+  readSupplies,
+} from "../../../../../daemon/printing/printers/drivers/ipp-supplies.ts";
 
 /** Through the codec, as a printer's bytes come. */
 const answerWith = (attributes: readonly (Attribute | undefined)[]) =>
-  decode(encode({ version: [2, 0], code: 0, requestId: 1, groups: [group(tags.printer, attributes)] })).message;
+  decode(encode({ version: [2, 0], code: 0, requestId: 1, groups: [group(tags.printer, attributes)] }))
+    .message;
 const read = (...attributes: readonly (Attribute | undefined)[]) => readSupplies(answerWith(attributes));
 const names = (...all: [string, ...string[]]) => attribute("marker-names", tags.name, ...all);
 const octets = (...all: [string, ...string[]]) =>
-  attribute("printer-supply", tags.octetString, ...(all.map((each) => Buffer.from(each)) as [Buffer, ...Buffer[]]));
+  attribute(
+    "printer-supply",
+    tags.octetString,
+    ...(all.map((each) => Buffer.from(each)) as [Buffer, ...Buffer[]]),
+  );
 
 test("levels in percent, low by the printer's own measure, colours side by side", () => {
   assert.deepEqual(
@@ -76,7 +92,11 @@ test("printer-supply says it where there are no markers", () => {
 });
 
 test("of lists that do not fit together nothing is made up", () => {
-  const [first, second] = read(names("Black", "Cyan"), integer("marker-levels", 3), attribute("marker-colors", tags.name, "#000000"));
+  const [first, second] = read(
+    names("Black", "Cyan"),
+    integer("marker-levels", 3),
+    attribute("marker-colors", tags.name, "#000000"),
+  );
   assert.deepEqual(
     [first, second],
     [
@@ -115,7 +135,10 @@ test("ten thousand markers with long names are cut, and what cannot be seen is l
     nameValue("marker-colors", "#12345;url(//evil.example)#00ff00".padEnd(255, "#0000ff")),
   )[0]?.colors;
   assert.ok(colors?.length === 4 && colors.every((color) => /^#[0-9a-f]{6}$/.test(color)));
-  const endless = read(octets(`level=50;unit=percent;${"type=toner;".repeat(3_000)}`), text("printer-supply-description", "T"))[0];
+  const endless = read(
+    octets(`level=50;unit=percent;${"type=toner;".repeat(3_000)}`),
+    text("printer-supply-description", "T"),
+  )[0];
   assert.deepEqual([endless?.name, endless?.level], ["T", 50]);
 });
 
@@ -130,13 +153,16 @@ test("trays are read with their level or their code; the automatic choice and no
     "level=-3",
     "nonsense",
   ].map((each) => Buffer.from(each)) as [Buffer, ...Buffer[]];
-  assert.deepEqual(readPaperLevels(answerWith([attribute("printer-input-tray", tags.octetString, ...trays)])).paperLevels, [
-    { name: "Lower tray", state: "measured", level: 25, sheets: 50 },
-    { name: "main", state: "measured", level: 25 },
-    { name: "rear", state: "unknown" },
-    { name: "bypass", state: "empty", level: 0 },
-    { name: "roll", state: "other" },
-    { name: "", state: "some" },
-  ]);
+  assert.deepEqual(
+    readPaperLevels(answerWith([attribute("printer-input-tray", tags.octetString, ...trays)])).paperLevels,
+    [
+      { name: "Lower tray", state: "measured", level: 25, sheets: 50 },
+      { name: "main", state: "measured", level: 25 },
+      { name: "rear", state: "unknown" },
+      { name: "bypass", state: "empty", level: 0 },
+      { name: "roll", state: "other" },
+      { name: "", state: "some" },
+    ],
+  );
   assert.deepEqual(readPaperLevels(answerWith([names("Black")])), {});
 });

@@ -4,13 +4,21 @@ import { test, type TestContext } from "node:test";
 import { operations, statuses } from "../../../../../daemon/ipp/protocol/codes.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
-import { type FakePrinter, type FakePrinterOptions, type Quirks, startFakePrinter } from "../../../../fakes/printer.ts";
+import {
+  type FakePrinter,
+  type FakePrinterOptions,
+  type Quirks,
+  startFakePrinter,
+} from "../../../../fakes/printer.ts";
 import { fast, follow, orderOf } from "./setting.ts";
 
 const start = async (t: TestContext, options: FakePrinterOptions = {}, times = 10) => {
   const printer = await startFakePrinter(options);
   t.after(() => printer.close());
-  return { printer, device: createIppPrinter(printer.uri, { clock: fast(times), trust: { accept: async () => true } }) };
+  return {
+    printer,
+    device: createIppPrinter(printer.uri, { clock: fast(times), trust: { accept: async () => true } }),
+  };
 };
 
 const beforeTheDocument = (printer: FakePrinter): readonly number[] =>
@@ -18,7 +26,8 @@ const beforeTheDocument = (printer: FakePrinter): readonly number[] =>
 
 test("the job exists and its handle is kept before a byte of the document is asked for", async (t) => {
   const { printer, device } = await start(t, { pages: 3 });
-  const [order, following] = [orderOf(3), follow()];
+  const order = orderOf(3);
+  const following = follow();
   let pulledWhenStarted = -1;
   const evidence = await device.print(order, {
     ...following,
@@ -73,7 +82,10 @@ test("copies, sides, colour, number-up and page ranges reach the paper", async (
 
 test("a staple and holes are asked of a printer that announces them, and of no other", async (t) => {
   const { printer, device } = await start(t, { pages: 2, finishings: [3, 5, 20, 28] });
-  assert.deepEqual((await device.capabilities(AbortSignal.timeout(10_000))).finishings, { staple: 20, punch: 5 });
+  assert.deepEqual((await device.capabilities(AbortSignal.timeout(10_000))).finishings, {
+    staple: 20,
+    punch: 5,
+  });
   await device.print(orderOf(2, { ticket: { finishing: "staple-punch" } }), follow());
   await device.print(orderOf(2, { reference: "0197-job.0197-box.1.2" }), follow());
   assert.deepEqual(
@@ -81,13 +93,17 @@ test("a staple and holes are asked of a printer that announces them, and of no o
     [[20, 5], [3]],
   );
   const without = await start(t, { pages: 2 });
-  await assert.rejects(without.device.print(orderOf(2, { ticket: { finishing: "staple" } }), follow()), /cannot do finishings/);
+  await assert.rejects(
+    without.device.print(orderOf(2, { ticket: { finishing: "staple" } }), follow()),
+    /cannot do finishings/,
+  );
   assert.deepEqual(without.printer.jobs, []);
 });
 
 test("what the printer no longer announces since the job was priced is said before a job is created there", async (t) => {
   const { printer, device } = await start(t, { pages: 2, mostCopies: 1 });
-  const [order, following] = [orderOf(4, { ticket: { copies: 2, numberUp: 16 } }), follow()];
+  const order = orderOf(4, { ticket: { copies: 2, numberUp: 16 } });
+  const following = follow();
   await assert.rejects(device.print(order, following), /cannot do copies, number-up/);
   assert.deepEqual([order.pulled, following.handles.length, printer.jobs.length], [0, 0, 0]);
 });
@@ -102,30 +118,36 @@ test("the title follows the token in the job's name, without control characters 
 
 test("a printer with Print-Job only gets the document once, under a name that finds it", async (t) => {
   const { printer, device } = await start(t, { pages: 2, createsJobs: false });
-  const [order, following] = [orderOf(2), follow()];
+  const order = orderOf(2);
+  const following = follow();
   const evidence = await device.print(order, following);
   assert.deepEqual(following.handles, [":ann"]);
   assert.deepEqual([evidence.final, evidence.impressions, printer.documents.length], ["completed", 2, 1]);
 });
 
-const counting: readonly [name: string, quirks: Quirks, impressions: number | undefined, reasons?: string][] = [
-  ["all copies", {}, 6],
-  ["one copy", { counts: "copy" }, 3],
-  ["sheets", { counts: "sheets" }, 4],
-  ["blank backs too", { countsBlankBacks: true }, 8],
-  ["nothing", { counts: "none" }, undefined],
-  ["back to 0 at the end", { zeroAtEnd: true }, 5],
-  ["more than was sent", { overcount: 40 }, 46],
-  ["late", { lagMs: 150 }, 6],
-  ["down at the end", { goesBack: 7 }, 6, "quoin-counter-went-back"],
-];
+const counting: readonly [name: string, quirks: Quirks, impressions: number | undefined, reasons?: string][] =
+  [
+    ["all copies", {}, 6],
+    ["one copy", { counts: "copy" }, 3],
+    ["sheets", { counts: "sheets" }, 4],
+    ["blank backs too", { countsBlankBacks: true }, 8],
+    ["nothing", { counts: "none" }, undefined],
+    ["back to 0 at the end", { zeroAtEnd: true }, 5],
+    ["more than was sent", { overcount: 40 }, 46],
+    ["late", { lagMs: 150 }, 6],
+    ["down at the end", { goesBack: 7 }, 6, "quoin-counter-went-back"],
+  ];
 for (const [name, quirks, expected, reason] of counting) {
   test(`a printer that counts ${name} is reported as it counts`, async (t) => {
     const { printer, device } = await start(t, { pages: 3, pageMs: 30, quirks }, 5);
     const order = orderOf(6, { ticket: { copies: 2, sides: "two-sided-long-edge" } });
     const evidence = await device.print(order, follow());
     assert.equal(printer.paper.length, 6);
-    if (quirks.zeroAtEnd) assert.ok((evidence.impressions ?? 0) >= 1 && (evidence.impressions ?? 0) <= 6, "the highest number seen before");
+    if (quirks.zeroAtEnd)
+      assert.ok(
+        (evidence.impressions ?? 0) >= 1 && (evidence.impressions ?? 0) <= 6,
+        "the highest number seen before",
+      );
     else assert.equal(evidence.impressions, expected);
     if (reason) assert.ok(evidence.reasons?.includes(reason));
   });
@@ -177,20 +199,30 @@ test("a jam that is cleared ends in one evidence for the whole job", async (t) =
 test("a printer that takes no more bytes is told on as stopped, and canceled with nothing out", async (t) => {
   const { printer, device } = await start(t, { pages: 5 }, 20);
   printer.stall(200_000);
-  const [order, following] = [orderOf(5, { chunks: 1000 }), follow()];
+  const order = orderOf(5, { chunks: 1000 });
+  const following = follow();
   const printing = device.print(order, following);
-  await following.until(({ state, reasons }) => state === "stopped" && (reasons?.includes("quoin-not-taking-data") ?? false));
+  await following.until(
+    ({ state, reasons }) => state === "stopped" && (reasons?.includes("quoin-not-taking-data") ?? false),
+  );
   following.stop();
   const evidence = await printing;
   assert.ok(order.pulled < order.bytes);
-  assert.deepEqual([evidence.final, evidence.impressions, evidence.sent, printer.paper.length], ["canceled", 0, true, 0]);
+  assert.deepEqual(
+    [evidence.final, evidence.impressions, evidence.sent, printer.paper.length],
+    ["canceled", 0, true, 0],
+  );
 });
 
 test("a printer that is not there is a fault before the first byte", async (t) => {
   const { printer, device } = await start(t, {}, 50);
   printer.vanish();
-  const [order, following] = [orderOf(1), follow()];
-  await assert.rejects(device.print(order, following), (error) => isFault(error, "printer-failed") && error.retry === "later");
+  const order = orderOf(1);
+  const following = follow();
+  await assert.rejects(
+    device.print(order, following),
+    (error) => isFault(error, "printer-failed") && error.retry === "later",
+  );
   assert.deepEqual([order.pulled, following.handles], [0, []]);
 });
 
@@ -225,7 +257,10 @@ test("a printer that vanishes for good leaves what it proved, and the rest unkno
   following.stop();
   const evidence = await printing;
   assert.deepEqual([evidence.final, evidence.sent, evidence.keeps], ["unknown", true, undefined]);
-  assert.ok((evidence.impressions ?? 0) >= (seen.impressions ?? 0) && (evidence.impressions ?? 0) <= printer.paper.length);
+  assert.ok(
+    (evidence.impressions ?? 0) >= (seen.impressions ?? 0) &&
+      (evidence.impressions ?? 0) <= printer.paper.length,
+  );
 });
 
 test("a printer that forgets the job leaves what it proved", async (t) => {
@@ -250,15 +285,23 @@ test("a busy printer is waited for", async (t) => {
 test("a printer that stays busy is a fault with nothing sent", async (t) => {
   const { printer, device } = await start(t, {}, 100);
   printer.refuse(operations.createJob, statuses.busy, 1_000_000);
-  const [order, following] = [orderOf(1), follow()];
-  await assert.rejects(device.print(order, following), (error) => isFault(error, "printer-failed") && error.retry === "later");
+  const order = orderOf(1);
+  const following = follow();
+  await assert.rejects(
+    device.print(order, following),
+    (error) => isFault(error, "printer-failed") && error.retry === "later",
+  );
   assert.deepEqual([order.pulled, following.handles], [0, []]);
 });
 
 test("a document refused after it was sent is not sent again, and nothing came out", async (t) => {
   for (const createsJobs of [true, false]) {
     const { printer, device } = await start(t, { pages: 1, createsJobs }, 50);
-    printer.refuse(createsJobs ? operations.sendDocument : operations.printJob, statuses.documentFormatError, 1);
+    printer.refuse(
+      createsJobs ? operations.sendDocument : operations.printJob,
+      statuses.documentFormatError,
+      1,
+    );
     const evidence = await device.print(orderOf(1), follow());
     assert.deepEqual(
       [evidence.final, evidence.sent, evidence.impressions ?? 0, printer.paper.length],
@@ -269,9 +312,16 @@ test("a document refused after it was sent is not sent again, and nothing came o
 
 test("a printer that would leave copies aside is refused before a byte, and its job removed", async (t) => {
   const { printer, device } = await start(t, { leavesAside: ["copies"] });
-  const [order, following] = [orderOf(2, { ticket: { copies: 2 } }), follow()];
-  await assert.rejects(device.print(order, following), (error) => isFault(error, "printer-failed") && error.retry === "never");
-  assert.deepEqual([order.pulled, following.handles, printer.jobs.map(({ state }) => state)], [0, [], ["canceled"]]);
+  const order = orderOf(2, { ticket: { copies: 2 } });
+  const following = follow();
+  await assert.rejects(
+    device.print(order, following),
+    (error) => isFault(error, "printer-failed") && error.retry === "never",
+  );
+  assert.deepEqual(
+    [order.pulled, following.handles, printer.jobs.map(({ state }) => state)],
+    [0, [], ["canceled"]],
+  );
 });
 
 test("when the handle cannot be kept nothing is sent", async (t) => {
@@ -284,11 +334,16 @@ test("when the handle cannot be kept nothing is sent", async (t) => {
 
 test("stopped before the first byte, nothing is sent", async (t) => {
   const { printer, device } = await start(t);
-  const [order, following] = [orderOf(1), follow()];
-  await assert.rejects(device.print(order, { ...following, started: async () => following.stop() }), (error) =>
-    isFault(error, "printer-failed"),
+  const order = orderOf(1);
+  const following = follow();
+  await assert.rejects(
+    device.print(order, { ...following, started: async () => following.stop() }),
+    (error) => isFault(error, "printer-failed"),
   );
-  assert.deepEqual([order.pulled, printer.paper.length, printer.jobs.map(({ state }) => state)], [0, 0, ["canceled"]]);
+  assert.deepEqual(
+    [order.pulled, printer.paper.length, printer.jobs.map(({ state }) => state)],
+    [0, 0, ["canceled"]],
+  );
 });
 
 test("a printer that ignores Expect, or refuses it, gets the document all the same", async (t) => {

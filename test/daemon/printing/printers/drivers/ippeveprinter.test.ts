@@ -12,7 +12,8 @@ import { noIppeveprinter, startIppeveprinter } from "../../../../fakes/ippevepri
 import { follow, orderOf, type TestOrder } from "./setting.ts";
 
 const skip = noIppeveprinter();
-const deviceOf = (uri: string, accept = async () => true) => createIppPrinter(uri, { clock: systemClock, trust: { accept } });
+const deviceOf = (uri: string, accept = async () => true) =>
+  createIppPrinter(uri, { clock: systemClock, trust: { accept } });
 const real = (impressions: number, more: Parameters<typeof orderOf>[1] = {}): TestOrder => ({
   ...orderOf(impressions, more),
   document: async function* () {
@@ -20,7 +21,8 @@ const real = (impressions: number, more: Parameters<typeof orderOf>[1] = {}): Te
   },
 });
 
-const documents = async (spool: string): Promise<string[]> => (await readdir(spool)).filter((name) => name.endsWith(".pdf"));
+const documents = async (spool: string): Promise<string[]> =>
+  (await readdir(spool)).filter((name) => name.endsWith(".pdf"));
 
 /** Counts as a good printer does: pages × copies. */
 const counts = `pages=$(grep -ac '/Type/Page/' "$1"); echo "ATTR: job-impressions-completed=$((pages * \${IPP_COPIES:-1}))" >&2`;
@@ -36,14 +38,18 @@ test("with a command that reports, the job is charged by evidence", { skip }, as
   );
   assert.ok(capabilities.formats.includes("application/pdf"));
 
-  const [order, following] = [real(6, { ticket: { copies: 2, sides: "two-sided-long-edge" } }), follow()];
+  const order = real(6, { ticket: { copies: 2, sides: "two-sided-long-edge" } });
+  const following = follow();
   const evidence = await device.print(order, following);
   assert.deepEqual([evidence.final, evidence.impressions, evidence.sent], ["completed", 6, true]);
-  assert.deepEqual(judge(evidence, order.expected, { perCopy: false, countsBlankBacks: false, calibratedAt: 1 }), {
-    impressions: 6,
-    verified: true,
-    none: false,
-  });
+  assert.deepEqual(
+    judge(evidence, order.expected, { perCopy: false, countsBlankBacks: false, calibratedAt: 1 }),
+    {
+      impressions: 6,
+      verified: true,
+      none: false,
+    },
+  );
   const [file] = await documents(printer.spool);
   assert.deepEqual(await readFile(path.join(printer.spool, file ?? "")), Buffer.from(testDocument()));
 
@@ -51,7 +57,10 @@ test("with a command that reports, the job is charged by evidence", { skip }, as
   assert.deepEqual([recalled.final, recalled.impressions], ["completed", 6]);
   const byName = await device.recall(order.reference, ":ann", follow());
   assert.deepEqual([byName.final, byName.impressions], ["completed", 6]);
-  assert.equal((await device.recall(orderOf(1, { reference: "never.sent" }).reference, ":ann", follow())).final, "unknown");
+  assert.equal(
+    (await device.recall(orderOf(1, { reference: "never.sent" }).reference, ":ann", follow())).final,
+    "unknown",
+  );
   assert.equal((await device.status(AbortSignal.timeout(5_000))).state, "idle");
 });
 
@@ -61,18 +70,25 @@ test("with /bin/true it completes and counts nothing: charged by quote, unverifi
   const order = real(3);
   const evidence = await deviceOf(printer.uri).print(order, follow());
   assert.deepEqual([evidence.final, evidence.impressions ?? 0], ["completed", 0]);
-  assert.deepEqual(judge(evidence, order.expected, undefined), { impressions: 3, verified: false, none: false, review: "no-count" });
+  assert.deepEqual(judge(evidence, order.expected, undefined), {
+    impressions: 3,
+    verified: false,
+    none: false,
+    review: "no-count",
+  });
 });
 
 test("a second job waits while the first prints", { skip }, async (t) => {
   const printer = await startIppeveprinter({ command: "sleep 3" });
   t.after(printer.close);
   const device = deviceOf(printer.uri);
-  const [first, second] = [follow(), follow()];
+  const first = follow();
+  const second = follow();
   const printing = device.print(real(3, { reference: "first.1" }), first);
   await first.until(({ state }) => state === "printing");
   const waiting = device.print(real(3, { reference: "second.1" }), second);
-  const [one, two] = [await printing, await waiting];
+  const one = await printing;
+  const two = await waiting;
   assert.ok(second.told.some(({ state }) => state === "waiting"));
   assert.deepEqual([one.final, two.final], ["completed", "completed"]);
   assert.equal((await documents(printer.spool)).length, 2);
@@ -83,9 +99,14 @@ test("over TLS its self-signed certificate goes through trust on first use", { s
   t.after(printer.close);
   const uri = printer.uri.replace("ipp:", "ipps:");
   const seen: string[] = [];
-  const trusting = createIppPrinter(uri, { clock: systemClock, trust: { accept: async (_, fingerprint) => seen.push(fingerprint) > 0 } });
+  const trusting = createIppPrinter(uri, {
+    clock: systemClock,
+    trust: { accept: async (_, fingerprint) => seen.push(fingerprint) > 0 },
+  });
   assert.equal((await trusting.print(real(3), follow())).impressions, 3);
   assert.match(seen[0] ?? "", /^([0-9A-F]{2}:){31}[0-9A-F]{2}$/);
   assert.equal(new Set(seen).size, 1);
-  await assert.rejects(deviceOf(uri, async () => false).print(real(3), follow()), (error) => isFault(error, "printer-failed"));
+  await assert.rejects(deviceOf(uri, async () => false).print(real(3), follow()), (error) =>
+    isFault(error, "printer-failed"),
+  );
 });

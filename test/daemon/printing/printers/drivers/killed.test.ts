@@ -19,7 +19,8 @@ async function* linesOf(t: TestContext, args: readonly string[]): AsyncGenerator
     if (child.stdout) yield* createInterface({ input: child.stdout });
   } finally {
     child.kill("SIGKILL");
-    if (child.exitCode === null && child.signalCode === null) await new Promise((resolve) => child.once("exit", resolve));
+    if (child.exitCode === null && child.signalCode === null)
+      await new Promise((resolve) => child.once("exit", resolve));
   }
 }
 
@@ -39,7 +40,15 @@ for (const until of [/^handle/, /^pulled/, /^out [1-9]/, /^done/]) {
     const directory = await mkdtemp(path.join(tmpdir(), "quoin-killed-"));
     t.after(() => rm(directory, { recursive: true }));
     const paperFile = path.join(directory, "paper");
-    const printer = linesOf(t, [`${root}/test/fakes/printer-main.ts`, "--paper", paperFile, "--pages", "40", "--page-ms", "20"]);
+    const printer = linesOf(t, [
+      `${root}/test/fakes/printer-main.ts`,
+      "--paper",
+      paperFile,
+      "--pages",
+      "40",
+      "--page-ms",
+      "20",
+    ]);
     const ready = JSON.parse(String((await printer.next()).value)) as { uri: string; control: string };
 
     let handle: string | undefined;
@@ -48,15 +57,17 @@ for (const until of [/^handle/, /^pulled/, /^out [1-9]/, /^done/]) {
       if (until.test(line)) break;
     }
 
-    const evidence = await createIppPrinter(ready.uri, { clock: fast(10), trust: { accept: async () => true } }).recall(
-      orderOf(40).reference,
-      handle,
-      follow(),
-    );
+    const evidence = await createIppPrinter(ready.uri, {
+      clock: fast(10),
+      trust: { accept: async () => true },
+    }).recall(orderOf(40).reference, handle, follow());
     const paper = (await readFile(paperFile, "utf8")).split("\n").filter(Boolean);
     const { asked } = (await (await fetch(ready.control)).json()) as { asked: number[] };
     assert.ok(asked.filter((each) => each === operations.sendDocument).length <= 1, "never sent again");
-    assert.deepEqual([evidence.final === "unknown", evidence.impressions ?? 0, evidence.sent], [false, paper.length, true]);
+    assert.deepEqual(
+      [evidence.final === "unknown", evidence.impressions ?? 0, evidence.sent],
+      [false, paper.length, true],
+    );
     await printer.return();
   });
 }

@@ -13,7 +13,10 @@ import { fast, follow, orderOf } from "./setting.ts";
 
 const soon = (): AbortSignal => AbortSignal.timeout(20_000);
 const deviceOf = async ({ port }: { port: number }, pjlPort?: number, times = 20) =>
-  createLpdPrinter({ host: "127.0.0.1", port }, "lp", { clock: fast(times), pjlPort: pjlPort ?? (await freePort()) });
+  createLpdPrinter({ host: "127.0.0.1", port }, "lp", {
+    clock: fast(times),
+    pjlPort: pjlPort ?? (await freePort()),
+  });
 
 test("the document arrives as it is, printed as often as asked, by a name that commands nothing", async (t) => {
   const server = await startLpdServer();
@@ -21,10 +24,19 @@ test("the document arrives as it is, printed as often as asked, by a name that c
   const device = await deviceOf(server);
   const able = await device.capabilities(soon());
   assert.deepEqual([able.formats, able.duplex, able.askedAt], [["application/pdf"], false, 0]);
-  const order = orderOf(2, { ticket: { copies: 2 }, title: "Plan\nldfA999evil\nU/etc/passwd", user: "ann lee", chunks: 3 });
+  const order = orderOf(2, {
+    ticket: { copies: 2 },
+    title: "Plan\nldfA999evil\nU/etc/passwd",
+    user: "ann lee",
+    chunks: 3,
+  });
   const evidence = await device.print(order, follow());
   assert.deepEqual(evidence, { source: "quote", final: "completed", sent: true });
-  assert.deepEqual(judge(evidence, order.expected, undefined), { impressions: 2, verified: false, none: false });
+  assert.deepEqual(judge(evidence, order.expected, undefined), {
+    impressions: 2,
+    verified: false,
+    none: false,
+  });
   const [job] = server.jobs;
   assert.deepEqual([job?.queue, job?.document.length], ["lp", order.bytes]);
   const [host, user, title, ...print] = job?.control.split("\n") ?? [];
@@ -40,7 +52,8 @@ test("where the printer behind it speaks PJL, that counts and prints on both sid
   t.after(() => server.close());
   const device = await deviceOf(server, printer.port);
   assert.equal((await device.capabilities(soon())).makeModel, "Example LaserPrinter 400");
-  const [order, following] = [orderOf(6, { ticket: { copies: 2, sides: "two-sided-long-edge" } }), follow()];
+  const order = orderOf(6, { ticket: { copies: 2, sides: "two-sided-long-edge" } });
+  const following = follow();
   const evidence = await device.print(order, following);
   assert.deepEqual(evidence, { source: "pjl", final: "completed", sent: true, impressions: 6 });
   assert.ok(printer.paper.every(({ duplex }) => duplex));
@@ -69,7 +82,8 @@ test("a document made for the printer arrives without what was put around it, as
   t.after(() => printer.close());
   const server = await startLpdServer({ arrived: (document) => printer.feed(document) });
   t.after(() => server.close());
-  const [uel, page] = ["\u001b%-12345X", ") HP-PCL XL;2;0;a page"];
+  const uel = "\u001b%-12345X";
+  const page = ") HP-PCL XL;2;0;a page";
   const document = Buffer.from(`${uel}@PJL SET RENDERMODE=COLOR\n@PJL ENTER LANGUAGE = PCLXL\n${page}${uel}`);
   const order = {
     ...orderOf(1, { format: "application/vnd.hp-PCLXL" }),
@@ -112,7 +126,10 @@ test("CUPS's own LPD server takes the job and prints it", { skip: noCupsd() }, a
   t.after(cupsd.close);
   const lpd = await startCupsLpd(Number(new URL(cupsd.uri.replace("ipp:", "http:")).port));
   t.after(() => lpd.close());
-  const device = createLpdPrinter({ host: "127.0.0.1", port: lpd.port }, "queue", { clock: fast(1), pjlPort: await freePort() });
+  const device = createLpdPrinter({ host: "127.0.0.1", port: lpd.port }, "queue", {
+    clock: fast(1),
+    pjlPort: await freePort(),
+  });
   assert.equal((await device.status(soon())).state, "idle");
   const document = testDocument();
   const order = {

@@ -3,10 +3,20 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket, type Ticket } from "../../../../../daemon/domain/document.ts";
 import { lacking, neverAsked } from "../../../../../daemon/domain/printing.ts";
-import { attribute, collection, enumeration, group, integer, keyword } from "../../../../../daemon/ipp/protocol/build.ts";
+import {
+  attribute,
+  collection,
+  enumeration,
+  group,
+  integer,
+  keyword,
+} from "../../../../../daemon/ipp/protocol/build.ts";
 import { type Attribute, tags } from "../../../../../daemon/ipp/protocol/message.ts";
 import { readOptions } from "../../../../../daemon/printing/printers/drivers/ipp-options.ts";
-import { abilitiesOf, type PjlAbilities } from "../../../../../daemon/printing/printers/drivers/pjl-abilities.ts";
+import {
+  abilitiesOf,
+  type PjlAbilities,
+} from "../../../../../daemon/printing/printers/drivers/pjl-abilities.ts";
 import { readAnswer } from "../../../../../daemon/printing/printers/drivers/pjl-answers.ts";
 import { openJob } from "../../../../../daemon/printing/printers/drivers/pjl.ts";
 import { ticketAttributes } from "../../../../../daemon/printing/printers/drivers/ticket.ts";
@@ -24,7 +34,14 @@ test("paper types come as names and as makers' keywords, and a tray that is list
   ];
   const options = read(
     keyword("media-source-supported", "auto", "tray-2"),
-    attribute("media-type-supported", tags.name, "stationery", "extraHeavy", "com.example.matte", "line\nbreak"),
+    attribute(
+      "media-type-supported",
+      tags.name,
+      "stationery",
+      "extraHeavy",
+      "com.example.matte",
+      "line\nbreak",
+    ),
     keyword("media-ready", "na_letter_8.5x11in"),
     collection("media-col-ready", ready(0), ready(423)),
   );
@@ -36,18 +53,35 @@ test("paper types come as names and as makers' keywords, and a tray that is list
 });
 
 test("a printer that names only places can staple and punch, at the usual ones", () => {
-  const printer = { ...neverAsked, copies: 1, duplex: false, ...read(enumeration("finishings-supported", 3, 22, 20, 78, 74, 9999)) };
+  const printer = {
+    ...neverAsked,
+    copies: 1,
+    duplex: false,
+    ...read(enumeration("finishings-supported", 3, 22, 20, 78, 74, 9999)),
+  };
   const both: Ticket = { ...plainTicket, finishing: "staple-punch" };
-  assert.deepEqual([lacking(both, format, printer), ticketAttributes(both, printer)], [[], [enumeration("finishings", 20, 74)]]);
-  assert.deepEqual(lacking({ ...plainTicket, finishes: ["staple-dual-left"] }, format, printer), ["finishings"]);
-  assert.deepEqual(read(enumeration("finishings-supported", 4, 5)), {}, "it could not be told to leave sheets loose");
+  assert.deepEqual(
+    [lacking(both, format, printer), ticketAttributes(both, printer)],
+    [[], [enumeration("finishings", 20, 74)]],
+  );
+  assert.deepEqual(lacking({ ...plainTicket, finishes: ["staple-dual-left"] }, format, printer), [
+    "finishings",
+  ]);
+  assert.deepEqual(
+    read(enumeration("finishings-supported", 4, 5)),
+    {},
+    "it could not be told to leave sheets loose",
+  );
 });
 
 test("copies are ordered collated where a printer has both orders, for its own default may be the other", () => {
   const printer = { ...neverAsked, duplex: false, collations: ["collated", "uncollated"] } as const;
   const handling = (ticket: Ticket) => ticketAttributes(ticket, printer).at(-1)?.values[0]?.value;
   assert.equal(handling({ ...plainTicket, copies: 2 }), "separate-documents-collated-copies");
-  assert.equal(handling({ ...plainTicket, copies: 2, uncollated: true }), "separate-documents-uncollated-copies");
+  assert.equal(
+    handling({ ...plainTicket, copies: 2, uncollated: true }),
+    "separate-documents-uncollated-copies",
+  );
 });
 
 function pjlPrinter(text: string): PjlAbilities {
@@ -58,9 +92,10 @@ function pjlPrinter(text: string): PjlAbilities {
 
 const settings = (options: Partial<Ticket>, printer: PjlAbilities): string[] =>
   [
-    ...openJob({ token: "Q1", title: "", user: "ann", format, ticket: { ...plainTicket, ...options } }, printer).matchAll(
-      /SET (?!USERNAME)(\S+)/g,
-    ),
+    ...openJob(
+      { token: "Q1", title: "", user: "ann", format, ticket: { ...plainTicket, ...options } },
+      printer,
+    ).matchAll(/SET (?!USERNAME)(\S+)/g),
   ].map(([, setting = ""]) => setting);
 
 test("a PJL printer has the options that its variables list, and is told them in its own words", () => {
@@ -71,17 +106,49 @@ test("a PJL printer has the options that its variables list, and is told them in
   assert.deepEqual(outputBins, ["top", "finishershift"]);
   assert.deepEqual(finishes, ["staple-top-left", "staple-dual-left", "saddle-stitch", "punch-dual-left"]);
   assert.deepEqual(
-    settings({ tray: "tray-2", paperType: "stationery-letterhead", outputBin: "top", finishes: ["staple-dual-left"] }, printer),
+    settings(
+      {
+        tray: "tray-2",
+        paperType: "stationery-letterhead",
+        outputBin: "top",
+        finishes: ["staple-dual-left"],
+      },
+      printer,
+    ),
     ["QTY=1", "PUNCH=OFF", "TRAY=TRAY2", "MEDIATYPE=LETTERHEAD", "OUTBIN=UPPER", "STAPLE=LEFT2PORT"],
   );
-  assert.deepEqual(settings({ copies: 3, uncollated: true }, printer), ["QTY=1", "COPIES=3", "STAPLE=OFF", "PUNCH=OFF"]);
-  const other = pjlPrinter("MEDIASOURCE=TRAY1 [2 ENUMERATED]\r\n\tTRAY1\r\n\tTRAY2\r\nFINISH=NONE [2 ENUMERATED]\r\n\tNONE\r\n\tSTAPLE");
-  assert.deepEqual(settings({ tray: "tray-2", finishing: "staple" }, other), ["MEDIASOURCE=TRAY2", "FINISH=STAPLE"]);
+  assert.deepEqual(settings({ copies: 3, uncollated: true }, printer), [
+    "QTY=1",
+    "COPIES=3",
+    "STAPLE=OFF",
+    "PUNCH=OFF",
+  ]);
+  const other = pjlPrinter(
+    "MEDIASOURCE=TRAY1 [2 ENUMERATED]\r\n\tTRAY1\r\n\tTRAY2\r\nFINISH=NONE [2 ENUMERATED]\r\n\tNONE\r\n\tSTAPLE",
+  );
+  assert.deepEqual(settings({ tray: "tray-2", finishing: "staple" }, other), [
+    "MEDIASOURCE=TRAY2",
+    "FINISH=STAPLE",
+  ]);
 });
 
 test("what a PJL printer's variables do not list is lacking", () => {
-  const ticket: Ticket = { ...plainTicket, copies: 2, tray: "tray-2", paperType: "cardstock", outputBin: "top", finishing: "punch" };
-  assert.deepEqual(lacking(ticket, format, pjlPrinter(variables).capabilities), ["finishings", "media-source", "media-type", "output-bin"]);
+  const ticket: Ticket = {
+    ...plainTicket,
+    copies: 2,
+    tray: "tray-2",
+    paperType: "cardstock",
+    outputBin: "top",
+    finishing: "punch",
+  };
+  assert.deepEqual(lacking(ticket, format, pjlPrinter(variables).capabilities), [
+    "finishings",
+    "media-source",
+    "media-type",
+    "output-bin",
+  ]);
   const collatesOnly = pjlPrinter("QTY=1 [2 RANGE]\r\n\t1\r\n\t99").capabilities;
-  assert.deepEqual(lacking({ ...plainTicket, copies: 2, uncollated: true }, format, collatesOnly), ["multiple-document-handling"]);
+  assert.deepEqual(lacking({ ...plainTicket, copies: 2, uncollated: true }, format, collatesOnly), [
+    "multiple-document-handling",
+  ]);
 });

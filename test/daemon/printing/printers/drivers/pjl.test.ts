@@ -5,7 +5,11 @@ import { abilitiesOf } from "../../../../../daemon/printing/printers/drivers/pjl
 import { type PjlAnswer, PjlReader } from "../../../../../daemon/printing/printers/drivers/pjl-answers.ts";
 import { conditionOf } from "../../../../../daemon/printing/printers/drivers/pjl-conditions.ts";
 import { withoutCommands } from "../../../../../daemon/printing/documents/driver-files/bare-document.ts";
-import { evidenceOf, hear, nothingHeard } from "../../../../../daemon/printing/printers/drivers/pjl-evidence.ts";
+import {
+  evidenceOf,
+  hear,
+  nothingHeard,
+} from "../../../../../daemon/printing/printers/drivers/pjl-evidence.ts";
 import { quoted, uel } from "../../../../../daemon/printing/printers/drivers/pjl.ts";
 import { config, variables } from "../../../../fakes/pjl-printer-words.ts";
 import { Chance } from "../../../../fuzz/chance.ts";
@@ -22,8 +26,14 @@ const answers: readonly [text: string, answer: PjlAnswer][] = [
   ['@PJL INFO ID\r\n"LASERJET 4"\r\n', { kind: "id", model: "LASERJET 4" }],
   ["@PJL INFO PAGECOUNT\r\nPAGECOUNT=183933\r\n", { kind: "pagecount", pages: 183_933 }],
   ["@PJL INFO PAGECOUNT\r\n727\r\n", { kind: "pagecount", pages: 727 }],
-  ['@PJL INFO STATUS\r\nCODE=10001\r\nDISPLAY="00 READY"\r\nONLINE=TRUE\r\n', { kind: "status", code: 10_001, online: true }],
-  ['@PJL USTATUS DEVICE\r\nCODE=40021\r\nDISPLAY="12 PRINTER OPEN"\r\nONLINE=FALSE\r\n', { kind: "status", code: 40_021, online: false }],
+  [
+    '@PJL INFO STATUS\r\nCODE=10001\r\nDISPLAY="00 READY"\r\nONLINE=TRUE\r\n',
+    { kind: "status", code: 10_001, online: true },
+  ],
+  [
+    '@PJL USTATUS DEVICE\r\nCODE=40021\r\nDISPLAY="12 PRINTER OPEN"\r\nONLINE=FALSE\r\n',
+    { kind: "status", code: 40_021, online: false },
+  ],
   ["@PJL USTATUS TIMED\r\nCODE=10023\r\n", { kind: "status", code: 10_023 }],
   ["@PJL USTATUS PAGE\r\n38\r\n", { kind: "page", page: 38 }],
   ['@PJL USTATUS JOB\r\nSTART\r\nNAME="JOB 14993"\r\n', { kind: "job", event: "start", name: "JOB 14993" }],
@@ -48,9 +58,17 @@ test("lists of what it can are read with and without indentation", () => {
     "@PJL INFO CONFIG\r\nPAPERS [2 ENUMERATED]\r\n\tLETTER\r\n\tA4\r\nDUPLEX\r\nMEMORY = 14477328\r\nLOCAL=ENGLISH\r\n\f",
   );
   assert.deepEqual(config.get("PAPERS")?.options, ["LETTER", "A4"]);
-  assert.deepEqual([config.has("DUPLEX"), config.get("MEMORY")?.value, config.get("LOCAL")?.value], [true, "14477328", "ENGLISH"]);
-  const flat = entriesIn("@PJL INFO VARIABLES\r\nDUPLEX=OFF [2 ENUMERATED]\r\nOFF\r\nON\r\nCOPIES=1 [2 RANGE]\r\n1\r\n999\r\n\f");
-  assert.deepEqual([flat.get("DUPLEX"), flat.get("COPIES")?.options], [{ value: "OFF", options: ["OFF", "ON"] }, ["1", "999"]]);
+  assert.deepEqual(
+    [config.has("DUPLEX"), config.get("MEMORY")?.value, config.get("LOCAL")?.value],
+    [true, "14477328", "ENGLISH"],
+  );
+  const flat = entriesIn(
+    "@PJL INFO VARIABLES\r\nDUPLEX=OFF [2 ENUMERATED]\r\nOFF\r\nON\r\nCOPIES=1 [2 RANGE]\r\n1\r\n999\r\n\f",
+  );
+  assert.deepEqual(
+    [flat.get("DUPLEX"), flat.get("COPIES")?.options],
+    [{ value: "OFF", options: ["OFF", "ON"] }, ["1", "999"]],
+  );
 });
 
 test("a printer for one system's driver only takes no document of ours; one that names no language is believed to take PDF", () => {
@@ -68,7 +86,12 @@ test("a printer of PCL 5 alone makes copies only where it multiplies whole jobs"
   assert.deepEqual([copies("COPIES"), copies("QTY")], [1, 99]);
 });
 
-const conditions: readonly [code: number, online: boolean | undefined, state: string, ...reasons: string[]][] = [
+const conditions: readonly [
+  code: number,
+  online: boolean | undefined,
+  state: string,
+  ...reasons: string[],
+][] = [
   [10_001, true, "idle"],
   [10_001, false, "stopped", "offline"],
   [10_006, true, "idle", "toner-low"],
@@ -86,7 +109,8 @@ const conditions: readonly [code: number, online: boolean | undefined, state: st
 for (const [code, online, state, ...reasons] of conditions)
   test(`status ${code}, ${online === undefined ? "not saying whether on line" : online ? "on line" : "off line"}, is ${state} ${reasons}`, () =>
     assert.deepEqual(conditionOf(code, online), { state, reasons }));
-test("a command that was not understood is no state", () => assert.equal(conditionOf(27_002, true), undefined));
+test("a command that was not understood is no state", () =>
+  assert.equal(conditionOf(27_002, true), undefined));
 
 test("nonsense is passed over, and a good answer after it understood", () => {
   const nonsense = [
@@ -109,7 +133,9 @@ test("nonsense is passed over, and a good answer after it understood", () => {
     assert.deepEqual(told.at(-1), { kind: "page", page: 7 }, each.slice(0, 40));
     assert.ok(JSON.stringify(told).length < 1_000, each.slice(0, 40));
   }
-  const crowd = entriesIn(`@PJL INFO VARIABLES\r\n${Array.from({ length: 9_000 }, (_, i) => `V${i}=1`).join("\r\n")}\f`);
+  const crowd = entriesIn(
+    `@PJL INFO VARIABLES\r\n${Array.from({ length: 9_000 }, (_, i) => `V${i}=1`).join("\r\n")}\f`,
+  );
   assert.ok(crowd.size <= 1_000);
 });
 
@@ -122,7 +148,8 @@ test("what is left of good answers when bytes are changed, lost and doubled is r
     const chance = new Chance(1, seed);
     const bytes = Buffer.from(good);
     for (let i = chance.below(20); i >= 0; i--) bytes[chance.below(bytes.length)] = chance.below(256);
-    const [from, to] = [chance.below(bytes.length), chance.below(bytes.length)];
+    const from = chance.below(bytes.length);
+    const to = chance.below(bytes.length);
     const told = new PjlReader().read(Buffer.concat([bytes.subarray(0, from), bytes.subarray(to)]));
     for (const answer of told) {
       const heard = hear(nothingHeard, answer, "JOB");
@@ -152,7 +179,10 @@ async function sent(document: Buffer, pieceBytes: number): Promise<string> {
 const body = "%PDF-1.7 \u001b%-1234 not yet \u001b\u001b%-12345 %%EOF\n";
 const documents: readonly [name: string, document: string][] = [
   ["is sent as it is", body],
-  ["loses what a driver put around it", `${uel}@PJL SET COPIES=9\r\n@PJL ENTER LANGUAGE=PDF\n${body}${uel}@PJL EOJ\r\n${uel}`],
+  [
+    "loses what a driver put around it",
+    `${uel}@PJL SET COPIES=9\r\n@PJL ENTER LANGUAGE=PDF\n${body}${uel}@PJL EOJ\r\n${uel}`,
+  ],
   ["is not followed by pages nobody counted", `${body}${uel}@PJL ENTER LANGUAGE=PCL\r\nfree pages`],
 ];
 for (const [name, document] of documents)

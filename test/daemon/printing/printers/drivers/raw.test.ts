@@ -8,7 +8,8 @@ import { type PjlPrinter, type PjlPrinterOptions, startPjlPrinter } from "../../
 import { plainVariables } from "../../../../fakes/pjl-printer-words.ts";
 import { fast, follow, orderOf } from "./setting.ts";
 
-const deviceOf = ({ port }: PjlPrinter, times = 20) => createRawPrinter({ host: "127.0.0.1", port }, { clock: fast(times) });
+const deviceOf = ({ port }: PjlPrinter, times = 20) =>
+  createRawPrinter({ host: "127.0.0.1", port }, { clock: fast(times) });
 const start = async (t: TestContext, options: PjlPrinterOptions = {}, times = 20) => {
   const printer = await startPjlPrinter(options);
   t.after(() => printer.close());
@@ -22,7 +23,12 @@ test("it says what it can, and how it is", async (t) => {
   assert.ok(askedAt > 0);
   assert.deepEqual(capabilities, {
     makeModel: "Example LaserPrinter 400",
-    formats: ["application/vnd.hp-PCL", "application/vnd.hp-PCLXL", "application/postscript", "application/pdf"],
+    formats: [
+      "application/vnd.hp-PCL",
+      "application/vnd.hp-PCLXL",
+      "application/postscript",
+      "application/pdf",
+    ],
     color: true,
     collations: ["collated", "uncollated"],
     colorModes: ["auto", "monochrome", "color"],
@@ -38,8 +44,14 @@ test("it says what it can, and how it is", async (t) => {
 
 test("copies, sides and colour reach the paper, between the job's own commands; its handle is kept before the document is asked for", async (t) => {
   const { printer, device } = await start(t, { pages: 3 });
-  const ticket = { copies: 2, sides: "two-sided-short-edge", color: "monochrome", media: "iso_a4_210x297mm" } as const;
-  const [order, following] = [orderOf(6, { ticket, chunks: 3 }), follow()];
+  const ticket = {
+    copies: 2,
+    sides: "two-sided-short-edge",
+    color: "monochrome",
+    media: "iso_a4_210x297mm",
+  } as const;
+  const order = orderOf(6, { ticket, chunks: 3 });
+  const following = follow();
   let pulledWhenStarted = -1;
   const evidence = await device.print(order, {
     ...following,
@@ -93,13 +105,28 @@ test("a document it throws away is not taken for printed", async (t) => {
 test("one that never says a word prints what is believed of it, and is charged what was sent, unverified", async (t) => {
   const { printer, device } = await start(t, { pages: 2, mute: true }, 40);
   const capabilities = await device.capabilities(soon());
-  assert.deepEqual([capabilities.formats, capabilities.makeModel, capabilities.askedAt], [["application/pdf"], "", 0]);
+  assert.deepEqual(
+    [capabilities.formats, capabilities.makeModel, capabilities.askedAt],
+    [["application/pdf"], "", 0],
+  );
   assert.deepEqual(await device.status(soon()), { state: "idle", reasons: [] });
-  const [order, following] = [orderOf(4, { ticket: { copies: 2 } }), follow()];
+  const order = orderOf(4, { ticket: { copies: 2 } });
+  const following = follow();
   const evidence = await device.print(order, following);
-  assert.deepEqual([evidence, printer.paper.length], [{ source: "quote", final: "completed", sent: true }, 4]);
-  assert.deepEqual(judge(evidence, order.expected, undefined), { impressions: 4, verified: false, none: false });
-  assert.deepEqual(await device.recall(order.reference, following.handles[0], follow()), { source: "quote", final: "unknown", sent: true });
+  assert.deepEqual(
+    [evidence, printer.paper.length],
+    [{ source: "quote", final: "completed", sent: true }, 4],
+  );
+  assert.deepEqual(judge(evidence, order.expected, undefined), {
+    impressions: 4,
+    verified: false,
+    none: false,
+  });
+  assert.deepEqual(await device.recall(order.reference, following.handles[0], follow()), {
+    source: "quote",
+    final: "unknown",
+    sent: true,
+  });
 });
 
 test("of one that never says a word its operator says what it can; one that speaks is heard", async (t) => {
@@ -114,7 +141,8 @@ test("of one that never says a word its operator says what it can; one that spea
 
 test("what a printer without colour, second sides or copies lacks is said before anything is sent", async (t) => {
   const { printer, device } = await start(t, { variables: plainVariables });
-  const [order, following] = [orderOf(4, { ticket: { copies: 2, sides: "two-sided-long-edge", color: "color" } }), follow()];
+  const order = orderOf(4, { ticket: { copies: 2, sides: "two-sided-long-edge", color: "color" } });
+  const following = follow();
   await assert.rejects(device.print(order, following), /cannot do copies, sides, print-color-mode/);
   assert.deepEqual([order.pulled, following.handles.length, printer.documents.length], [0, 0, 0]);
 });
@@ -170,7 +198,8 @@ test("a jam that nobody mends: the job is given up, what came out is told, and t
 test("a printer that takes no more bytes is told as standing still, and none arrive once it is given up", async (t) => {
   const { printer, device } = await start(t, { pages: 1 }, 50);
   printer.stall(100_000);
-  const [order, following] = [orderOf(1, { chunks: 400 }), follow()];
+  const order = orderOf(1, { chunks: 400 });
+  const following = follow();
   const printing = device.print(order, following);
   const stopped = await following.until(({ state }) => state === "stopped");
   assert.deepEqual(stopped.reasons, ["quoin-not-taking-data"]);
@@ -226,7 +255,8 @@ test("while another has it, a printer known to talk is waited for", async (t) =>
   const { printer, device } = await start(t, { pages: 1 });
   await device.capabilities(soon());
   const other = deviceOf(printer);
-  const [first, second] = [follow(), follow()];
+  const first = follow();
+  const second = follow();
   printer.jam(0);
   const printing = other.print(orderOf(1, { reference: "other.1" }), first);
   await first.until(({ state }) => state === "stopped");
@@ -240,12 +270,14 @@ test("while another has it, a printer known to talk is waited for", async (t) =>
 
 test("after a restart its counter tells how many pages came out, never that these were all", async (t) => {
   const { printer } = await start(t, { pages: 8, pageMs: 30, untold: ["JOB"] });
-  const [order, following] = [orderOf(8), follow()];
+  const order = orderOf(8);
+  const following = follow();
   // A life that ends: nothing it waits for comes any more.
   const life = new AbortController();
   const mortal = {
     ...fast(1),
-    sleep: (ms: number, signal?: AbortSignal) => (life.signal.aborted ? new Promise<void>(() => undefined) : fast(1).sleep(ms, signal)),
+    sleep: (ms: number, signal?: AbortSignal) =>
+      life.signal.aborted ? new Promise<void>(() => undefined) : fast(1).sleep(ms, signal),
   };
   void createRawPrinter({ host: "127.0.0.1", port: printer.port }, { clock: mortal }).print(order, following);
   await following.until(({ impressions = 0 }) => impressions >= 1);

@@ -5,7 +5,11 @@ import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { openPrinter } from "../../../../../daemon/printing/printers/drivers/registry.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 
-const open = (uri: string) => openPrinter(uri, { clock: systemClock, trust: { accept: async () => true, forget: async () => undefined } });
+const open = (uri: string) =>
+  openPrinter(uri, {
+    clock: systemClock,
+    trust: { accept: async () => true, forget: async () => undefined },
+  });
 
 for (const uri of [
   "ipp://printer.example/ipp/print",

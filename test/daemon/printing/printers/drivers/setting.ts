@@ -3,7 +3,11 @@
 import type { Ticket } from "../../../../../daemon/domain/document.ts";
 import { plainTicket } from "../../../../../daemon/domain/document.ts";
 import type { ReservationId } from "../../../../../daemon/domain/ids.ts";
-import type { JobWatcher, PrintOrder, Progress } from "../../../../../daemon/printing/printers/drivers/contract.ts";
+import type {
+  JobWatcher,
+  PrintOrder,
+  Progress,
+} from "../../../../../daemon/printing/printers/drivers/contract.ts";
 import { type Clock, systemClock } from "../../../../../daemon/runtime/clock.ts";
 
 export const fast = (times: number): Clock => ({
@@ -60,7 +64,8 @@ export interface RecordingWatcher extends JobWatcher {
 }
 
 export function follow(): RecordingWatcher {
-  const [handles, told]: [string[], Progress[]] = [[], []];
+  const handles: string[] = [];
+  const told: Progress[] = [];
   const stop = new AbortController();
   const waiting: { like: (progress: Progress) => boolean; resolve: (progress: Progress) => void }[] = [];
   return {

@@ -5,9 +5,16 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { test, type TestContext } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import type { PrinterDevice, PrinterStatus, Progress } from "../../../../../daemon/printing/printers/drivers/contract.ts";
+import type {
+  PrinterDevice,
+  PrinterStatus,
+  Progress,
+} from "../../../../../daemon/printing/printers/drivers/contract.ts";
 import { openPrinter } from "../../../../../daemon/printing/printers/drivers/registry.ts";
-import { createSimulatedPrinters, type SimulatedPrinter } from "../../../../../daemon/printing/printers/drivers/simulated.ts";
+import {
+  createSimulatedPrinters,
+  type SimulatedPrinter,
+} from "../../../../../daemon/printing/printers/drivers/simulated.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { follow, orderOf } from "./setting.ts";
@@ -16,7 +23,10 @@ const hasty = { ...systemClock, sleep: async () => undefined };
 const trust = { accept: async () => true, forget: async () => undefined };
 const soon = AbortSignal.timeout(10_000);
 
-async function played(t: TestContext, query = ""): Promise<{ device: PrinterDevice; hand: SimulatedPrinter; uri: string }> {
+async function played(
+  t: TestContext,
+  query = "",
+): Promise<{ device: PrinterDevice; hand: SimulatedPrinter; uri: string }> {
   const directory = await mkdtemp(path.join(tmpdir(), "quoin-simulated-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
   const simulated = createSimulatedPrinters(hasty);
@@ -46,16 +56,28 @@ test("what it cannot do stands in its address; anything else there is a mistake"
   const { color, colorModes, duplex, media } = await device.capabilities(soon);
   assert.deepEqual({ color, colorModes, duplex }, { color: false, colorModes: ["monochrome"], duplex: true });
   assert.ok(media.some((name) => name.includes("_a4_")) && !media.some((name) => name.includes("_a3_")));
-  const wrong = openPrinter("simulated:/tray?colour=no", { clock: hasty, trust, simulated: createSimulatedPrinters(hasty) });
+  const wrong = openPrinter("simulated:/tray?colour=no", {
+    clock: hasty,
+    trust,
+    simulated: createSimulatedPrinters(hasty),
+  });
   assert.equal(isRefusal(wrong) && wrong.with?.["detail"], "query");
 });
 
 test("its toner stands in its address; one without colour has black alone", async (t) => {
   const levels = async (query: string) =>
-    (await (await played(t, query)).device.status(soon)).supplies?.map(({ name, level, low }) => [name, level, low]);
+    (await (await played(t, query)).device.status(soon)).supplies?.map(({ name, level, low }) => [
+      name,
+      level,
+      low,
+    ]);
   assert.deepEqual(await levels("?color=no&black=100"), [["Black toner", 100, undefined]]);
   assert.deepEqual((await levels("?yellow=7"))?.at(-1), ["Yellow toner", 7, true]);
-  const wrong = openPrinter("simulated:/tray?black=101", { clock: hasty, trust, simulated: createSimulatedPrinters(hasty) });
+  const wrong = openPrinter("simulated:/tray?black=101", {
+    clock: hasty,
+    trust,
+    simulated: createSimulatedPrinters(hasty),
+  });
   assert.equal(isRefusal(wrong) && wrong.with?.["detail"], "query");
 });
 

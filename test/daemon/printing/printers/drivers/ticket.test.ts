@@ -18,7 +18,15 @@ const everything: Capabilities = {
   qualities: [3, 4],
   askedAt: 0,
 };
-const old: Capabilities = { makeModel: "", formats: ["application/pdf"], color: true, duplex: false, copies: 1, media: [], askedAt: 0 };
+const old: Capabilities = {
+  makeModel: "",
+  formats: ["application/pdf"],
+  color: true,
+  duplex: false,
+  copies: 1,
+  media: [],
+  askedAt: 0,
+};
 
 test("a printer that staples is told so in its own numbers, and told to leave sheets loose where nobody asks", () => {
   const numbers = (finishing: Ticket["finishing"], finishings: NonNullable<Capabilities["finishings"]>) =>
@@ -31,7 +39,8 @@ test("a printer that staples is told so in its own numbers, and told to leave sh
 });
 
 test("all of a ticket is said, defaults too, to a printer that announces it; nothing to one that does not", () => {
-  const names = (ticket: Partial<Ticket>, to: Capabilities) => ticketAttributes({ ...plainTicket, ...ticket }, to).map(({ name }) => name);
+  const names = (ticket: Partial<Ticket>, to: Capabilities) =>
+    ticketAttributes({ ...plainTicket, ...ticket }, to).map(({ name }) => name);
   assert.deepEqual(names({}, everything), ["copies", "sides", "print-color-mode", "number-up"]);
   assert.deepEqual(
     names(
@@ -49,7 +58,14 @@ test("all of a ticket is said, defaults too, to a printer that announces it; not
   );
   assert.deepEqual(
     names(
-      { copies: 3, sides: "two-sided-long-edge", color: "monochrome", numberUp: 4, pageRanges: [[1, 1]], media: "iso_a4_210x297mm" },
+      {
+        copies: 3,
+        sides: "two-sided-long-edge",
+        color: "monochrome",
+        numberUp: 4,
+        pageRanges: [[1, 1]],
+        media: "iso_a4_210x297mm",
+      },
       old,
     ),
     [],

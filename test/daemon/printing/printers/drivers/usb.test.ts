@@ -7,7 +7,11 @@ import { test, type TestContext } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { openPrinter } from "../../../../../daemon/printing/printers/drivers/registry.ts";
 import { isHostBased, pluggedInPrinters } from "../../../../../daemon/printing/printers/drivers/usb.ts";
-import { abilitiesById, needsDriver, readDeviceId } from "../../../../../daemon/printing/printers/drivers/usb-id.ts";
+import {
+  abilitiesById,
+  needsDriver,
+  readDeviceId,
+} from "../../../../../daemon/printing/printers/drivers/usb-id.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { type PjlPrinterOptions, startPjlPrinter } from "../../../../fakes/pjl-printer.ts";
 import { plugInPrinter, tellDeviceId, usbPlacesIn } from "../../../../fakes/usb-printer.ts";
@@ -41,23 +45,37 @@ async function plugged(t: TestContext, options: PjlPrinterOptions = {}, id = las
   return { usb, device, printer, plugIn, pull: await plugIn() };
 }
 
-const trouble = (expected: string) => (error: unknown) => isFault(error, "printer-failed") && error.trouble === expected;
+const trouble = (expected: string) => (error: unknown) =>
+  isFault(error, "printer-failed") && error.trouble === expected;
 
 test("a device id tells make, model and languages, however its maker writes them", () => {
-  assert.deepEqual(readDeviceId(laser), { model: "Example LaserPrinter 400", commands: ["PJL", "PCL", "PCLXL", "POSTSCRIPT", "PDF"] });
+  assert.deepEqual(readDeviceId(laser), {
+    model: "Example LaserPrinter 400",
+    commands: ["PJL", "PCL", "PCLXL", "POSTSCRIPT", "PDF"],
+  });
   const long = readDeviceId(
     "MANUFACTURER:HP;MODEL:HP Color LaserJet;COMMAND SET: PCL 6 Emulation, PCL5e,PostScript Level 3 Emulation,pjl;",
   );
   assert.deepEqual(long, { model: "HP Color LaserJet", commands: ["PCLXL", "PCL", "POSTSCRIPT", "PJL"] });
   const { capabilities } = abilitiesById(long);
-  assert.deepEqual(capabilities.formats, ["application/vnd.hp-PCLXL", "application/vnd.hp-PCL", "application/postscript"]);
+  assert.deepEqual(capabilities.formats, [
+    "application/vnd.hp-PCLXL",
+    "application/vnd.hp-PCL",
+    "application/postscript",
+  ]);
   assert.deepEqual([capabilities.color, capabilities.duplex, capabilities.askedAt], [true, false, 0]);
   assert.equal(abilitiesById(readDeviceId(laser)).capabilities.color, false);
   assert.deepEqual(readDeviceId("\u0000;;:x;MDL"), { model: "", commands: [] });
 });
 
 test("one without PJL, or with no language but its maker's, needs a driver", () => {
-  for (const id of [hostBased, "MDL:A;CMD:PCL3GUI,PJL;", "MDL:A;CMD:PJL,JPEG;", "MDL:A;CMD:ESCPL2,BDC;", "MDL:A;CMD:POSTSCRIPT;"])
+  for (const id of [
+    hostBased,
+    "MDL:A;CMD:PCL3GUI,PJL;",
+    "MDL:A;CMD:PJL,JPEG;",
+    "MDL:A;CMD:ESCPL2,BDC;",
+    "MDL:A;CMD:POSTSCRIPT;",
+  ])
     assert.ok(needsDriver(readDeviceId(id)), id);
   for (const id of [laser, "MDL:A;CMD:PJL,URF;", "MDL:A;"]) assert.ok(!needsDriver(readDeviceId(id)), id);
 });
@@ -67,14 +85,23 @@ test("a document arrives whole, and what came out is told", { skip }, async (t) 
   assert.equal((await device.capabilities(soon())).makeModel, "Example LaserPrinter 400");
   assert.deepEqual(await device.status(soon()), { state: "idle", reasons: [] });
   const order = orderOf(6, { ticket: { copies: 2, sides: "two-sided-long-edge" }, chunks: 10 });
-  assert.deepEqual(await device.print(order, follow()), { source: "pjl", final: "completed", sent: true, impressions: 6 });
-  assert.deepEqual([printer.paper.length, printer.documents.length, printer.documents[0]?.length], [6, 1, order.bytes]);
+  assert.deepEqual(await device.print(order, follow()), {
+    source: "pjl",
+    final: "completed",
+    sent: true,
+    impressions: 6,
+  });
+  assert.deepEqual(
+    [printer.paper.length, printer.documents.length, printer.documents[0]?.length],
+    [6, 1, order.bytes],
+  );
 });
 
 test("a printer that takes no more bytes is told of, and the event loop goes on", { skip }, async (t) => {
   const { device, printer } = await plugged(t, { pages: 1 });
   printer.stall(64 * 1024);
-  const [following, order] = [follow(), orderOf(1, { chunks: 200 })];
+  const following = follow();
+  const order = orderOf(1, { chunks: 200 });
   const printing = device.print(order, following);
   const { reasons } = await following.until(({ state }) => state === "stopped");
   assert.deepEqual(reasons, ["quoin-not-taking-data"]);
@@ -83,7 +110,9 @@ test("a printer that takes no more bytes is told of, and the event loop goes on"
   assert.equal((await printing).sent, true);
 });
 
-test("one that never says a word is what its device id says, and its job ends with the last byte, unproven", { skip }, async (t) => {
+test("one that never says a word is what its device id says, and its job ends with the last byte, unproven", {
+  skip,
+}, async (t) => {
   const { device, printer } = await plugged(t, { pages: 1, mute: true });
   const { makeModel, formats, color, askedAt } = await device.capabilities(soon());
   assert.deepEqual([makeModel, formats.length, color, askedAt], ["Example LaserPrinter 400", 4, false, 0]);
@@ -94,7 +123,9 @@ test("one that never says a word is what its device id says, and its job ends wi
   assert.equal(printer.documents[0]?.length, order.bytes);
 });
 
-test("unplugged it is unreachable, plugged in again it is fine; a job that was there ends by its counter", { skip }, async (t) => {
+test("unplugged it is unreachable, plugged in again it is fine; a job that was there ends by its counter", {
+  skip,
+}, async (t) => {
   const { device, printer, plugIn, pull } = await plugged(t, { pages: 3 });
   printer.jam(1);
   const following = follow();
@@ -119,9 +150,12 @@ test("another printer on the same cable is not taken for the one before", { skip
   assert.deepEqual([makeModel, formats, duplex], ["Example Desk 2", ["application/pdf"], false]);
 });
 
-test("one that is known by its serial number is found at any socket, and no other is taken for it", { skip }, async (t) => {
+test("one that is known by its serial number is found at any socket, and no other is taken for it", {
+  skip,
+}, async (t) => {
   const { usb, device } = await usbIn(t, "usb:/dev/usb/lp0?serial=B2");
-  const [first, second] = [await startPjlPrinter({ pages: 1 }), await startPjlPrinter({ pages: 1 })];
+  const first = await startPjlPrinter({ pages: 1 });
+  const second = await startPjlPrinter({ pages: 1 });
   t.after(() => Promise.all([first.close(), second.close()]));
   t.after(await plugInPrinter(usb, "lp0", first.port, laser));
   await tellDeviceId(usb, "lp0", laser, "A1");
@@ -155,10 +189,17 @@ test("a host-based printer is refused and not proposed; others are, by their mod
   await tellDeviceId(usb, "lp0", hostBased);
   await tellDeviceId(usb, "lp1", laser, "VNB3-K1");
   await tellDeviceId(usb, "lp2", "", "no & serial");
-  assert.deepEqual([isHostBased("usb:/dev/usb/lp0", usb), isHostBased("usb:/dev/usb/lp1", usb)], [true, false]);
+  assert.deepEqual(
+    [isHostBased("usb:/dev/usb/lp0", usb), isHostBased("usb:/dev/usb/lp1", usb)],
+    [true, false],
+  );
   await assert.rejects(device.capabilities(soon()), trouble("printer-needs-driver"));
   assert.deepEqual(pluggedInPrinters(usb), [
-    { name: "Example LaserPrinter 400", uri: "usb:/dev/usb/lp1?serial=VNB3-K1", model: "Example LaserPrinter 400" },
+    {
+      name: "Example LaserPrinter 400",
+      uri: "usb:/dev/usb/lp1?serial=VNB3-K1",
+      model: "Example LaserPrinter 400",
+    },
     { name: "/dev/usb/lp2", uri: "usb:/dev/usb/lp2" },
   ]);
 });

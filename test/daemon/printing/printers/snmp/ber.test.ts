@@ -13,7 +13,10 @@ test("a number takes the fewest octets that hold it and its sign, as bsnmpd dema
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 0x7fff_ffff }), (value) => {
       const [, length, first = 0, second = 0x80] = integer(value);
-      assert.ok(length === 1 || first !== 0 || second >= 0x80, "the first nine bits are not all zero (X.690 §8.3.2)");
+      assert.ok(
+        length === 1 || first !== 0 || second >= 0x80,
+        "the first nine bits are not all zero (X.690 §8.3.2)",
+      );
       assert.equal(
         readStrictly(Uint8Array.from(integer(value)), (reader) => reader.number(tags.integer)),
         value,

@@ -2,7 +2,10 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { Capabilities } from "../../../../../daemon/domain/printing.ts";
-import type { PrinterDevice, PrinterStatus } from "../../../../../daemon/printing/printers/drivers/contract.ts";
+import type {
+  PrinterDevice,
+  PrinterStatus,
+} from "../../../../../daemon/printing/printers/drivers/contract.ts";
 import { besideSnmp } from "../../../../../daemon/printing/printers/snmp/companion.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";
@@ -14,13 +17,21 @@ const skip = needs("snmpd");
 async function agentOf(t: TestContext, printer: PlayedPrinter) {
   const agent = await startSnmpAgent(printer);
   t.after(() => agent.close());
-  const deps = { clock: systemClock, random: systemRandom, access: { community: "public", port: agent.port } };
+  const deps = {
+    clock: systemClock,
+    random: systemRandom,
+    access: { community: "public", port: agent.port },
+  };
   const beside = (told: PrinterStatus, tellsState = false): PrinterDevice => {
     const able = { makeModel: "", duplex: true } as Capabilities;
-    const driver = { status: async () => told, capabilities: async () => able } as Partial<PrinterDevice> as PrinterDevice;
+    const driver = {
+      status: async () => told,
+      capabilities: async () => able,
+    } as Partial<PrinterDevice> as PrinterDevice;
     return besideSnmp(driver, { host: "127.0.0.1", tellsState }, deps);
   };
-  const askAll = (told: PrinterStatus, tellsState?: boolean) => beside(told, tellsState).status(AbortSignal.timeout(10_000));
+  const askAll = (told: PrinterStatus, tellsState?: boolean) =>
+    beside(told, tellsState).status(AbortSignal.timeout(10_000));
   const ask = async (...asked: Parameters<typeof askAll>) => {
     const { lifeCount: _, ...rest } = await askAll(...asked);
     return rest;
@@ -30,29 +41,47 @@ async function agentOf(t: TestContext, printer: PlayedPrinter) {
 
 const idle: PrinterStatus = { state: "idle", reasons: [] };
 
-test("toner, and why it stands still, come from the agent where the driver knows neither", { skip }, async (t) => {
+test("toner, and why it stands still, come from the agent where the driver knows neither", {
+  skip,
+}, async (t) => {
   const supplies = [
     { name: "Black cartridge", level: 540, most: 6000, color: "black" },
     { name: "Cyan cartridge", level: -3, color: "cyan" },
     { name: "Drum", level: -2 },
     { name: "Waste box", level: 30, waste: true },
   ];
-  const { agent, ask } = await agentOf(t, { device: 5, status: 1, errors: "44", supplies, alerts: [[3, 9999, "Staples gone"]] });
+  const { agent, ask } = await agentOf(t, {
+    device: 5,
+    status: 1,
+    errors: "44",
+    supplies,
+    alerts: [[3, 9999, "Staples gone"]],
+  });
   const told = [
     { name: "Black cartridge", level: 9, low: true, colors: ["#000000"] },
     { name: "Cyan cartridge", some: true, colors: ["#00ffff"] },
     { name: "Drum", colors: [] },
     { name: "Waste box", level: 70, waste: true, colors: [] },
   ];
-  assert.deepEqual(await ask(idle), { state: "stopped", reasons: ["media-empty", "media-jam", "Staples gone"], supplies: told });
+  assert.deepEqual(await ask(idle), {
+    state: "stopped",
+    reasons: ["media-empty", "media-jam", "Staples gone"],
+    supplies: told,
+  });
   assert.deepEqual(await ask(idle, true), { ...idle, supplies: told }, "IPP knows better how the printer is");
   await agent.play({ status: 4, supplies: [] });
   assert.deepEqual(await ask(idle), { state: "processing", reasons: [], supplies: [] });
 });
 
-test("a driver that tells of toner is believed alone, and a silent agent takes nothing from what it tells", { skip }, async (t) => {
+test("a driver that tells of toner is believed alone, and a silent agent takes nothing from what it tells", {
+  skip,
+}, async (t) => {
   const { agent, ask } = await agentOf(t, { supplies: [{ name: "Black", level: 50 }] });
-  const told: PrinterStatus = { state: "idle", reasons: ["toner-low"], supplies: [{ name: "Noir", level: 3, colors: [] }] };
+  const told: PrinterStatus = {
+    state: "idle",
+    reasons: ["toner-low"],
+    supplies: [{ name: "Noir", level: 3, colors: [] }],
+  };
   assert.deepEqual(await ask(told), told);
   await agent.close();
   assert.deepEqual(await ask(idle), idle);
@@ -64,11 +93,17 @@ test("its model is told where the driver knows none", { skip }, async (t) => {
   assert.deepEqual([able.makeModel, able.duplex], ["Kyocera FS-1030D", true]);
 });
 
-test("its life count is told between jobs, with the colours where its maker is known", { skip }, async (t) => {
+test("its life count is told between jobs, with the colours where its maker is known", {
+  skip,
+}, async (t) => {
   const { askAll } = await agentOf(t, { count: 900, color: 40 });
   const lifeCount = { unit: "impressions", count: 900, color: 40 };
   assert.deepEqual((await askAll(idle)).lifeCount, lifeCount);
-  const told: PrinterStatus = { state: "idle", reasons: [], supplies: [{ name: "Noir", level: 3, colors: [] }] };
+  const told: PrinterStatus = {
+    state: "idle",
+    reasons: [],
+    supplies: [{ name: "Noir", level: 3, colors: [] }],
+  };
   assert.deepEqual(await askAll(told), { ...told, lifeCount });
 });
 
@@ -100,19 +135,26 @@ test("paper in trays is read by its unit, and a code is never taken for a level"
   ];
   assert.deepEqual((await ask(idle)).paperLevels, paperLevels);
   const byIpp = { ...idle, supplies: [{ name: "Noir", level: 3, colors: [] }] };
-  assert.deepEqual((await ask({ ...byIpp, paperLevels: [{ name: "main", state: "unknown" }] })).paperLevels, paperLevels);
+  assert.deepEqual(
+    (await ask({ ...byIpp, paperLevels: [{ name: "main", state: "unknown" }] })).paperLevels,
+    paperLevels,
+  );
   const known = [{ name: "main", state: "some" }] as const;
-  for (const status of [idle, byIpp]) assert.deepEqual((await ask({ ...status, paperLevels: known })).paperLevels, known);
+  for (const status of [idle, byIpp])
+    assert.deepEqual((await ask({ ...status, paperLevels: known })).paperLevels, known);
 });
 
-test("Brother's toner comes from its own records, also beside an IPP driver that knows no level", { skip }, async (t) => {
+test("Brother's toner comes from its own records, also beside an IPP driver that knows no level", {
+  skip,
+}, async (t) => {
   const supplies = [
     { name: "Black Toner Cartridge", level: -3, most: -2 },
     { name: "Cyan Toner Cartridge", level: -3, most: -2, color: "cyan" },
     { name: "Black Drum Unit", level: -2 },
   ];
   // A status of one byte, the drum, black at 64 %, cyan at 7 %, and black again in steps of ten.
-  const brotherRecords = "31 01 01 01 41 01 04 00 00 22 60 6f 01 04 00 00 19 00 70 01 04 00 00 02 bc 81 01 04 00 00 00 46 ff";
+  const brotherRecords =
+    "31 01 01 01 41 01 04 00 00 22 60 6f 01 04 00 00 19 00 70 01 04 00 00 02 bc 81 01 04 00 00 00 46 ff";
   const { agent, ask } = await agentOf(t, { supplies, brotherRecords });
   const black = { level: 64, colors: ["#000000"] };
   const cyan = { level: 7, low: true, colors: ["#00ffff"] };
@@ -121,15 +163,26 @@ test("Brother's toner comes from its own records, also beside an IPP driver that
     { name: "Cyan Toner Cartridge", ...cyan },
     { name: "Black Drum Unit", colors: [] },
   ]);
-  assert.deepEqual((await ask({ ...idle, supplies: [{ name: "BK", some: true, colors: ["#000000"] }] })).supplies, [
-    { name: "BK", ...black },
-    { name: "cyan cartridge", ...cyan },
-  ]);
+  assert.deepEqual(
+    (await ask({ ...idle, supplies: [{ name: "BK", some: true, colors: ["#000000"] }] })).supplies,
+    [
+      { name: "BK", ...black },
+      { name: "cyan cartridge", ...cyan },
+    ],
+  );
 
   const levelsBy = async (records: string) => {
     await agent.play({ supplies, brotherRecords: records });
     return (await ask(idle)).supplies?.map(({ level }) => level);
   };
-  assert.deepEqual(await levelsBy("a1 01 02 05 14 a2 01 02 0f 14 ff"), [25, 75, undefined], "older inkjets count twentieths");
-  assert.deepEqual(await levelsBy("6f 01 04 ff ff ff ff a2 01 02 00 00 70 01 04 00 00"), [undefined, undefined, undefined]);
+  assert.deepEqual(
+    await levelsBy("a1 01 02 05 14 a2 01 02 0f 14 ff"),
+    [25, 75, undefined],
+    "older inkjets count twentieths",
+  );
+  assert.deepEqual(await levelsBy("6f 01 04 ff ff ff ff a2 01 02 00 00 70 01 04 00 00"), [
+    undefined,
+    undefined,
+    undefined,
+  ]);
 });

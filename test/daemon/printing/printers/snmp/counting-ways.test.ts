@@ -14,7 +14,10 @@ interface Counter {
 }
 
 /** The count after each printed side. */
-function countsOf({ adds: [front, back, blank], a3 }: Counter, { impressions, copies, duplex, large }: ExpectedPages): number[] {
+function countsOf(
+  { adds: [front, back, blank], a3 }: Counter,
+  { impressions, copies, duplex, large }: ExpectedPages,
+): number[] {
   const inCopy = impressions / copies;
   let count = 0;
   return Array.from({ length: impressions }, (_, side) => {
@@ -34,15 +37,29 @@ function printerWith(counter: Counter) {
   const moment = async () => ({
     model: "",
     reasons: [],
-    state: seconds < paper.counts.length ? ("processing" as const) : paper.isJammed ? ("stopped" as const) : ("idle" as const),
+    state:
+      seconds < paper.counts.length
+        ? ("processing" as const)
+        : paper.isJammed
+          ? ("stopped" as const)
+          : ("idle" as const),
     count: { unit: counter.unit, count: paper.counts[Math.min(seconds, paper.counts.length - 1)] ?? 0 },
   });
   const lifeCount = new LifeCountEvidence({ moment }, clock);
   return async (expected: ExpectedPages, sides = expected.impressions) => {
     seconds = 0;
     paper = { counts: countsOf(counter, expected).slice(0, sides), isJammed: sides < expected.impressions };
-    const job = { before: { unit: counter.unit, count: 0 }, expected, progress: () => undefined, signal: new AbortController().signal };
-    return judge(await lifeCount.addPages({ source: "quote", final: "completed", sent: true }, job), expected, undefined);
+    const job = {
+      before: { unit: counter.unit, count: 0 },
+      expected,
+      progress: () => undefined,
+      signal: new AbortController().signal,
+    };
+    return judge(
+      await lifeCount.addPages({ source: "quote", final: "completed", sent: true }, job),
+      expected,
+      undefined,
+    );
   };
 }
 
@@ -71,7 +88,10 @@ test("a complete job is charged whole, and a jammed one never more than came out
       assert.deepEqual([whole.impressions, whole.review], [job.impressions, undefined], about);
       for (let sides = 1; sides < job.impressions; sides++) {
         const { impressions, review } = await printerWith(counter)(job, sides);
-        assert.ok(impressions <= sides && review !== undefined, `${about}: ${impressions} of ${sides} charged`);
+        assert.ok(
+          impressions <= sides && review !== undefined,
+          `${about}: ${impressions} of ${sides} charged`,
+        );
       }
     }
 });

@@ -8,7 +8,15 @@ import { SnmpSession } from "../../../../../daemon/printing/printers/snmp/sessio
 import { type Keys, keysAt, snmpUser } from "../../../../../daemon/printing/printers/snmp/user.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";
-import { agentEngine, answerTo, element, pduOf, reportOf, securely, startLiar } from "../../../../fakes/snmp-nonsense.ts";
+import {
+  agentEngine,
+  answerTo,
+  element,
+  pduOf,
+  reportOf,
+  securely,
+  startLiar,
+} from "../../../../fakes/snmp-nonsense.ts";
 
 async function asked(t: TestContext, answer: Parameters<typeof startLiar>[0]) {
   const liar = await startLiar(answer);
@@ -19,7 +27,8 @@ async function asked(t: TestContext, answer: Parameters<typeof startLiar>[0]) {
 
 /** Each identifier with one more arc, and a value. */
 const following =
-  (value: (oid: Uint8Array, n: number) => Uint8Array, step: () => number) => (question: { id: Uint8Array; oids: readonly Uint8Array[] }) =>
+  (value: (oid: Uint8Array, n: number) => Uint8Array, step: () => number) =>
+  (question: { id: Uint8Array; oids: readonly Uint8Array[] }) =>
     answerTo(
       question.id,
       question.oids.map((oid, n) => element(0x30, element(6, oid, [step()]), value(oid, n))),
@@ -72,7 +81,12 @@ test("an answer to another question, or a report where an answer belongs, is pas
   assert.equal(liar.asked, 5, "twice in each version, and whether it wants a user");
 });
 
-const user = snmpUser({ user: "quoin", authentication: "sha256", password: "correct horse", encryption: "battery staple" });
+const user = snmpUser({
+  user: "quoin",
+  authentication: "sha256",
+  password: "correct horse",
+  encryption: "battery staple",
+});
 const keys = keysAt(user, agentEngine);
 const response = pduOf(Uint8Array.of(7), [element(0x30, element(6, [0x2b, 6, 1]), element(2, [5]))]);
 
@@ -81,7 +95,10 @@ test("by version 3 only what is signed and encrypted with the user's passwords i
   const hear = (pdu: Uint8Array, by: Keys, id = 7) => session.hear(securely(pdu, id, by), 7);
   assert.equal(hear(response, {}), undefined, "before it said who it is");
   assert.equal(hear(reportOf(4), {}), "again");
-  const others = keysAt(snmpUser({ user: "quoin", authentication: "sha256", password: "another horse", encryption: "" }), agentEngine);
+  const others = keysAt(
+    snmpUser({ user: "quoin", authentication: "sha256", password: "another horse", encryption: "" }),
+    agentEngine,
+  );
   assert.equal(hear(response, {}), undefined, "unsigned");
   assert.equal(hear(response, { signs: keys.signs } as Keys), undefined, "signed, and for everybody to read");
   assert.equal(hear(response, others), undefined, "signed by somebody else");
@@ -89,7 +106,11 @@ test("by version 3 only what is signed and encrypted with the user's passwords i
   const altered = securely(response, 7, keys);
   altered[altered.length - 1] = (altered.at(-1) ?? 0) ^ 1;
   assert.equal(session.hear(altered, 7), undefined, "changed on the way");
-  assert.deepEqual(hear(response, keys), { requestId: 7, error: 0, bindings: [{ oid: "1.3.6.1", value: 5 }] });
+  assert.deepEqual(hear(response, keys), {
+    requestId: 7,
+    error: 0,
+    bindings: [{ oid: "1.3.6.1", value: 5 }],
+  });
 });
 
 test("only who knows the password sets the clock by which questions are signed", () => {

@@ -44,10 +44,17 @@ async function printerOf(t: TestContext, first: PlayedPrinter = {}) {
   return { agent, look, print, play: (count: number) => agent.play({ ...first, count }) };
 }
 
-test("all pages that the count shows are proven, and a jam leaves those that came out", { skip }, async (t) => {
+test("all pages that the count shows are proven, and a jam leaves those that came out", {
+  skip,
+}, async (t) => {
   const { print } = await printerOf(t);
   assert.deepEqual(await print(10, 1010), { ...silent, source: "snmp", impressions: 10 });
-  assert.deepEqual(await print(10, 1014, { ...silent, final: "aborted" }), { ...silent, final: "aborted", source: "snmp", impressions: 4 });
+  assert.deepEqual(await print(10, 1014, { ...silent, final: "aborted" }), {
+    ...silent,
+    final: "aborted",
+    source: "snmp",
+    impressions: 4,
+  });
 });
 
 test("a count of sheets is told as sheets", { skip }, async (t) => {

@@ -17,7 +17,12 @@ import { needs } from "../../../../setup/tools.ts";
 
 const skip = needs("snmpd");
 
-const quoin: SnmpPasswords = { user: "quoin", authentication: "sha256", password: "correct horse", encryption: "battery staple" };
+const quoin: SnmpPasswords = {
+  user: "quoin",
+  authentication: "sha256",
+  password: "correct horse",
+  encryption: "battery staple",
+};
 const old: SnmpPasswords = { ...quoin, user: "old", authentication: "sha1" };
 const oldest: SnmpPasswords = { ...quoin, user: "oldest", authentication: "md5", encryption: "" };
 const open: SnmpPasswords = { ...quoin, user: "open", password: "", encryption: "" };
@@ -26,16 +31,26 @@ const blind = { ...quoin, user: "blind", blind: true } as const;
 async function agentOf(t: TestContext) {
   const agent = await startSnmpAgent({ count: 900 }, [quoin, old, oldest, open, blind]);
   t.after(() => agent.close());
-  const deps = { clock: systemClock, random: systemRandom, access: { community: "public", port: agent.port } };
+  const deps = {
+    clock: systemClock,
+    random: systemRandom,
+    access: { community: "public", port: agent.port },
+  };
   /** Answers the count, or why there is none. */
   const reader =
     (who: SnmpPasswords, session = new SnmpSession(snmpUser(who), deps)) =>
     (): Promise<LifeCount | undefined | string> =>
-      SnmpLine.to("127.0.0.1", { ...deps, session }, AbortSignal.timeout(10_000), readCounters).catch((error: unknown) => {
-        if (!isFault(error)) throw error;
-        return error.trouble ?? "";
-      });
-  return { agent, reader, byCommunity: () => SnmpLine.to("127.0.0.1", deps, AbortSignal.timeout(10_000), readCounters) };
+      SnmpLine.to("127.0.0.1", { ...deps, session }, AbortSignal.timeout(10_000), readCounters).catch(
+        (error: unknown) => {
+          if (!isFault(error)) throw error;
+          return error.trouble ?? "";
+        },
+      );
+  return {
+    agent,
+    reader,
+    byCommunity: () => SnmpLine.to("127.0.0.1", deps, AbortSignal.timeout(10_000), readCounters),
+  };
 }
 
 const counted = { unit: "impressions", count: 900 };
@@ -60,10 +75,13 @@ test("who may not read it is told what is wrong", { skip }, async (t) => {
   for (const [who, trouble] of wrong) assert.equal(await reader(who)(), trouble, JSON.stringify(who));
 });
 
-test("an old print server that knows version 1 alone is read beside a user of the site, at the second look", { skip }, async (t) => {
+test("an old print server that knows version 1 alone is read beside a user of the site, at the second look", {
+  skip,
+}, async (t) => {
   const old = await startSnmpAgent({ count: 900 });
   t.after(() => old.close());
-  const [door, behind] = [createSocket("udp4"), createSocket("udp4")];
+  const door = createSocket("udp4");
+  const behind = createSocket("udp4");
   t.after(() => [door, behind].forEach((socket) => void socket.close()));
   let asker = 0;
   door.on("message", (bytes, { port }) => {
