@@ -11,7 +11,7 @@ import type { Deps } from "./deps.ts";
 
 export type Call<R> = HandlerInput<R> &
   Caller &
-  (R extends { readonly once: true } ? { readonly id: CommandId } : unknown) &
+  (R extends { readonly repeat: "by-key" } ? { readonly id: CommandId } : unknown) &
   (R extends { readonly document: readonly string[] }
     ? { readonly document: AsyncIterable<Uint8Array>; readonly declared: string | undefined }
     : unknown) &

@@ -194,9 +194,10 @@ function addProbes(app: FastifyInstance, deps: Deps, admit: Authorize, languageF
   page("/metrics", "operator", "box.see", "text/plain; version=0.0.4; charset=utf-8", async () =>
     metrics(statusView(deps, await deps.status())),
   );
-  page("/api/openapi.json", "operator", undefined, "application/json", async () =>
-    JSON.stringify(openapi((await deps.status()).version)),
-  );
+  page("/api/openapi.json", "operator", undefined, "application/json", async ({ query }) => {
+    const language = (query as { readonly language?: unknown }).language === "fr" ? "fr" : "en";
+    return JSON.stringify(openapi((await deps.status()).version, language));
+  });
 }
 
 /** Serves the first page of a checkout whose pages are not built: what runs here, and the next commands. */

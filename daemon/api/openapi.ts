@@ -1,7 +1,7 @@
 // Writes OpenAPI 3.1 from the contract. Its schema language is JSON Schema 2020-12, which zod writes.
 import { z } from "zod";
-import { say } from "../words/index.ts";
-import { contract, type RouteName } from "./contract/index.ts";
+import { type Language, say } from "../words/index.ts";
+import { contract } from "./contract/index.ts";
 import { described } from "./contract/described.ts";
 import type {
   ApiDocument,
@@ -13,8 +13,8 @@ import type {
   Response,
   SecurityScheme,
 } from "./contract/document.ts";
-import type { Route, RouteAudience } from "./contract/route.ts";
-import { subjectOf, subjects } from "./contract/subjects.ts";
+import { note, type Route, type RouteAudience } from "./contract/route.ts";
+import { subjects } from "./contract/subjects.ts";
 import { problemType, type AccessProblemCode, doorStatus } from "./problems.ts";
 import { faults } from "../words/faults.ts";
 import { httpStatus, refusals } from "../words/refusals.ts";
@@ -28,15 +28,16 @@ const description = `Print management on this box. Money is a whole number of te
 \`x-quoin-who\` says who may call: \`anyone\`; a \`person\` who is signed in, for themselves; a \`kiosk\`, the screen bound to a terminal; an \
 \`operator\`: the box's token, or an administrator who is signed in; the \`owner\`, over the box's own socket only.`;
 
-export function openapi(version: string): ApiDocument {
+/** `language`: of the summaries of routes and of the notes on their fields. */
+export function openapi(version: string, language: Language = "en"): ApiDocument {
   const paths: Record<string, Partial<Record<Method, Operation>>> = {};
   const components: Components = { Problem: problemSchema };
   for (const [name, route] of Object.entries<Route>(contract)) {
     const [method = "", path = ""] = name.split(" ");
-    paths[path] = { ...paths[path], [method.toLowerCase()]: operation(name as RouteName, route, components) };
+    paths[path] = { ...paths[path], [method.toLowerCase()]: operation(name, route, components, language) };
   }
   for (const [id, shape] of Object.entries(described)) components[id] = schemaOf(shape, "output", components);
-  return {
+  const document: ApiDocument = {
     openapi: "3.1.0",
     info: { title: "Quoin", version, description },
     servers: [{ url: "/" }],
@@ -44,13 +45,21 @@ export function openapi(version: string): ApiDocument {
     paths,
     components: { securitySchemes, schemas: components },
   };
+  return JSON.parse(JSON.stringify(document, (_key, value) => translateNote(value, language))) as ApiDocument;
 }
 
-function operation(name: RouteName, route: Route, components: Components): Operation {
+/** Leaves one of the two descriptions that {@link note} gave to a field. Other values pass unchanged. */
+function translateNote(value: unknown, language: Language): unknown {
+  if (typeof value !== "object" || value === null || !("frenchDescription" in value)) return value;
+  const { frenchDescription, ...field } = value;
+  return language === "fr" ? { ...field, description: frenchDescription } : field;
+}
+
+function operation(name: string, route: Route, components: Components, language: Language): Operation {
   return {
     operationId: operationId(name),
-    tags: [subjectOf(name)],
-    summary: route.summary,
+    tags: [route.subject],
+    summary: route.summary[language],
     "x-quoin-who": route.who,
     security: securityOf(route.who, name.startsWith("GET ")),
     ...(route.who === "owner"
@@ -59,7 +68,7 @@ function operation(name: RouteName, route: Route, components: Components): Opera
     parameters: [
       ...parameters(route.params, "path", components),
       ...parameters(route.query, "query", components),
-      ...(route.once ? [idempotencyKey] : []),
+      ...(route.repeat === "by-key" ? [idempotencyKey] : []),
       ...(route.sealed ? [passphrase] : []),
     ],
     ...bodyOf(route, components),
@@ -82,7 +91,7 @@ const idempotencyKey: Parameter = {
   in: "header",
   required: true,
   schema: { type: "string", minLength: 8, maxLength: 128 },
-  description: "The same key is the same act.",
+  ...note("The same key is the same act.", "La même clé est le même acte."),
 };
 
 const passphrase: Parameter = {
@@ -90,7 +99,7 @@ const passphrase: Parameter = {
   in: "header",
   required: false,
   schema: { type: "string" },
-  description: "Of a sealed file, percent-encoded.",
+  ...note("Of a sealed file, percent-encoded.", "D'un fichier scellé, en encodage-pourcent."),
 };
 
 function bodyOf({ body, document }: Route, components: Components): Pick<Operation, "requestBody"> {
@@ -173,7 +182,13 @@ const problemSchema: Schema = {
     type: { type: "string" },
     title: { type: "string" },
     status: { type: "integer" },
-    detail: { type: "string", description: "A sentence for people, in the caller's language" },
+    detail: {
+      type: "string",
+      ...note(
+        "A sentence for people, in the caller's language",
+        "Une phrase pour les gens, dans la langue de qui appelle",
+      ),
+    },
     code: {
       type: "string",
       enum: [
@@ -212,20 +227,21 @@ function refusedBefore(route: Route, changes: boolean): Record<string, Response>
 }
 
 function codesBefore(
-  { who, params, query, body, once }: Route,
+  { who, params, query, body, repeat }: Route,
   changes: boolean,
 ): (AccessProblemCode | RefusalCode)[] {
+  const needsKey = repeat === "by-key";
   const isKnown = who === "person" || who === "kiosk" || who === "operator";
   const isShut: AccessProblemCode[] =
     who === "person" || who === "kiosk" ? ["not-a-person"] : ["not-allowed", "not-authorized"];
   return [
-    ...(params || query || body || once ? (["bad-input"] as const) : []),
+    ...(params || query || body || needsKey ? (["bad-input"] as const) : []),
     ...(who === "anyone" ? [] : (["not-authenticated", ...isShut] as const)),
     ...(isKnown && changes ? (["stale-page"] as const) : []),
     "foreign-origin",
     "unknown-host",
     ...(body && "version" in body.shape ? (["changed-meanwhile"] as const) : []),
-    ...(once ? (["command-conflict"] as const) : []),
+    ...(needsKey ? (["command-conflict"] as const) : []),
     "too-many-tries",
   ];
 }

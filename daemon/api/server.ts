@@ -8,9 +8,9 @@ import type { CommandId } from "../domain/ids.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import { othersTurn } from "../runtime/turn.ts";
 import type { Language } from "../words/index.ts";
-import { permissionFor, routesOfVisits } from "./contract/access.ts";
+import type { Permission } from "../domain/permissions.ts";
+import type { PathParams, Route, RouteAudience } from "./contract/route.ts";
 import { type Contract, contract, type RouteName } from "./contract/index.ts";
-import type { Route, RouteAudience } from "./contract/route.ts";
 import type { Deps } from "./deps.ts";
 import { driverHandlers } from "./drivers.ts";
 import type { Call, FileAnswer, Handler, Handlers } from "./handler.ts";
@@ -285,8 +285,7 @@ function mount(
   const [method = "", path = ""] = name.split(" ");
   // The one place where the types of all routes meet: the handler of a route takes what that route's schemas gave.
   const route: Route = contract[name];
-  const permissionOf = ({ params }: FastifyRequest) =>
-    permissionFor(name, (params as { readonly report?: string }).report);
+  const permissionOf = ({ params }: FastifyRequest) => requiredPermission(route, params as PathParams);
   const handle = handlers[name] as unknown as Handler<Route>;
   const callers = new WeakMap<FastifyRequest, Principal>();
   app.route({
@@ -296,7 +295,7 @@ function mount(
     onRequest: async (request, reply) => {
       const principal = admit(request, reply, route.who);
       if ("status" in principal) return tell(reply, principal);
-      if (!may(principal, route.who, permissionOf(request)) || isShutToVisit(principal, name, route))
+      if (!may(principal, route.who, permissionOf(request)) || isShutToVisit(principal, route))
         return tell(reply, doorProblem(languageOf(request), shutTo(principal, route.who)));
       if (route.who !== "anyone" && !isOwnPage(deps, request, principal))
         return tell(reply, doorProblem(languageOf(request), "stale-page"));
@@ -316,7 +315,7 @@ function mount(
       };
       const call = accepted(route, request, { ...caller, ...themselves(principal) });
       if (call instanceof ZodError) return tell(reply, invalidProblem(language, call, deps));
-      if (route.once && call.id === undefined) {
+      if (route.repeat === "by-key" && call.id === undefined) {
         return tell(
           reply,
           refusalProblem(language, refuse("bad-input", { field: "Idempotency-Key", detail: "key" }), deps),
@@ -360,11 +359,17 @@ function passphraseOf({ headers }: FastifyRequest): { readonly passphrase?: stri
 }
 
 /** Keeps people without an account to the few routes that they need. */
-const isShutToVisit = (principal: Principal, name: RouteName, { who }: Route): boolean =>
+const isShutToVisit = (principal: Principal, { who, permission }: Route): boolean =>
   principal.kind === "person" &&
   principal.user.visit !== undefined &&
   who !== "anyone" &&
-  !routesOfVisits.has(name);
+  permission !== "account-or-visit";
+
+/** The permission that an operator needs for this request; undefined on routes for other callers. */
+function requiredPermission(route: Route, params: PathParams): Permission | undefined {
+  if (route.who !== "operator") return undefined;
+  return typeof route.permission === "function" ? route.permission(params) : route.permission;
+}
 
 function shutTo({ kind }: Principal, who: RouteAudience) {
   if (kind === "anonymous") return "not-authenticated";

@@ -59,7 +59,7 @@ const longestAnswer = 64 * 1024 * 1024;
 
 /** Acts that move money carry the key under which they happen once, however often they are asked. */
 type Call<N extends RouteName> = ClientInput<Contract[N]> &
-  (Contract[N] extends { readonly once: true } ? { readonly once: string } : unknown) &
+  (Contract[N] extends { readonly repeat: "by-key" } ? { readonly once: string } : unknown) &
   (Contract[N] extends { readonly document: readonly string[] }
     ? { readonly document?: Uint8Array }
     : unknown);

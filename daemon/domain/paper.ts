@@ -185,7 +185,7 @@ function isPaperFor(media: string, size: SizeClass, odd: PaperSize | undefined):
 }
 
 function largestFor(size: SizeClass, { media }: PrinterPaper): string | undefined {
-  const rank = (one: SizeClass): number => largeSizes.indexOf(one);
+  const rank = (one: SizeClass): number => largeSizes.findIndex((each) => each === one);
   const all = largePapers.filter((each) => media.includes(each));
   return all.find((each) => rank(mediaSize(each)) >= rank(size)) ?? all.at(-1);
 }

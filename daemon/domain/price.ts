@@ -271,7 +271,13 @@ const unitPrice = (impression: Impression, profile: OwnPrices): Money =>
 function permille({ size }: Impression, { sizes }: OwnPrices): number {
   const own = sizes[size];
   if (own !== undefined || !isLarge(size)) return own ?? 1000;
-  const smaller = ["a3" as const, ...largeSizes.slice(0, largeSizes.indexOf(size))];
+  const smaller = [
+    "a3" as const,
+    ...largeSizes.slice(
+      0,
+      largeSizes.findIndex((each) => each === size),
+    ),
+  ];
   return Math.max(
     smaller.map((each) => sizes[each]).findLast((each) => each !== undefined) ?? 1000,
     sizes.other ?? 0,

@@ -8,8 +8,6 @@ import { promisify } from "node:util";
 import type { ApiDocument } from "../../daemon/api/contract/document.ts";
 import { openapi } from "../../daemon/api/openapi.ts";
 import { exampleOf } from "../../webui/admin/api/example.ts";
-import { frenchSummaries } from "../../webui/admin/api/french.ts";
-import { frenchNotes } from "../../webui/admin/api/french-notes.ts";
 import { type Call, callsBySubject, range } from "../../webui/admin/api/reading.ts";
 import { browser, furnished } from "../daemon/api/asking.ts";
 import { needs } from "../setup/tools.ts";
@@ -23,26 +21,41 @@ function callOf(name: string): Call {
   return found;
 }
 
-test("every note at a field has its French, and none is left over", () => {
-  const notes = new Set<string>();
-  const gather = (of: unknown): void => {
-    if (typeof of !== "object" || of === null) return;
-    for (const [key, value] of Object.entries(of)) {
-      if (key === "description" && typeof value === "string") notes.add(value);
+const french = openapi("0.1.0", "fr");
+
+/** Notes on the fields of all requests and answers, in the order of the description. */
+function listNotes(description: ApiDocument): string[] {
+  const calls = callsBySubject(description, "", () => "").flatMap(({ calls }) => calls);
+  const notes: string[] = [];
+  const gather = (part: unknown): void => {
+    if (typeof part !== "object" || part === null) return;
+    for (const [key, value] of Object.entries(part)) {
+      if (key === "description" && typeof value === "string") notes.push(value);
       else gather(value);
     }
   };
-  gather([document.components.schemas, all.map(({ parameters, requestBody }) => [parameters, requestBody])]);
-  gather(all.map(({ responses }) => Object.values(responses).map(({ content }) => content)));
-  assert.deepEqual(Object.keys(frenchNotes).sort(), [...notes].sort());
-  assert.deepEqual(Object.keys(frenchSummaries).sort(), all.map(({ name }) => name).sort());
-  for (const [name, sentence] of Object.entries(frenchSummaries))
-    assert.doesNotMatch(sentence, /\.$|^\p{Ll}/u, name);
+  gather([
+    description.components.schemas,
+    calls.map(({ parameters, requestBody }) => [parameters, requestBody]),
+  ]);
+  gather(calls.map(({ responses }) => Object.values(responses).map(({ content }) => content)));
+  return notes;
+}
+
+test("every note on a field, and every summary, has its French", () => {
+  const english = new Set(listNotes(document));
+  assert.ok(english.size > 100);
+  assert.deepEqual(
+    listNotes(french).filter((note) => english.has(note)),
+    [],
+  );
+  for (const { name, summary } of callsBySubject(french, "", () => "").flatMap(({ calls }) => calls))
+    assert.doesNotMatch(summary, /\.$|^\p{Ll}/u, name);
 });
 
 test("calls are found by any of their words, in any order, without accents", () => {
   const found = (search: string): string[] =>
-    callsBySubject(document, search, ({ name }) => frenchSummaries[name]).flatMap(({ calls }) =>
+    callsBySubject(french, search, ({ summary }) => summary).flatMap(({ calls }) =>
       calls.map(({ name }) => name),
     );
   assert.deepEqual(found("recrediter"), ["POST /api/v1/users/{login}/top-ups"]);

@@ -1,6 +1,6 @@
 // About: what runs here and what it is made of, and a backup to download.
 import { z } from "zod";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { passphrase, time } from "./shapes.ts";
 
 export const aboutView = z
@@ -28,21 +28,44 @@ const packageView = z
   .meta({ id: "Package" });
 export type PackageView = z.output<typeof packageView>;
 
-export const aboutRoutes = routes({
+export const aboutRoutes = defineRoutes({
   "GET /api/v1/about": {
+    summary: {
+      en: "Which Quoin runs here, on what, and where its data lies",
+      fr: "Quel Quoin tourne ici, sur quoi, et où sont ses données",
+    },
+    subject: "box",
     who: "operator",
-    summary: "Which Quoin runs here, on what, and where its data lies",
+    permission: "box.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: aboutView,
   },
   "GET /api/v1/about/packages": {
+    summary: {
+      en: "The packages that are installed with it, with their licences",
+      fr: "Les paquets installés avec lui, et leurs licences",
+    },
+    subject: "box",
     who: "operator",
-    summary: "The packages that are installed with it, with their licences",
+    permission: "box.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ packages: z.array(packageView) }),
   },
   "POST /api/v1/backup": {
+    summary: {
+      en: "A backup to take away, sealed under a passphrase: without it nobody opens the file, nor does the box",
+      fr: "Une sauvegarde à emporter, scellée sous une phrase secrète : sans elle personne n'ouvre le fichier, pas même le boîtier",
+    },
+    subject: "box",
     who: "operator",
-    summary:
-      "A backup to take away, sealed under a passphrase: without it nobody opens the file, nor does the box",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ passphrase }),
     answer: z.object({}),
     file: true,

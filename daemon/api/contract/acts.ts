@@ -1,6 +1,6 @@
 // Acts on many things at once. Each is done or not by itself, and the answer names those that were not.
 import { z } from "zod";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { unitKinds } from "../../domain/unit.ts";
 import {
   amount,
@@ -12,8 +12,6 @@ import {
   typedLogin,
   undoSeconds,
 } from "./shapes.ts";
-
-const operator = { who: "operator" as const };
 
 /** A page of a list; each is a commit of its own. */
 const most = 500;
@@ -58,18 +56,32 @@ const userAct = z.discriminatedUnion("act", [
 ]);
 export type UserAct = z.output<typeof userAct>;
 
-export const actRoutes = routes({
+export const actRoutes = defineRoutes({
   "POST /api/v1/jobs/acts": {
-    ...operator,
-    summary: "Delete, release, assign or move several waiting jobs",
-    once: true,
+    summary: {
+      en: "Delete, release, assign or move several waiting jobs",
+      fr: "Supprimer, libérer, réallouer ou déplacer plusieurs impressions en attente",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.release",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
     body: z.strictObject({ jobs: z.array(z.uuid()).min(1).max(most), what: jobAct }),
     answer: done,
   },
   "POST /api/v1/users/acts": {
-    ...operator,
-    summary: "Close several people, set their units or limit, or move credit of each",
-    once: true,
+    summary: {
+      en: "Close several people, set their units or limit, or move credit of each",
+      fr: "Fermer plusieurs comptes, en fixer les groupes ou la limite, ou en déplacer le crédit",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "large-amounts",
+    approval: "when-large",
+    repeat: "by-key",
     body: z.strictObject({ users: z.array(z.string().min(1).max(64)).min(1).max(most), what: userAct }),
     answer: done,
   },

@@ -2,10 +2,9 @@
 import { z } from "zod";
 import { keyScopes } from "../../domain/api-key.ts";
 import { namePattern } from "../../domain/ids.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { done, time } from "./shapes.ts";
 
-const operator = { who: "operator" as const };
 const name = z.string().regex(namePattern);
 const scopes = z.array(z.enum(keyScopes)).min(1).max(keyScopes.length);
 
@@ -22,21 +21,39 @@ const apiKey = z
   .meta({ id: "ApiKey" });
 export type ApiKeyView = z.output<typeof apiKey>;
 
-export const apiKeyRoutes = routes({
+export const apiKeyRoutes = defineRoutes({
   "GET /api/v1/api-keys": {
-    ...operator,
-    summary: "API keys, with their last use",
+    summary: { en: "API keys, with their last use", fr: "Les clés d'API, avec leur dernière utilisation" },
+    subject: "settings",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ keys: z.array(apiKey) }),
   },
   "POST /api/v1/api-keys": {
-    ...operator,
-    summary: "Make an API key. Its token is in this answer only",
+    summary: {
+      en: "Make an API key. Its token is in this answer only",
+      fr: "Créer une clé d'API. Son jeton n'est que dans cette réponse",
+    },
+    subject: "settings",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ name, scopes, endsAt: time.min(0).exactOptional() }),
     answer: apiKey.extend({ token: z.string() }),
   },
   "DELETE /api/v1/api-keys/{key}": {
-    ...operator,
-    summary: "Take an API key back, at once",
+    summary: { en: "Take an API key back, at once", fr: "Retirer une clé d'API, tout de suite" },
+    subject: "settings",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: z.object({ key: name }),
     answer: done,
   },

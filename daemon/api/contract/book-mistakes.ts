@@ -1,7 +1,7 @@
 // Rows of the ledger that were written wrongly, and their correcting entries.
 import { z } from "zod";
 import { mistakeKinds } from "../../domain/book-mistakes.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { count, moneyOut, time } from "./shapes.ts";
 
 const mistake = z
@@ -23,11 +23,18 @@ const mistake = z
   .meta({ id: "LedgerMistake" });
 export type MistakeView = z.output<typeof mistake>;
 
-export const bookMistakeRoutes = routes({
+export const bookMistakeRoutes = defineRoutes({
   "GET /api/v1/ledger/mistakes": {
+    summary: {
+      en: "Rows with wrong VAT or a doubled receipt number, oldest first, with the correcting entry that is offered",
+      fr: "Les écritures à la TVA fausse ou au numéro de reçu en double, avec la correction proposée",
+    },
+    subject: "books",
     who: "operator",
-    summary:
-      "Rows with wrong VAT or a doubled receipt number, oldest first, with the correcting entry that is offered",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({
       skip: z.coerce.number().int().min(0).default(0),
       limit: count(1_000).default(100),
@@ -41,8 +48,16 @@ export const bookMistakeRoutes = routes({
     }),
   },
   "POST /api/v1/ledger/corrections": {
+    summary: {
+      en: "Append the correcting entry of every such row, or of the one named. Each row is corrected once",
+      fr: "Ajouter l'écriture de correction de chacune, ou de celle qui est nommée. Une seule fois",
+    },
+    subject: "books",
     who: "operator",
-    summary: "Append the correcting entry of every such row, or of the one named. Each row is corrected once",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ row: z.string().max(256).exactOptional() }),
     answer: z.object({ corrected: z.int() }),
   },

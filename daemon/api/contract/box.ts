@@ -2,10 +2,8 @@
 import { z } from "zod";
 import { paymentMeans } from "../../domain/ledger.ts";
 import { clockView } from "./network.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { count, longText, moneyOut, passphrase, time, typedLogin } from "./shapes.ts";
-
-const operator = { who: "operator" as const };
 
 const lineOfBooks = z.looseObject({ id: z.string(), at: time, kind: z.string() }).meta({ id: "Row" });
 
@@ -43,31 +41,71 @@ const verificationView = z
   })
   .meta({ id: "Verification" });
 
-export const ledgerRoutes = routes({
+export const ledgerRoutes = defineRoutes({
   "GET /api/v1/ledger/rows": {
-    ...operator,
-    summary: "Every row of the books, oldest first",
+    summary: {
+      en: "Every row of the books, oldest first",
+      fr: "Toutes les lignes des livres, la plus ancienne d'abord",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: lineOfBooks,
     lines: true,
   },
   "GET /api/v1/ledger/verification": {
-    ...operator,
-    summary: "Whether the books add up, and the first break where they do not",
+    summary: {
+      en: "Whether the books add up, and the first break where they do not",
+      fr: "Si les livres tombent juste, et la première rupture sinon",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: verification,
   },
   "POST /api/v1/ledger/verification": {
-    ...operator,
-    summary: "Begin to verify the books, or join the one under way; it goes on by itself",
+    summary: {
+      en: "Begin to verify the books, or join the one under way; it goes on by itself",
+      fr: "Commencer la vérification des livres, ou rejoindre celle qui court ; elle continue d'elle-même",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: verificationView,
   },
   "GET /api/v1/ledger/verification/progress": {
-    ...operator,
-    summary: "How far the verification under way is, and what came out of the last one",
+    summary: {
+      en: "How far the verification under way is, and what came out of the last one",
+      fr: "Où en est la vérification en cours, et ce qu'a donné la dernière",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: verificationView,
   },
   "GET /api/v1/ledger/statements/{login}": {
-    ...operator,
-    summary: "One person's rows, newest first, a page at a time",
+    summary: {
+      en: "One person's rows, newest first, a page at a time",
+      fr: "Les lignes d'une personne, les plus récentes d'abord, page par page",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: z.object({ login: typedLogin }),
     query: z.strictObject({ after: z.string().max(256).exactOptional(), limit: count(1000).default(100) }),
     answer: z.object({ login: z.string(), rows: z.array(statementRow), next: z.string().exactOptional() }),
@@ -130,17 +168,38 @@ export const finding = z
   .meta({ id: "Finding" });
 export type FindingView = z.output<typeof finding>;
 
-export const boxRoutes = routes({
-  "GET /api/v1/status": { ...operator, summary: "How the box is", answer: statusView },
+export const boxRoutes = defineRoutes({
+  "GET /api/v1/status": {
+    summary: { en: "How the box is", fr: "Comment va le boîtier" },
+    subject: "box",
+    who: "operator",
+    permission: "console.open",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: statusView,
+  },
   "GET /api/v1/findings": {
-    ...operator,
-    summary: "What is wrong, and what to do",
+    summary: { en: "What is wrong, and what to do", fr: "Ce qui ne va pas, et que faire" },
+    subject: "box",
+    who: "operator",
+    permission: "box.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ findings: z.array(finding) }),
   },
   "POST /api/v1/backups": {
+    summary: {
+      en: "Write a backup to a file of this machine; without a passphrase its key is drawn, and stands in a file beside it",
+      fr: "Écrire une sauvegarde dans un fichier de cette machine ; sans phrase secrète, sa clé est tirée au sort et mise dans un fichier à côté",
+    },
+    subject: "box",
     who: "owner",
-    summary:
-      "Write a backup to a file of this machine; without a passphrase its key is drawn, and stands in a file beside it",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ file: longText, passphrase: passphrase.exactOptional() }),
     answer: z.object({
       file: z.string(),

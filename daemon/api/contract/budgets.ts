@@ -1,12 +1,20 @@
 // Budgets of departments and activities, as they are used up.
 import { z } from "zod";
 import { quotaLine } from "./limits.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 
-export const budgetRoutes = routes({
+export const budgetRoutes = defineRoutes({
   "GET /api/v1/budgets": {
+    summary: {
+      en: "Quotas of departments and activities now, those that are nearest to their end first",
+      fr: "Les quotas des départements et des activités, les plus entamés d'abord",
+    },
+    subject: "books",
     who: "operator",
-    summary: "Quotas of departments and activities now, those that are nearest to their end first",
+    permission: "reports.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ lines: z.array(quotaLine.extend({ title: z.string() })) }),
   },
 });

@@ -1,12 +1,9 @@
 // The cash desk: tills, their payments, receipts and closings.
 import { z } from "zod";
-import type { RowId, TillName } from "../../domain/ids.ts";
-import { namePattern } from "../../domain/ids.ts";
+import { namePattern, type RowId, type TillName } from "../../domain/ids.ts";
 import { closingSpans, payForms, tillActs } from "../../domain/till.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { amount, count, done, moneyOut, text, time, typedLogin, version } from "./shapes.ts";
-
-const operator = { who: "operator" as const };
 
 export const tillName = z
   .string()
@@ -160,15 +157,28 @@ const vatRule = z.object({
   version: version.exactOptional(),
 });
 
-export const cashDeskRoutes = routes({
+export const cashDeskRoutes = defineRoutes({
   "GET /api/v1/tills": {
-    ...operator,
-    summary: "Tills, with their last receipts",
+    summary: { en: "Tills, with their last receipts", fr: "Les caisses, avec leurs derniers reçus" },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ tills: z.array(tillView) }),
   },
   "PUT /api/v1/tills/{till}": {
-    ...operator,
-    summary: "Add or change a till. A new one stands at this box",
+    summary: {
+      en: "Add or change a till. A new one stands at this box",
+      fr: "Ajouter ou modifier une caisse. Une nouvelle caisse est sur ce boîtier",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({
       title: z.string().trim().max(100).exactOptional(),
@@ -186,23 +196,43 @@ export const cashDeskRoutes = routes({
     answer: tillView,
   },
   "DELETE /api/v1/tills/{till}": {
-    ...operator,
-    summary: "Remove a till. Its numbers go on if it comes back",
+    summary: {
+      en: "Remove a till. Its numbers go on if it comes back",
+      fr: "Retirer une caisse. Si elle revient, sa numérotation continue",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: done,
   },
   "GET /api/v1/tills/{till}/people": {
-    ...operator,
-    summary: "People to pay for, by card or by part of their name",
+    summary: {
+      en: "People to pay for, by card or by part of their name",
+      fr: "Les personnes pour qui payer, par carte ou par une partie du nom",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     query: z.strictObject({ search: z.string().trim().min(1).max(100) }),
     answer: z.object({ people: z.array(person) }),
   },
   "POST /api/v1/tills/{till}/opening": {
-    ...operator,
-    summary: "Open a till with its float",
+    summary: { en: "Open a till with its float", fr: "Ouvrir une caisse avec son fonds" },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
     params,
-    once: true,
     body: z.strictObject({
       float: amount,
       /** Part of the float that the accountant added since the count. Absent: all of it in an empty till, else nothing. */
@@ -211,63 +241,118 @@ export const cashDeskRoutes = routes({
     answer: tillView,
   },
   "POST /api/v1/tills/{till}/payments": {
-    ...operator,
-    summary: "Take a payment and add it to somebody's credit",
+    summary: {
+      en: "Take a payment and add it to somebody's credit",
+      fr: "Encaisser un paiement et l'ajouter au crédit d'une personne",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
     params,
-    once: true,
     body: z.strictObject({ login: typedLogin, amount, form: form.default("cash") }),
     answer: paid,
   },
   "POST /api/v1/tills/{till}/reversals": {
-    ...operator,
-    summary:
-      "Take a payment back: the cashier until the till is counted, later an administrator with a reason",
+    summary: {
+      en: "Take a payment back: the cashier until the till is counted, later an administrator with a reason",
+      fr: "Annuler un paiement : le caissier tant que la caisse n'est pas comptée, ensuite un administrateur avec un motif",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({ payment, reason: text.exactOptional() }),
     answer: paid,
   },
   "POST /api/v1/tills/{till}/payouts": {
-    ...operator,
-    summary: "Pay credit out in cash, where the till may",
+    summary: {
+      en: "Pay credit out in cash, where the till may",
+      fr: "Rendre du crédit en espèces, si la caisse y est autorisée",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.refund",
+    freshProof: "large-amounts",
+    approval: "never",
+    repeat: "by-key",
     params,
-    once: true,
     body: z.strictObject({ login: typedLogin, amount, reason: text }),
     answer: paid,
   },
   "POST /api/v1/tills/{till}/deposits": {
-    ...operator,
-    summary: "Pay in to the accountant",
+    summary: { en: "Pay in to the accountant", fr: "Verser au comptable" },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
     params,
-    once: true,
     body: z.strictObject(amounts),
     answer: tillView,
   },
   "POST /api/v1/tills/{till}/count": {
-    ...operator,
-    summary: "Count and close a till. `left`: cash that stays in it; the rest goes to the accountant",
+    summary: {
+      en: "Count and close a till. `left`: cash that stays in it; the rest goes to the accountant",
+      fr: "Compter et fermer une caisse. `left` : les espèces qui y restent ; le reste va au comptable",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
     params,
-    once: true,
     body: z.strictObject({ ...amounts, left: amount.exactOptional() }),
     answer: tillView,
   },
   "POST /api/v1/tills/{till}/receipts": {
-    ...operator,
-    summary: "Hand out a receipt, or mail it. Every other one is a duplicate",
+    summary: {
+      en: "Hand out a receipt, or mail it. Every other one is a duplicate",
+      fr: "Remettre un reçu, ou l'envoyer par e-mail. Tous les suivants sont des duplicatas",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({ payment, mail: z.boolean().exactOptional() }),
     answer: receipt,
   },
   "GET /api/v1/tills/{till}/receipts": {
-    ...operator,
-    summary: "Find a receipt of any age by its number",
+    summary: {
+      en: "Find a receipt of any age by its number",
+      fr: "Retrouver un reçu par son numéro, quel que soit son âge",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     query: z.strictObject({ receipt: z.string().trim().min(1).max(100) }),
     answer: z.object({ receipts: z.array(receiptLine) }),
   },
   "GET /api/v1/tills/{till}/lines": {
-    ...operator,
-    summary:
-      "Lines of a till, the last first; `closings`: only counts, and days, months and years that were closed",
+    summary: {
+      en: "Lines of a till, the last first; `closings`: only counts, and days, months and years that were closed",
+      fr: "Les lignes d'une caisse, la dernière d'abord ; `closings` : seulement les comptages et les clôtures du jour, du mois et de l'année",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     query: z.strictObject({
       closings: z.stringbool().default(false),
@@ -277,19 +362,43 @@ export const cashDeskRoutes = routes({
     answer: z.object({ lines: z.array(line), next: z.string().exactOptional() }),
   },
   "GET /api/v1/ledger/vat-rule": {
-    ...operator,
-    summary: "When VAT is due, and the rate of payments",
+    summary: {
+      en: "When VAT is due, and the rate of payments",
+      fr: "Quand la TVA est due, et le taux des paiements",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: vatRule,
   },
   "PUT /api/v1/ledger/vat-rule": {
-    ...operator,
-    summary: "Make VAT due with prints or with payments, from now on",
+    summary: {
+      en: "Make VAT due with prints or with payments, from now on",
+      fr: "Rendre la TVA due à l'impression ou au paiement, dès maintenant",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject(vatRule.shape),
     answer: vatRule,
   },
   "GET /api/v1/ledger/archive": {
-    ...operator,
-    summary: "The ledger of a year with a program that verifies it without Quoin",
+    summary: {
+      en: "The ledger of a year with a program that verifies it without Quoin",
+      fr: "Les comptes d'une année, avec un programme qui les vérifie sans Quoin",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({ year: z.coerce.number().int().min(2000).max(9998) }),
     answer: z.any(),
     file: true,

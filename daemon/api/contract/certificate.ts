@@ -1,9 +1,7 @@
 // The box's certificate: the one in force, the three ways to get one, and what devices need to trust the box's own.
 import { z } from "zod";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { text, time } from "./shapes.ts";
-
-const operator = { who: "operator" as const };
 
 const source = z.enum(["own", "uploaded", "acme"]);
 
@@ -52,28 +50,58 @@ export type CertificateView = z.output<typeof certificateView>;
 /** A certificate is 2 KB, a chain with its key seldom 10; a request holds 64. */
 const file = z.base64().min(1).max(60_000);
 
-export const certificateRoutes = routes({
+export const certificateRoutes = defineRoutes({
   "GET /api/v1/certificate": {
-    ...operator,
-    summary: "Which certificate is in force, and what is under way",
+    summary: {
+      en: "Which certificate is in force, and what is under way",
+      fr: "Quel certificat est en vigueur, et ce qui est en cours",
+    },
+    subject: "certificate",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: certificateView,
   },
   "PUT /api/v1/certificate": {
-    ...operator,
-    summary:
-      "Put a certificate of one's own in force: files with it, its chain and its key, in any order, PEM, DER or PFX",
+    summary: {
+      en: "Put a certificate of one's own in force: files with it, its chain and its key, in any order, PEM, DER or PFX",
+      fr: "Mettre en vigueur un certificat à soi : les fichiers qui le portent, sa chaîne et sa clé, dans n'importe quel ordre, PEM, DER ou PFX",
+    },
+    subject: "certificate",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ files: z.array(file).min(1).max(8), passphrase: z.string().max(256).default("") }),
     answer: certificateView,
   },
   "DELETE /api/v1/certificate": {
-    ...operator,
-    summary:
-      "Back to the box's own certificate; one that was brought is destroyed with its key, one that was ordered is ordered no more",
+    summary: {
+      en: "Back to the box's own certificate; one that was brought is destroyed with its key, one that was ordered is ordered no more",
+      fr: "Revenir au certificat du boîtier ; celui qui a été apporté est détruit avec sa clé, celui qui a été commandé ne l'est plus",
+    },
+    subject: "certificate",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: certificateView,
   },
   "PUT /api/v1/certificate/acme": {
-    ...operator,
-    summary: "Order a certificate at an ACME server, and renew it from then on. Answers before it is here",
+    summary: {
+      en: "Order a certificate at an ACME server, and renew it from then on. Answers before it is here",
+      fr: "Commander un certificat à un serveur ACME, et le renouveler dès lors. Répond avant qu'il soit là",
+    },
+    subject: "certificate",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({
       directory: z.string().trim().max(500),
       email: z.string().trim().max(200),
@@ -85,10 +113,27 @@ export const certificateRoutes = routes({
     }),
     answer: certificateView,
   },
-  "POST /api/v1/certificate/acme/order": { ...operator, summary: "Order again now", answer: certificateView },
+  "POST /api/v1/certificate/acme/order": {
+    summary: { en: "Order again now", fr: "Commander de nouveau maintenant" },
+    subject: "certificate",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: certificateView,
+  },
   "GET /api/v1/trust": {
+    summary: {
+      en: "Whether this box vouches for itself, and with which authority",
+      fr: "Si ce boîtier répond de lui-même, et avec quelle autorité",
+    },
+    subject: "certificate",
     who: "anyone",
-    summary: "Whether this box vouches for itself, and with which authority",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({
       box: z.string(),
       source,

@@ -11,18 +11,26 @@ import {
   trialPrices,
 } from "../../domain/copier.ts";
 import { type BoxId, type CopierName, namePattern } from "../../domain/ids.ts";
-import { routes } from "./route.ts";
+import { note, defineRoutes } from "./route.ts";
 import { done, priceName, printerName, terminalName, time, version } from "./shapes.ts";
-
-const operator = { who: "operator" as const };
 
 const support = {
   proof: z
     .enum(proofs)
-    .meta({ description: "evidence for the profile: a recording of a real device, other programs, or none" }),
+    .meta(
+      note(
+        "evidence for the profile: a recording of a real device, other programs, or none",
+        "preuve du profil : l'enregistrement d'un vrai appareil, d'autres programmes, ou aucune",
+      ),
+    ),
   counters: z
     .record(z.enum(counterFeatures), z.enum([...proofs, "unknown"]))
-    .meta({ description: "what is counted apart, each with its evidence; unknown: it is not" }),
+    .meta(
+      note(
+        "what is counted apart, each with its evidence; unknown: it is not",
+        "ce qui est compté à part, avec sa preuve ; unknown : ne l'est pas",
+      ),
+    ),
 };
 
 const trialResult = z.object({
@@ -61,7 +69,12 @@ export const copierView = z
     box: z.string().exactOptional(),
     control: z
       .enum(copierControls)
-      .meta({ description: "how far it is controlled, as its trial copies showed" }),
+      .meta(
+        note(
+          "how far it is controlled, as its trial copies showed",
+          "jusqu'où il est contrôlé, d'après ses copies d'essai",
+        ),
+      ),
     ignoreScans: z.boolean().exactOptional(),
     ...support,
     /** True once `counters` come from the machine or its file; until then they are those of most models. */
@@ -91,12 +104,20 @@ const address = z
   .trim()
   .min(1)
   .max(253)
-  .meta({ description: "name or address at which it answers SNMP" });
+  .meta(note("name or address at which it answers SNMP", "nom ou adresse où il répond en SNMP"));
 
-export const copierRoutes = routes({
+export const copierRoutes = defineRoutes({
   "GET /api/v1/copiers": {
-    ...operator,
-    summary: "Every copier, and how far it is controlled",
+    summary: {
+      en: "Every copier, and how far it is controlled",
+      fr: "Tous les copieurs, et à quel point ils sont contrôlés",
+    },
+    subject: "printers",
+    who: "operator",
+    permission: "printers.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({
       copiers: z.array(copierView),
       /** Profiles to choose from, by interface. */
@@ -114,8 +135,16 @@ export const copierRoutes = routes({
     }),
   },
   "PUT /api/v1/copiers/{copier}": {
-    ...operator,
-    summary: "Add or change a copier. What is not given stays as it is, an empty text takes it away",
+    summary: {
+      en: "Add or change a copier. What is not given stays as it is, an empty text takes it away",
+      fr: "Ajouter ou modifier un copieur. Ce qui n'est pas donné reste, un texte vide le retire",
+    },
+    subject: "printers",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({
       title: z.string().trim().max(64).exactOptional(),
@@ -129,7 +158,12 @@ export const copierRoutes = routes({
       ignoreScans: z
         .boolean()
         .exactOptional()
-        .meta({ description: "leave its scan counter out, where copies move it too" }),
+        .meta(
+          note(
+            "leave its scan counter out, where copies move it too",
+            "ignorer son compteur de numérisations, si les copies le font aussi avancer",
+          ),
+        ),
       box: z
         .uuid()
         .transform((value) => value as BoxId)
@@ -138,43 +172,94 @@ export const copierRoutes = routes({
     }),
     answer: copierView,
   },
-  "DELETE /api/v1/copiers/{copier}": { ...operator, summary: "Remove a copier", params, answer: done },
+  "DELETE /api/v1/copiers/{copier}": {
+    summary: { en: "Remove a copier", fr: "Retirer un copieur" },
+    subject: "printers",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: done,
+  },
   "POST /api/v1/copiers/proposal": {
-    ...operator,
-    summary: "Ask a machine who made it, and propose the profile of its counters",
+    summary: {
+      en: "Ask a machine who made it, and propose the profile of its counters",
+      fr: "Demander à une machine qui l'a fabriquée, et proposer le profil de ses compteurs",
+    },
+    subject: "printers",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ address }),
     answer: z.object({ profile: z.string(), title: z.string() }),
   },
   "POST /api/v1/copiers/{copier}/trial": {
-    ...operator,
-    summary:
-      "Compare copies that somebody makes now with what is counted; answers when they are. `stopped`: it is closed with the first, to see whether that locks it",
+    summary: {
+      en: "Compare copies that somebody makes now with what is counted; answers when they are. `stopped`: it is closed with the first, to see whether that locks it",
+      fr: "Comparer des copies faites maintenant avec ce qui est compté ; répond quand elles le sont. `stopped` : il est fermé à la première, pour voir si cela le verrouille",
+    },
+    subject: "printers",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({
-      part: z.enum(trialParts).default("counted").meta({
-        description:
-          "counted: black copies on A4; color: colour copies; scan: scanned pages; a3: black copies on A3",
-      }),
+      part: z
+        .enum(trialParts)
+        .default("counted")
+        .meta(
+          note(
+            "counted: black copies on A4; color: colour copies; scan: scanned pages; a3: black copies on A3",
+            "counted : copies noires en A4 ; color : copies couleur ; scan : pages numérisées ; a3 : copies noires en A3",
+          ),
+        ),
       made: z.int().min(1).max(50).default(3),
     }),
     answer: copierView,
   },
   "GET /api/v1/copiers/{copier}/codes": {
-    ...operator,
-    summary: "The list of people's codes to load into a copier that has codes of its own, as CSV",
+    summary: {
+      en: "The list of people's codes to load into a copier that has codes of its own, as CSV",
+      fr: "La liste des codes à charger dans un copieur qui a ses propres codes, en CSV",
+    },
+    subject: "printers",
+    who: "operator",
+    permission: "cards.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: z.any(),
     file: true,
   },
   "POST /api/v1/copiers/{copier}/codes": {
-    ...operator,
-    summary: "Read the counters by code that a copier saved; what is new since the last file is charged",
+    summary: {
+      en: "Read the counters by code that a copier saved; what is new since the last file is charged",
+      fr: "Lire les compteurs par code qu'un copieur a enregistrés ; ce qui est nouveau depuis le dernier fichier est débité",
+    },
+    subject: "printers",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     query: z.strictObject({
       reset: z
         .enum(codeResets)
         .exactOptional()
-        .describe("Counters that were set to 0 since the last file: all, or those that are lower now"),
+        .meta(
+          note(
+            "Counters that were set to 0 since the last file: all, or those that are lower now",
+            "compteurs remis à zéro depuis le dernier fichier : tous, ou ceux qui ont reculé",
+          ),
+        ),
     }),
     document: ["application/octet-stream"],
     answer: z.object({
@@ -189,8 +274,16 @@ export const copierRoutes = routes({
     }),
   },
   "GET /api/v1/me/copier-code": {
+    summary: {
+      en: "The code that I type at copiers with codes of their own; absent where there are none",
+      fr: "Le code que je tape aux copieurs qui ont leurs propres codes ; absent s'il n'y en a pas",
+    },
+    subject: "me",
     who: "person",
-    summary: "The code that I type at copiers with codes of their own; absent where there are none",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({
       code: z.string().exactOptional(),
       /** Number and PIN for copiers that ask for both. */
@@ -198,9 +291,16 @@ export const copierRoutes = routes({
     }),
   },
   "POST /api/v1/kiosk/copies": {
+    summary: {
+      en: "Press the panel of the simulated copier beside this screen; refused where no card has opened it",
+      fr: "Appuyer sur le panneau du copieur simulé à côté de cet écran ; refusé si aucune carte ne l'a ouvert",
+    },
+    subject: "screen",
     who: "kiosk",
-    summary:
-      "Press the panel of the simulated copier beside this screen; refused where no card has opened it",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ function: z.enum(copierFunctions), pages: z.int().min(1).max(100) }),
     answer: done,
   },

@@ -2,10 +2,8 @@
 import { z } from "zod";
 import type { UserId } from "../../domain/ids.ts";
 import { debtorStandings } from "../../state/debtors.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { amount, moneyOut, text, yes } from "./shapes.ts";
-
-const operator = { who: "operator" as const };
 
 const debtorView = z
   .object({
@@ -24,18 +22,32 @@ export type DebtorView = z.output<typeof debtorView>;
 /** People in one request. */
 const maxSettled = 200;
 
-export const debtRoutes = routes({
+export const debtRoutes = defineRoutes({
   "GET /api/v1/debts": {
-    ...operator,
-    summary:
-      "Debts of guests and of people who left, the largest first. `all`: also of limited users who are still here",
+    summary: {
+      en: "Debts of guests and of people who left, the largest first. `all`: also of limited users who are still here",
+      fr: "Les dettes des invités et des personnes parties, par montant. `all` : aussi celles des utilisateurs actuels",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.correct",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.object({ all: yes.default(false) }),
     answer: z.object({ people: z.array(debtorView), count: z.int(), total: moneyOut }),
   },
   "POST /api/v1/debts/settlements": {
-    ...operator,
-    summary: "Record debts as paid, or write them off, with a reference or a reason",
-    once: true,
+    summary: {
+      en: "Record debts as paid, or write them off, with a reference or a reason",
+      fr: "Noter des dettes comme réglées, ou les passer en perte, avec une référence ou un motif",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.correct",
+    freshProof: "large-amounts",
+    approval: "when-large",
+    repeat: "by-key",
     body: z.strictObject({
       people: z
         .array(z.strictObject({ id: z.uuid().transform((id) => id as UserId), amount }))

@@ -1,8 +1,6 @@
 // Encryption of an appliance's disk.
 import { z } from "zod";
-import { routes } from "./route.ts";
-
-const operator = { who: "operator" as const };
+import { defineRoutes } from "./route.ts";
 
 const diskView = z
   .object({
@@ -13,15 +11,31 @@ const diskView = z
   })
   .meta({ id: "Disk" });
 
-export const diskRoutes = routes({
+export const diskRoutes = defineRoutes({
   "GET /api/v1/box/disk": {
-    ...operator,
-    summary: "Where an appliance keeps the key of its disk, and the recovery key until it is written down",
+    summary: {
+      en: "Where an appliance keeps the key of its disk, and the recovery key until it is written down",
+      fr: "Où un boîtier garde la clé de son disque, et la clé de secours tant qu'elle n'est pas notée",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: diskView,
   },
   "DELETE /api/v1/box/disk/recovery-key": {
-    ...operator,
-    summary: "Delete the recovery key from the box: it is written down",
+    summary: {
+      en: "Delete the recovery key from the box: it is written down",
+      fr: "Supprimer la clé de secours du boîtier : elle est notée",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({}),
   },
 });

@@ -2,19 +2,36 @@
 import { z } from "zod";
 import { driverOptions, removedCommands } from "../../domain/driver-file.ts";
 import { driverColors, driverLanguages } from "../../domain/queue-driver.ts";
-import { routes } from "./route.ts";
+import { note, defineRoutes } from "./route.ts";
 import { done, printerName } from "./shapes.ts";
 
 const driverFields = {
   name: z.string().trim().min(1).max(200),
-  language: z.enum(driverLanguages).describe("format of the files that it writes"),
-  colors: z.enum(driverColors).exactOptional().describe("colours of its printers; absent: as they report"),
+  language: z
+    .enum(driverLanguages)
+    .meta(note("format of the files that it writes", "format des fichiers qu'il écrit")),
+  colors: z
+    .enum(driverColors)
+    .exactOptional()
+    .meta(
+      note(
+        "colours of its printers; absent: as they report",
+        "couleurs de ses imprimantes ; absent : selon ce qu'elles annoncent",
+      ),
+    ),
 };
 
 export const queueDriver = z
   .object({
     ...driverFields,
-    printers: z.array(z.string()).describe("printers that get its files unconverted"),
+    printers: z
+      .array(z.string())
+      .meta(
+        note(
+          "printers that get its files unconverted",
+          "imprimantes qui reçoivent ses fichiers sans conversion",
+        ),
+      ),
   })
   .meta({ id: "QueueDriver" });
 export type QueueDriverView = z.output<typeof queueDriver>;
@@ -22,7 +39,11 @@ export type QueueDriverView = z.output<typeof queueDriver>;
 export const queueDriverIn = z.union([
   z.strictObject({
     ...driverFields,
-    printers: z.array(printerName).max(64).exactOptional().describe("absent: all printers of the queue"),
+    printers: z
+      .array(printerName)
+      .max(64)
+      .exactOptional()
+      .meta(note("absent: all printers of the queue", "absent : toutes les imprimantes de la file")),
   }),
   z.literal(false),
 ]);
@@ -39,30 +60,65 @@ const overrun = z
   .meta({ id: "Overrun" });
 export type OverrunView = z.output<typeof overrun>;
 
-export const driverRoutes = routes({
+export const driverRoutes = defineRoutes({
   "POST /api/v1/print-servers/driver-trials": {
+    summary: {
+      en: "Inspect a file that a printer driver wrote, as a queue would. Prints and keeps nothing",
+      fr: "Examiner un fichier écrit par un pilote, comme le ferait une file. N'imprime et ne garde rien",
+    },
+    subject: "queues",
     who: "operator",
-    summary: "Inspect a file that a printer driver wrote, as a queue would. Prints and keeps nothing",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({
       format: z.string(),
       impressions: z.int(),
       options: z.array(z.enum(driverOptions)),
       removed: z
         .array(z.enum(removedCommands))
-        .describe("kinds of commands that would not reach the printer"),
-      original: z.boolean().describe("a queue that is tied to the driver would pass it on unconverted"),
+        .meta(
+          note(
+            "kinds of commands that would not reach the printer",
+            "sortes de commandes qui n'atteindraient pas l'imprimante",
+          ),
+        ),
+      original: z
+        .boolean()
+        .meta(
+          note(
+            "a queue that is tied to the driver would pass it on unconverted",
+            "une file liée au pilote le transmettrait sans conversion",
+          ),
+        ),
     }),
     document: ["application/octet-stream"],
   },
   "GET /api/v1/overruns": {
+    summary: {
+      en: "Originals of which a printer counted more pages than were reserved. The files of these users are converted",
+      fr: "Originaux dont une imprimante a compté plus de pages qu'il n'en était réservé. Les fichiers de ces personnes sont convertis",
+    },
+    subject: "queues",
     who: "operator",
-    summary:
-      "Originals of which a printer counted more pages than were reserved. The files of these users are converted",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ overruns: z.array(overrun) }),
   },
   "DELETE /api/v1/overruns/{job}": {
+    summary: {
+      en: "Clear an overrun: the files of its user pass as originals again",
+      fr: "Classer un dépassement : les fichiers de cette personne passent de nouveau sans conversion",
+    },
+    subject: "queues",
     who: "operator",
-    summary: "Clear an overrun: the files of its user pass as originals again",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: z.object({ job: z.string().min(1).max(200) }),
     answer: done,
   },

@@ -1,6 +1,6 @@
 // Routes of the search for movements of money.
 import { z } from "zod";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { count, moneyOut, time } from "./shapes.ts";
 
 const kind = z.enum(["charge", "refund", "top-up", "adjustment"]);
@@ -23,11 +23,18 @@ export type EntryView = z.output<typeof entry>;
 
 const whole = z.coerce.number().int().min(0);
 
-export const entryRoutes = routes({
+export const entryRoutes = defineRoutes({
   "GET /api/v1/ledger/entries": {
+    summary: {
+      en: "Movements of money, newest first: by kind, time, amount whichever way it went, and by part of the login, the reason or who did it",
+      fr: "Les mouvements d'argent, les plus récents d'abord : par genre, par date, par montant quel que soit son sens, et par une partie de l'identifiant, du motif ou de l'auteur",
+    },
+    subject: "books",
     who: "operator",
-    summary:
-      "Movements of money, newest first: by kind, time, amount whichever way it went, and by part of the login, the reason or who did it",
+    permission: "ledger.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({
       search: z.string().max(64).exactOptional(),
       kind: kind.exactOptional(),

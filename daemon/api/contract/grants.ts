@@ -1,10 +1,8 @@
 // Granted money: credit with an end, given to one person once, or to the people of a group each period.
 import { z } from "zod";
 import { spans } from "../../domain/calendar.ts";
-import { routes } from "./route.ts";
+import { note, defineRoutes } from "./route.ts";
 import { amount, done, groupName, moneyOut, text, typedLogin } from "./shapes.ts";
-
-const operator = { who: "operator" as const };
 
 /** Parts of a person's credit. */
 export const creditParts = {
@@ -34,30 +32,59 @@ export type GrantPlanView = z.output<typeof plan>;
 const plans = z.object({ plans: z.array(plan) });
 const group = z.object({ group: groupName });
 
-export const grantRoutes = routes({
+export const grantRoutes = defineRoutes({
   "POST /api/v1/users/{login}/grants": {
-    ...operator,
-    summary: "Give credit that ends: it is spent first, and never paid out",
+    summary: {
+      en: "Give credit that ends: it is spent first, and never paid out",
+      fr: "Donner un crédit qui a une fin : il sert en premier et n'est jamais remboursé",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "money.correct",
+    freshProof: "large-amounts",
+    approval: "when-large",
+    repeat: "by-key",
     params: z.object({ login: typedLogin }),
-    once: true,
     body: z.strictObject({
       amount,
-      until: z.iso.date().describe("last day on which it can be spent"),
+      until: z.iso.date().meta(note("last day on which it can be spent", "dernier jour pour le dépenser")),
       reason: text,
     }),
     answer: z.object({ balance: moneyOut }),
   },
-  "GET /api/v1/grants": { ...operator, summary: "Credit that groups are given regularly", answer: plans },
+  "GET /api/v1/grants": {
+    summary: { en: "Credit that groups are given regularly", fr: "Les dotations régulières des groupes" },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: plans,
+  },
   "PUT /api/v1/grants/{group}": {
-    ...operator,
-    summary: "Give each person of a group credit regularly",
+    summary: {
+      en: "Give each person of a group credit regularly",
+      fr: "Donner régulièrement du crédit à chaque membre d'un groupe",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "when-large",
+    repeat: "runs-again",
     params: group,
     body: z.strictObject({ amount, span: z.enum(spans).default("month"), adds: z.boolean().default(false) }),
     answer: plans,
   },
   "DELETE /api/v1/grants/{group}": {
-    ...operator,
-    summary: "Stop giving a group credit",
+    summary: { en: "Stop giving a group credit", fr: "Arrêter la dotation d'un groupe" },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: group,
     answer: done,
   },

@@ -1,6 +1,6 @@
 // Guests: accounts with an end, and the code on their slip.
 import { z } from "zod";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { amount, groupNames, text, time } from "./shapes.ts";
 import { userView } from "./users.ts";
 
@@ -15,10 +15,18 @@ export const guestView = z
   .meta({ id: "Guest" });
 export type GuestView = z.output<typeof guestView>;
 
-export const guestRoutes = routes({
+export const guestRoutes = defineRoutes({
   "POST /api/v1/guests": {
+    summary: {
+      en: "Make an account for a guest, with an end and a drawn code that is told this once",
+      fr: "Faire le compte d'un invité, avec une fin et un code tiré par le boîtier, dit cette seule fois",
+    },
+    subject: "people",
     who: "operator",
-    summary: "Make an account for a guest, with an end and a drawn code that is told this once",
+    permission: "people.import",
+    freshProof: "never",
+    approval: "when-large",
+    repeat: "runs-again",
     body: z.strictObject({
       name: text.exactOptional(),
       /** ms since 1970. */

@@ -7,7 +7,7 @@ import { savedBys, savingCauses } from "../../domain/saving.ts";
 import { jobFieldValues } from "./job-fields.ts";
 import { listQuery, pageView } from "./lists.ts";
 import { priceLine } from "./price-line.ts";
-import { routes } from "./route.ts";
+import { note, defineRoutes } from "./route.ts";
 import {
   done,
   jobRef,
@@ -51,7 +51,9 @@ export const jobView = z
     activity: z.string().exactOptional(),
     /** Code that was sent with an ended job, and that no activity was charged for. */
     namedActivity: z.string().exactOptional(),
-    fields: jobFieldValues.exactOptional().describe("Extra fields, by their names"),
+    fields: jobFieldValues
+      .exactOptional()
+      .meta(note("Extra fields, by their names", "champs en plus, par leur nom")),
     format: z.string().exactOptional(),
     bytes: z.int().exactOptional(),
     copies: z.int().exactOptional(),
@@ -140,13 +142,19 @@ export type JobMoney = z.output<typeof jobMoney>;
 const fact = z.string().trim().max(longestText).exactOptional();
 const whole = z.coerce.number().int().min(0);
 const params = z.object({ job: jobRef });
-const operator = { who: "operator" as const };
 
-export const jobRoutes = routes({
+export const jobRoutes = defineRoutes({
   "GET /api/v1/jobs": {
-    ...operator,
-    summary:
-      "Jobs that wait or print, oldest first; or those that ended, or of these the ones to be looked at, newest first",
+    summary: {
+      en: "Jobs that wait or print, oldest first; or those that ended, or of these the ones to be looked at, newest first",
+      fr: "Les impressions qui attendent ou s'impriment, les plus anciennes d'abord ; ou celles qui sont terminées, ou parmi elles celles à vérifier, les plus récentes d'abord",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({
       held: yes.exactOptional(),
       unclaimed: yes.exactOptional(),
@@ -174,17 +182,31 @@ export const jobRoutes = routes({
     answer: z.object({ jobs: z.array(jobView), ...pageView }),
   },
   "GET /api/v1/jobs/{job}": {
-    ...operator,
-    summary:
-      "One job, also after it ended. `printer`: what it would cost there, instead of where it is cheapest",
+    summary: {
+      en: "One job, also after it ended. `printer`: what it would cost there, instead of where it is cheapest",
+      fr: "Une impression, même terminée. `printer` : ce qu'elle coûterait là, au lieu de l'endroit le moins cher",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     query: z.strictObject({ printer: printerName.exactOptional() }),
     answer: jobView.extend({ places: z.array(jobPlace).exactOptional(), ...jobMoney.shape }),
   },
   "PUT /api/v1/jobs/{job}/refund": {
-    ...operator,
-    summary:
-      "Give back what was charged for a job that ended, or a part of it, with its VAT. Once: the same asked again gives nothing more",
+    summary: {
+      en: "Give back what was charged for a job that ended, or a part of it, with its VAT. Once: the same asked again gives nothing more",
+      fr: "Rembourser ce qui a été débité pour une impression finie, ou une partie, avec sa TVA. Une fois : la même demande répétée ne rend rien de plus",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "money.refund",
+    freshProof: "large-amounts",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({
       amount: z.int().min(0).exactOptional(),
@@ -199,17 +221,31 @@ export const jobRoutes = routes({
     answer: z.object({ givenBack: moneyOut, pages: z.int(), balance: moneyOut }),
   },
   "PUT /api/v1/jobs/{job}/approval": {
-    ...operator,
-    summary: "Say that what was charged without proof is right: the job is to be looked at no more",
+    summary: {
+      en: "Say that what was charged without proof is right: the job is to be looked at no more",
+      fr: "Dire que ce qui a été débité sans preuve est juste : l'impression n'est plus à vérifier",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: done,
   },
   "POST /api/v1/jobs/{job}/release": {
-    ...operator,
-    summary:
-      "Release a waiting job to a printer. Answers once it is reserved; the job tells the rest. A key of which nothing came is refused: use a new one",
+    summary: {
+      en: "Release a waiting job to a printer. Answers once it is reserved; the job tells the rest. A key of which nothing came is refused: use a new one",
+      fr: "Libérer une impression en attente sur une imprimante. Répond dès que l'argent est réservé ; l'impression dit la suite. Une clé dont rien n'est sorti est refusée : prenez-en une nouvelle",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.release",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
     params,
-    once: true,
     body: z.strictObject({
       printer: printerName,
       shown: z.int().min(0).exactOptional(),
@@ -220,38 +256,74 @@ export const jobRoutes = routes({
     answer: z.object({ reservation: z.string(), reserved: moneyOut, impressions: z.int() }),
   },
   "DELETE /api/v1/jobs/{job}": {
-    ...operator,
-    summary:
-      "Delete a job, `undo` seconds later. One that is being printed is stopped at once: what came out is charged, the rest refunded",
+    summary: {
+      en: "Delete a job, `undo` seconds later. One that is being printed is stopped at once: what came out is charged, the rest refunded",
+      fr: "Supprimer une impression. En cours, elle est arrêtée : ce qui est sorti est débité, le reste remboursé",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     query: z.strictObject({ reason: text.exactOptional(), undo: undoSeconds.exactOptional() }),
     answer: stopped,
   },
   "POST /api/v1/jobs/{job}/keep": {
-    ...operator,
-    summary: "Take back the deletion of a job, within the seconds that were given for it",
+    summary: {
+      en: "Take back the deletion of a job, within the seconds that were given for it",
+      fr: "Revenir sur la suppression d'une impression, pendant les secondes prévues pour cela",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: jobView,
   },
   "POST /api/v1/jobs/{job}/stop": {
-    ...operator,
-    summary:
-      "Stop a job that is being printed, at any box: what came out is charged, the rest refunded. It waits again if nothing came out",
+    summary: {
+      en: "Stop a job that is being printed, at any box: what came out is charged, the rest refunded. It waits again if nothing came out",
+      fr: "Arrêter une impression en cours, sur n'importe quel boîtier : ce qui est sorti est débité, le reste remboursé. Si rien n'est sorti, elle reste en attente",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: stopped,
   },
   "POST /api/v1/jobs/{job}/assignment": {
-    ...operator,
-    summary:
-      "Say whose waiting job it is: nobody's until now, or somebody else's, who is no longer charged for it",
+    summary: {
+      en: "Say whose waiting job it is: nobody's until now, or somebody else's, who is no longer charged for it",
+      fr: "Dire à qui est une impression en attente : à personne jusqu'ici, ou à quelqu'un d'autre, qui ne la paie plus",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({ login: typedLogin, reason: text }),
     answer: jobView,
   },
   "POST /api/v1/jobs/{job}/queue": {
-    ...operator,
-    summary:
-      "Move a waiting job to another queue, or to a printer and its queue: its printers and prices hold from now on",
+    summary: {
+      en: "Move a waiting job to another queue, or to a printer and its queue: its printers and prices hold from now on",
+      fr: "Déplacer une impression en attente vers une autre file : ses imprimantes et ses prix valent désormais",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     /** Either names the queue. */
     body: z.strictObject({ queue: queueName.exactOptional(), printer: printerName.exactOptional() }),

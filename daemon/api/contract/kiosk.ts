@@ -1,13 +1,11 @@
 // The screen beside a printer: it is bound to one terminal, by a token of its own, and does what a keypad there does.
 import { z } from "zod";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { cardNumber, done, jobSecret, terminalName, time, typedLogin } from "./shapes.ts";
 import type { Screen } from "../../terminals/screen.ts";
 
 const terminal = z.object({ terminal: terminalName });
 const screenId = z.string().min(8).max(128);
-const operator = { who: "operator" as const };
-const kiosk = { who: "kiosk" as const };
 
 /** The session's state as data, drawn by the page: see `Screen` in daemon/terminals/screen.ts. Holds no secret and no digit of a code. */
 const screen = z
@@ -48,41 +46,89 @@ export const kioskView = z
 export type KioskView = z.output<typeof kioskView>;
 export type KioskScreen = Screen;
 
-export const kioskRoutes = routes({
+export const kioskRoutes = defineRoutes({
   "GET /api/v1/terminals/{terminal}/screens": {
-    ...operator,
-    summary: "Screens that stand for a terminal",
+    summary: { en: "Screens that stand for a terminal", fr: "Les écrans qui tiennent lieu d'un terminal" },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: terminal,
     answer: z.object({ screens: z.array(z.object({ id: z.string(), createdAt: time })) }),
   },
   "POST /api/v1/terminals/{terminal}/screens": {
-    ...operator,
-    summary: "Bind a screen to a terminal: whoever opens the address is that terminal. Shown once",
+    summary: {
+      en: "Bind a screen to a terminal: whoever opens the address is that terminal. Shown once",
+      fr: "Lier un écran à un terminal : qui ouvre l'adresse est ce terminal. Montrée une seule fois",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: terminal,
     answer: z.object({ address: z.string(), token: z.string() }),
   },
   "DELETE /api/v1/terminals/{terminal}/screens/{screen}": {
-    ...operator,
-    summary: "Unbind a screen",
+    summary: { en: "Unbind a screen", fr: "Délier un écran" },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: terminal.extend({ screen: screenId }),
     answer: done,
   },
   "POST /api/v1/kiosk": {
+    summary: {
+      en: "Become the terminal a token stands for. Sets a cookie no script can read",
+      fr: "Devenir le terminal dont un jeton tient lieu. Pose un cookie qu'aucun script ne peut lire",
+    },
+    subject: "screen",
     who: "anyone",
-    summary: "Become the terminal a token stands for. Sets a cookie no script can read",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ token: z.string().min(8).max(128) }),
     answer: kioskView,
   },
-  "GET /api/v1/kiosk": { ...kiosk, summary: "Which terminal this screen is", answer: kioskView },
+  "GET /api/v1/kiosk": {
+    summary: { en: "Which terminal this screen is", fr: "Quel terminal est cet écran" },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: kioskView,
+  },
   "GET /api/v1/kiosk/live": {
-    ...kiosk,
-    summary: "What the terminal shows and how the printers beside it are, each time it changes",
+    summary: {
+      en: "What the terminal shows and how the printers beside it are, each time it changes",
+      fr: "Ce que montre le terminal et comment vont les imprimantes à côté, à chaque changement",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ screen, printers, cards }),
     lines: true,
   },
   "POST /api/v1/kiosk/keys": {
-    ...kiosk,
-    summary: "Press keys: 0 to 9, # or *",
+    summary: { en: "Press keys: 0 to 9, # or *", fr: "Appuyer sur des touches : 0 à 9, # ou *" },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({
       keys: z
         .string()
@@ -95,32 +141,72 @@ export const kioskRoutes = routes({
     answer: done,
   },
   "POST /api/v1/kiosk/sign-in": {
-    ...kiosk,
-    summary: "Type a login, and a password or PIN; the screen says what comes of it",
+    summary: {
+      en: "Type a login, and a password or PIN; the screen says what comes of it",
+      fr: "Taper un identifiant, et un mot de passe ou un PIN ; l'écran dit ce qu'il en est",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ login: typedLogin, secret: z.string().min(1).max(1024) }),
     answer: done,
   },
   "POST /api/v1/kiosk/unlock": {
-    ...kiosk,
-    summary: "Type what opens the job that the screen asks about; the screen says what comes of it",
+    summary: {
+      en: "Type what opens the job that the screen asks about; the screen says what comes of it",
+      fr: "Taper ce qui ouvre l'impression dont parle l'écran ; l'écran dit ce qu'il en est",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ secret: jobSecret }),
     answer: done,
   },
   "POST /api/v1/kiosk/activity": {
-    ...kiosk,
-    summary: "Search the activity that the screen asks for; the screen shows what is found",
+    summary: {
+      en: "Search the activity that the screen asks for; the screen shows what is found",
+      fr: "Chercher l'activité que demande l'écran ; l'écran montre ce qui est trouvé",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ search: z.string().max(100) }),
     answer: done,
   },
   "POST /api/v1/kiosk/read": {
-    ...kiosk,
-    summary: "Say that the message on the screen was read; the next one follows, or the list",
+    summary: {
+      en: "Say that the message on the screen was read; the next one follows, or the list",
+      fr: "Dire que le message affiché a été lu ; le suivant s'affiche, ou la liste",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ message: z.string().min(1).max(128) }),
     answer: done,
   },
   "POST /api/v1/kiosk/card": {
-    ...kiosk,
-    summary: "Hold a card to the simulated reader; refused where there is none",
+    summary: {
+      en: "Hold a card to the simulated reader; refused where there is none",
+      fr: "Présenter une carte au lecteur simulé ; refusé s'il n'y en a pas",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ number: cardNumber }),
     answer: done,
   },

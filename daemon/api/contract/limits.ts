@@ -4,10 +4,8 @@ import { spans } from "../../domain/calendar.ts";
 import { timePattern } from "../../domain/hours.ts";
 import { quotaUnits } from "../../domain/quota.ts";
 import { functions } from "../../domain/right.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { amount, done, moneyOut, printerName, queueName, text, time, typedLogin, version } from "./shapes.ts";
-
-const operator = { who: "operator" as const };
 
 const ownerKind = z.enum(["user", "group", "department", "activity"]);
 /** Login of a user, or the name of a group, a department or an activity. */
@@ -132,21 +130,42 @@ const rulesView = z
   .meta({ id: "PrintRules" });
 export type RulesView = z.output<typeof rulesView>;
 
-export const limitRoutes = routes({
+export const limitRoutes = defineRoutes({
   "GET /api/v1/quotas": {
-    ...operator,
-    summary: "Every quota",
+    summary: { en: "Every quota", fr: "Tous les quotas" },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ quotas: z.array(quotaView) }),
   },
   "GET /api/v1/quotas/{kind}/{name}": {
-    ...operator,
-    summary: "What is left of the quotas of one owner",
+    summary: {
+      en: "What is left of the quotas of one owner",
+      fr: "Ce qu'il reste des quotas d'une personne, d'un département ou d'une activité",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: lines,
   },
   "PUT /api/v1/quotas/{kind}/{name}": {
-    ...operator,
-    summary: "Set a quota. That of a group holds for each of its people",
+    summary: {
+      en: "Set a quota. That of a group holds for each of its people",
+      fr: "Fixer un quota. Celui d'un groupe vaut pour chacun de ses membres",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({
       ...limits,
@@ -158,22 +177,50 @@ export const limitRoutes = routes({
     }),
     answer: quotaView,
   },
-  "DELETE /api/v1/quotas/{kind}/{name}": { ...operator, summary: "Remove a quota", params, answer: done },
+  "DELETE /api/v1/quotas/{kind}/{name}": {
+    summary: { en: "Remove a quota", fr: "Retirer un quota" },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: done,
+  },
   "POST /api/v1/quotas/{kind}/{name}/reset": {
-    ...operator,
-    summary: "Count from 0 again",
+    summary: { en: "Count from 0 again", fr: "Remettre le compteur à zéro" },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: done,
   },
   "GET /api/v1/me/quotas": {
+    summary: { en: "What is left of my quotas", fr: "Ce qu'il reste de mes quotas" },
+    subject: "me",
     who: "person",
-    summary: "What is left of my quotas",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({ activity: text.exactOptional() }),
     answer: lines,
   },
   "GET /api/v1/me/activities": {
+    summary: {
+      en: "What I may print for: the one chosen last comes first",
+      fr: "Les activités que je peux imputer : la dernière choisie d'abord",
+    },
+    subject: "me",
     who: "person",
-    summary: "What I may print for: the one chosen last comes first",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({
       search: z.string().max(100).exactOptional(),
       limit: z.coerce.number().int().min(1).max(200).default(50),
@@ -184,8 +231,16 @@ export const limitRoutes = routes({
     }),
   },
   "POST /api/v1/rules/trial": {
-    ...operator,
-    summary: "Which of the last prints a rule would have touched",
+    summary: {
+      en: "Which of the last prints a rule would have touched",
+      fr: "Les dernières impressions qu'une règle aurait touchées",
+    },
+    subject: "prices",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ rule }),
     answer: z.object({
       /** Prints it was tried on. */
@@ -199,13 +254,29 @@ export const limitRoutes = routes({
     }),
   },
   "GET /api/v1/rights": {
-    ...operator,
-    summary: "Who may do what at which printer: a row for each group, and * for everybody else",
+    summary: {
+      en: "Who may do what at which printer: a row for each group, and * for everybody else",
+      fr: "Qui peut faire quoi sur quelle imprimante : une ligne par groupe, et * pour tous les autres",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ rights: z.array(rightsRow) }),
   },
   "GET /api/v1/users/{login}/rights": {
-    ...operator,
-    summary: "What a person may do at a printer, or anywhere, and the group that decides it",
+    summary: {
+      en: "What a person may do at a printer, or anywhere, and the group that decides it",
+      fr: "Ce qu'une personne peut faire sur une imprimante, ou partout, et le groupe qui en décide",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: z.object({ login: typedLogin }),
     query: z.strictObject({ printer: printerName.exactOptional() }),
     answer: z.object({
@@ -220,8 +291,16 @@ export const limitRoutes = routes({
     }),
   },
   "PUT /api/v1/rights/{group}": {
-    ...operator,
-    summary: "Tick functions for a group, at every printer, a group of them, or one. null takes a tick away",
+    summary: {
+      en: "Tick functions for a group, at every printer, a group of them, or one. null takes a tick away",
+      fr: "Cocher des fonctions pour un groupe, sur toutes les imprimantes, un groupe d'imprimantes ou une. null retire la coche",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: z.object({ group: text }),
     body: z.strictObject({
       ticks: z.partialRecord(z.enum(functions), z.boolean().nullable()),
@@ -231,13 +310,29 @@ export const limitRoutes = routes({
     answer: rightsRow,
   },
   "GET /api/v1/rules": {
-    ...operator,
-    summary: "Print rules in their order, and their earlier versions",
+    summary: {
+      en: "Print rules in their order, and their earlier versions",
+      fr: "Les règles d'impression dans leur ordre, et leurs versions précédentes",
+    },
+    subject: "prices",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ now: rulesView, before: z.array(rulesView) }),
   },
   "PUT /api/v1/rules": {
-    ...operator,
-    summary: "Set all print rules, in their order",
+    summary: {
+      en: "Set all print rules, in their order",
+      fr: "Fixer toutes les règles d'impression, dans leur ordre",
+    },
+    subject: "prices",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ rules: z.array(rule).max(200), version: version.exactOptional() }),
     answer: rulesView,
   },

@@ -1,6 +1,6 @@
 // The box's log, as its operator reads it; and a bundle with everything that helps to find a fault.
 import { z } from "zod";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { count, time } from "./shapes.ts";
 
 const levels = ["debug", "info", "warn", "error"] as const;
@@ -40,24 +40,47 @@ const wanted = {
   before: z.coerce.number().int().min(0).exactOptional(),
 };
 
-export const logRoutes = routes({
+export const logRoutes = defineRoutes({
   "GET /api/v1/log": {
+    summary: {
+      en: "Lines of the log, newest first, by level, part, words and time",
+      fr: "Des lignes du journal, les plus récentes d'abord, par importance, partie, mots et date",
+    },
+    subject: "box",
     who: "operator",
-    summary: "Lines of the log, newest first, by level, part, words and time",
+    permission: "box.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({ ...wanted, limit: count(1000).default(200) }),
     answer: logView,
   },
   "GET /api/v1/log/lines": {
+    summary: {
+      en: "Every line of the log that fits, newest first, to keep as a file",
+      fr: "Toutes les lignes du journal qui correspondent, la plus récente d'abord, à garder en fichier",
+    },
+    subject: "box",
     who: "operator",
-    summary: "Every line of the log that fits, newest first, to keep as a file",
+    permission: "box.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject(wanted),
     answer: logLine,
     lines: true,
   },
   "GET /api/v1/diagnostics": {
+    summary: {
+      en: "State, findings, versions, settings without secrets, printers, machine and log, as a .tar.gz for whoever helps",
+      fr: "État, constats, versions, réglages sans secrets, imprimantes, machine et journal, en un .tar.gz pour qui vous aide",
+    },
+    subject: "box",
     who: "operator",
-    summary:
-      "State, findings, versions, settings without secrets, printers, machine and log, as a .tar.gz for whoever helps",
+    permission: "box.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.unknown(),
     file: true,
   },

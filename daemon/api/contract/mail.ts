@@ -1,9 +1,7 @@
 // Mail of the box: a trial of the settings, and what is on its way or could not be delivered.
 import { z } from "zod";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { done, time } from "./shapes.ts";
-
-const operator = { who: "operator" as const };
 
 const mailView = z
   .object({
@@ -31,22 +29,46 @@ const mailServerView = z
   })
   .meta({ id: "MailServer" });
 
-export const mailRoutes = routes({
+export const mailRoutes = defineRoutes({
   "GET /api/v1/mail": {
-    ...operator,
-    summary: "Mails that are on their way or could not be delivered, newest first",
+    summary: {
+      en: "Mails that are on their way or could not be delivered, newest first",
+      fr: "Les e-mails en route ou non remis, les plus récents d'abord",
+    },
+    subject: "settings",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ ready: z.boolean(), servers: z.array(mailServerView), mails: z.array(mailView) }),
   },
   "POST /api/v1/mail/trial": {
-    ...operator,
-    summary: "Send a mail now, to try the settings",
+    summary: {
+      en: "Send a mail now, to try the settings",
+      fr: "Envoyer un e-mail maintenant, pour essayer les réglages",
+    },
+    subject: "settings",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     /** Without `server` as any mail: the next one takes it where one fails. */
     body: z.strictObject({ to: z.email().max(254), server: serverNumber.exactOptional() }),
     answer: done,
   },
   "POST /api/v1/mail/retry": {
-    ...operator,
-    summary: "Try again all mails that were not delivered",
+    summary: {
+      en: "Try again all mails that were not delivered",
+      fr: "Réessayer tous les e-mails non remis",
+    },
+    subject: "settings",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: done,
   },
 });

@@ -1,9 +1,7 @@
 // A user's own addresses of queues: jobs sent to one are theirs for certain, whatever name the device gives.
 import { z } from "zod";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { done, queueName, text, time } from "./shapes.ts";
-
-const person = { who: "person" as const };
 
 const address = z
   .object({
@@ -15,15 +13,31 @@ const address = z
   })
   .meta({ id: "MyAddress" });
 
-export const myAddressRoutes = routes({
+export const myAddressRoutes = defineRoutes({
   "GET /api/v1/me/addresses": {
-    ...person,
-    summary: "My addresses of queues, one for each device, oldest first",
+    summary: {
+      en: "My addresses of queues, one for each device, oldest first",
+      fr: "Mes adresses de files, une par appareil, la plus ancienne d'abord",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ addresses: z.array(address) }),
   },
   "POST /api/v1/me/addresses": {
-    ...person,
-    summary: "Make an address for a device of mine: what it prints is mine. It is shown once",
+    summary: {
+      en: "Make an address for a device of mine: what it prints is mine. It is shown once",
+      fr: "Faire une adresse pour un appareil à moi : ce qu'il imprime est à moi. Elle n'est montrée qu'une fois",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ queue: queueName, device: text }),
     answer: z.object({
       id: z.string(),
@@ -37,8 +51,16 @@ export const myAddressRoutes = routes({
     }),
   },
   "DELETE /api/v1/me/addresses/{address}": {
-    ...person,
-    summary: "End an address of mine: what is sent to it is refused from now on",
+    summary: {
+      en: "End an address of mine: what is sent to it is refused from now on",
+      fr: "Mettre fin à une adresse à moi : ce qui y est envoyé est désormais refusé",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: z.object({ address: z.string().max(200) }),
     answer: done,
   },

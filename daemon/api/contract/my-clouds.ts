@@ -1,10 +1,9 @@
 // A user's files in the site's clouds: permission given at the cloud itself, folders, and printing a file of them.
 import { z } from "zod";
 import { myJobView } from "./my-jobs.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { done, queueName, time } from "./shapes.ts";
 
-const person = { who: "person" as const };
 const params = z.object({ cloud: z.enum(["nextcloud"]) });
 /** Names from the root on; none leads up. */
 const name = z
@@ -24,34 +23,74 @@ const cloud = z
   })
   .meta({ id: "MyCloud" });
 
-export const myCloudRoutes = routes({
+export const myCloudRoutes = defineRoutes({
   "GET /api/v1/me/clouds": {
-    ...person,
-    summary: "Clouds whose files I can print, and whether I let the box read them",
+    summary: {
+      en: "Clouds whose files I can print, and whether I let the box read them",
+      fr: "Les clouds dont je peux imprimer les fichiers, et si le boîtier peut les lire",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ clouds: z.array(cloud) }),
   },
   "POST /api/v1/me/clouds/{cloud}/sign-in": {
-    ...person,
-    summary: "Begin to sign in at the cloud's own page. No password is typed here",
+    summary: {
+      en: "Begin to sign in at the cloud's own page. No password is typed here",
+      fr: "Commencer la connexion sur la page du cloud. Aucun mot de passe n'est tapé ici",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: z.object({ page: z.string(), ticket: z.string() }),
   },
   "POST /api/v1/me/clouds/{cloud}/permission": {
-    ...person,
-    summary: "Ask whether the sign-in that gave this ticket is done",
+    summary: {
+      en: "Ask whether the sign-in that gave this ticket is done",
+      fr: "Demander si la connexion qui a donné ce ticket est faite",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({ ticket: z.string().max(4000) }),
     answer: z.object({ given: z.boolean() }),
   },
   "DELETE /api/v1/me/clouds/{cloud}/permission": {
-    ...person,
-    summary: "Take the permission back, here and at the cloud",
+    summary: {
+      en: "Take the permission back, here and at the cloud",
+      fr: "Retirer l'autorisation, ici et dans le cloud",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: done,
   },
   "POST /api/v1/me/clouds/{cloud}/folder": {
-    ...person,
-    summary: "Files of a folder of mine, folders first. Changes nothing",
+    summary: {
+      en: "Files of a folder of mine, folders first. Changes nothing",
+      fr: "Les fichiers d'un dossier à moi, les dossiers d'abord. Ne modifie rien",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({ path }),
     answer: z.object({
@@ -59,8 +98,16 @@ export const myCloudRoutes = routes({
     }),
   },
   "POST /api/v1/me/clouds/{cloud}/documents": {
-    ...person,
-    summary: "Fetch a file of mine to print it. It waits like any other job",
+    summary: {
+      en: "Fetch a file of mine to print it. It waits like any other job",
+      fr: "Aller chercher un fichier à moi pour l'imprimer. Il attend comme tout autre document",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({ path: path.min(1), queue: queueName.exactOptional() }),
     answer: myJobView,

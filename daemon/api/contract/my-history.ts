@@ -4,10 +4,8 @@ import type { JobId, RowId } from "../../domain/ids.ts";
 import { statementRow } from "./box.ts";
 import { jobView } from "./jobs.ts";
 import { priceLine } from "./price-line.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { count, moneyOut, text, time, yes } from "./shapes.ts";
-
-const person = { who: "person" as const };
 
 export const explained = { lines: z.array(priceLine), refunded: moneyOut.exactOptional() };
 
@@ -22,10 +20,18 @@ export type MyStatementRow = z.output<typeof myStatementRow>;
 
 const shareOf = z.object({ impressions: z.int(), percent: z.int() });
 
-export const myHistoryRoutes = routes({
+export const myHistoryRoutes = defineRoutes({
   "GET /api/v1/me/history": {
-    ...person,
-    summary: "My jobs that ended, newest first. `before`: the last one I have seen",
+    summary: {
+      en: "My jobs that ended, newest first. `before`: the last one I have seen",
+      fr: "Mes impressions terminées, les plus récentes d'abord. `before` : la dernière que j'ai vue",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({
       search: text.exactOptional(),
       printed: yes.exactOptional(),
@@ -38,8 +44,16 @@ export const myHistoryRoutes = routes({
     answer: z.object({ jobs: z.array(myEndedJob), total: z.int() }),
   },
   "GET /api/v1/me/statement": {
-    ...person,
-    summary: "My account, row by row, newest first. `before`: the last one I have seen",
+    summary: {
+      en: "My account, row by row, newest first. `before`: the last one I have seen",
+      fr: "Mon compte, ligne par ligne, les plus récentes d'abord. `before` : la dernière que j'ai vue",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({
       before: z
         .string()
@@ -51,8 +65,16 @@ export const myHistoryRoutes = routes({
     answer: z.object({ rows: z.array(myStatementRow) }),
   },
   "GET /api/v1/me/use": {
-    ...person,
-    summary: "What I printed: this month, in the last 30 days, or in the last year",
+    summary: {
+      en: "What I printed: this month, in the last 30 days, or in the last year",
+      fr: "Ce que j'ai imprimé : ce mois-ci, en 30 jours, ou en un an",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({ period: z.enum(["month", "days", "year"]).default("days") }),
     answer: z.object({
       since: time,

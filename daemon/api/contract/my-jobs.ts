@@ -8,7 +8,7 @@ import { jobField, jobFieldValues } from "./job-fields.ts";
 import { jobPlace, jobView, shownEffect } from "./jobs.ts";
 import { priceLine } from "./price-line.ts";
 import { optionChoice, optionValues } from "./print-options.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import {
   done,
   jobRef,
@@ -21,8 +21,6 @@ import {
   time,
   undoSeconds,
 } from "./shapes.ts";
-
-const person = { who: "person" as const };
 
 const layout = z.enum(layouts);
 const finishing = z.enum(finishings);
@@ -84,29 +82,60 @@ const params = z.object({ job: jobRef });
 /** More than anybody keeps waiting and chooses at once. */
 const mostTogether = 100;
 
-export const myJobRoutes = routes({
+export const myJobRoutes = defineRoutes({
   "GET /api/v1/me/jobs": {
-    ...person,
-    summary: "My jobs that wait or print, newest first, with where each can come out",
+    summary: {
+      en: "My jobs that wait or print, newest first, with where each can come out",
+      fr: "Mes impressions qui attendent ou s'impriment, les plus anciennes d'abord, avec où chacune peut sortir",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ jobs: z.array(myJobView) }),
   },
   "GET /api/v1/me/unclaimed": {
-    ...person,
-    summary:
-      "Documents from this very device that are nobody's yet: when they came and how long they are, never their titles",
+    summary: {
+      en: "Documents from this very device that are nobody's yet: when they came and how long they are, never their titles",
+      fr: "Les documents venus de cet appareil même qui ne sont encore à personne : quand ils sont arrivés et leur longueur, jamais leur titre",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({
       jobs: z.array(z.object({ id: z.string(), createdAt: time, impressions: z.int().exactOptional() })),
     }),
   },
   "POST /api/v1/me/unclaimed/{job}": {
-    ...person,
-    summary: "Say that a document from this device is mine",
+    summary: {
+      en: "Say that a document from this device is mine",
+      fr: "Dire qu'un document venu de cet appareil est à moi",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: myJobView,
   },
   "GET /api/v1/me/quote": {
-    ...person,
-    summary: "What several waiting jobs of mine cost together, at each printer that takes any of them",
+    summary: {
+      en: "What several waiting jobs of mine cost together, at each printer that takes any of them",
+      fr: "Ce que coûtent ensemble plusieurs de mes impressions en attente, sur chaque imprimante qui en prend une",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({
       /** Their ids, with commas between; or numbers, each of a job that this box took. */
       jobs: z
@@ -137,15 +166,31 @@ export const myJobRoutes = routes({
     }),
   },
   "GET /api/v1/me/jobs/{job}/picture": {
-    ...person,
-    summary: "The first page of a waiting job of mine as a small picture (PNG)",
+    summary: {
+      en: "The first page of a waiting job of mine as a small picture (PNG)",
+      fr: "La première page d'une de mes impressions en attente, en petite image (PNG)",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: z.any(),
     file: true,
   },
   "PATCH /api/v1/me/jobs/{job}": {
-    ...person,
-    summary: "Change how a waiting job of mine is printed; the price follows",
+    summary: {
+      en: "Change how a waiting job of mine is printed; the price follows",
+      fr: "Changer comment s'imprime une de mes impressions en attente ; le prix suit",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({
       copies: z.int().min(1).max(999).exactOptional(),
@@ -173,11 +218,17 @@ export const myJobRoutes = routes({
     answer: myJobView,
   },
   "POST /api/v1/me/jobs/{job}/release": {
-    ...person,
-    summary:
-      "Print a waiting job of mine. `shown`: the price I saw; another one is refused. A key of which nothing came is refused: use a new one",
+    summary: {
+      en: "Print a waiting job of mine. `shown`: the price I saw; another one is refused. A key of which nothing came is refused: use a new one",
+      fr: "Imprimer une de mes impressions en attente. `shown` : le prix que j'ai vu ; un autre est refusé. Une clé dont rien n'est sorti est refusée : prenez-en une nouvelle",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
     params,
-    once: true,
     body: z.strictObject({
       printer: printerName,
       shown: z.int().min(0),
@@ -190,38 +241,74 @@ export const myJobRoutes = routes({
     answer: z.object({ reservation: z.string(), reserved: moneyOut, impressions: z.int() }),
   },
   "POST /api/v1/me/jobs/{job}/unlock": {
-    ...person,
-    summary:
-      "What opens a locked job of mine. A document's password is kept nowhere: an open copy takes its place, under a number of its own",
+    summary: {
+      en: "What opens a locked job of mine. A document's password is kept nowhere: an open copy takes its place, under a number of its own",
+      fr: "Ce qui ouvre une de mes impressions. Le mot de passe d'un document n'est gardé nulle part : une copie ouverte prend sa place, sous un numéro à elle",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({ secret: jobSecret }),
     answer: done,
   },
   "DELETE /api/v1/me/jobs/{job}": {
-    ...person,
-    summary:
-      "Delete a waiting job of mine; `undo`: in that many seconds, unless it is kept meanwhile. One that is being printed is stopped",
+    summary: {
+      en: "Delete a waiting job of mine; `undo`: in that many seconds, unless it is kept meanwhile. One that is being printed is stopped",
+      fr: "Supprimer une de mes impressions en attente",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     query: z.strictObject({ undo: undoSeconds.exactOptional() }),
     answer: stopped,
   },
   "POST /api/v1/me/jobs/{job}/stop": {
-    ...person,
-    summary:
-      "Stop a job of mine that is being printed: I pay for the pages that came out. It waits again if there are none",
+    summary: {
+      en: "Stop a job of mine that is being printed: I pay for the pages that came out. It waits again if there are none",
+      fr: "Arrêter une impression à moi : je paie les pages sorties. S'il n'y en a aucune, elle reste en attente",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: stopped,
   },
   "POST /api/v1/me/jobs/{job}/keep": {
-    ...person,
-    summary: "Undo the deletion of a job of mine",
+    summary: {
+      en: "Undo the deletion of a job of mine",
+      fr: "Annuler la suppression d'une impression à moi",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: myJobView,
   },
   "POST /api/v1/me/documents": {
-    ...person,
-    summary:
-      "Send a document: the body is the file itself, in any format that `GET /api/v1/me` names. It waits like any other job",
+    summary: {
+      en: "Send a document: the body is the file itself, in any format that `GET /api/v1/me` names. It waits like any other job",
+      fr: "Envoyer un document : le corps est le fichier lui-même (PDF, JPEG, PWG raster, URF). Il attend comme toute autre impression",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({ title: text, queue: queueName.exactOptional() }),
     answer: myJobView,
     document: [

@@ -1,9 +1,7 @@
 // The site's network as the box sees it, tests it and, on an appliance, changes it; and whether its clock can be trusted.
 import { z } from "zod";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { done, time } from "./shapes.ts";
-
-const operator = { who: "operator" as const };
 
 /** Trust in the clock: whether it may close a period, and its source or the reason for distrust. */
 export const clockView = z
@@ -52,16 +50,28 @@ export type NetworkView = z.output<typeof networkView>;
 
 const host = z.string().trim().min(1).max(255);
 
-export const networkRoutes = routes({
+export const networkRoutes = defineRoutes({
   "GET /api/v1/network": {
-    ...operator,
-    summary: "The network and the clock of the box",
+    summary: { en: "The network and the clock of the box", fr: "Le réseau et l'horloge du boîtier" },
+    subject: "network",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: networkView,
   },
   "PUT /api/v1/network": {
-    ...operator,
-    summary:
-      "Change the network of an appliance. A new address goes back by itself unless it is confirmed from there: `confirm` says where and how",
+    summary: {
+      en: "Change the network of an appliance. A new address goes back by itself unless it is confirmed from there: `confirm` says where and how",
+      fr: "Changer le réseau d'un boîtier Quoin. Une nouvelle adresse est annulée si elle n'est pas confirmée : `confirm` dit où et comment",
+    },
+    subject: "network",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({
       fixed: z
         .strictObject({
@@ -82,15 +92,30 @@ export const networkRoutes = routes({
     }),
   },
   "POST /api/v1/network/confirmation": {
+    summary: {
+      en: "Confirm that the box was found at its new address, with the token of the change",
+      fr: "Confirmer que le boîtier répond à sa nouvelle adresse, avec le jeton du changement",
+    },
+    subject: "network",
     who: "anyone",
-    summary: "Confirm that the box was found at its new address, with the token of the change",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ token: z.string().min(8).max(128) }),
     answer: done,
   },
   "POST /api/v1/network/trial": {
-    ...operator,
-    summary:
-      "Try a name server, a time server, a proxy, a syslog server or the name of the boxes. Changes nothing",
+    summary: {
+      en: "Try a name server, a time server, a proxy, a syslog server or the name of the boxes. Changes nothing",
+      fr: "Essayer un serveur de noms, de temps ou syslog, un proxy, ou le nom des boîtiers. Ne change rien",
+    },
+    subject: "network",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({
       /** A name to look for, by `server` or by the machine's own; a time server; a proxy; a syslog server; a name of the boxes. */
       try: z.enum(["name", "time", "proxy", "syslog", "box-name"]),
@@ -100,9 +125,16 @@ export const networkRoutes = routes({
     answer: z.object({ ok: z.boolean(), sentence: z.string() }),
   },
   "POST /api/v1/clock/confirmation": {
-    ...operator,
-    summary:
-      "Somebody compared the box's clock with another, which says `now`: it can be trusted from here on",
+    summary: {
+      en: "Somebody compared the box's clock with another, which says `now`: it can be trusted from here on",
+      fr: "Quelqu'un a comparé l'horloge du boîtier avec une autre, qui dit `now` : elle est digne de confiance dès maintenant",
+    },
+    subject: "network",
+    who: "operator",
+    permission: "box.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ now: time }),
     answer: clockView,
   },

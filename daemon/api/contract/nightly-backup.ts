@@ -1,10 +1,9 @@
 // Backups that the box makes by itself every night.
 import { z } from "zod";
 import { mostKept } from "../../domain/nightly-backup.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { done, longText, passphrase, text, time, version } from "./shapes.ts";
 
-const operator = { who: "operator" as const };
 const timeOfDay = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/);
 
 const nightlyBackup = z
@@ -36,15 +35,31 @@ const nightlyBackup = z
   .meta({ id: "NightlyBackup" });
 export type NightlyBackupView = z.output<typeof nightlyBackup>;
 
-export const nightlyBackupRoutes = routes({
+export const nightlyBackupRoutes = defineRoutes({
   "GET /api/v1/nightly-backup": {
-    ...operator,
-    summary: "When and where the box backs itself up, and how it went",
+    summary: {
+      en: "When and where the box backs itself up, and how it went",
+      fr: "Quand et où le boîtier se sauvegarde, et comment cela s'est passé",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: nightlyBackup,
   },
   "PUT /api/v1/nightly-backup": {
-    ...operator,
-    summary: "Back up every night. `key`: drawn where no passphrase was ever given, and told only here",
+    summary: {
+      en: "Back up every night. `key`: drawn where no passphrase was ever given, and told only here",
+      fr: "Sauvegarder chaque nuit. `key` : choisie si aucune phrase secrète n'a jamais été donnée, et montrée ici seulement",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({
       at: timeOfDay.exactOptional(),
       /** Folder of the machine by its whole path, or `//server/share/folder`. */
@@ -59,13 +74,29 @@ export const nightlyBackupRoutes = routes({
     answer: nightlyBackup.extend({ key: z.string().exactOptional() }),
   },
   "DELETE /api/v1/nightly-backup": {
-    ...operator,
-    summary: "Back up no more by itself; the backups stay",
+    summary: {
+      en: "Back up no more by itself; the backups stay",
+      fr: "Ne plus se sauvegarder chaque nuit ; les sauvegardes restent",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: done,
   },
   "POST /api/v1/nightly-backup/run": {
-    ...operator,
-    summary: "Make tonight's backup now, and answer when it is safe in its folder",
+    summary: {
+      en: "Make tonight's backup now, and answer when it is safe in its folder",
+      fr: "Faire maintenant la sauvegarde de la nuit, et répondre quand elle est en sûreté dans son dossier",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: nightlyBackup,
   },
 });

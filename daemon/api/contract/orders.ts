@@ -2,11 +2,8 @@
 import { z } from "zod";
 import type { OrderId } from "../../domain/ids.ts";
 import { orderStates } from "../../domain/order.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { amount, jobRef, moneyOut, text, time, version } from "./shapes.ts";
-
-const person = { who: "person" as const };
-const operator = { who: "operator" as const };
 
 const option = z.strictObject({ name: text, price: amount.refine((value) => value >= 0) });
 const optionView = z.object({ name: z.string(), price: moneyOut });
@@ -58,27 +55,58 @@ export type OrderView = z.output<typeof orderView>;
 
 const params = z.object({ order: z.uuid().transform((value) => value as OrderId) });
 
-export const orderRoutes = routes({
+export const orderRoutes = defineRoutes({
   "GET /api/v1/print-room": {
-    ...operator,
-    summary: "What the print room offers, and whether it takes orders",
+    summary: {
+      en: "What the print room offers, and whether it takes orders",
+      fr: "Ce que propose la reprographie, et si elle prend des commandes",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: roomView,
   },
   "PUT /api/v1/print-room": {
-    ...operator,
-    summary:
-      "Set what the print room offers: papers with their price for a sheet, bindings with theirs for a copy",
+    summary: {
+      en: "Set what the print room offers: papers with their price for a sheet, bindings with theirs for a copy",
+      fr: "Fixer ce que propose la reprographie : papiers à la feuille, reliures à l'exemplaire",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ ...room, version: version.exactOptional() }),
     answer: roomView,
   },
   "GET /api/v1/orders": {
-    ...operator,
-    summary: "Orders of the print room: open ones first, then those that ended lately",
+    summary: {
+      en: "Orders of the print room: open ones first, then those that ended lately",
+      fr: "Commandes de la reprographie : d'abord celles en cours, puis les récentes",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ orders: z.array(orderView) }),
   },
   "PUT /api/v1/orders/{order}/quote": {
-    ...operator,
-    summary: "Quote an order, or without a price refuse it. The person reads `answer`",
+    summary: {
+      en: "Quote an order, or without a price refuse it. The person reads `answer`",
+      fr: "Donner le prix d'une commande, ou sans prix la refuser. La personne lit `answer`",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({
       price: amount.exactOptional(),
@@ -87,30 +115,61 @@ export const orderRoutes = routes({
     answer: myOrderView,
   },
   "PUT /api/v1/orders/{order}/state": {
-    ...operator,
-    summary: "Mark an accepted order as printed, which charges its quote, or a printed one as collected",
+    summary: {
+      en: "Mark an accepted order as printed, which charges its quote, or a printed one as collected",
+      fr: "Marquer une commande acceptée comme imprimée, ce qui débite son prix, ou une imprimée comme retirée",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({ state: z.enum(["printed", "collected"]) }),
     answer: myOrderView,
   },
   "GET /api/v1/me/orders": {
-    ...person,
-    summary: "My orders, newest first, and what the print room offers",
+    summary: {
+      en: "My orders, newest first, and what the print room offers",
+      fr: "Mes commandes, les plus récentes d'abord, et ce que propose la reprographie",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({
       orders: z.array(myOrderView),
       room: z.object({ open: z.boolean(), papers: z.array(text), bindings: z.array(text) }),
     }),
   },
   "POST /api/v1/me/orders": {
-    ...person,
-    summary: "Have a waiting document of mine printed by the print room, which answers with a quote",
+    summary: {
+      en: "Have a waiting document of mine printed by the print room, which answers with a quote",
+      fr: "Faire imprimer un de mes documents en attente par la reprographie, qui répond par un prix",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ job: jobRef, ...wish }),
     answer: myOrderView,
   },
   "PUT /api/v1/me/orders/{order}": {
-    ...person,
-    summary:
-      "Accept the quote that I was shown, which sets its price aside, or without a price cancel the order",
+    summary: {
+      en: "Accept the quote that I was shown, which sets its price aside, or without a price cancel the order",
+      fr: "Accepter le prix affiché, qui est mis de côté, ou sans prix annuler la commande",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({ price: amount.exactOptional() }),
     answer: myOrderView,

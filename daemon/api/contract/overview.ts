@@ -1,6 +1,6 @@
 // The first page of the console: the last days, each with its pages and its money.
 import { z } from "zod";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { count, moneyOut, time } from "./shapes.ts";
 
 const day = z
@@ -17,10 +17,18 @@ const day = z
   .meta({ id: "Day" });
 export type DayView = z.output<typeof day>;
 
-export const overviewRoutes = routes({
+export const overviewRoutes = defineRoutes({
   "GET /api/v1/overview": {
+    summary: {
+      en: "What the last days came to, oldest first, today last; days are the place's own",
+      fr: "Ce que les derniers jours ont donné, le plus ancien d'abord, aujourd'hui en dernier ; les jours sont ceux du lieu",
+    },
+    subject: "books",
     who: "operator",
-    summary: "What the last days came to, oldest first, today last; days are the place's own",
+    permission: "reports.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({ days: count(92).default(30) }),
     answer: z.object({ zone: z.string(), days: z.array(day) }),
   },

@@ -5,11 +5,8 @@ import { type ContractName, namePattern } from "../../domain/ids.ts";
 import { differenceKinds, paymentModes, paymentStates } from "../../domain/payment.ts";
 import { paymentFindingKinds } from "../../domain/payment-finding.ts";
 import { refusedRow } from "./imports.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { amount, count, done, login, moneyOut, text, time, version } from "./shapes.ts";
-
-const operator = { who: "operator" as const };
-const person = { who: "person" as const };
 
 const contractName = z
   .string()
@@ -155,15 +152,31 @@ export type StatementComparison = z.output<typeof comparison>;
 const fieldTexts = z.record(z.string().max(64), z.string().trim().max(1_000));
 const mostAmounts = 8;
 
-export const paymentRoutes = routes({
+export const paymentRoutes = defineRoutes({
   "GET /api/v1/payment-contracts": {
-    ...operator,
-    summary: "Contracts with providers of payments, and the providers there are",
+    summary: {
+      en: "Contracts with providers of payments, and the providers there are",
+      fr: "Les contrats avec des prestataires de paiement, et les prestataires connus",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ contracts: z.array(contractView), providers: z.array(providerView) }),
   },
   "PUT /api/v1/payment-contracts/{contract}": {
-    ...operator,
-    summary: "Add or change a contract. A field that is not given stays as it is",
+    summary: {
+      en: "Add or change a contract. A field that is not given stays as it is",
+      fr: "Ajouter ou modifier un contrat. Un champ absent reste tel quel",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({
       provider: z.string().max(64).exactOptional(),
@@ -178,21 +191,41 @@ export const paymentRoutes = routes({
     answer: contractView,
   },
   "DELETE /api/v1/payment-contracts/{contract}": {
-    ...operator,
-    summary: "Remove a contract",
+    summary: { en: "Remove a contract", fr: "Supprimer un contrat" },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: done,
   },
   "POST /api/v1/payment-contracts/{contract}/trial": {
-    ...operator,
-    summary: "Try a contract without paying: order a page, read it back, end it, and say what stays unproven",
+    summary: {
+      en: "Try a contract without paying: order a page, read it back, end it, and say what stays unproven",
+      fr: "Essayer un contrat sans payer : créer une page, la relire, la fermer, et dire ce qui reste à vérifier",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: trialView,
   },
   "GET /api/v1/payments": {
-    ...operator,
-    summary:
-      "Payments on the web, newest first: credited ones for as long as the ledger is kept, others for some weeks",
+    summary: {
+      en: "Payments on the web, newest first: credited ones for as long as the ledger is kept, others for some weeks",
+      fr: "Les paiements en ligne, les plus récents d'abord : ceux qui sont crédités sans limite de durée, les autres quelques semaines",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({
       state: z.enum(paymentStates).exactOptional(),
       /** Only the payment with this id: ours, or the provider's. */
@@ -204,20 +237,44 @@ export const paymentRoutes = routes({
     answer: z.object({ payments: z.array(paymentView), total: z.int(), next: z.string().exactOptional() }),
   },
   "GET /api/v1/payments/{payment}": {
-    ...operator,
-    summary: "One payment of any age, by our id or the provider's",
+    summary: {
+      en: "One payment of any age, by our id or the provider's",
+      fr: "Un paiement de toute date, par notre référence ou celle du prestataire",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: ofPayment,
     answer: paymentView,
   },
   "GET /api/v1/payment-findings": {
-    ...operator,
-    summary: "Reports of providers that could not be booked, oldest first",
+    summary: {
+      en: "Reports of providers that could not be booked, oldest first",
+      fr: "Les avis des prestataires qui n'ont pas pu être comptabilisés, les plus anciens d'abord",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({ limit: count(2_000).default(200) }),
     answer: z.object({ findings: z.array(findingView), total: z.int() }),
   },
   "POST /api/v1/payment-findings/{finding}/settlement": {
-    ...operator,
-    summary: "Settle a finding: credit its payment to `login`, or without one mark it as dealt with",
+    summary: {
+      en: "Settle a finding: credit its payment to `login`, or without one mark it as dealt with",
+      fr: "Traiter un paiement à vérifier : le créditer à `login`, ou sans `login` le marquer comme traité",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "large-amounts",
+    approval: "when-large",
+    repeat: "runs-again",
     params: z.object({ finding: z.string().regex(/^\w{1,64}\.[a-z]{1,32}$/) }),
     body: z.strictObject({
       login: login.exactOptional(),
@@ -228,29 +285,60 @@ export const paymentRoutes = routes({
     answer: z.object({ balance: moneyOut.exactOptional() }),
   },
   "POST /api/v1/payments/{payment}/question": {
-    ...operator,
-    summary: "Ask the provider again what became of a payment",
+    summary: {
+      en: "Ask the provider again what became of a payment",
+      fr: "Redemander au prestataire ce qu'est devenu un paiement",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: ofPayment,
     answer: paymentView,
   },
   "POST /api/v1/payments/{payment}/reversal": {
-    ...operator,
-    summary:
-      "Take back credit that the provider took back: what is spent already is owed. `total`: of this payment in all",
+    summary: {
+      en: "Take back credit that the provider took back: what is spent already is owed. `total`: of this payment in all",
+      fr: "Reprendre le crédit que le prestataire a repris : ce qui est déjà dépensé reste dû. `total` : de ce paiement, en tout",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: ofPayment,
     body: z.strictObject({ total: amount, reason: text }),
     answer: z.object({ balance: moneyOut }),
   },
   "POST /api/v1/payment-contracts/{contract}/statement": {
-    ...operator,
-    summary: "Compare a provider's statement with the payments here. The body is the file, CSV or XLSX",
+    summary: {
+      en: "Compare a provider's statement with the payments here. The body is the file, CSV or XLSX",
+      fr: "Comparer le relevé d'un prestataire aux paiements d'ici. Le corps est le fichier, CSV ou XLSX",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     document: ["text/csv", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"],
     answer: comparison,
   },
   "GET /api/v1/me/payments": {
-    ...person,
-    summary: "How I can pay on the web, and what I paid lately",
+    summary: {
+      en: "How I can pay on the web, and what I paid lately",
+      fr: "Comment je peux payer en ligne, et ce que j'ai payé récemment",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({
       ways: z.array(
         z.object({
@@ -270,14 +358,30 @@ export const paymentRoutes = routes({
     }),
   },
   "POST /api/v1/me/payments": {
-    ...person,
-    summary: "Begin a payment on the web: `page` is where I pay",
+    summary: {
+      en: "Begin a payment on the web: `page` is where I pay",
+      fr: "Commencer un paiement en ligne : `page` est l'adresse où payer",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ contract: contractName, amount }),
     answer: z.object({ payment: z.string(), page: z.string() }),
   },
   "POST /api/v1/me/payments/return": {
-    ...person,
-    summary: "I am back from the provider's page: it is asked at once, and every three seconds for a minute",
+    summary: {
+      en: "I am back from the provider's page: it is asked at once, and every three seconds for a minute",
+      fr: "Je reviens de la page du prestataire : il est interrogé aussitôt, puis toutes les trois secondes pendant une minute",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: done,
   },
 });

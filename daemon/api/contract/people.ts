@@ -2,10 +2,8 @@
 import { z } from "zod";
 import { permissions } from "../../domain/permissions.ts";
 import { creditParts } from "./grants.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { digits, done, email, moneyOut, time, typedLogin } from "./shapes.ts";
-
-const person = { who: "person" as const };
 
 export const sessionView = z
   .object({
@@ -35,10 +33,18 @@ const password = z.string().min(8).max(256);
 /** Code of an app, or a recovery code. */
 export const factorCode = z.string().trim().max(40);
 
-export const sessionRoutes = routes({
+export const sessionRoutes = defineRoutes({
   "POST /api/v1/session": {
+    summary: {
+      en: "Sign in. Sets a cookie no script can read",
+      fr: "Se connecter. Pose un cookie qu'aucun script ne peut lire",
+    },
+    subject: "session",
     who: "anyone",
-    summary: "Sign in. Sets a cookie no script can read",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({
       login: typedLogin,
       password: z.string().min(1).max(256),
@@ -47,27 +53,62 @@ export const sessionRoutes = routes({
     answer: sessionView,
   },
   "POST /api/v1/session/entry": {
+    summary: {
+      en: "Sign in after a sign-in service has sent the browser back",
+      fr: "Se connecter après le retour d'un service de connexion",
+    },
+    subject: "session",
     who: "anyone",
-    summary: "Sign in after a sign-in service has sent the browser back",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     /** `proof`: was behind the # of the address to which the browser was sent back. */
     body: z.strictObject({ proof: z.string().min(1).max(100), code: factorCode.exactOptional() }),
     answer: sessionView,
   },
   "POST /api/v1/session/proof": {
-    ...person,
-    summary: "Prove again that it is me, by my password or a code of my app: large amounts ask for it",
+    summary: {
+      en: "Prove again that it is me, by my password or a code of my app: large amounts ask for it",
+      fr: "Prouver encore que c'est moi, par mon mot de passe ou un code de mon application : les gros montants le demandent",
+    },
+    subject: "session",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ secret: z.string().min(1).max(256) }),
     answer: done,
   },
   "GET /api/v1/session/services": {
+    summary: { en: "Services at which people can sign in", fr: "Les services où l'on peut se connecter" },
+    subject: "session",
     who: "anyone",
-    summary: "Services at which people can sign in",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ services: z.array(z.object({ name: z.string(), title: z.string() })) }),
   },
-  "GET /api/v1/session": { ...person, summary: "Who is signed in", answer: sessionView },
+  "GET /api/v1/session": {
+    summary: { en: "Who is signed in", fr: "Qui est connecté" },
+    subject: "session",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: sessionView,
+  },
   "DELETE /api/v1/session": {
-    ...person,
-    summary: "Sign out",
+    summary: { en: "Sign out", fr: "Se déconnecter" },
+    subject: "session",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     /** `next`: page that ends the session at the sign-in service, too. */
     answer: done.extend({ next: z.string().exactOptional() }),
   },
@@ -130,11 +171,25 @@ export const myPrinterView = z
   .meta({ id: "MyPrinter" });
 export type MyPrinterView = z.output<typeof myPrinterView>;
 
-export const myRoutes = routes({
-  "GET /api/v1/me": { ...person, summary: "My account", answer: meView },
+export const myRoutes = defineRoutes({
+  "GET /api/v1/me": {
+    summary: { en: "My account", fr: "Mon compte" },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: meView,
+  },
   "PATCH /api/v1/me": {
-    ...person,
-    summary: "Change what is mine to change",
+    summary: { en: "Change what is mine to change", fr: "Changer ce qui m'appartient de changer" },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({
       release: z.enum(["default", "manual", "automatic"]).exactOptional(),
       titlesHidden: z.boolean().exactOptional(),
@@ -145,36 +200,78 @@ export const myRoutes = routes({
     answer: meView,
   },
   "PUT /api/v1/me/password": {
-    ...person,
-    summary: "Change my password; every other browser is signed out",
+    summary: {
+      en: "Change my password; every other browser is signed out",
+      fr: "Changer mon mot de passe ; tout autre navigateur est déconnecté",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ before: z.string().min(1).max(256), password }),
     answer: done,
   },
   "POST /api/v1/me/code": {
-    ...person,
-    summary: "A new code to type instead of a card, drawn by the box and told this once; the one before ends",
+    summary: {
+      en: "A new code to type instead of a card, drawn by the box and told this once; the one before ends",
+      fr: "Un nouveau code à taper à la place d'une carte, tiré par le boîtier et dit cette seule fois ; l'ancien prend fin",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ code: z.string() }),
   },
   "PUT /api/v1/me/pin": {
-    ...person,
-    summary: "Set the PIN that is asked for after my card or code",
+    summary: {
+      en: "Set the PIN that is asked for after my card or code",
+      fr: "Choisir le PIN demandé après ma carte ou mon code",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ pin: digits }),
     answer: meView,
   },
   "GET /api/v1/me/browsers": {
-    ...person,
-    summary: "Where I am signed in",
+    summary: { en: "Where I am signed in", fr: "Où je suis connecté" },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ browsers: z.array(browserView) }),
   },
   "DELETE /api/v1/me/browsers/{browser}": {
-    ...person,
-    summary: "Sign out a browser of mine",
+    summary: { en: "Sign out a browser of mine", fr: "Déconnecter un navigateur à moi" },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: z.object({ browser: z.string().min(8).max(128) }),
     answer: done,
   },
   "GET /api/v1/me/printers": {
-    ...person,
-    summary: "Printers my jobs can come out of",
+    summary: {
+      en: "Printers my jobs can come out of",
+      fr: "Les imprimantes d'où mes impressions peuvent sortir",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({
       printers: z.array(myPrinterView),
       queues: z.array(z.object({ name: z.string(), uri: z.string(), default: z.boolean() })),

@@ -1,8 +1,6 @@
 // The site of a box: its language, its currency, its time zone.
 import { z } from "zod";
-import { routes } from "./route.ts";
-
-const operator = { who: "operator" as const };
+import { defineRoutes } from "./route.ts";
 
 const placeView = z
   .object({
@@ -15,16 +13,31 @@ const placeView = z
   .meta({ id: "Place" });
 export type LocaleView = z.output<typeof placeView>;
 
-export const placeRoutes = routes({
+export const placeRoutes = defineRoutes({
   "GET /api/v1/place": {
-    ...operator,
-    summary: "Language, currency and time zone of the place",
+    summary: {
+      en: "Language, currency and time zone of the place",
+      fr: "La langue, la monnaie et le fuseau horaire du lieu",
+    },
+    subject: "settings",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: placeView,
   },
   "PUT /api/v1/place": {
-    ...operator,
-    summary:
-      "Change them. `restarts`: the box starts again with it. The currency is fixed once money has moved",
+    summary: {
+      en: "Change them. `restarts`: the box starts again with it. The currency is fixed once money has moved",
+      fr: "Les changer. `restarts` : le boîtier redémarre avec cela. La monnaie est fixée dès que de l'argent a bougé",
+    },
+    subject: "settings",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({
       language: z.enum(["fr", "en"]),
       currency: z.string().regex(/^[A-Z]{3}$/),

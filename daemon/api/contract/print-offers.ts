@@ -2,22 +2,33 @@
 import { z } from "zod";
 import type { JobId } from "../../domain/ids.ts";
 import { mostCopies } from "../../domain/document.ts";
-import { routes } from "./route.ts";
+import { note, defineRoutes } from "./route.ts";
 import { moneyOut, text } from "./shapes.ts";
 
-const operator = { who: "operator" as const };
 const job = z.object({ job: z.uuid().transform((id) => id as JobId) });
 const state = z.object({
   state: z
     .enum(["waiting", "taken", "declined"])
-    .describe("taken: it prints, or printed, at the other printer"),
+    .meta(
+      note(
+        "taken: it prints, or printed, at the other printer",
+        "taken : elle s'imprime, ou s'est imprimée, à l'autre imprimante",
+      ),
+    ),
 });
 
-export const printOfferRoutes = routes({
+export const printOfferRoutes = defineRoutes({
   "POST /api/v1/print-offers": {
-    ...operator,
-    summary:
-      "Offer the owner of a document (the body) a cheaper printer than the counted one: another of a queue that waits for cards. Without `job` there is no offer",
+    summary: {
+      en: "Offer the owner of a document (the body) a cheaper printer than the counted one: another of a queue that waits for cards. Without `job` there is no offer",
+      fr: "Proposer au propriétaire d'un document (le corps) une imprimante moins chère que celle qui est comptée : une autre d'une file qui attend les cartes. Sans `job`, il n'y a pas d'offre",
+    },
+    subject: "queues",
+    who: "operator",
+    permission: "prints.count",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({
       server: text,
       printer: text,
@@ -29,7 +40,12 @@ export const printOfferRoutes = routes({
         .string()
         .max(4000)
         .default("")
-        .describe("options of the job, as CUPS hands them to a backend"),
+        .meta(
+          note(
+            "options of the job, as CUPS hands them to a backend",
+            "options de l'impression, telles que CUPS les passe à un backend",
+          ),
+        ),
     }),
     answer: z.object({
       job: z.string().exactOptional(),
@@ -39,14 +55,27 @@ export const printOfferRoutes = routes({
     document: ["application/octet-stream"],
   },
   "GET /api/v1/print-offers/{job}": {
-    ...operator,
-    summary: "What became of an offer",
+    summary: { en: "What became of an offer", fr: "Ce qu'est devenue une offre" },
+    subject: "queues",
+    who: "operator",
+    permission: "prints.count",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: job,
     answer: state,
   },
   "DELETE /api/v1/print-offers/{job}": {
-    ...operator,
-    summary: "Take an offer back, unless it is taken: the computer prints the document itself",
+    summary: {
+      en: "Take an offer back, unless it is taken: the computer prints the document itself",
+      fr: "Retirer une offre, sauf si elle est acceptée : l'ordinateur imprime le document lui-même",
+    },
+    subject: "queues",
+    who: "operator",
+    permission: "prints.count",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: job,
     answer: state,
   },

@@ -1,9 +1,8 @@
 // Routes of messages on a person's devices while no page is open (web push).
 import { z } from "zod";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { done } from "./shapes.ts";
 
-const person = { who: "person" as const };
 const endpoint = z.url().max(1_000);
 const secret = (most: number) =>
   z
@@ -11,21 +10,42 @@ const secret = (most: number) =>
     .regex(/^[A-Za-z0-9_-]+$/)
     .max(most);
 
-export const pushRoutes = routes({
+export const pushRoutes = defineRoutes({
   "GET /api/v1/me/push": {
-    ...person,
-    summary: "The key that a browser asks for, and the addresses of those that get my messages",
+    summary: {
+      en: "The key that a browser asks for, and the addresses of those that get my messages",
+      fr: "La clé que demande un navigateur, et les adresses de ceux qui reçoivent mes messages",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ key: z.string(), endpoints: z.array(z.string()) }),
   },
   "PUT /api/v1/me/push": {
-    ...person,
-    summary: "Show my messages in this browser, too, while no page is open",
+    summary: {
+      en: "Show my messages in this browser, too, while no page is open",
+      fr: "Afficher aussi mes messages dans ce navigateur, sans page ouverte",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ endpoint, key: secret(100), auth: secret(50) }),
     answer: done,
   },
   "DELETE /api/v1/me/push": {
-    ...person,
-    summary: "Show them there no more",
+    summary: { en: "Show them there no more", fr: "Ne plus les y afficher" },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({ endpoint }),
     answer: done,
   },

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import type { RowId } from "../../domain/ids.ts";
 import { explained } from "./my-history.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { moneyOut, time } from "./shapes.ts";
 
 const vat = {
@@ -44,10 +44,18 @@ export type ReceiptView = z.output<typeof receiptView>;
 const vatMonth = z.object({ month: z.string(), receipts: z.int(), ...vat }).meta({ id: "VatOfAMonth" });
 export type VatMonthView = z.output<typeof vatMonth>;
 
-export const receiptRoutes = routes({
+export const receiptRoutes = defineRoutes({
   "GET /api/v1/me/receipt": {
+    summary: {
+      en: "The receipt of a charge or a top-up of mine. `of`: its id in my statement",
+      fr: "Le reçu d'un débit ou d'un recrédit à moi. `of` : son identifiant dans mon relevé",
+    },
+    subject: "me",
     who: "person",
-    summary: "The receipt of a charge or a top-up of mine. `of`: its id in my statement",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({
       of: z
         .string()
@@ -57,8 +65,16 @@ export const receiptRoutes = routes({
     answer: receiptView,
   },
   "GET /api/v1/ledger/vat": {
+    summary: {
+      en: "The VAT of a year, by month and rate: the sum of its receipts",
+      fr: "La TVA d'une année, par mois et par taux : la somme de ses reçus",
+    },
+    subject: "books",
     who: "operator",
-    summary: "The VAT of a year, by month and rate: the sum of its receipts",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject({ year: z.coerce.number().int().min(2000).max(9998) }),
     answer: z.object({ months: z.array(vatMonth) }),
   },

@@ -2,10 +2,9 @@
 import { z } from "zod";
 import { reportFormats, reportNames } from "../../domain/report.ts";
 import { reportQuery } from "./reports.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { time } from "./shapes.ts";
 
-const operator = { who: "operator" as const };
 const params = z.object({ file: z.string().max(100) });
 
 const reportFileView = z
@@ -23,15 +22,31 @@ const reportFileView = z
   .meta({ id: "ReportFile" });
 export type ReportFileView = z.output<typeof reportFileView>;
 
-export const reportFileRoutes = routes({
+export const reportFileRoutes = defineRoutes({
   "GET /api/v1/report-files": {
-    ...operator,
-    summary: "Files of reports that I asked for, newest first; each is kept for a day",
+    summary: {
+      en: "Files of reports that I asked for, newest first; each is kept for a day",
+      fr: "Les fichiers de rapports que j'ai demandés, le dernier d'abord ; chacun est gardé un jour",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "reports.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ files: z.array(reportFileView) }),
   },
   "POST /api/v1/report-files": {
-    ...operator,
-    summary: "Make the file of a report in the background",
+    summary: {
+      en: "Make the file of a report in the background",
+      fr: "Préparer le fichier d'un rapport en arrière-plan",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "reports.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({
       report: z.enum(reportNames),
       as: z.enum(reportFormats),
@@ -40,8 +55,13 @@ export const reportFileRoutes = routes({
     answer: reportFileView,
   },
   "GET /api/v1/report-files/{file}": {
-    ...operator,
-    summary: "One of these files",
+    summary: { en: "One of these files", fr: "Un de ces fichiers" },
+    subject: "books",
+    who: "operator",
+    permission: "reports.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: z.any(),
     file: true,

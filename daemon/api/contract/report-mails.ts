@@ -2,10 +2,9 @@
 import { z } from "zod";
 import { mailedReports, reportFormats } from "../../domain/report.ts";
 import { mailedRoles, mailSpans } from "../../domain/report-mail.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { done } from "./shapes.ts";
 
-const operator = { who: "operator" as const };
 const params = z.object({ mail: z.string().max(100) });
 /** An address, or a role: everybody who has it. */
 const recipient = z.union([z.email().max(254), z.enum(mailedRoles)]);
@@ -28,27 +27,56 @@ const reportMail = z
   .meta({ id: "ReportMail" });
 export type ReportMailView = z.output<typeof reportMail>;
 
-export const reportMailRoutes = routes({
+export const reportMailRoutes = defineRoutes({
   "GET /api/v1/report-mails": {
-    ...operator,
-    summary: "Reports that go out by mail. `ready`: a mail server is set up",
+    summary: {
+      en: "Reports that go out by mail. `ready`: a mail server is set up",
+      fr: "Les rapports qui partent par e-mail",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ ready: z.boolean(), mails: z.array(reportMail) }),
   },
   "POST /api/v1/report-mails": {
-    ...operator,
-    summary: "Mail a report each day, week or month from now on",
+    summary: {
+      en: "Mail a report each day, week or month from now on",
+      fr: "Envoyer désormais un rapport chaque jour, semaine ou mois",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ ...fields, heads: z.boolean().exactOptional() }),
     answer: reportMail,
   },
   "DELETE /api/v1/report-mails/{mail}": {
-    ...operator,
-    summary: "Mail this report no more",
+    summary: { en: "Mail this report no more", fr: "Ne plus envoyer ce rapport" },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: done,
   },
   "POST /api/v1/report-mails/{mail}/send": {
-    ...operator,
-    summary: "Mail the report of the last period now",
+    summary: {
+      en: "Mail the report of the last period now",
+      fr: "Envoyer maintenant le rapport de la dernière période",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: z.object({ mails: z.int() }),
   },

@@ -1,13 +1,13 @@
 // Reports: the pages and money of a period, by department, user, printer, activity, group or kind.
 import { z } from "zod";
+import type { Permission } from "../../domain/permissions.ts";
+import { deviceReports, reportFormats, reportKeys, reportNames } from "../../domain/report.ts";
+import { defineRoutes, type PathParams } from "./route.ts";
 import { alertCauses } from "../../domain/alert.ts";
-import { reportFormats, reportKeys, reportNames } from "../../domain/report.ts";
 import { savedBys } from "../../domain/saving.ts";
-import { routes } from "./route.ts";
 
 export type { ReportKey, ReportName } from "../../domain/report.ts";
 
-const operator = { who: "operator" as const };
 const params = z.object({ report: z.enum(reportNames) });
 const name = z.string().max(200);
 export const reportQuery = {
@@ -76,17 +76,31 @@ export const reportView = z
   .meta({ id: "Report" });
 export type ReportView = z.output<typeof reportView>;
 
-export const reportRoutes = routes({
+/** Reports about printers and boxes hold no personal data, and have a permission of their own. */
+const permissionOfReport = ({ report }: PathParams): Permission =>
+  deviceReports.some((name) => name === report) ? "reports.devices" : "reports.see";
+
+export const reportRoutes = defineRoutes({
   "GET /api/v1/reports/{report}": {
-    ...operator,
-    summary: "A report of a period",
+    summary: { en: "A report of a period", fr: "Un rapport sur une période" },
+    subject: "books",
+    who: "operator",
+    permission: permissionOfReport,
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     query: z.strictObject(reportQuery),
     answer: reportView,
   },
   "GET /api/v1/reports/{report}/file": {
-    ...operator,
-    summary: "The same as a file: CSV, XLSX or PDF",
+    summary: { en: "The same as a file: CSV, XLSX or PDF", fr: "Le même en fichier : CSV, XLSX ou PDF" },
+    subject: "books",
+    who: "operator",
+    permission: permissionOfReport,
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     query: z.strictObject({ ...reportQuery, as: z.enum(reportFormats) }),
     answer: z.any(),

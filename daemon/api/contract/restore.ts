@@ -1,9 +1,7 @@
 // Restores from the console: a backup is uploaded and verified, its contents and the losses are shown, and it is put in force.
 import { z } from "zod";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { moneyOut, text, time } from "./shapes.ts";
-
-const operator = { who: "operator" as const };
 
 const restoreView = z
   .object({
@@ -50,29 +48,56 @@ const restoreView = z
   .meta({ id: "Restore" });
 export type RestoreView = z.output<typeof restoreView>;
 
-export const restoreRoutes = routes({
+export const restoreRoutes = defineRoutes({
   "GET /api/v1/restore": {
-    ...operator,
-    summary: "The backup that was brought, and why the last restore failed, where it did",
+    summary: {
+      en: "The backup that was brought, and why the last restore failed, where it did",
+      fr: "La sauvegarde apportée, et pourquoi la dernière restauration a échoué, si elle a échoué",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ brought: restoreView.exactOptional(), failure: z.string().exactOptional() }),
   },
   "POST /api/v1/restore": {
-    ...operator,
-    summary:
-      "Bring a backup: the body is the file itself. It is verified whole beside the data, which is not touched",
+    summary: {
+      en: "Bring a backup: the body is the file itself. It is verified whole beside the data, which is not touched",
+      fr: "Apporter une sauvegarde : le corps est le fichier lui-même. Elle est vérifiée entière à côté des données, qui ne sont pas touchées",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: restoreView,
     document: ["application/octet-stream"],
     sealed: true,
   },
   "DELETE /api/v1/restore": {
-    ...operator,
-    summary: "Throw the backup that was brought away",
+    summary: { en: "Throw the backup that was brought away", fr: "Jeter la sauvegarde apportée" },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ done: z.literal(true) }),
   },
   "POST /api/v1/restore/start": {
-    ...operator,
-    summary:
-      "Put it in the place of everything: `name` is this box's, `password` the person's own. The box starts again with it",
+    summary: {
+      en: "Put it in the place of everything: `name` is this box's, `password` the person's own. The box starts again with it",
+      fr: "La mettre à la place de tout : `name` est le nom de ce boîtier, `password` le mot de passe de la personne. Le boîtier redémarre avec elle",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ id: text, name: text, password: z.string().max(1024).exactOptional() }),
     answer: z.object({ startedAt: time }),
   },

@@ -2,12 +2,8 @@
 import { z } from "zod";
 import { namePattern, type ScanId, type ScannerName } from "../../domain/ids.ts";
 import { cutReasons, scanProblems, scanSizes, scanTargets } from "../../domain/scan.ts";
-import { routes } from "./route.ts";
+import { note, defineRoutes } from "./route.ts";
 import { done, email, groupName, moneyOut, terminalName, time, typedLogin, version } from "./shapes.ts";
-
-const person = { who: "person" as const };
-const operator = { who: "operator" as const };
-const kiosk = { who: "kiosk" as const };
 
 const target = z.enum(scanTargets);
 
@@ -97,18 +93,43 @@ const kioskScanView = z
   .meta({ id: "KioskScan" });
 export type KioskScanView = z.output<typeof kioskScanView>;
 
-export const scanRoutes = routes({
-  "GET /api/v1/scanning": { ...operator, summary: "Scanners, and where scans go", answer: scanningView },
+export const scanRoutes = defineRoutes({
+  "GET /api/v1/scanning": {
+    summary: { en: "Scanners, and where scans go", fr: "Les scanners, et où vont les numérisations" },
+    subject: "terminals",
+    who: "operator",
+    permission: "printers.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: scanningView,
+  },
   "PUT /api/v1/scanning": {
-    ...operator,
-    summary:
-      "Set where scans go, for everybody and for groups, and the account for folders. What is not given stays as it is",
+    summary: {
+      en: "Set where scans go, for everybody and for groups, and the account for folders. What is not given stays as it is",
+      fr: "Fixer où vont les numérisations, pour tous et pour des groupes, et le compte des dossiers. Ce qui n'est pas donné reste",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({
       to: target.exactOptional(),
       groups: z.record(groupName, target).exactOptional(),
       folder: z
         .strictObject({
-          path: z.string().trim().max(400).meta({ description: "//server/share/{login}; empty: no folders" }),
+          path: z
+            .string()
+            .trim()
+            .max(400)
+            .meta(
+              note(
+                "//server/share/{login}; empty: no folders",
+                "//serveur/partage/{login} ; vide : aucun dossier",
+              ),
+            ),
           user: z
             .string()
             .trim()
@@ -124,48 +145,107 @@ export const scanRoutes = routes({
     answer: scanningView,
   },
   "PUT /api/v1/scanning/scanners/{scanner}": {
-    ...operator,
-    summary: "Add or change a scanner. What is not given stays as it is, an empty text takes it away",
+    summary: {
+      en: "Add or change a scanner. What is not given stays as it is, an empty text takes it away",
+      fr: "Ajouter ou modifier un scanner. Ce qui n'est pas donné reste, un texte vide le retire",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: scannerParams,
     body: z.strictObject({
       title: word,
-      address: word.meta({ description: "name or address from which it sends" }),
+      address: word.meta(note("name or address from which it sends", "nom ou adresse d'où il envoie")),
       terminal: z.union([z.literal(""), terminalName]).exactOptional(),
       escl: z.union([z.literal(""), z.url({ protocol: /^https?$/ }).max(253)]).exactOptional(),
       mail: email.exactOptional(),
-      password: z.string().max(200).exactOptional().meta({ description: "with which it signs in by FTP" }),
+      password: z
+        .string()
+        .max(200)
+        .exactOptional()
+        .meta(note("with which it signs in by FTP", "avec lequel il se connecte par FTP")),
       ifax: z.boolean().exactOptional(),
     }),
     answer: scannerView,
   },
   "DELETE /api/v1/scanning/scanners/{scanner}": {
-    ...operator,
-    summary: "Remove a scanner",
+    summary: { en: "Remove a scanner", fr: "Retirer un scanner" },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: scannerParams,
     answer: done,
   },
   "POST /api/v1/scanning/trial": {
-    ...operator,
-    summary: "Write a small file into a person's folder, as a scan would be",
+    summary: {
+      en: "Write a small file into a person's folder, as a scan would be",
+      fr: "Écrire un petit fichier dans le dossier d'une personne, comme le serait une numérisation",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ login: typedLogin }),
     answer: z.object({ name: z.string() }),
   },
   "GET /api/v1/scans": {
-    ...operator,
-    summary: "Scans on this box, newest first, without their documents",
+    summary: {
+      en: "Scans on this box, newest first, without their documents",
+      fr: "Les numérisations de ce boîtier, les plus récentes d'abord, sans leurs documents",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "jobs.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ scans: z.array(scanView.extend({ login: z.string().exactOptional() })) }),
   },
   "PUT /api/v1/scans/{scan}/owner": {
-    ...operator,
-    summary: "Give a scan that nobody has claimed to a person",
+    summary: {
+      en: "Give a scan that nobody has claimed to a person",
+      fr: "Attribuer à une personne une numérisation que personne n'a réclamée",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({ login: typedLogin }),
     answer: scanView,
   },
-  "DELETE /api/v1/scans/{scan}": { ...operator, summary: "Delete a scan", params, answer: done },
+  "DELETE /api/v1/scans/{scan}": {
+    summary: { en: "Delete a scan", fr: "Supprimer une numérisation" },
+    subject: "terminals",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: done,
+  },
   "GET /api/v1/me/scans": {
-    ...person,
-    summary: "My scans, newest first, and scans of nobody that may be mine",
+    summary: {
+      en: "My scans, newest first, and scans of nobody that may be mine",
+      fr: "Mes numérisations, les plus récentes d'abord, et celles de personne qui peuvent être les miennes",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({
       scans: z.array(scanView),
       unclaimed: z.array(scanView),
@@ -175,46 +255,98 @@ export const scanRoutes = routes({
     }),
   },
   "GET /api/v1/me/scans/{scan}/document": {
-    ...person,
-    summary: "Download a scan of mine",
+    summary: { en: "Download a scan of mine", fr: "Télécharger une de mes numérisations" },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     file: true,
     answer: z.unknown(),
   },
   "PUT /api/v1/me/scans/{scan}": {
-    ...person,
-    summary: "Send a scan of mine to my mail address or my folder, or once more",
+    summary: {
+      en: "Send a scan of mine to my mail address or my folder, or once more",
+      fr: "Envoyer une de mes numérisations à mon adresse e-mail ou dans mon dossier, ou l'envoyer à nouveau",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({ to: target }),
     answer: scanView,
   },
   "POST /api/v1/me/scans/{scan}/claim": {
-    ...person,
-    summary: "Say that a scan of nobody is mine",
+    summary: {
+      en: "Say that a scan of nobody is mine",
+      fr: "Dire qu'une numérisation de personne est la mienne",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: scanView,
   },
   "DELETE /api/v1/me/scans/{scan}": {
-    ...person,
-    summary: "Delete a scan of mine. It can be had back for ten seconds",
+    summary: {
+      en: "Delete a scan of mine. It can be had back for ten seconds",
+      fr: "Supprimer une de mes numérisations. Elle peut être reprise pendant dix secondes",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: done,
   },
   "POST /api/v1/me/scans/{scan}/keep": {
-    ...person,
-    summary: "Have back a scan that I just deleted",
+    summary: {
+      en: "Have back a scan that I just deleted",
+      fr: "Reprendre une numérisation que je viens de supprimer",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: scanView,
   },
   "GET /api/v1/kiosk/scan": {
-    ...kiosk,
-    summary:
-      "Scanners beside this screen, destinations of the person who is signed in, and how their scan goes on",
+    summary: {
+      en: "Scanners beside this screen, destinations of the person who is signed in, and how their scan goes on",
+      fr: "Les scanners à côté de cet écran, les destinations de la personne connectée, et où en est sa numérisation",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: kioskScanView,
   },
   "POST /api/v1/kiosk/scan": {
-    ...kiosk,
-    summary: "Scan what lies in the feeder, else on the glass, for the person who is signed in",
+    summary: {
+      en: "Scan what lies in the feeder, else on the glass, for the person who is signed in",
+      fr: "Numériser ce qui est dans le chargeur, sinon sur la vitre, pour la personne connectée",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({
       scanner: scannerParams.shape.scanner,
       color: z.enum(["color", "grey"]),
@@ -226,14 +358,30 @@ export const scanRoutes = routes({
     answer: kioskScanView,
   },
   "PUT /api/v1/kiosk/scan": {
-    ...kiosk,
-    summary: "Send or discard the scan that is ready. Without an answer it is sent when the person leaves",
+    summary: {
+      en: "Send or discard the scan that is ready. Without an answer it is sent when the person leaves",
+      fr: "Envoyer ou supprimer la numérisation qui est prête. Sans réponse, elle est envoyée au départ de la personne",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({ act: z.enum(["send", "discard"]) }),
     answer: kioskScanView,
   },
   "DELETE /api/v1/kiosk/scan": {
-    ...kiosk,
-    summary: "Stop the scan. Pages that came already are kept",
+    summary: {
+      en: "Stop the scan. Pages that came already are kept",
+      fr: "Arrêter la numérisation. Les pages déjà arrivées sont gardées",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: done,
   },
 });

@@ -1,6 +1,6 @@
 // Settings of the box, as data: a form is made of them, a script reads and writes them the same way.
 import { z } from "zod";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { time } from "./shapes.ts";
 
 /** A list of a hundred terminals, written out. */
@@ -50,16 +50,31 @@ const settingsView = z
   .meta({ id: "Settings" });
 export type SettingsView = z.output<typeof settingsView>;
 
-export const settingsRoutes = routes({
+export const settingsRoutes = defineRoutes({
   "GET /api/v1/settings": {
+    summary: {
+      en: "Every setting: what it does, must be and is, and where that comes from",
+      fr: "Tous les réglages : ce que fait chacun, ce qu'il doit être, ce qu'il est, et d'où cela vient",
+    },
+    subject: "settings",
     who: "operator",
-    summary: "Every setting: what it does, must be and is, and where that comes from",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: settingsView,
   },
   "PATCH /api/v1/settings": {
+    summary: {
+      en: "Change settings, all of them or none; null is the default. What a file or the command line fixes is refused",
+      fr: "Changer des réglages, tous ou aucun ; null rend la valeur d'origine. Ce qu'un fichier ou la ligne de commande fixe est refusé",
+    },
+    subject: "settings",
     who: "operator",
-    summary:
-      "Change settings, all of them or none; null is the default. What a file or the command line fixes is refused",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     body: z.strictObject({
       /** The revision that was looked at: a setting that was changed since then is refused. */
       since: z.int().min(0).exactOptional(),
@@ -68,8 +83,16 @@ export const settingsRoutes = routes({
     answer: settingsView,
   },
   "POST /api/v1/box/restart": {
+    summary: {
+      en: "Stop the box and start it again, a moment after this answer",
+      fr: "Arrêter le boîtier et le redémarrer, un instant après cette réponse",
+    },
+    subject: "box",
     who: "operator",
-    summary: "Stop the box and start it again, a moment after this answer",
+    permission: "box.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ startedAt: time }),
   },
 });

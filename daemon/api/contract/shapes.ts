@@ -11,6 +11,7 @@ import {
 } from "../../domain/ids.ts";
 import { loginOf, longestLogin, longestName } from "../../domain/login.ts";
 import { type Money, money } from "../../domain/money.ts";
+import { note } from "./route.ts";
 
 /** Longer than any real name or reason, short enough for one line of a report. */
 export const longestText = 200;
@@ -28,10 +29,12 @@ export const amount = z
   .min(-1e13)
   .max(1e13)
   .transform((value): Money => money(value))
-  .meta({ description: "ten-thousandths of the currency unit" });
+  .meta(note("ten-thousandths of the currency unit", "dix-millièmes de l'unité monétaire"));
 
 /** An amount in an answer. */
-export const moneyOut = z.int().meta({ description: "ten-thousandths of the currency unit" });
+export const moneyOut = z
+  .int()
+  .meta(note("ten-thousandths of the currency unit", "dix-millièmes de l'unité monétaire"));
 
 const name = z.string().regex(namePattern);
 export const printerName = name.transform((value) => value as PrinterName);

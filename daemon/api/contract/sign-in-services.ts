@@ -2,10 +2,9 @@
 import { z } from "zod";
 import { namePattern, type ProviderName } from "../../domain/ids.ts";
 import { matchedFields, providerKinds } from "../../domain/identity-provider.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { done, longText, version } from "./shapes.ts";
 
-const operator = { who: "operator" as const };
 const params = z.object({
   service: z
     .string()
@@ -57,15 +56,28 @@ export const signInTrialView = z
   })
   .meta({ id: "SignInTrial" });
 
-export const signInServiceRoutes = routes({
+export const signInServiceRoutes = defineRoutes({
   "GET /api/v1/sign-in-services": {
-    ...operator,
-    summary: "Services where people sign in",
+    summary: { en: "Services where people sign in", fr: "Les services où l'on se connecte" },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ services: z.array(signInServiceView) }),
   },
   "PUT /api/v1/sign-in-services/{service}": {
-    ...operator,
-    summary: "Add or change a sign-in service. A field that is not given stays as it is",
+    summary: {
+      en: "Add or change a sign-in service. A field that is not given stays as it is",
+      fr: "Ajouter ou modifier un service de connexion. Un champ qui n'est pas donné reste comme il est",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     body: z.strictObject({
       kind: z.enum(providerKinds).exactOptional(),
@@ -79,14 +91,27 @@ export const signInServiceRoutes = routes({
     answer: signInServiceView,
   },
   "DELETE /api/v1/sign-in-services/{service}": {
-    ...operator,
-    summary: "Remove a sign-in service",
+    summary: { en: "Remove a sign-in service", fr: "Supprimer un service de connexion" },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: done,
   },
   "GET /api/v1/sign-in-services/{service}/trial": {
-    ...operator,
-    summary: "Answer of the service to the trial that this browser has just made",
+    summary: {
+      en: "Answer of the service to the trial that this browser has just made",
+      fr: "La réponse du service à l'essai que ce navigateur vient de faire",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: signInTrialView,
   },

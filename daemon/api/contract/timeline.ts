@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { copierServices } from "../../domain/copier.ts";
 import { timelineStates } from "../../domain/ledger.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { count, moneyOut, printerName, time, typedLogin } from "./shapes.ts";
 
 const state = z.enum(timelineStates);
@@ -41,11 +41,18 @@ const timelineEntry = z
   .meta({ id: "TimelineEntry" });
 export type TimelineEntry = z.output<typeof timelineEntry>;
 
-export const timelineRoutes = routes({
+export const timelineRoutes = defineRoutes({
   "GET /api/v1/users/{login}/timeline": {
+    summary: {
+      en: "What happened to a person's documents and credit, newest first, each with its reason and what mends it",
+      fr: "Ce qui est arrivé aux documents et au crédit d'une personne, le plus récent d'abord, avec la raison et ce qui y remédie",
+    },
+    subject: "people",
     who: "operator",
-    summary:
-      "What happened to a person's documents and credit, newest first, each with its reason and what mends it",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params: z.object({ login: typedLogin }),
     query: z.strictObject({
       from: whole.exactOptional(),

@@ -2,10 +2,8 @@
 import { z } from "zod";
 import { unitKinds } from "../../domain/unit.ts";
 import { listQuery, pageView } from "./lists.ts";
-import { type Route, routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { done, groupName, text, typedLogin, version } from "./shapes.ts";
-
-const operator = { who: "operator" as const };
 
 export const unitView = z
   .object({
@@ -58,32 +56,187 @@ const params = z.object({ name: text });
 const groupParams = z.object({ name: groupName });
 
 const list = {
-  ...operator,
   query: z.strictObject(listQuery(["name", "members"], "name")),
   answer: z.object({ units: z.array(unitView), ...pageView }),
-} satisfies Omit<Route, "summary">;
-const one = { ...operator, params, answer: ofOne } satisfies Omit<Route, "summary">;
-const set = { ...operator, params, body: change, answer: ofOne } satisfies Omit<Route, "summary">;
-const remove = { ...operator, params, answer: done } satisfies Omit<Route, "summary">;
+};
+const one = { params, answer: ofOne };
+const set = { params, body: change, answer: ofOne };
+const remove = { params, answer: done };
 
-export const unitRoutes = routes({
-  "GET /api/v1/groups": { ...list, summary: "Groups, with their number of members" },
-  "GET /api/v1/groups/{name}": { ...one, summary: "One group, and the prices of its members" },
-  "PUT /api/v1/groups/{name}": { ...set, params: groupParams, summary: "Add or change a group" },
-  "DELETE /api/v1/groups/{name}": { ...remove, summary: "Delete a group that has no members" },
+export const unitRoutes = defineRoutes({
+  "GET /api/v1/groups": {
+    summary: { en: "Groups, with their number of members", fr: "Les groupes, avec leur nombre de membres" },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...list,
+  },
+  "GET /api/v1/groups/{name}": {
+    summary: { en: "One group, and the prices of its members", fr: "Un groupe, et les prix de ses membres" },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...one,
+  },
+  "PUT /api/v1/groups/{name}": {
+    summary: { en: "Add or change a group", fr: "Ajouter ou modifier un groupe" },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...set,
+    params: groupParams,
+  },
+  "DELETE /api/v1/groups/{name}": {
+    summary: { en: "Delete a group that has no members", fr: "Supprimer un groupe sans membre" },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...remove,
+  },
 
-  "GET /api/v1/departments": { ...list, summary: "Departments, with their number of members" },
-  "GET /api/v1/departments/{name}": { ...one, summary: "One department" },
-  "PUT /api/v1/departments/{name}": { ...set, summary: "Add or change a department" },
-  "DELETE /api/v1/departments/{name}": { ...remove, summary: "Delete a department that has no members" },
+  "GET /api/v1/departments": {
+    summary: {
+      en: "Departments, with their number of members",
+      fr: "Les départements, avec leur nombre de membres",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...list,
+  },
+  "GET /api/v1/departments/{name}": {
+    summary: { en: "One department", fr: "Un département" },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...one,
+  },
+  "PUT /api/v1/departments/{name}": {
+    summary: { en: "Add or change a department", fr: "Ajouter ou modifier un département" },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...set,
+  },
+  "DELETE /api/v1/departments/{name}": {
+    summary: { en: "Delete a department that has no members", fr: "Supprimer un département sans membre" },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...remove,
+  },
 
-  "GET /api/v1/activities": { ...list, summary: "Activities, with the number of people who print for them" },
-  "GET /api/v1/activities/{name}": { ...one, summary: "One activity" },
-  "PUT /api/v1/activities/{name}": { ...set, params: groupParams, summary: "Add or change an activity" },
-  "DELETE /api/v1/activities/{name}": { ...remove, summary: "Delete an activity for which nobody prints" },
+  "GET /api/v1/activities": {
+    summary: {
+      en: "Activities, with the number of people who print for them",
+      fr: "Les activités, avec le nombre de personnes qui impriment pour elles",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...list,
+  },
+  "GET /api/v1/activities/{name}": {
+    summary: { en: "One activity", fr: "Une activité" },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...one,
+  },
+  "PUT /api/v1/activities/{name}": {
+    summary: { en: "Add or change an activity", fr: "Ajouter ou modifier une activité" },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...set,
+    params: groupParams,
+  },
+  "DELETE /api/v1/activities/{name}": {
+    summary: {
+      en: "Delete an activity for which nobody prints",
+      fr: "Supprimer une activité pour laquelle personne n'imprime",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...remove,
+  },
 
-  "GET /api/v1/sites": { ...list, summary: "Sites, with their number of people" },
-  "GET /api/v1/sites/{name}": { ...one, summary: "One site" },
-  "PUT /api/v1/sites/{name}": { ...set, body: siteChange, summary: "Add or change a site" },
-  "DELETE /api/v1/sites/{name}": { ...remove, summary: "Delete a site to which nobody belongs" },
+  "GET /api/v1/sites": {
+    summary: { en: "Sites, with their number of people", fr: "Les sites, avec leur nombre de personnes" },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...list,
+  },
+  "GET /api/v1/sites/{name}": {
+    summary: { en: "One site", fr: "Un site" },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...one,
+  },
+  "PUT /api/v1/sites/{name}": {
+    summary: { en: "Add or change a site", fr: "Ajouter ou modifier un site" },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...set,
+    body: siteChange,
+  },
+  "DELETE /api/v1/sites/{name}": {
+    summary: { en: "Delete a site to which nobody belongs", fr: "Supprimer un site sans personne" },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...remove,
+  },
 });

@@ -1,9 +1,7 @@
 // Updates of an appliance's whole system.
 import { z } from "zod";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { time } from "./shapes.ts";
-
-const operator = { who: "operator" as const };
 
 const release = z.object({ version: z.string(), built: time });
 
@@ -24,16 +22,31 @@ const updateView = z
   .meta({ id: "Update" });
 export type UpdateView = z.output<typeof updateView>;
 
-export const updateRoutes = routes({
+export const updateRoutes = defineRoutes({
   "GET /api/v1/update": {
-    ...operator,
-    summary: "The release of an appliance, and what came of its last update",
+    summary: {
+      en: "The release of an appliance, and what came of its last update",
+      fr: "La version d'un boîtier, et le résultat de sa dernière mise à jour",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: updateView,
   },
   "POST /api/v1/update": {
-    ...operator,
-    summary:
-      "Update an appliance: the body is the signed file. The box restarts within minutes, and goes back by itself where the new release does not work",
+    summary: {
+      en: "Update an appliance: the body is the signed file. The box restarts within minutes, and goes back by itself where the new release does not work",
+      fr: "Mettre un boîtier à jour : le corps est le fichier signé. Le boîtier redémarre en quelques minutes, et revient de lui-même à l'ancienne version si la nouvelle ne marche pas",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: release,
     document: ["application/octet-stream"],
   },

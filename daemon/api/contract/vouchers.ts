@@ -4,10 +4,9 @@ import { mostInBatch } from "../../domain/voucher.ts";
 import { dateOrders } from "../../people/import/cells.ts";
 import { voucherFields } from "../../people/import/voucher-list.ts";
 import { ignored, refusedRow } from "./imports.ts";
-import { routes } from "./route.ts";
+import { defineRoutes } from "./route.ts";
 import { amount, moneyOut, text, time, typedLogin } from "./shapes.ts";
 
-const operator = { who: "operator" as const };
 const params = z.object({ batch: z.string().max(64) });
 
 const batch = z
@@ -61,15 +60,25 @@ const listPreview = z
   .meta({ id: "VoucherListPreview" });
 export type VoucherListPreview = z.output<typeof listPreview>;
 
-export const voucherRoutes = routes({
+export const voucherRoutes = defineRoutes({
   "GET /api/v1/vouchers": {
-    ...operator,
-    summary: "Batches of vouchers, the last first",
+    summary: { en: "Batches of vouchers, the last first", fr: "Les séries de bons, la dernière d'abord" },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     answer: z.object({ batches: z.array(batch) }),
   },
   "POST /api/v1/vouchers": {
-    ...operator,
-    summary: "Make a batch of vouchers",
+    summary: { en: "Make a batch of vouchers", fr: "Créer une série de bons" },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "when-large",
+    repeat: "runs-again",
     body: z.strictObject({
       /** Purpose; it is printed on the cards. */
       title: text,
@@ -80,44 +89,84 @@ export const voucherRoutes = routes({
     answer: z.object({ batch, codes: z.array(z.string()) }),
   },
   "POST /api/v1/vouchers/preview": {
-    ...operator,
-    summary: "Read a list of cards and say what it would bring, with its sums. Changes nothing",
+    summary: {
+      en: "Read a list of cards and say what it would bring, with its sums. Changes nothing",
+      fr: "Lire une liste de cartes et dire ce qu'elle apporterait, avec ses sommes. Ne change rien",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     query: z.strictObject(listChoices),
     document: ["application/octet-stream"],
     answer: listPreview,
   },
   "POST /api/v1/vouchers/file": {
-    ...operator,
-    summary: "Take over cards from a list with their numbers, values and ends, such as PaperCut's",
+    summary: {
+      en: "Take over cards from a list with their numbers, values and ends, such as PaperCut's",
+      fr: "Reprendre des cartes d'une liste avec leurs numéros, valeurs et fins, comme celle de PaperCut",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "when-large",
+    repeat: "runs-again",
     query: z.strictObject({ title: text.exactOptional(), ...listChoices }),
     document: ["application/octet-stream"],
     answer: z.object({ batch, refused: z.array(z.int()), ...leftOut }),
   },
   "GET /api/v1/vouchers/{batch}/sheets": {
-    ...operator,
-    summary: "The cards of a batch as PDF, to print and cut",
+    summary: {
+      en: "The cards of a batch as PDF, to print and cut",
+      fr: "Les bons d'une série en PDF, à imprimer et découper",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: z.any(),
     file: true,
   },
   "DELETE /api/v1/vouchers/{batch}": {
-    ...operator,
-    summary: "End a batch: its cards are worth nothing any more",
+    summary: {
+      en: "End a batch: its cards are worth nothing any more",
+      fr: "Mettre fin à une série : ses bons ne valent plus rien",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
     params,
     answer: batch,
   },
   "POST /api/v1/users/{login}/vouchers": {
-    ...operator,
-    summary: "Redeem a voucher for somebody",
+    summary: { en: "Redeem a voucher for somebody", fr: "Utiliser un bon pour une personne" },
+    subject: "people",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
     params: z.object({ login: typedLogin }),
-    once: true,
     body: z.strictObject({ code }),
     answer: redeemed,
   },
   "POST /api/v1/me/vouchers": {
+    summary: { en: "Redeem a voucher", fr: "Utiliser un bon" },
+    subject: "me",
     who: "person",
-    summary: "Redeem a voucher",
-    once: true,
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
     body: z.strictObject({ code }),
     answer: redeemed,
   },

@@ -68,7 +68,7 @@ test("the parameters of every path are those of its schema, and every act that m
     assert.deepEqual(Object.keys(route.params?.shape ?? {}), inPath, name);
   }
   const once = Object.entries<Route>(contract)
-    .filter(([, route]) => route.once)
+    .filter(([, route]) => route.repeat === "by-key")
     .map(([name]) => name.split("/").at(-1));
   const atTheDesk = [
     "count",

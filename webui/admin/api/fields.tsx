@@ -4,7 +4,6 @@ import type { ReactNode } from "react";
 import type { ApiDocument, Parameter, Schema } from "../../../daemon/api/contract/document.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import classes from "./api.module.css";
-import { frenchNotes } from "./french-notes.ts";
 import { range, resolved } from "./reading.ts";
 
 interface Props {
@@ -105,7 +104,7 @@ function Field({
       </div>
       {note !== undefined && (
         <Text size="sm" c="dimmed">
-          {words.language === "fr" ? (frenchNotes[note] ?? note) : note}
+          {note}
         </Text>
       )}
       <Fields {...of} />

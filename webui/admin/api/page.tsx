@@ -6,7 +6,7 @@ import type { ApiDocument } from "../../../daemon/api/contract/document.ts";
 import { headers, heard, OutOfReach } from "../../shared/api.ts";
 import { Empty } from "../../shared/empty.tsx";
 import { useView } from "../../shared/table-view.ts";
-import { useWords, type Words } from "../../shared/words.tsx";
+import { useWords } from "../../shared/words.tsx";
 import { aboutAsked } from "../asking.ts";
 import { useBeside } from "../aside.tsx";
 import { Failed } from "../failed.tsx";
@@ -14,37 +14,35 @@ import { PageHead } from "../page-head.tsx";
 import { Section } from "../section.tsx";
 import classes from "./api.module.css";
 import { Detail } from "./detail.tsx";
-import { frenchSummaries } from "./french.ts";
+import type { Language } from "../../../daemon/words/index.ts";
 import { type Call, callsBySubject, type SubjectCalls } from "./reading.ts";
 
 const address = "/api/openapi.json";
 
-const documentAsked = {
-  queryKey: ["openapi"],
+const documentQuery = (language: Language) => ({
+  queryKey: ["openapi", language],
   queryFn: async ({ signal }: { readonly signal: AbortSignal }) => {
-    const answer = await fetch(address, { credentials: "same-origin", headers: headers(), signal }).catch(
-      (cause: unknown) => {
-        throw new OutOfReach("no answer", { cause });
-      },
-    );
+    const answer = await fetch(`${address}?language=${language}`, {
+      credentials: "same-origin",
+      headers: headers(),
+      signal,
+    }).catch((cause: unknown) => {
+      throw new OutOfReach("no answer", { cause });
+    });
     return (await heard(answer)) as ApiDocument;
   },
   // The description changes with the program, and then the page begins anew.
   staleTime: Number.POSITIVE_INFINITY,
-};
-
-const summaryIn = ({ language }: Pick<Words, "language">, { name, summary }: Call): string =>
-  language === "fr" ? (frenchSummaries[name] ?? summary) : summary;
+});
 
 export function Api() {
   const words = useWords();
   const { say } = words;
   const { filter, setFilter } = useView();
-  const { data: document, error, refetch } = useQuery(documentAsked);
+  const { data: document, error, refetch } = useQuery(documentQuery(words.language));
   if (error && !document) return <Failed error={error} again={() => void refetch()} />;
   const whoSays = (call: Call): string => say(`api.who.${call["x-quoin-who"]}`);
-  const found =
-    document && callsBySubject(document, filter, (call) => `${summaryIn(words, call)} ${whoSays(call)}`);
+  const found = document && callsBySubject(document, filter, (call) => `${call.summary} ${whoSays(call)}`);
   return (
     <>
       <PageHead title={say("admin.page.api")} hint={say("api.hint")}>
@@ -115,7 +113,7 @@ function Calls({
               <span className={classes.call}>
                 <code className={classes.method}>{call.method}</code>
                 <code className={classes.path}>{call.path}</code>
-                <span className={classes.summary}>{summaryIn(words, call)}</span>
+                <span className={classes.summary}>{call.summary}</span>
                 <span className={classes.who}>{whoSays(call)}</span>
               </span>
             </Accordion.Control>
