@@ -1,5 +1,5 @@
 // The composition root: builds one running box from its parts, in order, and stops them in reverse. Nothing here decides anything.
-import { openOutgoing } from "./adapters/outgoing.ts";
+import { openOutgoing } from "./outgoing.ts";
 import type { ClockWatch } from "./runtime/clock-watch.ts";
 import { join } from "node:path";
 import about from "../package.json" with { type: "json" };
@@ -22,28 +22,27 @@ import { keepTogether } from "./boxes/ledger-upkeep.ts";
 import { mayJudgeAge } from "./domain/clock-trust.ts";
 import { defined } from "./domain/defined.ts";
 import type { BoxId, UserId } from "./domain/ids.ts";
-import { deviceProblems } from "./adapters/device-plan.ts";
-import { startListeners } from "./adapters/listeners.ts";
-import { type MoneyMovement, openSite, zoneOf } from "./adapters/site.ts";
-import { cannotListen, placesOf, portsOf } from "./adapters/listen-addresses.ts";
-import { openTerminals } from "./adapters/start-terminals.ts";
-import { setTerminals } from "./adapters/start-terminals.ts";
+import { deviceProblems } from "./features/terminals/device-plan.ts";
+import { startListeners } from "./listeners.ts";
+import { type MoneyMovement, openSite, zoneOf } from "./features/system/site.ts";
+import { cannotListen, placesOf, portsOf } from "./listen-addresses.ts";
+import { openTerminals, setTerminals } from "./features/terminals/start-terminals.ts";
 import { identify, refuseLostStore } from "./identity.ts";
-import { forwardLog } from "./network/log-forwarding.ts";
+import { forwardLog } from "./features/network/log-forwarding.ts";
 import { type RestartState, nextLife } from "./restart-state.ts";
-import { closeEndedUsers } from "./people/closing.ts";
-import { bookDueGrants } from "./people/due-grants.ts";
-import type { HashCost } from "./people/hashing.ts";
-import { openSecrets } from "./people/secrets.ts";
-import { DirectoryPasswords } from "./people/directory-passwords.ts";
-import { ProviderSignIn } from "./people/providers/provider-sign-in.ts";
-import { SecondFactors } from "./people/second-factor.ts";
-import { createSignIn } from "./people/sign-in.ts";
-import { sourceDirectories } from "./people/source-directories.ts";
+import { closeEndedUsers } from "./features/people/closing.ts";
+import { bookDueGrants } from "./features/credit/due-grants.ts";
+import type { HashCost } from "./runtime/hashing.ts";
+import { openSecrets } from "./runtime/secrets.ts";
+import { DirectoryPasswords } from "./features/sign-in/directory-passwords.ts";
+import { ProviderSignIn } from "./features/sign-in/providers/provider-sign-in.ts";
+import { SecondFactors } from "./features/sign-in/second-factor.ts";
+import { createSignIn } from "./features/sign-in/sign-in.ts";
+import { sourceDirectories } from "./features/sign-in/source-directories.ts";
 import { recordChanges, recordNotices, type SettingsRecord, recordSettings } from "./recorded-settings.ts";
-import { repeatErasures } from "./privacy/erasing.ts";
-import { keepPrivacy } from "./privacy/upkeep.ts";
-import { OnlinePayments } from "./payments/online-payments.ts";
+import { repeatErasures } from "./features/privacy/erasing.ts";
+import { keepPrivacy } from "./features/privacy/upkeep.ts";
+import { OnlinePayments } from "./features/payments/online-payments.ts";
 import { enginesOf, findMachine } from "./printing/documents/convert/engines.ts";
 import { startPrinting } from "./printing/start.ts";
 import { contradictions, keepBooks } from "./maintenance.ts";
@@ -56,7 +55,7 @@ import {
   settle,
   type RestoreState,
   restoreStateOf,
-} from "./restore/index.ts";
+} from "./features/backup/restore/restore.ts";
 import { systemClock } from "./runtime/clock.ts";
 import { Fault, isFault } from "./runtime/faults.ts";
 import { makeDirectory } from "./runtime/files.ts";

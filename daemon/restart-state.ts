@@ -1,6 +1,6 @@
 // Stops a box and starts it again within its process: the reason, and the state for the next start.
-import type { Ports } from "./adapters/listen-addresses.ts";
-import type { Decision } from "./restore/index.ts";
+import type { Ports } from "./listen-addresses.ts";
+import type { Decision } from "./features/backup/restore/restore.ts";
 import type { Clock } from "./runtime/clock.ts";
 
 /** State that the next start begins with, so that the box keeps its addresses. */

@@ -12,6 +12,7 @@ const stamp = join(import.meta.dirname, "dist", ".stamp");
 const sources = [
   "webui/**/*.{ts,tsx,css,html,svg,webmanifest,json,md,webp}",
   "daemon/words/**/*.ts",
+  "daemon/features/**/*.{en,fr}.ts",
   "daemon/domain/**/*.ts",
 ];
 

@@ -52,7 +52,7 @@ export function keysIn(source: string): string[] {
 
 /** Imports that a browser follows before it shows anything, and those together with the ones it follows later. */
 const atOnce = /^(?!import type)(?:.*\bfrom|import) "(\.[^"]+\.tsx?)"/gm;
-const ever = /^(?!import type).*(?:from|import)\s*\(?"(\.[^"]+\.tsx?)"/gm;
+const ever = /^(?!import type).*(?:from|import)\s*\(?\s*"(\.[^"]+\.tsx?)"/gm;
 
 /** A page's sources, as one leads to the next; the catalogues themselves say nothing. */
 function sourcesOf(

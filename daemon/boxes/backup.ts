@@ -1,7 +1,12 @@
 // Makes a backup of this box, or of its whole cluster: state and ledger of one moment.
 import { dump, type StateStore } from "../../cluster/index.ts";
-import { authorityOf } from "../backup/authority.ts";
-import { backupBox, type JournalPosition, type Moment, type BackupResult } from "../backup/index.ts";
+import { authorityOf } from "../features/backup/authority.ts";
+import {
+  backupBox,
+  type JournalPosition,
+  type Moment,
+  type BackupResult,
+} from "../features/backup/backup-file.ts";
 import type { Books } from "../books/index.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";

@@ -2,7 +2,7 @@
 // an act that changes what this box is begins with its next start.
 import type { StoreSize } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
-import type { Cluster } from "../api/deps.ts";
+import type { Cluster } from "../deps.ts";
 import { type BoxRecord, joinTokenMs } from "../domain/box.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";

@@ -13,7 +13,7 @@ import {
 } from "../../cluster/index.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { isRefusal, type RefusalCode } from "../domain/refusal.ts";
-import { tokenHash } from "../people/secrets.ts";
+import { tokenHash } from "../runtime/secrets.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import type { Command, CommandName, Outcome } from "../state/commands.ts";

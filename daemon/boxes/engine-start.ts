@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { findEtcd, isDue, restoring, type SigningTools, StoreUnavailable } from "../../cluster/index.ts";
 import { type Config, readEnvironment } from "../../config/index.ts";
 import type { Accounting } from "../accounting.ts";
-import type { Cluster } from "../api/deps.ts";
+import type { Cluster } from "../deps.ts";
 import { defined } from "../domain/defined.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { type Clock, dateOf } from "../runtime/clock.ts";
@@ -27,7 +27,7 @@ import { type JoinTokens, joinTokens } from "./tokens.ts";
 import { endingUpgrades, endWhenOutdated } from "./feature-upgrade.ts";
 import { paymentsThrough, servePayments } from "./remote-payments.ts";
 import { type RemoteSignInParts, serveSignIn } from "./remote-sign-in.ts";
-import type { OnlinePayments } from "../payments/online-payments.ts";
+import type { OnlinePayments } from "../features/payments/online-payments.ts";
 
 interface Parts {
   readonly data: string;

@@ -1,7 +1,12 @@
 // Lets a voter speak to payment providers for a box that does not vote: only voters have the secrets of contracts.
 import { AmbiguousOutcome, type Peers, readJson, StoreUnavailable } from "../../cluster/index.ts";
 import { refuse } from "../domain/refusal.ts";
-import type { ActThere, OnlinePayments, PaymentAct, PaymentActs } from "../payments/online-payments.ts";
+import type {
+  ActThere,
+  OnlinePayments,
+  PaymentAct,
+  PaymentActs,
+} from "../features/payments/online-payments.ts";
 import type { Voters } from "./remote-sign-in.ts";
 
 const path = "payments";

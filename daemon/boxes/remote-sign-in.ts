@@ -4,9 +4,9 @@ import { AmbiguousOutcome, type Peers, readJson, StoreUnavailable } from "../../
 import type { Accounting } from "../accounting.ts";
 import { defined } from "../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import type { ProviderSignIn, ReceivedAnswer } from "../people/providers/provider-sign-in.ts";
-import type { SecondFactors } from "../people/second-factor.ts";
-import type { SignIn } from "../people/sign-in.ts";
+import type { ProviderSignIn, ReceivedAnswer } from "../features/sign-in/providers/provider-sign-in.ts";
+import type { SecondFactors } from "../features/sign-in/second-factor.ts";
+import type { SignIn } from "../features/sign-in/sign-in.ts";
 import type { Command } from "../state/commands.ts";
 
 /** Proof of a person who signs in: a password, or the token under which a provider's answer was recorded and the proof of the browser that brought it. */

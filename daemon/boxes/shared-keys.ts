@@ -1,7 +1,7 @@
 // Carries the keys for cards, codes and PINs to a box that joins: without them no user could sign in there.
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { isPeoplesKey } from "../people/secrets.ts";
+import { isPeoplesKey } from "../runtime/secrets.ts";
 import { makeDirectory, replaceFile } from "../runtime/files.ts";
 
 /** Reads the keys with which users' secrets are stored: file name → content in base64. */

@@ -5,7 +5,7 @@ import { createExecutor, openEmbeddedStore, type ReadKey } from "../../cluster/i
 import { namelessAct } from "../books/index.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { isRefusal } from "../domain/refusal.ts";
-import { openSecrets, type Secrets } from "../people/secrets.ts";
+import { openSecrets, type Secrets } from "../runtime/secrets.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { makeDirectory } from "../runtime/files.ts";
 import { newSalt, type Random, uuidv7 } from "../runtime/random.ts";

@@ -10,7 +10,7 @@ export interface PaymentContract {
   readonly name: ContractName;
   /** Name on the button. Absent: the provider's. */
   readonly title?: string;
-  /** Provider, by its name in `daemon/payments/registry.ts`. */
+  /** Provider, by its name in `daemon/features/payments/registry.ts`. */
   readonly provider: string;
   /** Site whose people pay by it. Absent: everybody whose site has no contract of its own. */
   readonly site?: string;

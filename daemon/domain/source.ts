@@ -11,7 +11,7 @@ export interface Source {
   readonly order: number;
   /** Domains that tell its people from others with the same login: `SCHOOL`, `school.example`. */
   readonly domains?: readonly string[];
-  /** Address, mapping and schedule (`daemon/people/sources/`). */
+  /** Address, mapping and schedule (`daemon/features/directories/sources/`). */
   readonly options: Readonly<Record<string, unknown>>;
   /** Password of the account that reads it, sealed. */
   readonly secret?: string;
@@ -35,7 +35,7 @@ export interface SourceRun {
   /** Time at which everybody was last read to the end. */
   readonly fullAt?: number;
   readonly counts?: RunCounts;
-  /** Reason why it stopped before its end, as a code of `daemon/people/sources/`. */
+  /** Reason why it stopped before its end, as a code of `daemon/features/directories/sources/`. */
   readonly problem?: string;
   /** Certificate, file or answer of the server that the problem is about. */
   readonly detail?: string;

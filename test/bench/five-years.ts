@@ -9,7 +9,7 @@ import { openAccount } from "../../daemon/domain/account.ts";
 import { type BoxId, userAccount, type UserId } from "../../daemon/domain/ids.ts";
 import { openQuotaAccount, quotaAccount, quotaUnits } from "../../daemon/domain/quota.ts";
 import type { User } from "../../daemon/domain/user.ts";
-import { removeLeavers } from "../../daemon/privacy/leavers.ts";
+import { removeLeavers } from "../../daemon/features/privacy/leavers.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { createLog } from "../../daemon/runtime/log.ts";
 import { newSalt, systemRandom } from "../../daemon/runtime/random.ts";

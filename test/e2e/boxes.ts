@@ -1,7 +1,7 @@
 // Runs several real boxes on loopback, each with real etcd where it votes, joined to a cluster by the acts that people have.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { ClusterView } from "../../daemon/api/contract/cluster.ts";
+import type { ClusterView } from "../../daemon/features/cluster/routes/cluster.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { freePort } from "../fakes/free-port.ts";
 import { type BoxProcess, hallConfig, pauseAfter, removeDirectory, startBoxProcess } from "./box-process.ts";

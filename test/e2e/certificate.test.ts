@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import type { Page } from "playwright-core";
-import { school } from "../daemon/certificates/openssl.ts";
+import { school } from "../daemon/features/network/certificates/openssl.ts";
 import { startPebble } from "../fakes/pebble.ts";
 import { needs } from "../setup/tools.ts";
 import { removeDirectory, startBoxProcess, until } from "./box-process.ts";

@@ -5,7 +5,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { ask, type ApiAnswer } from "../daemon/api/asking.ts";
+import { ask, type ApiAnswer } from "../daemon/http/asking.ts";
 import { quoin, quoinHere, type CommandResult } from "../daemon/cli/quoin.ts";
 import {
   type BoxProcess,

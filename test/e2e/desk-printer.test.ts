@@ -7,7 +7,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { money } from "../../daemon/domain/money.ts";
-import { linuxScript } from "../../daemon/print-servers/linux-script.ts";
+import { linuxScript } from "../../daemon/features/print-servers/linux-script.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { savedQueues, startPrintServer } from "../fakes/cups-server.ts";
 import { noCupsd } from "../fakes/cupsd.ts";

@@ -1,9 +1,8 @@
 // Furnished box with its fake printer and a user at its terminal, gone when the test ends.
 import { after, type TestContext } from "node:test";
-import type { UserView } from "../../daemon/api/contract/users.ts";
+import type { UserView } from "../../daemon/features/people/routes/users.ts";
 import type { JobRow } from "../../daemon/domain/ledger.ts";
-import type { FakePrinterOptions } from "../fakes/printer.ts";
-import { type FakePrinter, startFakePrinter } from "../fakes/printer.ts";
+import { type FakePrinter, type FakePrinterOptions, startFakePrinter } from "../fakes/printer.ts";
 import {
   type BoxProcess,
   type BoxProcessOptions,

@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { mkdir, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { NightlyBackupView } from "../../daemon/api/contract/nightly-backup.ts";
+import type { NightlyBackupView } from "../../daemon/features/backup/routes/nightly-backup.ts";
 import { quoin } from "../daemon/cli/quoin.ts";
 import { startFileServer } from "../fakes/smbd.ts";
 import { needs } from "../setup/tools.ts";

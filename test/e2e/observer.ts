@@ -5,7 +5,7 @@ import { readIdentity } from "../../daemon/boxes/identity-files.ts";
 import type { CommandId } from "../../daemon/domain/ids.ts";
 import { money } from "../../daemon/domain/money.ts";
 import type { Command } from "../../daemon/state/commands.ts";
-import { ask, type ApiAnswer } from "../daemon/api/asking.ts";
+import { ask, type ApiAnswer } from "../daemon/http/asking.ts";
 import type { BoxPlan } from "./boxes.ts";
 import { params, password } from "./console.ts";
 

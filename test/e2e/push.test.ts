@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { chromium } from "playwright-core";
-import { issue, makeAuthority } from "../../daemon/certificates/authority.ts";
+import { issue, makeAuthority } from "../../daemon/features/network/certificates/authority.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";

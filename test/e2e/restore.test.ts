@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { readFile, readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { RestoreView } from "../../daemon/api/contract/restore.ts";
+import type { RestoreView } from "../../daemon/features/backup/routes/restore.ts";
 import { defined } from "../../daemon/domain/defined.ts";
 import {
   type TestBox,

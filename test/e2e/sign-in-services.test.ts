@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
-import { codeAt, fromBase32, periodAt } from "../../daemon/people/totp.ts";
+import { codeAt, fromBase32, periodAt } from "../../daemon/features/sign-in/totp.ts";
 import { fill, say } from "../../daemon/words/index.ts";
 import { startCasServer } from "../fakes/cas-server.ts";
 import { startOidcProvider } from "../fakes/oidc-provider.ts";

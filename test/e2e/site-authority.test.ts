@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { test } from "node:test";
-import { issue, makeAuthority } from "../../daemon/certificates/authority.ts";
+import { issue, makeAuthority } from "../../daemon/features/network/certificates/authority.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
 import { baseOf, readerOf, readerPassword, startSlapd } from "../fakes/slapd.ts";

@@ -1,7 +1,7 @@
 // Backups of a box of tests: empty, and unsigned.
 import { Readable } from "node:stream";
 import { tmpdir } from "node:os";
-import type { Deps } from "../../daemon/api/deps.ts";
+import type { Deps } from "../../daemon/deps.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
 
 export const backupsOfNobody: Pick<Deps, "data" | "backup" | "takeBackup" | "nightlyBackups" | "restores"> = {

@@ -1,5 +1,5 @@
 // Ledger for tests of the API: read from the rows a state in memory left, without a file.
-import type { Deps } from "../../daemon/api/deps.ts";
+import type { Deps } from "../../daemon/deps.ts";
 import { approvalOf, type CommandId, isAllReversals, refundOf, rowId } from "../../daemon/domain/ids.ts";
 import { BookReview } from "../../daemon/books/index.ts";
 import { listVat } from "../../daemon/domain/vat.ts";
@@ -13,7 +13,7 @@ import {
   unbalanced,
 } from "../../daemon/domain/ledger.ts";
 import { tryRule } from "../../daemon/domain/rule-trial.ts";
-import type { RecordParts } from "../../daemon/payments/payment-records.ts";
+import type { RecordParts } from "../../daemon/features/payments/payment-records.ts";
 import type { World } from "../daemon/state/world.ts";
 import { explainedBy } from "../../daemon/domain/unexplained-pages.ts";
 

@@ -1,5 +1,5 @@
 // Scans of a box that has none.
-import type { ScanService } from "../../daemon/api/deps.ts";
+import type { ScanService } from "../../daemon/deps.ts";
 import type { ScanId } from "../../daemon/domain/ids.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
 

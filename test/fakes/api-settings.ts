@@ -1,6 +1,6 @@
 // Settings of a box for tests of the API: the real ones, with no file behind them.
 import { type LayeredConfig, loadLayers } from "../../config/index.ts";
-import type { Deps } from "../../daemon/api/deps.ts";
+import type { Deps } from "../../daemon/deps.ts";
 import { BoxSettings } from "../../daemon/settings.ts";
 
 export const settingsOfNobody: Pick<Deps, "settings" | "restart" | "kept"> = {

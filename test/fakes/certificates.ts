@@ -1,5 +1,5 @@
 // The certificates of a box that speaks no TLS; a test puts others in their place.
-import type { Deps } from "../../daemon/api/deps.ts";
+import type { Deps } from "../../daemon/deps.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
 
 export const noCertificates = (): Deps["certificates"] => ({

@@ -4,7 +4,7 @@ import { createSocket, type Socket } from "node:dgram";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { connect } from "node:net";
-import { writeTime } from "../../daemon/network/sntp.ts";
+import { writeTime } from "../../daemon/features/network/sntp.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 
 export interface SiteService {

@@ -1,5 +1,5 @@
 // A site for boxes of tests: no printer announces itself, the network cannot be changed, and the clock is right.
-import type { Deps } from "../../daemon/api/deps.ts";
+import type { Deps } from "../../daemon/deps.ts";
 import type { Clock } from "../../daemon/runtime/clock.ts";
 
 export const standingStill = (

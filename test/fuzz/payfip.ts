@@ -1,9 +1,9 @@
 // Spoils what PayFiP answers and notifies, none of which is signed: only a payment that the answer calls paid, in full, may be credited.
 import { judgePayment } from "../../daemon/domain/payment.ts";
 import { paymentId } from "../../daemon/domain/ids.ts";
-import { fromMinorUnits } from "../../daemon/payments/amounts.ts";
-import { ProviderRefused } from "../../daemon/payments/provider.ts";
-import { payfip } from "../../daemon/payments/providers/payfip.ts";
+import { fromMinorUnits } from "../../daemon/features/payments/amounts.ts";
+import { ProviderRefused } from "../../daemon/features/payments/provider.ts";
+import { payfip } from "../../daemon/features/payments/providers/payfip.ts";
 import { answerWith, fault, payfipClient } from "../fakes/payments/payfip-server.ts";
 import { Chance } from "./chance.ts";
 import { spoilt } from "./mutate.ts";

@@ -2,8 +2,8 @@
 // that was not paid.
 import { createHmac } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
-import { payzen } from "../../daemon/payments/providers/payzen.ts";
-import { stripe } from "../../daemon/payments/providers/stripe.ts";
+import { payzen } from "../../daemon/features/payments/providers/payzen.ts";
+import { stripe } from "../../daemon/features/payments/providers/stripe.ts";
 import {
   type Check,
   decode,

@@ -4,7 +4,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { gunzipSync } from "node:zlib";
-import type { Operation, Schema } from "../../daemon/api/contract/document.ts";
+import type { Operation, Schema } from "../../daemon/http/openapi-document.ts";
 import { currentInterface, type Interface } from "./interface.ts";
 import { takenAway } from "./taken-away.ts";
 

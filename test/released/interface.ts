@@ -3,8 +3,8 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { z } from "zod";
 import { configSchema } from "../../config/schema.ts";
-import type { ApiDocument, Schema } from "../../daemon/api/contract/document.ts";
-import { openapi } from "../../daemon/api/openapi.ts";
+import type { ApiDocument, Schema } from "../../daemon/http/openapi-document.ts";
+import { openapi } from "../../daemon/http/openapi.ts";
 import { helpPage, wordsOf } from "../manual/commands.ts";
 
 export interface Interface {

@@ -1,5 +1,5 @@
 // Compares two interfaces: what a program written for the former one no longer finds, or must newly give, in the present one.
-import type { Content, Method, Operation, Parameter, Schema } from "../../daemon/api/contract/document.ts";
+import type { Content, Method, Operation, Parameter, Schema } from "../../daemon/http/openapi-document.ts";
 import type { Interface } from "./interface.ts";
 
 /** `taken`: a request or a setting, which goes on taking what it took. `given`: an answer, which goes on holding what it held. */

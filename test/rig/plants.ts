@@ -25,7 +25,7 @@ export const plants: Readonly<Record<string, Plant>> = {
       "if (decided.length === 0) continue;\n      for (const { proposal, outcome } of decided) proposal.resolve({ outcome, revision: 0 });",
   },
   "an act gets a new id each time it is asked": {
-    file: "daemon/api/server.ts",
+    file: "daemon/http/server.ts",
     line: 'const key = request.headers["idempotency-key"];',
     instead: 'const key = [request.headers["idempotency-key"], performance.now()].join();',
   },

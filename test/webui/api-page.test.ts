@@ -5,11 +5,11 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import type { ApiDocument } from "../../daemon/api/contract/document.ts";
-import { openapi } from "../../daemon/api/openapi.ts";
-import { exampleOf } from "../../webui/admin/api/example.ts";
-import { type Call, callsBySubject, range } from "../../webui/admin/api/reading.ts";
-import { browser, furnished } from "../daemon/api/asking.ts";
+import type { ApiDocument } from "../../daemon/http/openapi-document.ts";
+import { openapi } from "../../daemon/http/openapi.ts";
+import { exampleOf } from "../../webui/admin/integrations/api-reference/example.ts";
+import { type Call, callsBySubject, range } from "../../webui/admin/integrations/api-reference/reading.ts";
+import { browser, furnished } from "../daemon/http/asking.ts";
 import { needs } from "../setup/tools.ts";
 
 const document = JSON.parse(JSON.stringify(openapi("0.1.0"))) as ApiDocument;

@@ -1,7 +1,7 @@
 // Tests where the figures of a report lead: to the jobs or the movements behind them, with all that the report is narrowed to.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ReportView } from "../../daemon/api/contract/reports.ts";
+import type { ReportView } from "../../daemon/features/reports/routes/reports.ts";
 import { addressBehind } from "../../webui/admin/reports/behind.ts";
 
 const total = { key: "", name: "Total", values: [9] };

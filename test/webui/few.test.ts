@@ -1,7 +1,7 @@
 // Tests the home page of a large site: open tasks are not buried under similar ones.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fewOfEach, urgentFew } from "../../webui/admin/few.ts";
+import { fewOfEach, urgentFew } from "../../webui/admin/home/few.ts";
 
 test("of three hundred findings alike the first few stand there, and each other kind beside them", () => {
   const many = Array.from({ length: 300 }, (_, n) => `queue ${n}`);

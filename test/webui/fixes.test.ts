@@ -3,15 +3,15 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { fixOf } from "../../webui/admin/fixes.ts";
-import { ask, served } from "../daemon/api/asking.ts";
+import { fixOf } from "../../webui/admin/home/fixes.ts";
+import { ask, served } from "../daemon/http/asking.ts";
 
 const root = join(import.meta.dirname, "../..");
 const source = (path: string): Promise<string> => readFile(join(root, path), "utf8");
 
-/** Codes as `daemon/api/findings.ts` yields them; the clock's by why it is not trusted. */
+/** Codes as `daemon/features/system/findings.ts` yields them; the clock's by why it is not trusted. */
 async function codes(): Promise<string[]> {
-  const text = await source("daemon/api/findings.ts");
+  const text = await source("daemon/features/system/findings.ts");
   const written = [
     ...text.matchAll(
       /code: "([a-z-]+)"|return "(device-[a-z-]+)"|\? "(device-[a-z-]+)" : "(device-[a-z-]+)"/g,

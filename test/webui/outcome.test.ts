@@ -1,7 +1,7 @@
 // Tests the sentence about an undo that came too late.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { notUndone } from "../../webui/admin/outcome.ts";
+import { notUndone } from "../../webui/admin/parts/outcome.ts";
 import { say } from "../../daemon/words/index.ts";
 
 test("an undo that was refused for one job names it; one that brought back everything says nothing", () => {

@@ -1,7 +1,7 @@
 // Tests the request of a printer's form for its SNMP user.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isTyped } from "../../webui/admin/snmp-typed.ts";
+import { isTyped } from "../../webui/admin/printers/snmp-typed.ts";
 
 test("whoever looks at a printer's SNMP user and saves its form takes no password away", () => {
   const known = { user: "quoin", authentication: "sha1", encrypts: true } as const;

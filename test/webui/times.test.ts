@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { money, share } from "../../daemon/domain/money.ts";
-import { atSize, readTimes, showTimes } from "../../webui/admin/times.ts";
+import { atSize, readTimes, showTimes } from "../../webui/admin/printers/times.ts";
 
 test("a size is read and shown as people write it", () => {
   assert.deepEqual(

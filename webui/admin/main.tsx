@@ -7,13 +7,13 @@ import { useWords } from "../shared/words.tsx";
 import { sessionAsked, SignedIn } from "../shared/session.tsx";
 import { Undoing } from "../shared/undo.tsx";
 import { catalogues } from "./sentences.ts";
-import { Console } from "./console.tsx";
-import { Here } from "./address-confirmation.tsx";
-import { SetUp, setupAsked } from "./set-up.tsx";
+import { Console } from "./frame/console.tsx";
+import { Here } from "./network/address-confirmation.tsx";
+import { SetUp, setupAsked } from "./sign-in/set-up.tsx";
 import "../shared/thumbs.css";
 
 /** Walked once in a box's life. */
-const Wizard = lazySection(() => import("./first-run/wizard.tsx").then((file) => file.Wizard), 640);
+const Wizard = lazySection(() => import("./system/first-run/wizard.tsx").then((file) => file.Wizard), 640);
 
 /** A box that has just joined a cluster has lost its former sessions. */
 function Entered({ children }: { readonly children: ReactNode }) {

@@ -12,60 +12,60 @@ import {
 import type { ComponentType } from "react";
 import type { Key } from "../../daemon/words/index.ts";
 import { lazySection } from "../shared/lazy-section.tsx";
-import { Home } from "./home.tsx";
+import { Home } from "./home/home.tsx";
 import { type ReportName, isAboutDevices, reportAt } from "./reports/report-address.ts";
-import type { Permission } from "./permissions.tsx";
+import type { Permission } from "./parts/permissions.tsx";
 
-const About = lazySection(() => import("./about.tsx").then((file) => file.About));
-const Api = lazySection(() => import("./api/page.tsx").then((file) => file.Api), 640);
-const ApiKeys = lazySection(() => import("./api/keys.tsx").then((file) => file.ApiKeys));
-const Webhooks = lazySection(() => import("./api/webhooks.tsx").then((file) => file.Webhooks));
-const Approvals = lazySection(() => import("./approvals.tsx").then((file) => file.Approvals));
-const JobFields = lazySection(() => import("./job-fields.tsx").then((file) => file.JobFieldsPage));
-const SchoolYear = lazySection(() => import("./school-year.tsx").then((file) => file.SchoolYear));
-const Account = lazySection(() => import("./account.tsx").then((file) => file.Account));
-const Accounts = lazySection(() => import("./accounts.tsx").then((file) => file.Accounts));
-const Backup = lazySection(() => import("./backup.tsx").then((file) => file.Backup));
-const Boxes = lazySection(() => import("./boxes/boxes.tsx").then((file) => file.Boxes));
-const CashDesk = lazySection(() => import("./cash-desk/desk.tsx").then((file) => file.CashDesk), 480);
-const Certificate = lazySection(() => import("./certificate.tsx").then((file) => file.Certificate));
-const Closings = lazySection(() => import("./cash-desk/closings.tsx").then((file) => file.Closings));
-const Copiers = lazySection(() => import("./copiers.tsx").then((file) => file.Copiers));
-const EndedJobs = lazySection(() => import("./ended-jobs.tsx").then((file) => file.EndedJobs));
-const Ledger = lazySection(() => import("./ledger.tsx").then((file) => file.Ledger));
-const LiveJobs = lazySection(() => import("./live-jobs.tsx").then((file) => file.LiveJobs));
-const Network = lazySection(() => import("./network.tsx").then((file) => file.Network));
-const Log = lazySection(() => import("./log.tsx").then((file) => file.Log), 640);
+const About = lazySection(() => import("./system/about.tsx").then((file) => file.About));
+const Api = lazySection(() => import("./integrations/api-reference/page.tsx").then((file) => file.Api), 640);
+const ApiKeys = lazySection(() => import("./integrations/api-keys.tsx").then((file) => file.ApiKeys));
+const Webhooks = lazySection(() => import("./integrations/webhooks.tsx").then((file) => file.Webhooks));
+const Approvals = lazySection(() => import("./integrations/approvals.tsx").then((file) => file.Approvals));
+const JobFields = lazySection(() => import("./jobs/job-fields.tsx").then((file) => file.JobFieldsPage));
+const SchoolYear = lazySection(() => import("./directories/school-year.tsx").then((file) => file.SchoolYear));
+const Account = lazySection(() => import("./people/account.tsx").then((file) => file.Account));
+const Accounts = lazySection(() => import("./people/accounts.tsx").then((file) => file.Accounts));
+const Backup = lazySection(() => import("./backup/backup.tsx").then((file) => file.Backup));
+const Boxes = lazySection(() => import("./cluster/boxes.tsx").then((file) => file.Boxes));
+const CashDesk = lazySection(() => import("./tills/desk.tsx").then((file) => file.CashDesk), 480);
+const Certificate = lazySection(() => import("./network/certificate.tsx").then((file) => file.Certificate));
+const Closings = lazySection(() => import("./tills/closings.tsx").then((file) => file.Closings));
+const Copiers = lazySection(() => import("./copiers/copiers.tsx").then((file) => file.Copiers));
+const EndedJobs = lazySection(() => import("./jobs/ended-jobs.tsx").then((file) => file.EndedJobs));
+const Ledger = lazySection(() => import("./credit/ledger.tsx").then((file) => file.Ledger));
+const LiveJobs = lazySection(() => import("./jobs/live-jobs.tsx").then((file) => file.LiveJobs));
+const Network = lazySection(() => import("./network/network.tsx").then((file) => file.Network));
+const Log = lazySection(() => import("./system/log.tsx").then((file) => file.Log), 640);
 const PaymentContracts = lazySection(() =>
   import("./payments/contracts.tsx").then((file) => file.PaymentContracts),
 );
 const Orders = lazySection(() => import("./print-room/orders.tsx").then((file) => file.Orders));
 const Payments = lazySection(() => import("./payments/payments.tsx").then((file) => file.Payments));
-const Debts = lazySection(() => import("./payments/debts.tsx").then((file) => file.Debts));
-const PayOuts = lazySection(() => import("./payments/pay-outs.tsx").then((file) => file.PayOuts));
+const Debts = lazySection(() => import("./credit/debts.tsx").then((file) => file.Debts));
+const PayOuts = lazySection(() => import("./credit/pay-outs.tsx").then((file) => file.PayOuts));
 const PrintServers = lazySection(() => import("./print-servers/page.tsx").then((file) => file.PrintServers));
-const Prices = lazySection(() => import("./prices.tsx").then((file) => file.Prices));
-const Printers = lazySection(() => import("./printers.tsx").then((file) => file.Printers));
-const Privacy = lazySection(() => import("./privacy.tsx").then((file) => file.Privacy));
-const Queues = lazySection(() => import("./queues.tsx").then((file) => file.Queues));
+const Prices = lazySection(() => import("./printers/prices.tsx").then((file) => file.Prices));
+const Printers = lazySection(() => import("./printers/printers.tsx").then((file) => file.Printers));
+const Privacy = lazySection(() => import("./privacy/privacy.tsx").then((file) => file.Privacy));
+const Queues = lazySection(() => import("./printers/queues.tsx").then((file) => file.Queues));
 const RefundRequests = lazySection(() =>
-  import("./payments/refund-requests.tsx").then((file) => file.RefundRequests),
+  import("./credit/refund-requests.tsx").then((file) => file.RefundRequests),
 );
 const Report = lazySection(() => import("./reports/report.tsx").then((file) => file.ReportPage));
 const Rights = lazySection(() => import("./limits/rights.tsx").then((file) => file.Rights));
 const Rules = lazySection(() => import("./limits/rules.tsx").then((file) => file.Rules));
 const Scans = lazySection(() => import("./scans/scans.tsx").then((file) => file.Scans));
-const Settings = lazySection(() => import("./settings.tsx").then((file) => file.Settings), 640);
+const Settings = lazySection(() => import("./system/settings.tsx").then((file) => file.Settings), 640);
 const SignInServices = lazySection(() =>
-  import("./sign-in-services.tsx").then((file) => file.SignInServices),
+  import("./sign-in/sign-in-services.tsx").then((file) => file.SignInServices),
 );
-const Sources = lazySection(() => import("./sources.tsx").then((file) => file.Sources));
-const System = lazySection(() => import("./system.tsx").then((file) => file.System));
-const Terminals = lazySection(() => import("./terminals.tsx").then((file) => file.Terminals));
-const Unit = lazySection(() => import("./unit.tsx").then((file) => file.Unit));
-const Units = lazySection(() => import("./units.tsx").then((file) => file.Units));
-const Vat = lazySection(() => import("./vat.tsx").then((file) => file.Vat));
-const Vouchers = lazySection(() => import("./cash-desk/vouchers.tsx").then((file) => file.Vouchers));
+const Sources = lazySection(() => import("./directories/sources.tsx").then((file) => file.Sources));
+const System = lazySection(() => import("./system/system.tsx").then((file) => file.System));
+const Terminals = lazySection(() => import("./terminals/terminals.tsx").then((file) => file.Terminals));
+const Unit = lazySection(() => import("./people/unit.tsx").then((file) => file.Unit));
+const Units = lazySection(() => import("./people/units.tsx").then((file) => file.Units));
+const Vat = lazySection(() => import("./credit/vat.tsx").then((file) => file.Vat));
+const Vouchers = lazySection(() => import("./vouchers/vouchers.tsx").then((file) => file.Vouchers));
 
 export interface ConsolePage {
   readonly at: string;

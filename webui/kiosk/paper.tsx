@@ -3,7 +3,7 @@ import { UnstyledButton } from "@mantine/core";
 import { IconFile } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { SimulationView } from "../../daemon/api/contract/simulation.ts";
+import type { SimulationView } from "../../daemon/features/terminals/routes/simulation.ts";
 import { ask } from "../shared/api.ts";
 import { still } from "./act.tsx";
 import css from "./strip.module.css";

@@ -1,5 +1,5 @@
 // Type of the terminal's screens, by their parts.
-import type { KioskScreen, KioskView } from "../../daemon/api/contract/kiosk.ts";
+import type { KioskScreen, KioskView } from "../../daemon/features/terminals/routes/kiosk.ts";
 
 export type { KioskScreen, KioskView };
 export type ScreenOf<S extends KioskScreen["state"]> = Extract<KioskScreen, { readonly state: S }>;

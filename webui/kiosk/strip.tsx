@@ -4,7 +4,7 @@ import { TextInput, UnstyledButton } from "@mantine/core";
 import { type Icon, IconCheck, IconFileAlert, IconFileOff, IconId, IconPower } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import type { SimulationView } from "../../daemon/api/contract/simulation.ts";
+import type { SimulationView } from "../../daemon/features/terminals/routes/simulation.ts";
 import { ask } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { still } from "./act.tsx";

@@ -1,6 +1,6 @@
 // The first page of a document as a small sheet of paper: people find theirs by its looks.
 import { IconFileText } from "@tabler/icons-react";
-import type { MyJobView } from "../../daemon/api/contract/my-jobs.ts";
+import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { address } from "../shared/api.ts";
 import classes from "./waiting.module.css";
 

@@ -3,7 +3,7 @@ import { ActionIcon, Box, Button, Card, Checkbox, Group, NativeSelect, Stack, Te
 import { IconAdjustments, IconPlayerStop, IconTrash } from "@tabler/icons-react";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useRef, useState } from "react";
-import type { MyJobView } from "../../daemon/api/contract/my-jobs.ts";
+import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { useAct } from "../shared/act.ts";
 import { ask, newKey, Problem } from "../shared/api.ts";
 import { lazySection } from "../shared/lazy-section.tsx";

@@ -12,8 +12,8 @@ import {
 } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { MyJobView } from "../../daemon/api/contract/my-jobs.ts";
-import type { MyOrderView } from "../../daemon/api/contract/orders.ts";
+import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
+import type { MyOrderView } from "../../daemon/features/print-room/routes/orders.ts";
 import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";
 import { State, ProblemNotice } from "../shared/states.tsx";

@@ -2,8 +2,8 @@
 import { Button, SimpleGrid } from "@mantine/core";
 import { IconChevronDown, IconChevronUp } from "@tabler/icons-react";
 import { useState } from "react";
-import type { MyJobView } from "../../daemon/api/contract/my-jobs.ts";
-import type { OptionChoiceView } from "../../daemon/api/contract/print-options.ts";
+import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
+import type { OptionChoiceView } from "../../daemon/features/printers/routes/print-options.ts";
 import { OptionSelect } from "../shared/option-select.tsx";
 import { useWords } from "../shared/words.tsx";
 

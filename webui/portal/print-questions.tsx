@@ -3,7 +3,7 @@ import { Button, Select, Stack, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import type { MyJobView } from "../../daemon/api/contract/my-jobs.ts";
+import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { ask } from "../shared/api.ts";
 import { JobFields } from "./job-fields.tsx";
 import { ProblemNotice } from "../shared/states.tsx";

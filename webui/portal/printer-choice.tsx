@@ -2,7 +2,7 @@
 // would print somewhere else.
 import { NativeSelect } from "@mantine/core";
 import { useEffect, useSyncExternalStore } from "react";
-import type { MyJobView } from "../../daemon/api/contract/my-jobs.ts";
+import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { useWords } from "../shared/words.tsx";
 
 const kept = "quoin-printer";

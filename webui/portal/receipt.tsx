@@ -3,7 +3,7 @@ import { Button, Card, Group, Skeleton, Stack, Table, Text, Title } from "@manti
 import { IconArrowLeft, IconPrinter } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
-import type { ReceiptView } from "../../daemon/api/contract/receipts.ts";
+import type { ReceiptView } from "../../daemon/features/credit/routes/receipts.ts";
 import { formatPercent } from "../../daemon/words/format.ts";
 import { ask } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";

@@ -2,9 +2,9 @@
 import { Button, Card, Group, Stack, Text, Title } from "@mantine/core";
 import { IconDownload, IconFolder, IconMail, IconScan } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import type { Contract } from "../../daemon/api/contract/index.ts";
-import type { ClientAnswer } from "../../daemon/api/contract/route.ts";
-import type { ScanView } from "../../daemon/api/contract/scans.ts";
+import type { Contract } from "../../daemon/contract.ts";
+import type { ClientAnswer } from "../../daemon/http/route.ts";
+import type { ScanView } from "../../daemon/features/scans/routes/scans.ts";
 import { formatBytes } from "../../daemon/words/format.ts";
 import { useAct } from "../shared/act.ts";
 import { address, ask } from "../shared/api.ts";

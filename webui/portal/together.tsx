@@ -3,7 +3,7 @@ import { ActionIcon, Button, Group, NativeSelect, Paper, Stack, Text } from "@ma
 import { IconTrash } from "@tabler/icons-react";
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useRef } from "react";
-import type { MyJobView } from "../../daemon/api/contract/my-jobs.ts";
+import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { effectText } from "../../daemon/words/rule-effect.ts";
 import { ask, newKey, Problem } from "../shared/api.ts";
 import { Needs, State, ProblemNotice, toneOfPrinter } from "../shared/states.tsx";

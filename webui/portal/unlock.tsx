@@ -2,7 +2,7 @@
 import { Button, Group, PasswordInput, Stack, Text } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import type { MyJobView } from "../../daemon/api/contract/my-jobs.ts";
+import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { ask } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";

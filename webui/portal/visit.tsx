@@ -2,7 +2,7 @@
 import { ActionIcon, Box, Card, Group, NumberInput, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { IconTrash } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import type { MyJobView } from "../../daemon/api/contract/my-jobs.ts";
+import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { formatTime } from "../../daemon/words/format.ts";
 import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";

@@ -1,7 +1,7 @@
 // Explains the price of a waiting document, so that its owner can add it up, and sees what would make it less.
 import { Skeleton } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import type { MyJobView } from "../../daemon/api/contract/my-jobs.ts";
+import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { ask } from "../shared/api.ts";
 import { Lines } from "../shared/lines.tsx";
 

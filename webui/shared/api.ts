@@ -1,6 +1,6 @@
 // Client of the API. The contract's types are all it has: a wrong address, body or answer does not compile.
-import type { Contract, RouteName } from "../../daemon/api/contract/index.ts";
-import type { ClientInput, ClientAnswer } from "../../daemon/api/contract/route.ts";
+import type { Contract, RouteName } from "../../daemon/contract.ts";
+import type { ClientInput, ClientAnswer } from "../../daemon/http/route.ts";
 import { defined } from "./defined.ts";
 
 /** Refusal of the box: RFC 9457, with a sentence for people. */

@@ -1,6 +1,6 @@
 // Lines of a charge.
 import { Text } from "@mantine/core";
-import type { PriceLineView } from "../../daemon/api/contract/price-line.ts";
+import type { PriceLineView } from "../../daemon/http/schemas/price-line.ts";
 import { formatCount } from "../../daemon/words/format.ts";
 import type { Language } from "../../daemon/words/index.ts";
 import { optionLabel, optionValueLabel } from "../../daemon/words/option-labels.ts";

@@ -1,6 +1,6 @@
 // A list to choose the value of one print option from.
 import { Select } from "@mantine/core";
-import type { OptionChoiceView } from "../../daemon/api/contract/print-options.ts";
+import type { OptionChoiceView } from "../../daemon/features/printers/routes/print-options.ts";
 import { optionLabel, optionValueLabel } from "../../daemon/words/option-labels.ts";
 import { useWords } from "./words.tsx";
 

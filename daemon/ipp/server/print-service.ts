@@ -1,4 +1,4 @@
-// The print service that IPP needs of the box. `daemon/adapters/print-service.ts` implements it over accounting, intake, release and sign-in.
+// The print service that IPP needs of the box. `daemon/features/jobs/listeners/print-service.ts` implements it over accounting, intake, release and sign-in.
 import type { Accounting } from "../../accounting.ts";
 import type { DocumentFormat, Ticket } from "../../domain/document.ts";
 import type { JobId } from "../../domain/ids.ts";

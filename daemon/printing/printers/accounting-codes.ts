@@ -1,13 +1,13 @@
 // Gives every print its printer's accounting code: the payer's where the printer wants that, else the printer's own, which also serves for
 // test pages, calibration and cover sheets.
 import type { Accounting } from "../../accounting.ts";
-import { copierCodeOf } from "../../copiers/codes/people.ts";
+import { copierCodeOf } from "../../features/copiers/codes/people.ts";
 import type { AccountingCode, CodeSecret, PrinterAccounting } from "../../domain/accounting-code.ts";
 import { ownerOf, type PrinterName, type ReservationId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import { type Capabilities, displayName } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Secrets } from "../../people/secrets.ts";
+import type { Secrets } from "../../runtime/secrets.ts";
 import { Fault } from "../../runtime/faults.ts";
 import { postScriptCodeLine } from "./drivers/accounting-code.ts";
 import type { PrinterDevice, PrintOrder } from "./drivers/contract.ts";

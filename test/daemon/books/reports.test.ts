@@ -10,12 +10,12 @@ import type { Savings } from "../../../daemon/domain/saving.ts";
 import { BooksFile } from "../../../daemon/books/books.ts";
 import { endedJobs, type EndedJobsQuery } from "../../../daemon/books/queries.ts";
 import { report } from "../../../daemon/books/reports.ts";
-import { csvOf } from "../../../daemon/reports/csv.ts";
-import { reports } from "../../../daemon/reports/definitions.ts";
-import { reportFile } from "../../../daemon/reports/files.ts";
+import { csvOf } from "../../../daemon/features/reports/csv.ts";
+import { reports } from "../../../daemon/features/reports/definitions.ts";
+import { reportFile } from "../../../daemon/features/reports/files.ts";
 import { type JobReportName, noSums, type SumsQuery } from "../../../daemon/domain/report.ts";
-import { tableOf } from "../../../daemon/reports/table.ts";
-import { xlsxOf } from "../../../daemon/reports/xlsx.ts";
+import { tableOf } from "../../../daemon/features/reports/table.ts";
+import { xlsxOf } from "../../../daemon/features/reports/xlsx.ts";
 
 interface PrintedJob {
   readonly department?: string;

@@ -8,7 +8,7 @@ import { paymentsThrough, servePayments } from "../../../daemon/boxes/remote-pay
 import type { BoxId, ContractName, UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { OnlinePayments } from "../../../daemon/payments/online-payments.ts";
+import { OnlinePayments } from "../../../daemon/features/payments/online-payments.ts";
 import { StoreUnavailable } from "../../../cluster/index.ts";
 import { until } from "../../cluster/until.ts";
 import { fakePaymentBooks } from "../../fakes/api-books.ts";

@@ -10,7 +10,7 @@ import {
   serveSignIn,
   signInThere,
 } from "../../../daemon/boxes/remote-sign-in.ts";
-import { codeAt, fromBase32, periodAt } from "../../../daemon/people/totp.ts";
+import { codeAt, fromBase32, periodAt } from "../../../daemon/features/sign-in/totp.ts";
 import { type FakeBox, fakeBox } from "../../fakes/api-box.ts";
 import { startCasServer } from "../../fakes/cas-server.ts";
 

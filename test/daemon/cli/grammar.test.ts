@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { Fault } from "../../../daemon/runtime/faults.ts";
-import { type ServedBox, served } from "../api/asking.ts";
+import { type ServedBox, served } from "../http/asking.ts";
 import { quoinHere, type CommandResult } from "./quoin.ts";
 
 let it: ServedBox;

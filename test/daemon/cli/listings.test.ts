@@ -2,14 +2,14 @@
 // ago.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import type { JobView } from "../../../daemon/api/contract/jobs.ts";
-import { jobLabel } from "../../../daemon/cli/labels.ts";
+import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
+import { jobLabel } from "../../../daemon/features/printers/cli/labels.ts";
 import type { Evidence } from "../../../daemon/domain/evidence.ts";
 import type { ReservationId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { box } from "../state/world.ts";
-import { ask, type ServedBox, served } from "../api/asking.ts";
+import { ask, type ServedBox, served } from "../http/asking.ts";
 import { quoinHere } from "./quoin.ts";
 
 let it: ServedBox;

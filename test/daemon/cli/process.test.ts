@@ -8,7 +8,7 @@ import { after, before, test } from "node:test";
 import { openBooks } from "../../../daemon/books/index.ts";
 import type { AccountId, BoxId, RowId, UserId } from "../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../daemon/domain/ledger.ts";
-import { type ServedBox, served } from "../api/asking.ts";
+import { type ServedBox, served } from "../http/asking.ts";
 import { quoin, quoinHere } from "./quoin.ts";
 
 let it: ServedBox;

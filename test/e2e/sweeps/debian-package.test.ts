@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { copyFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { JobView } from "../../../daemon/api/contract/jobs.ts";
+import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { fixtures } from "../../fixtures/make.ts";
 import { needs, toolPath } from "../../setup/tools.ts";
 import { newDirectory, removeDirectory } from "../box-process.ts";

@@ -37,14 +37,14 @@ const changes: readonly Replacement[] = [
   },`,
   ],
   [
-    "daemon/api/contract/cluster.ts",
+    "daemon/features/cluster/routes/cluster.ts",
     '  "GET /api/v1/cluster": {',
     `  "PUT /api/v1/places/{printer}": { ...operator, summary: "", params: z.object({ printer: text }), body: z.strictObject({ place: text }), answer: done },
   "GET /api/v1/places/{printer}": { ...operator, summary: "", params: z.object({ printer: text }), answer: z.object({ place: z.string() }) },
   "GET /api/v1/cluster": {`,
   ],
   [
-    "daemon/api/cluster.ts",
+    "daemon/features/cluster/handlers/cluster.ts",
     '  "GET /api/v1/cluster": ',
     `  "PUT /api/v1/places/{printer}": ({ accounting }, { params, body, by }) =>
     accounting.propose({ name: "place-printer", by, printer: params.printer as never, place: body.place }),

@@ -8,7 +8,7 @@ import { Offline } from "../../../daemon/offline/offline.ts";
 import { PendingPayments } from "../../../daemon/offline/pending-payments.ts";
 import { offlinePolicy } from "../../../daemon/offline/policy.ts";
 import { ReceiptNumbers } from "../../../daemon/offline/receipt-numbers.ts";
-import type { OnlinePayments } from "../../../daemon/payments/online-payments.ts";
+import type { OnlinePayments } from "../../../daemon/features/payments/online-payments.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import type { Log } from "../../../daemon/runtime/log.ts";
 import type { Command, CommandName, JournalFact, Outcome } from "../../../daemon/state/commands.ts";

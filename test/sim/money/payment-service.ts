@@ -1,7 +1,7 @@
 // The production service of web payments at a simulated box: on its disk, its clock, and its line to the voters.
 import type { BoxId } from "../../../daemon/domain/ids.ts";
-import type { Folder } from "../../../daemon/payments/folder.ts";
-import { type ActThere, OnlinePayments } from "../../../daemon/payments/online-payments.ts";
+import type { Folder } from "../../../daemon/features/payments/folder.ts";
+import { type ActThere, OnlinePayments } from "../../../daemon/features/payments/online-payments.ts";
 import type { Link } from "../boxes/cluster.ts";
 import type { Step } from "../boxes/disk.ts";
 import type { Life } from "../clock.ts";

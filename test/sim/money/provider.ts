@@ -2,8 +2,8 @@
 import type { ProviderPayment, ProviderServer } from "../../../daemon/demo/payments/provider-server.ts";
 import { signEvent, StripeApi } from "../../../daemon/demo/payments/stripe-server.ts";
 import type { UserId } from "../../../daemon/domain/ids.ts";
-import type { HttpClient } from "../../../daemon/network/http-client.ts";
-import type { Notification } from "../../../daemon/payments/provider.ts";
+import type { HttpClient } from "../../../daemon/runtime/outgoing/http-client.ts";
+import type { Notification } from "../../../daemon/features/payments/provider.ts";
 import type { Clock } from "../../../daemon/runtime/clock.ts";
 import { dayMs } from "./audit/calendar.ts";
 import { sum } from "./audit/observations.ts";

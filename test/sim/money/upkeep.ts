@@ -1,6 +1,6 @@
 // The work that boxes do by themselves on timers of minutes or hours, run once at the beginning and the end of each simulated day.
 import { isPeriodOver } from "../../../daemon/domain/till.ts";
-import { closeEnded } from "../../../daemon/people/closing.ts";
+import { closeEnded } from "../../../daemon/features/people/closing.ts";
 import { trimStore } from "../../../daemon/trimming.ts";
 import { boxActor } from "./actions/action.ts";
 import type { SiteBox } from "./box.ts";

@@ -1,10 +1,10 @@
 // Acts of the console's search, each with the sentence that is read before it is done, and its notice and undo afterwards.
-import type { JobPlace, JobView } from "../../../daemon/api/contract/jobs.ts";
-import type { UserView } from "../../../daemon/api/contract/users.ts";
+import type { JobPlace, JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
+import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { ask, newKey } from "../../shared/api.ts";
 import type { Words } from "../../shared/words.tsx";
-import { undoWithinS } from "../job-delete.tsx";
-import { numberOf, titleOf } from "../job-words.ts";
+import { undoWithinS } from "../jobs/job-delete.tsx";
+import { numberOf, titleOf } from "../jobs/job-words.ts";
 
 export interface CommandResult {
   readonly sentence: string;

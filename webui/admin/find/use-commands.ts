@@ -1,14 +1,14 @@
 // Turns a typed command into an act: asks the box about its user or job, and names what is missing.
 import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import type { JobPlace, JobView } from "../../../daemon/api/contract/jobs.ts";
-import type { UserView } from "../../../daemon/api/contract/users.ts";
+import type { JobPlace, JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
+import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { plain } from "../../../daemon/words/index.ts";
 import { ask, Problem } from "../../shared/api.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { numberOf, stateLabelOf } from "../job-words.ts";
-import { useWordOfPrinter } from "../printer-words.ts";
-import { usePermissions } from "../permissions.tsx";
+import { numberOf, stateLabelOf } from "../jobs/job-words.ts";
+import { useWordOfPrinter } from "../printers/printer-words.ts";
+import { usePermissions } from "../parts/permissions.tsx";
 import { type PaletteCommand, type PricedPlace, release, remove, topUp } from "./commands.ts";
 import { type Act, readWish, type Verbs, type ParsedCommand } from "./parse.ts";
 

@@ -2,7 +2,7 @@
 import { Button, Group, Select, Skeleton, Stack, Switch, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { GrantPlanView } from "../../../daemon/api/contract/grants.ts";
+import type { GrantPlanView } from "../../../daemon/features/credit/routes/grants.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
@@ -10,7 +10,7 @@ import { defined } from "../../shared/defined.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Section } from "../section.tsx";
+import { Section } from "../parts/section.tsx";
 import { spans } from "./quotas.tsx";
 
 export function GrantPlan({ group }: { readonly group: string }) {

@@ -13,7 +13,7 @@ import {
 } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { QuotaLineView, QuotaView } from "../../../daemon/api/contract/limits.ts";
+import type { QuotaLineView, QuotaView } from "../../../daemon/features/limits/routes/limits.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
@@ -21,8 +21,8 @@ import { defined } from "../../shared/defined.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { usePermissions } from "../permissions.tsx";
-import { Section } from "../section.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
+import { Section } from "../parts/section.tsx";
 
 export const spans = ["day", "week", "month", "term", "year"] as const;
 

@@ -5,8 +5,8 @@ import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import { ask } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
-import { Allowed } from "../permissions.tsx";
-import { Section } from "../section.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { Section } from "../parts/section.tsx";
 
 export function RightsOf({ login }: { readonly login: string }) {
   const { say } = useWords();

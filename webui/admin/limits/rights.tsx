@@ -3,15 +3,15 @@ import { Button, Group, Select, Skeleton, Table, Text, TextInput, UnstyledButton
 import { IconCheck, IconMinus, IconX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { UnitView } from "../../../daemon/api/contract/units.ts";
+import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { plain } from "../../../daemon/words/index.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked } from "../asking.ts";
-import { Failed } from "../failed.tsx";
-import { PageHead } from "../page-head.tsx";
-import { unitsAsked, unitTitle } from "../unit-kinds.ts";
+import { printersAsked } from "../parts/asking.ts";
+import { Failed } from "../parts/failed.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import { unitsAsked, unitTitle } from "../people/unit-kinds.ts";
 import { type GroupRights, type PrinterFunction, type PrinterSelection, useTicks } from "./ticks.ts";
 
 const functions = [

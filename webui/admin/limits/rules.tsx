@@ -2,14 +2,14 @@
 import { ActionIcon, Anchor, Button, Card, Group, Skeleton, Stack, Switch, Text } from "@mantine/core";
 import { IconArrowDown, IconArrowUp, IconPlus, IconTrash } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import type { RulesView } from "../../../daemon/api/contract/limits.ts";
+import type { RulesView } from "../../../daemon/features/limits/routes/limits.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Aside, useBeside } from "../aside.tsx";
-import { Failed } from "../failed.tsx";
-import { PageHead } from "../page-head.tsx";
+import { Aside, useBeside } from "../parts/aside.tsx";
+import { Failed } from "../parts/failed.tsx";
+import { PageHead } from "../parts/page-head.tsx";
 import { RuleForm } from "./rule-form.tsx";
 import { actionIn, conditionsOf, type Rule } from "./rule-words.ts";
 

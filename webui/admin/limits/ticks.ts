@@ -1,8 +1,8 @@
 // Changes ticks of the matrix of rights one after the other. A cell shows its own press at once, so that two quick presses are two steps.
 import { useRef, useState } from "react";
 import { useQueryClient } from "@tanstack/react-query";
-import type { Contract } from "../../../daemon/api/contract/index.ts";
-import type { ClientAnswer } from "../../../daemon/api/contract/route.ts";
+import type { Contract } from "../../../daemon/contract.ts";
+import type { ClientAnswer } from "../../../daemon/http/route.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 

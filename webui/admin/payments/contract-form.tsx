@@ -3,15 +3,18 @@ import { Alert, Button, Group, PasswordInput, Select, Stack, Switch, Text, TextI
 import { IconAddressBook } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { PaymentContractView, PaymentProviderView } from "../../../daemon/api/contract/payments.ts";
+import type {
+  PaymentContractView,
+  PaymentProviderView,
+} from "../../../daemon/features/payments/routes/payments.ts";
 import { formatAmount, readAmount } from "../../../daemon/words/format.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { Copied } from "../../shared/copied.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { ToldOrConflict } from "../conflict.tsx";
-import { type NameAndTitle, TitledNameInput, titleOf } from "../name-input.tsx";
+import { ToldOrConflict } from "../parts/conflict.tsx";
+import { type NameAndTitle, TitledNameInput, titleOf } from "../parts/name-input.tsx";
 import { TrialChecks } from "./trial-checks.tsx";
 
 interface Props {

@@ -4,15 +4,18 @@ import { IconPlus } from "@tabler/icons-react";
 import { queryOptions, useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
-import type { PaymentContractView, PaymentProviderView } from "../../../daemon/api/contract/payments.ts";
+import type {
+  PaymentContractView,
+  PaymentProviderView,
+} from "../../../daemon/features/payments/routes/payments.ts";
 import { ask } from "../../shared/api.ts";
 import { State } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useBeside } from "../aside.tsx";
-import { Anew } from "../conflict.tsx";
-import { Failed } from "../failed.tsx";
-import { PageHead } from "../page-head.tsx";
+import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
+import { Anew } from "../parts/conflict.tsx";
+import { Failed } from "../parts/failed.tsx";
+import { PageHead } from "../parts/page-head.tsx";
 import { ContractForm } from "./contract-form.tsx";
 
 const contractsAsked = queryOptions({

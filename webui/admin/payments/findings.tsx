@@ -3,7 +3,7 @@ import { Anchor, Button, Divider, Radio, Stack, Table, Text, TextInput, Title } 
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
-import type { PaymentFindingView } from "../../../daemon/api/contract/payments.ts";
+import type { PaymentFindingView } from "../../../daemon/features/payments/routes/payments.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
@@ -11,10 +11,10 @@ import { withProof } from "../../shared/proof.ts";
 import { ProblemNotice, State } from "../../shared/states.tsx";
 import classes from "../../shared/table.module.css";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, useBeside } from "../aside.tsx";
-import { Facts } from "../facts.tsx";
-import { Allowed } from "../permissions.tsx";
-import { ReasonInput } from "../reason-input.tsx";
+import { Aside, useBeside } from "../parts/aside.tsx";
+import { Facts } from "../parts/facts.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { ReasonInput } from "../parts/reason-input.tsx";
 
 /** The oldest are shown; the others follow as these are settled. */
 const maxShown = 20;

@@ -1,15 +1,15 @@
 // Takes back credit of a payment that the bank canceled, where the provider cannot be asked for it any more.
 import { Button, Divider, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import type { PaymentView } from "../../../daemon/api/contract/payments.ts";
+import type { PaymentView } from "../../../daemon/features/payments/routes/payments.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { withProof } from "../../shared/proof.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Allowed } from "../permissions.tsx";
-import { ReasonInput } from "../reason-input.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { ReasonInput } from "../parts/reason-input.tsx";
 
 export function Reversal({ payment }: { readonly payment: PaymentView }) {
   return (

@@ -2,14 +2,17 @@
 import { Alert, FileButton, Button, Group, List, Text } from "@mantine/core";
 import { IconFileSpreadsheet } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import type { PaymentDifferenceView, StatementComparison } from "../../../daemon/api/contract/payments.ts";
+import type {
+  PaymentDifferenceView,
+  StatementComparison,
+} from "../../../daemon/features/payments/routes/payments.ts";
 import { useAct } from "../../shared/act.ts";
 import { address, ask } from "../../shared/api.ts";
 import { sendFile } from "../../shared/send-file.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { RefusedRows } from "../list-preview.tsx";
-import { usePermissions } from "../permissions.tsx";
+import { RefusedRows } from "../parts/list-preview.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
 
 /** One button for each contract: every provider has its own file. */
 export function Statement() {

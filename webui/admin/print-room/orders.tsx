@@ -3,7 +3,7 @@ import { Anchor, Button, Group, Stack, Text, Textarea } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
-import type { OrderView } from "../../../daemon/api/contract/orders.ts";
+import type { OrderView } from "../../../daemon/features/print-room/routes/orders.ts";
 import { useAct, useMoneyAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { defined } from "../../shared/defined.ts";
@@ -12,11 +12,11 @@ import { State, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useBeside } from "../aside.tsx";
-import { Facts } from "../facts.tsx";
-import { Failed } from "../failed.tsx";
-import { PageHead } from "../page-head.tsx";
-import { Allowed } from "../permissions.tsx";
+import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
+import { Facts } from "../parts/facts.tsx";
+import { Failed } from "../parts/failed.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import { Allowed } from "../parts/permissions.tsx";
 import { PrintRoomForm } from "./print-room-form.tsx";
 
 export function Orders() {

@@ -3,8 +3,8 @@ import { ActionIcon, Button, Fieldset, Group, Stack, Switch, Text, TextInput } f
 import { IconTrash } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { Contract } from "../../../daemon/api/contract/index.ts";
-import type { ClientAnswer } from "../../../daemon/api/contract/route.ts";
+import type { Contract } from "../../../daemon/contract.ts";
+import type { ClientAnswer } from "../../../daemon/http/route.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";

@@ -1,14 +1,14 @@
 // Counts what servers and computers print by themselves: a log that is brought here, or one that a script sends.
 import { Button, Code, Group, Stack, Text, Title } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
-import type { PrintLogAnswer } from "../../../daemon/api/contract/print-servers.ts";
+import type { PrintLogAnswer } from "../../../daemon/features/print-servers/routes/print-servers.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { Copied } from "../../shared/copied.tsx";
 import { save } from "../../shared/download.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { BringList, sendList } from "../bring-list.tsx";
+import { BringList, sendList } from "../parts/bring-list.tsx";
 
 /** Debian leaves this setting empty, which turns the log off. */
 const pageLogFormat =

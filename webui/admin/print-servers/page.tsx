@@ -5,7 +5,7 @@ import type { ReactNode } from "react";
 import { ask } from "../../shared/api.ts";
 import { Copied } from "../../shared/copied.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { PageHead } from "../page-head.tsx";
+import { PageHead } from "../parts/page-head.tsx";
 import { CountedPrints } from "./counted-prints.tsx";
 import { WindowsServer } from "./windows-server.tsx";
 

@@ -4,8 +4,8 @@ import { IconDownload } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
-import type { WindowsQueueView } from "../../../daemon/api/contract/print-servers.ts";
-import type { QueueView } from "../../../daemon/api/contract/printing.ts";
+import type { WindowsQueueView } from "../../../daemon/features/print-servers/routes/print-servers.ts";
+import type { QueueView } from "../../../daemon/features/printers/routes/printing.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { Copied } from "../../shared/copied.tsx";
@@ -13,8 +13,8 @@ import { save } from "../../shared/download.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { BringList, sendList } from "../bring-list.tsx";
-import { modes } from "../queue-form.tsx";
+import { BringList, sendList } from "../parts/bring-list.tsx";
+import { modes } from "../printers/queue-form.tsx";
 
 interface Preview {
   readonly queues: readonly WindowsQueueView[];

@@ -1,6 +1,6 @@
 // Bars of a report's largest lines, on its page and where another page shows a part of it.
 import { Text } from "@mantine/core";
-import type { ReportView } from "../../../daemon/api/contract/reports.ts";
+import type { ReportView } from "../../../daemon/features/reports/routes/reports.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import classes from "./report.module.css";
 

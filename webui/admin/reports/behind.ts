@@ -1,7 +1,7 @@
 // Address of what is behind a figure of a report: its jobs, its movements of money, or its faults.
-import type { ReportView } from "../../../daemon/api/contract/reports.ts";
+import type { ReportView } from "../../../daemon/features/reports/routes/reports.ts";
 import { defined } from "../../shared/defined.ts";
-import { jobsBehind } from "../addresses.ts";
+import { jobsBehind } from "../parts/addresses.ts";
 import { reportAt } from "./report-address.ts";
 
 type Row = ReportView["rows"][number];

@@ -1,8 +1,8 @@
 // Choices of a report beside its period: the subject of its lines, a person, a limit, and what it is narrowed to. All are in the address.
 import { Group, NumberInput, Pill, Select } from "@mantine/core";
-import type { ReportKey, ReportName, ReportView } from "../../../daemon/api/contract/reports.ts";
+import type { ReportKey, ReportName, ReportView } from "../../../daemon/features/reports/routes/reports.ts";
 import { useWords } from "../../shared/words.tsx";
-import { PersonSelect } from "../person-select.tsx";
+import { PersonSelect } from "../parts/person-select.tsx";
 import { Narrow } from "./narrow.tsx";
 import { isAboutDevices } from "./report-address.ts";
 import classes from "./report.module.css";

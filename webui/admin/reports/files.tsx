@@ -2,12 +2,12 @@
 import { Anchor, Button, Group, Progress, Stack, Text } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import type { ReportFileView } from "../../../daemon/api/contract/report-files.ts";
+import type { ReportFileView } from "../../../daemon/features/reports/routes/report-files.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Section } from "../section.tsx";
+import { Section } from "../parts/section.tsx";
 import type { ReportName } from "./report-address.ts";
 
 interface FileProps {

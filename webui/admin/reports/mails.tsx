@@ -2,12 +2,12 @@
 import { Button, Group, Select, SimpleGrid, Stack, Switch, TagsInput, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { ReportMailView } from "../../../daemon/api/contract/report-mails.ts";
+import type { ReportMailView } from "../../../daemon/features/reports/routes/report-mails.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Section } from "../section.tsx";
+import { Section } from "../parts/section.tsx";
 
 const roles = ["administrator", "operator", "cashier", "technician", "auditor"] as const;
 

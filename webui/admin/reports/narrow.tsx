@@ -2,9 +2,9 @@
 import { Select } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked } from "../asking.ts";
-import { usePermissions } from "../permissions.tsx";
-import { useUnitNames } from "../unit-input.tsx";
+import { printersAsked } from "../parts/asking.ts";
+import { usePermissions } from "../parts/permissions.tsx";
+import { useUnitNames } from "../people/unit-input.tsx";
 
 const kinds = ["department", "activity", "group"] as const;
 

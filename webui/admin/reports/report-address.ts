@@ -1,5 +1,5 @@
 // Addresses of the reports in the console.
-import type { ReportName } from "../../../daemon/api/contract/reports.ts";
+import type { ReportName } from "../../../daemon/features/reports/routes/reports.ts";
 
 export type { ReportName };
 

@@ -4,7 +4,7 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import { ask } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
-import { Section } from "../section.tsx";
+import { Section } from "../parts/section.tsx";
 import { Bars } from "./bars.tsx";
 import { type ReportName, reportAt } from "./report-address.ts";
 

@@ -5,7 +5,7 @@ import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { PersonSelect } from "../person-select.tsx";
+import { PersonSelect } from "../parts/person-select.tsx";
 
 export function AssignScan({ scan, done }: { readonly scan: string; readonly done: () => void }) {
   const { say } = useWords();

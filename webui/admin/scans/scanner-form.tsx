@@ -2,13 +2,13 @@
 import { Button, Checkbox, Group, NativeSelect, PasswordInput, Stack, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { ScannerView } from "../../../daemon/api/contract/scans.ts";
+import type { ScannerView } from "../../../daemon/features/scans/routes/scans.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { terminalsAsked } from "../asking.ts";
-import { NameInput } from "../name-input.tsx";
+import { terminalsAsked } from "../parts/asking.ts";
+import { NameInput } from "../parts/name-input.tsx";
 
 export function ScannerForm({
   scanner,

@@ -5,7 +5,7 @@ import { attribute, nameValue, outOfBand, setOf, text, uri } from "../../protoco
 import { tags } from "../../protocol/message.ts";
 import { description, type PrinterAttribute, type PrinterSubject } from "./line.ts";
 
-/** Icons of the box's pages (`daemon/api/pages.ts`). */
+/** Icons of the box's pages (`daemon/http/pages.ts`). */
 const icons = ["icon-192.png", "icon-512.png"] as const;
 
 export const identity: readonly PrinterAttribute[] = [

@@ -21,7 +21,7 @@ import {
   versions,
 } from "./ipp-messages.ts";
 import type { PrinterStatus } from "./contract.ts";
-import type { Guard } from "./guard.ts";
+import type { Guard } from "../../../runtime/outgoing/guard.ts";
 import type { JobSighting, JobView } from "./ipp-watch.ts";
 import type { CertificateTrust } from "./trust.ts";
 

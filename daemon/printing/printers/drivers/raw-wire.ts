@@ -4,7 +4,7 @@ import type { Duplex } from "node:stream";
 import { defined } from "../../../domain/defined.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { unreachable } from "../../../runtime/faults.ts";
-import type { Guard } from "./guard.ts";
+import type { Guard } from "../../../runtime/outgoing/guard.ts";
 import { type PjlAnswer, PjlReader } from "./pjl-answers.ts";
 
 export interface Address {

@@ -11,7 +11,7 @@ import type { SnmpAccess } from "../snmp/line.ts";
 import type { PrinterDevice } from "./contract.ts";
 import { createCountedPrinter, isCountedPath } from "./counted.ts";
 import { createFolderPrinter } from "./folder.ts";
-import type { Guard } from "./guard.ts";
+import type { Guard } from "../../../runtime/outgoing/guard.ts";
 import { createIppPrinter } from "./ipp.ts";
 import { createLpdPrinter } from "./lpd.ts";
 import { createRawPrinter } from "./raw.ts";

@@ -4,7 +4,7 @@ import { lookup } from "node:dns/promises";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault, type PrinterTrouble, unreachable } from "../../../runtime/faults.ts";
 import type { Random } from "../../../runtime/random.ts";
-import type { Guard } from "../drivers/guard.ts";
+import type { Guard } from "../../../runtime/outgoing/guard.ts";
 import type { Value } from "./ber.ts";
 import {
   type Answer,

@@ -1,8 +1,8 @@
 // People who arrive, change places, leave and are erased, and guests without an account.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { closePerson } from "../../../../daemon/people/closing.ts";
-import { erasePerson } from "../../../../daemon/privacy/erasing.ts";
+import { closePerson } from "../../../../daemon/features/people/closing.ts";
+import { erasePerson } from "../../../../daemon/features/privacy/erasing.ts";
 import { activities, admin, departments, enrolment, groups, type Person } from "../school.ts";
 import type { Site } from "../site.ts";
 import { type Action, actorOf, boxActor, insist, type Scene } from "./action.ts";

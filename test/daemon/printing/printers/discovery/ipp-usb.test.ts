@@ -7,7 +7,7 @@ import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { testDocument } from "../../../../../daemon/printing/printers/calibration.ts";
 import { createDiscovery } from "../../../../../daemon/printing/printers/discovery/index.ts";
 import { loopback } from "../../../../../daemon/printing/printers/discovery/interfaces.ts";
-import { Guard } from "../../../../../daemon/printing/printers/drivers/guard.ts";
+import { Guard } from "../../../../../daemon/runtime/outgoing/guard.ts";
 import { addressFrom, openPrinter } from "../../../../../daemon/printing/printers/drivers/registry.ts";
 import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";

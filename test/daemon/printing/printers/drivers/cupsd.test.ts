@@ -6,7 +6,7 @@ import type { BoxId } from "../../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { text } from "../../../../../daemon/ipp/protocol/build.ts";
 import { calibrate, testDocument } from "../../../../../daemon/printing/printers/calibration.ts";
-import { Guard } from "../../../../../daemon/printing/printers/drivers/guard.ts";
+import { Guard } from "../../../../../daemon/runtime/outgoing/guard.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
 import { addressFrom, openPrinter } from "../../../../../daemon/printing/printers/drivers/registry.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";

@@ -1,0 +1,73 @@
+// Une sauvegarde remise en place dans la console : ce qu'elle contient, ce qui serait perdu, et comment cela a fini.
+import type { restore as source } from "./restore.en.ts";
+import type { Translation } from "../../../words/shape.ts";
+
+export const restore: Translation<typeof source> = {
+  "restore.file": "Fichier de sauvegarde",
+  "restore.file.hint": "Le fichier est d'abord vérifié. Vous confirmez ensuite.",
+  "restore.file.choose": "Choisir un fichier",
+  "restore.passphrase": "Phrase secrète ou clé",
+  "restore.passphrase.hint": "Vide pour une sauvegarde d'un ancien Quoin.",
+  "restore.signed": "Signée par",
+  "restore.signed.nobody": "non signée (ancien Quoin)",
+  "restore.lost.awaited": "Les autres boîtiers ({names}) devront rejoindre l'ensemble de nouveau.",
+  "restore.bring": "Envoyer et vérifier",
+  "restore.sending": "{percent} % envoyés",
+  "restore.checking": "Vérification de la sauvegarde. On peut continuer d'imprimer.",
+  "restore.cut": "L'envoi a été interrompu. Renvoyez le fichier.",
+  "restore.failed": "La dernière restauration a échoué",
+  "restore.failed.why": "Le boîtier n'a pas pu démarrer avec cette sauvegarde. L'erreur :",
+  "doctor.restore-failed": "La restauration a échoué. {problem}",
+  "doctor.restore-failed.remedy": "Choisissez une autre sauvegarde.",
+  "admin.fix.restore": "Voir la sauvegarde",
+  "restore.done": "La sauvegarde est restaurée. Vérifiez les comptes, puis ressaisissez ce qui manque.",
+
+  "restore.holds": "Contenu de la sauvegarde",
+  "restore.made": "Faite le",
+  "restore.made.unknown": "date inconnue (ancien Quoin)",
+  "restore.box": "Boîtier",
+  "restore.box.same": "{name}, celui-ci",
+  "restore.box.other": "{name}, un autre",
+  "restore.users": "Utilisateurs",
+  "restore.credit": "Crédit total",
+  "restore.rows": "Mouvements",
+  "restore.rows.last": "{n}, le dernier du {at}",
+  "restore.jobs": "Impressions en attente",
+  "restore.size": "Taille",
+
+  "restore.lost": "Ce qui sera perdu",
+  "restore.lost.nothing": "Rien : pas d'impression ni de paiement depuis.",
+  "restore.lost.rows": {
+    one: "{n} mouvement du {since} : {paidIn} encaissés, {charged} débités.",
+    other: "{n} mouvements depuis le {since} : {paidIn} encaissés, {charged} débités.",
+  },
+  "restore.lost.all": {
+    one: "Le seul mouvement de ce boîtier. La sauvegarde vient d'un autre.",
+    other: "Les {n} mouvements de ce boîtier. La sauvegarde vient d'un autre.",
+  },
+  "restore.lost.changes": "Les changements faits depuis. Une carte retirée depuis marchera de nouveau.",
+  "restore.lost.kept": {
+    one: "{n} document en attente est conservé.",
+    other: "{n} documents en attente sont conservés.",
+  },
+  "restore.lost.documents": {
+    one: "{n} document en attente, à renvoyer par son propriétaire.",
+    other: "{n} documents en attente, à renvoyer par leurs propriétaires.",
+  },
+  "restore.lost.missing": {
+    one: "{n} ancienne impression n'a plus de document. Son propriétaire sera prévenu.",
+    other: "{n} anciennes impressions n'ont plus de document. Leurs propriétaires seront prévenus.",
+  },
+  "restore.lost.printing": {
+    one: "{n} impression en cours ne serait pas payée. Attendez qu'elle soit finie.",
+    other: "{n} impressions en cours ne seraient pas payées. Attendez qu'elles soient finies.",
+  },
+  "restore.lost.aside": "Les données actuelles sont gardées dans un dossier à part.",
+
+  "restore.typed": "Tapez {name} pour confirmer",
+  "restore.password": "Votre mot de passe",
+  "restore.act": "Restaurer cette sauvegarde",
+  "restore.away": "Supprimer ce fichier",
+  "restore.restarting": "Le boîtier redémarre avec la sauvegarde. Reconnectez-vous ensuite.",
+  "restore.command": "En ligne de commande",
+};

@@ -1,0 +1,114 @@
+// Commands `cluster`: the boxes that share one ledger.
+import { type Language, say } from "../../../words/index.ts";
+import { inviting } from "./cluster-invitations.ts";
+import { parting } from "./cluster-removal.ts";
+import { shown, statusAfterRestart } from "./cluster-status.ts";
+import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
+
+export const clusterCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
+  cli.command("cluster", say(language, "cli.help.cluster"), (cluster) =>
+    growing(
+      inviting(parting(shrinking(cluster, run, language), run, language), run, language),
+      run,
+      language,
+    ),
+  );
+
+const boxNamed = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
+
+function growing(cluster: Cli, run: RunCommand, language: Language): Cli {
+  return cluster
+    .command(
+      "init",
+      say(language, "cli.help.cluster.init"),
+      (y) => y,
+      run(async (context) => {
+        const { startedAt } = await context.client.call("POST /api/v1/cluster", {});
+        return statusAfterRestart(context, startedAt, [say(context.language, "cli.cluster.founded")]);
+      }),
+    )
+    .command(
+      "token",
+      say(language, "cli.help.cluster.token"),
+      (y) =>
+        y.option("replaces", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.replaces"),
+        }),
+      run(async (context, { replaces }) => token(context, replaces)),
+    )
+    .command(
+      "replace <name>",
+      say(language, "cli.help.cluster.replace"),
+      boxNamed,
+      run(async (context, { name }) => token(context, name)),
+    )
+    .command(
+      "join <line>",
+      say(language, "cli.help.cluster.join"),
+      (y) => y.positional("line", { type: "string", demandOption: true }),
+      run(async (context, args) => {
+        const { startedAt } = await context.client.call("POST /api/v1/cluster/membership", {
+          body: { token: args.line },
+        });
+        return statusAfterRestart(context, startedAt, [say(context.language, "cli.cluster.joined")]);
+      }),
+    )
+    .command(
+      "promote <name>",
+      say(language, "cli.help.cluster.promote"),
+      boxNamed,
+      run(async (context, { name }) => {
+        const value = await context.client.call("POST /api/v1/cluster/boxes/{box}/vote", {
+          params: { box: name },
+        });
+        return { value, lines: [say(context.language, "cli.cluster.promoted", { name })] };
+      }),
+    )
+    .command(
+      "status",
+      say(language, "cli.help.cluster.status"),
+      (y) => y,
+      run(async (context) => shown(context, await context.client.call("GET /api/v1/cluster", {}))),
+    )
+    .demandCommand(1, say(language, "cli.usage.verb"));
+}
+
+function shrinking(cluster: Cli, run: RunCommand, language: Language): Cli {
+  return cluster
+    .command(
+      "demote <name>",
+      say(language, "cli.help.cluster.demote"),
+      boxNamed,
+      run(async (context, { name }) => {
+        const value = await context.client.call("DELETE /api/v1/cluster/boxes/{box}/vote", {
+          params: { box: name },
+        });
+        return { value, lines: [say(context.language, "cli.cluster.demoted", { name })] };
+      }),
+    )
+    .command(
+      "pass-over <name>",
+      say(language, "cli.help.cluster.pass-over"),
+      boxNamed,
+      run(async (context, { name }) => {
+        const value = await context.client.call("POST /api/v1/cluster/boxes/{box}/passed-over", {
+          params: { box: name },
+        });
+        return { value, lines: [say(context.language, "cli.cluster.passed-over", { name })] };
+      }),
+    );
+}
+
+async function token(context: Context, replaces: string | undefined): Promise<Output> {
+  const value = await context.client.call("POST /api/v1/cluster/tokens", {
+    body: replaces === undefined ? {} : { replaces },
+  });
+  const { language } = context;
+  const lines = [
+    say(language, "cli.cluster.token", { until: context.date(value.until) }),
+    `quoin cluster join ${value.token}`,
+  ];
+  return { value, lines };
+}

@@ -1,0 +1,41 @@
+// Boxes that are expected, from a list of names and places.
+import { defined } from "../../../domain/defined.ts";
+import type { InvitedBox } from "../../../domain/box.ts";
+import { isName } from "../../../domain/ids.ts";
+import { isRefusal, refuse } from "../../../domain/refusal.ts";
+import { readSheetApart } from "../../../runtime/sheets/sheet-reader.ts";
+import type { invitationRoutes } from "../routes/invitations.ts";
+import { freeName } from "../../printers/handlers/discovery.ts";
+import type { Handlers } from "../../../http/handler.ts";
+
+export const invitationHandlers: Handlers<typeof invitationRoutes> = {
+  "GET /api/v1/cluster/invitations": ({ cluster }) => ({
+    boxes: [...cluster.invitations()].sort((a, b) => a.name.localeCompare(b.name)),
+  }),
+
+  "POST /api/v1/cluster/invitations": async ({ cluster, clock }, { document, by }) => {
+    const rows = await readSheetApart(document, clock);
+    if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
+    const boxes = boxesIn(rows.map(({ cells }) => cells));
+    if (boxes.length === 0) return refuse("bad-input", { field: "file", detail: "list-empty" });
+    const made = await cluster.invite(boxes, by);
+    if (isRefusal(made)) return made;
+    return { until: made.until, boxes: boxes.map((box, at) => ({ ...box, token: made.tokens[at] ?? "" })) };
+  },
+
+  "DELETE /api/v1/cluster/invitations/{name}": async ({ cluster }, { params, by }) =>
+    (await cluster.uninvite(params.name, by)) ?? { done: true },
+};
+
+const heads: ReadonlySet<string> = new Set(["name", "nom", "box", "boîtier", "boitier"]);
+const longestPlace = 100;
+
+/** Name and place in each row; a first row may say so. A name is written as addresses need it: Salle des profs is salle-des-profs. */
+export function boxesIn(rows: readonly (readonly string[])[]): InvitedBox[] {
+  const hasHead = heads.has((rows[0]?.[0] ?? "").toLowerCase());
+  return rows.slice(hasHead ? 1 : 0).flatMap(([name = "", place = ""]) => {
+    if (name === "") return [];
+    const known = isName(name) ? name : freeName(name, new Set());
+    return [{ name: known, ...defined({ place: place === "" ? undefined : place.slice(0, longestPlace) }) }];
+  });
+}

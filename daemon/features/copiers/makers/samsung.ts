@@ -1,0 +1,72 @@
+// Samsung: one row for each kind of job, paper size, side and colour (scmHrDevCountTable).
+import { type CountedSize, countedSizes } from "../../../domain/copier.ts";
+import type { Value } from "../../../printing/printers/snmp/ber.ts";
+import type { Rows } from "../../../printing/printers/snmp/codec.ts";
+import { type CounterLayout, enterprises, type Maker } from "./contract.ts";
+import { selectRows } from "./tables.ts";
+
+const table = `${enterprises}.236.11.5.11.53.11.2.1`;
+const jobs = { copy: 2, faxIn: 3, faxOut: 4, scan: 5, digitalSend: 11 } as const;
+const sheetsUnit = 8;
+/** Full colour and single colour. */
+const colors: readonly Value[] = [1, 2];
+
+const paperNumbers: Readonly<Record<CountedSize, readonly Value[]>> = {
+  large: [21, 31],
+  a3: [2, 20],
+  ledger: [19],
+  legal: [4],
+  letter: [3, 25],
+  a5: [16, 28],
+  other: [],
+};
+
+export const samsungLayout: CounterLayout = {
+  name: "samsung",
+  proof: "programs",
+  proofs: {
+    copies: "programs",
+    color: "programs",
+    sizes: "programs",
+    scans: "programs",
+    faxesSent: "programs",
+    faxesReceived: "programs",
+  },
+  locate: async (source) => {
+    const all = [...(await source.rows([2, 3, 4, 6].map((column) => `${table}.${column}`)))];
+    /** Rows of some kinds of job. Where they count both sides and sheets, the sides are taken. */
+    const rowsOf = (...kinds: readonly Value[]): Rows => {
+      const rows = all.filter(([, [job]]) => kinds.includes(job));
+      const inSides = rows.filter(([, [, , unit]]) => unit !== sheetsUnit);
+      return new Map(inSides.length > 0 ? inSides : rows);
+    };
+    const sum = (...kinds: readonly Value[]) => selectRows(rowsOf(...kinds), `${table}.7`, () => true);
+    const copyRows = rowsOf(jobs.copy);
+    const copies = (isColor: boolean, papers?: readonly Value[]) =>
+      selectRows(
+        copyRows,
+        `${table}.7`,
+        ([, paper, , color]) => colors.includes(color) === isColor && (papers?.includes(paper) ?? true),
+      );
+    const sizes = countedSizes.flatMap((size) => [
+      [`copy:${size}`, copies(false, paperNumbers[size])],
+      [`copy-color:${size}`, copies(true, paperNumbers[size])],
+    ]);
+    return {
+      copy: copies(false),
+      "copy-color": copies(true),
+      scan: sum(jobs.scan, jobs.digitalSend),
+      fax: sum(jobs.faxOut),
+      "fax-in": sum(jobs.faxIn),
+      ...Object.fromEntries(sizes),
+    };
+  },
+};
+
+export const samsung: Maker = {
+  name: "samsung",
+  title: "Samsung",
+  objects: `${enterprises}.236`,
+  lateMs: 10_000,
+  layouts: [samsungLayout],
+};

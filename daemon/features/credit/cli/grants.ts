@@ -1,0 +1,106 @@
+// Commands `grant`: credit with an end, for one person or regularly for the people of a group.
+import type { GrantPlanView } from "../routes/grants.ts";
+import { spans } from "../../../domain/calendar.ts";
+import { money } from "../../../domain/money.ts";
+import { type Language, say } from "../../../words/index.ts";
+import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
+import { amountOf, withReason } from "./money.ts";
+import { table } from "../../../cli/table.ts";
+
+export const grantCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
+  cli.command("grant", say(language, "cli.help.grant"), (grant) => grantVerbs(grant, run, language));
+
+const grantVerbs = (grant: Cli, run: RunCommand, language: Language): Cli =>
+  grant
+    .command(
+      "add <login> <amount>",
+      say(language, "cli.help.grant.add"),
+      (y) =>
+        withReason(y, language).option("until", {
+          type: "string",
+          demandOption: true,
+          requiresArg: true,
+          describe: say(language, "cli.option.grant-until"),
+        }),
+      run(async (context, { login, amount, until, reason, key }) => {
+        const given = amountOf(context, amount);
+        const { balance } = await context.client.call("POST /api/v1/users/{login}/grants", {
+          params: { login },
+          body: { amount: given, until: dateOf(context, until), reason },
+          once: key ?? context.newKey(),
+        });
+        const told = { login, amount: context.money(given), day: until, balance: context.money(balance) };
+        return {
+          value: { login, amount: given, until, balance },
+          lines: [say(context.language, "cli.granted", told)],
+        };
+      }),
+    )
+    .command(
+      "set <group> <amount>",
+      say(language, "cli.help.grant.set"),
+      (y) =>
+        group(y)
+          .positional("amount", { type: "string", demandOption: true })
+          .option("period", {
+            choices: spans,
+            default: "month" as const,
+            describe: say(language, "cli.option.period"),
+          })
+          .option("adds", {
+            type: "boolean",
+            default: false,
+            describe: say(language, "cli.option.grant-adds"),
+          }),
+      run(async (context, args) => {
+        const amount = amountOf(context, args.amount);
+        const body = { amount, span: args.period, adds: args.adds };
+        const value = await context.client.call("PUT /api/v1/grants/{group}", {
+          params: { group: args.group },
+          body,
+        });
+        return {
+          value,
+          lines: [
+            say(context.language, "cli.grant-set", { name: args.group, amount: context.money(amount) }),
+          ],
+        };
+      }),
+    )
+    .command(
+      "list",
+      say(language, "cli.help.grant.list"),
+      (y) => y,
+      run(async (context) => listed(context, await context.client.call("GET /api/v1/grants", {}))),
+    )
+    .command(
+      "remove <group>",
+      say(language, "cli.help.grant.remove"),
+      group,
+      run(async (context, { group: name }) => {
+        const value = await context.client.call("DELETE /api/v1/grants/{group}", { params: { group: name } });
+        return { value, lines: [say(context.language, "cli.grant-removed", { name })] };
+      }),
+    )
+    .demandCommand(1, say(language, "cli.usage.verb"));
+
+const group = (y: Cli) => y.positional("group", { type: "string", demandOption: true });
+
+function dateOf({ language }: Context, text: string): string {
+  if (!/^\d{4}-\d\d-\d\d$/.test(text)) throw new Usage(say(language, "cli.usage.date", { text }));
+  return text;
+}
+
+function listed(context: Context, value: { readonly plans: readonly GrantPlanView[] }): Output {
+  const { language } = context;
+  const head = (["group", "amount", "span", "next"] as const).map((column) =>
+    say(language, `grant.head.${column}`),
+  );
+  const rows = value.plans.map(({ group: name, amount, span, next }) => [
+    name,
+    context.money(money(amount)),
+    say(language, `quota.span.${span}`),
+    next,
+  ]);
+  return { value, lines: rows.length === 0 ? [say(language, "cli.no-grants")] : table(head, rows) };
+}

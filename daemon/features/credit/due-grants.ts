@@ -1,0 +1,37 @@
+// Books regular grants and ends of grants for everybody who has not printed or paid since they were due, so that the ledger has them.
+import type { Accounting } from "../../accounting.ts";
+import { defined } from "../../domain/defined.ts";
+import type { BoxId, UserId } from "../../domain/ids.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import { every, type ScheduledTask } from "../../runtime/schedule.ts";
+import type { Log } from "../../runtime/log.ts";
+
+interface DueGrantsParts {
+  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly box: BoxId;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+const lookEveryMs = 10 * 60_000;
+/** People looked at without a pause. */
+const atOnce = 100;
+/** Pause between two pages, in which others work. */
+const pauseMs = 20;
+
+/** Starts the task that regularly books the grants that are due. */
+export const bookDueGrants = (parts: DueGrantsParts): ScheduledTask =>
+  every(lookEveryMs, "book regular grants", () => bookGrants(parts), parts);
+
+/** Books the grants that are due, a page of users at a time. Any voter may do it: each grant is due once, whichever box books it. */
+export async function bookGrants({ accounting, box, clock }: Omit<DueGrantsParts, "log">): Promise<void> {
+  if (accounting.ask({ name: "box", id: box })?.role === "observer" || accounting.ask({ name: "level" }) < 2)
+    return;
+  for (let after: UserId | undefined; ; await clock.sleep(pauseMs)) {
+    const { users, next } = accounting.ask({ name: "due-grants", limit: atOnce, ...defined({ after }) });
+    if (users.length > 0)
+      await accounting.propose({ name: "book-grants", by: { kind: "box", name: box }, users });
+    if (next === undefined) return;
+    after = next;
+  }
+}

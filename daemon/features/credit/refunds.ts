@@ -1,0 +1,117 @@
+// Finds the charges of an ended job with their refunds, and refunds one of them.
+import { defined } from "../../domain/defined.ts";
+import { type JobId, refundOf, type ReservationId, rowId } from "../../domain/ids.ts";
+import type { Actor, JobRow, MoneyRow } from "../../domain/ledger.ts";
+import { money } from "../../domain/money.ts";
+import {
+  chargeIdOf,
+  type ChargeRows,
+  orderOfCharge,
+  priceOfPages,
+  type Refundable,
+  refundableOf,
+  refundedPages,
+} from "../../domain/refund.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { JobMoney, jobRoutes } from "../jobs/routes/jobs.ts";
+import type { Deps } from "../../deps.ts";
+import type { Call } from "../../http/handler.ts";
+import { asksProof } from "../sign-in/handlers/session.ts";
+
+export interface JobCharge extends ChargeRows {
+  readonly id: ReservationId;
+  readonly whole: Refundable;
+  readonly refund?: MoneyRow;
+}
+
+/** Row of the refund of a charge. */
+export function refundRowOf({ books }: Pick<Deps, "books">, id: ReservationId): MoneyRow | undefined {
+  const row = books.entry(rowId(refundOf(id), 0))?.row;
+  return row?.kind === "refund" ? row : undefined;
+}
+
+/** Charges of a job, that of its own row first. It has several where a cut-off box printed it, too; one without money where it was free. */
+export function chargesOfJob(deps: Pick<Deps, "books">, ending: JobRow): readonly JobCharge[] {
+  const own = chargeIdOf(ending);
+  const charges = deps.books
+    .chargesOfJob(ending.job)
+    .map((charge) => ({ id: chargeIdOf({ ...charge, job: ending.job }), charge }));
+  const all: readonly { id: ReservationId; charge?: MoneyRow }[] =
+    charges.length > 0 ? charges : [{ id: own }];
+  return all
+    .toSorted((a, b) => Number(b.id === own) - Number(a.id === own))
+    .flatMap(({ id, charge }) => {
+      const rows = defined({ charge, ending: id === own ? ending : undefined });
+      const whole = refundableOf(rows);
+      return whole ? [{ id, ...rows, whole, ...defined({ refund: refundRowOf(deps, id) }) }] : [];
+    });
+}
+
+function refundablePagesOf(charge: JobCharge): NonNullable<JobMoney["refundablePages"]> {
+  const { pages, colorPages } = charge.whole;
+  return {
+    charge: charge.id,
+    pages,
+    colorPages,
+    colorPrice: colorPages === 0 ? 0 : priceOfPages(charge, charge.whole, colorPages, colorPages),
+  };
+}
+
+/** Charge of a job, with what was refunded and what can be. */
+export function moneyOf(deps: Pick<Deps, "books">, ending: JobRow | undefined): JobMoney {
+  const charges = ending ? chargesOfJob(deps, ending) : [];
+  const lines = charges[0]?.charge?.lines;
+  const refunds = charges.flatMap(({ refund }) => refund ?? []);
+  const sum = (partOf: (refund: MoneyRow) => number | undefined): number =>
+    refunds.reduce((total, each) => total + (partOf(each) ?? 0), 0);
+  const pagesGivenBack = sum(({ pages }) => pages);
+  const open = charges.find(({ refund }) => !refund);
+  return {
+    ...(lines ? { lines: [...lines] } : {}),
+    ...(refunds.length > 0 ? { givenBack: sum(({ legs }) => legs[0]?.amount) } : {}),
+    ...(pagesGivenBack > 0 ? { pagesGivenBack } : {}),
+    ...(open && open.whole.paid > 0 ? { refundable: open.whole.paid } : {}),
+    ...(open ? { refundablePages: refundablePagesOf(open) } : {}),
+  };
+}
+
+type RefundCall = Pick<Call<(typeof jobRoutes)["PUT /api/v1/jobs/{job}/refund"]>, "body" | "session"> & {
+  readonly by: Actor;
+};
+
+/** Refunds a job for an operator. `name`: the job as the request named it. */
+export async function refundJob(
+  deps: Deps,
+  id: JobId,
+  name: string | number,
+  { body, by, session }: RefundCall,
+) {
+  const ending = deps.books.endedJob(id);
+  const found = (ending ? chargesOfJob(deps, ending) : []).find(
+    (each) => (body.charge ?? each.id) === each.id,
+  );
+  if (!found) return refuse("job-not-possible", { uncharged: name });
+  const { whole, charge } = found;
+  const { colorPages, reason } = body;
+  const pages = body.pages ?? colorPages;
+  const amount = money(
+    body.amount ?? (pages === undefined ? whole.paid : priceOfPages(found, whole, pages, colorPages)),
+  );
+  const unproven = asksProof(deps, session, amount);
+  if (unproven) return unproven;
+  const size = defined({ pages, colorPages, order: orderOfCharge(charge) });
+  const command = {
+    name: "refund",
+    by,
+    id: refundOf(found.id),
+    user: whole.user,
+    reservation: found.id,
+    amount,
+    reason,
+    ...size,
+  } as const;
+  const outcome = await deps.accounting.propose(command);
+  if (isRefusal(outcome))
+    return outcome.refused === "command-conflict" ? refuse("refunded-before") : (outcome as Refusal);
+  return { givenBack: amount, pages: refundedPages(whole, command).pages, ...outcome };
+}

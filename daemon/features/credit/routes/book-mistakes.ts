@@ -1,0 +1,64 @@
+// Rows of the ledger that were written wrongly, and their correcting entries.
+import { z } from "zod";
+import { mistakeKinds } from "../../../domain/book-mistakes.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { count, moneyOut, time } from "../../../http/schemas/shapes.ts";
+
+const mistake = z
+  .object({
+    kind: z.enum(mistakeKinds),
+    /** Id of the row. */
+    row: z.string(),
+    /** Its place in the ledger. */
+    number: z.int(),
+    at: time,
+    login: z.string().exactOptional(),
+    amount: moneyOut.exactOptional(),
+    /** VAT that the correcting entry adds, by rate; below 0: takes out. */
+    vat: z.array(z.object({ permille: z.int(), net: moneyOut, amount: moneyOut })).exactOptional(),
+    till: z.string().exactOptional(),
+    receipt: z.string().exactOptional(),
+    correctable: z.boolean(),
+  })
+  .meta({ id: "LedgerMistake" });
+export type MistakeView = z.output<typeof mistake>;
+
+export const bookMistakeRoutes = defineRoutes({
+  "GET /api/v1/ledger/mistakes": {
+    summary: {
+      en: "Rows with wrong VAT or a doubled receipt number, oldest first, with the correcting entry that is offered",
+      fr: "Les écritures à la TVA fausse ou au numéro de reçu en double, avec la correction proposée",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({
+      skip: z.coerce.number().int().min(0).default(0),
+      limit: count(1_000).default(100),
+    }),
+    answer: z.object({
+      mistakes: z.array(mistake),
+      total: z.int(),
+      correctable: z.int(),
+      /** VAT that all correcting entries add. */
+      vat: moneyOut,
+    }),
+  },
+  "POST /api/v1/ledger/corrections": {
+    summary: {
+      en: "Append the correcting entry of every such row, or of the one named. Each row is corrected once",
+      fr: "Ajouter l'écriture de correction de chacune, ou de celle qui est nommée. Une seule fois",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ row: z.string().max(256).exactOptional() }),
+    answer: z.object({ corrected: z.int() }),
+  },
+});

@@ -1,0 +1,65 @@
+// Debts of guests and of people who left: listed, then paid or written off.
+import { z } from "zod";
+import type { UserId } from "../../../domain/ids.ts";
+import { debtorStandings } from "../../../state/debtors.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { amount, moneyOut, text, yes } from "../../../http/schemas/shapes.ts";
+
+const debtorView = z
+  .object({
+    id: z.string(),
+    login: z.string(),
+    name: z.string(),
+    department: z.string().exactOptional(),
+    standing: z.enum(debtorStandings),
+    /** False: the account had no limit, and the amount is the price of its prints. */
+    limited: z.boolean(),
+    amount: moneyOut,
+  })
+  .meta({ id: "Debtor" });
+export type DebtorView = z.output<typeof debtorView>;
+
+/** People in one request. */
+const maxSettled = 200;
+
+export const debtRoutes = defineRoutes({
+  "GET /api/v1/debts": {
+    summary: {
+      en: "Debts of guests and of people who left, the largest first. `all`: also of limited users who are still here",
+      fr: "Les dettes des invités et des personnes parties, par montant. `all` : aussi celles des utilisateurs actuels",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.correct",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.object({ all: yes.default(false) }),
+    answer: z.object({ people: z.array(debtorView), count: z.int(), total: moneyOut }),
+  },
+  "POST /api/v1/debts/settlements": {
+    summary: {
+      en: "Record debts as paid, or write them off, with a reference or a reason",
+      fr: "Noter des dettes comme réglées, ou les passer en perte, avec une référence ou un motif",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.correct",
+    freshProof: "large-amounts",
+    approval: "when-large",
+    repeat: "by-key",
+    body: z.strictObject({
+      people: z
+        .array(z.strictObject({ id: z.uuid().transform((id) => id as UserId), amount }))
+        .min(1)
+        .max(maxSettled),
+      how: z.enum(["paid", "written-off"]),
+      reason: text,
+    }),
+    answer: z.object({
+      settled: z.int(),
+      amount: moneyOut,
+      failed: z.array(z.object({ name: z.string(), sentence: z.string() })),
+    }),
+  },
+});

@@ -1,0 +1,51 @@
+// Routes of the search for movements of money.
+import { z } from "zod";
+import { defineRoutes } from "../../../http/route.ts";
+import { count, moneyOut, time } from "../../../http/schemas/shapes.ts";
+
+const kind = z.enum(["charge", "refund", "top-up", "adjustment"]);
+
+const entry = z
+  .object({
+    seq: z.int(),
+    id: z.string(),
+    at: time,
+    kind,
+    login: z.string(),
+    amount: moneyOut,
+    balance: moneyOut,
+    by: z.string(),
+    reason: z.string().exactOptional(),
+    job: z.string().exactOptional(),
+  })
+  .meta({ id: "Entry" });
+export type EntryView = z.output<typeof entry>;
+
+const whole = z.coerce.number().int().min(0);
+
+export const entryRoutes = defineRoutes({
+  "GET /api/v1/ledger/entries": {
+    summary: {
+      en: "Movements of money, newest first: by kind, time, amount whichever way it went, and by part of the login, the reason or who did it",
+      fr: "Les mouvements d'argent, les plus récents d'abord : par genre, par date, par montant quel que soit son sens, et par une partie de l'identifiant, du motif ou de l'auteur",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({
+      search: z.string().max(64).exactOptional(),
+      kind: kind.exactOptional(),
+      from: whole.exactOptional(),
+      to: whole.exactOptional(),
+      least: whole.exactOptional(),
+      most: whole.exactOptional(),
+      /** Value of `next` from the page before. */
+      before: whole.exactOptional(),
+      limit: count(1000).default(100),
+    }),
+    answer: z.object({ entries: z.array(entry), next: z.int().exactOptional() }),
+  },
+});

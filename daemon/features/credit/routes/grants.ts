@@ -1,0 +1,91 @@
+// Granted money: credit with an end, given to one person once, or to the people of a group each period.
+import { z } from "zod";
+import { spans } from "../../../domain/calendar.ts";
+import { note, defineRoutes } from "../../../http/route.ts";
+import { amount, done, groupName, moneyOut, text, typedLogin } from "../../../http/schemas/shapes.ts";
+
+/** Parts of a person's credit. */
+export const creditParts = {
+  /** Paid in by the person, and paid out when they leave. */
+  own: moneyOut,
+  /** Owed by the person, whatever was granted. Absent: nothing. */
+  debt: moneyOut.exactOptional(),
+  /** Rest of each grant, with the last day on which it can be spent. */
+  grants: z.array(z.object({ amount: moneyOut, until: z.iso.date() })),
+  /** Next regular grant. */
+  nextGrant: z.object({ amount: moneyOut, day: z.iso.date() }).exactOptional(),
+};
+
+const plan = z
+  .object({
+    group: z.string(),
+    amount: moneyOut,
+    span: z.enum(spans),
+    /** Unspent money stays until the school year ends. */
+    adds: z.boolean(),
+    /** Day of the next grant. */
+    next: z.iso.date(),
+  })
+  .meta({ id: "GrantPlan" });
+export type GrantPlanView = z.output<typeof plan>;
+
+const plans = z.object({ plans: z.array(plan) });
+const group = z.object({ group: groupName });
+
+export const grantRoutes = defineRoutes({
+  "POST /api/v1/users/{login}/grants": {
+    summary: {
+      en: "Give credit that ends: it is spent first, and never paid out",
+      fr: "Donner un crédit qui a une fin : il sert en premier et n'est jamais remboursé",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "money.correct",
+    freshProof: "large-amounts",
+    approval: "when-large",
+    repeat: "by-key",
+    params: z.object({ login: typedLogin }),
+    body: z.strictObject({
+      amount,
+      until: z.iso.date().meta(note("last day on which it can be spent", "dernier jour pour le dépenser")),
+      reason: text,
+    }),
+    answer: z.object({ balance: moneyOut }),
+  },
+  "GET /api/v1/grants": {
+    summary: { en: "Credit that groups are given regularly", fr: "Les dotations régulières des groupes" },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: plans,
+  },
+  "PUT /api/v1/grants/{group}": {
+    summary: {
+      en: "Give each person of a group credit regularly",
+      fr: "Donner régulièrement du crédit à chaque membre d'un groupe",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "when-large",
+    repeat: "runs-again",
+    params: group,
+    body: z.strictObject({ amount, span: z.enum(spans).default("month"), adds: z.boolean().default(false) }),
+    answer: plans,
+  },
+  "DELETE /api/v1/grants/{group}": {
+    summary: { en: "Stop giving a group credit", fr: "Arrêter la dotation d'un groupe" },
+    subject: "people",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: group,
+    answer: done,
+  },
+});

@@ -1,0 +1,81 @@
+// Receipts, and the VAT of a month.
+import { z } from "zod";
+import type { RowId } from "../../../domain/ids.ts";
+import { explained } from "./my-history.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { moneyOut, time } from "../../../http/schemas/shapes.ts";
+
+const vat = {
+  /** Rate on the net amount: 200 is 20 %. */
+  permille: z.int(),
+  net: moneyOut,
+  amount: moneyOut,
+};
+
+const receiptView = z
+  .object({
+    /** Its place in the ledger. */
+    number: z.int(),
+    /** Number of the receipt that the cash desk handed out: this one is a duplicate. */
+    till: z.string().exactOptional(),
+    at: time,
+    kind: z.enum(["charge", "top-up"]),
+    issuer: z.string().exactOptional(),
+    name: z.string(),
+    login: z.string(),
+    title: z.string().exactOptional(),
+    printer: z.string().exactOptional(),
+    /** Person who took a top-up, and its reason. */
+    by: z.string(),
+    reason: z.string().exactOptional(),
+    total: moneyOut,
+    /** Part of the total that is owed on the account. */
+    owed: moneyOut.exactOptional(),
+    /** Price beyond the total that was not covered. */
+    uncovered: moneyOut.exactOptional(),
+    /** Part of the total that was refunded since then. */
+    givenBack: moneyOut.exactOptional(),
+    vat: z.object(vat).exactOptional(),
+    ...explained,
+  })
+  .meta({ id: "Receipt" });
+export type ReceiptView = z.output<typeof receiptView>;
+
+const vatMonth = z.object({ month: z.string(), receipts: z.int(), ...vat }).meta({ id: "VatOfAMonth" });
+export type VatMonthView = z.output<typeof vatMonth>;
+
+export const receiptRoutes = defineRoutes({
+  "GET /api/v1/me/receipt": {
+    summary: {
+      en: "The receipt of a charge or a top-up of mine. `of`: its id in my statement",
+      fr: "Le reçu d'un débit ou d'un recrédit à moi. `of` : son identifiant dans mon relevé",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({
+      of: z
+        .string()
+        .max(256)
+        .transform((id) => id as RowId),
+    }),
+    answer: receiptView,
+  },
+  "GET /api/v1/ledger/vat": {
+    summary: {
+      en: "The VAT of a year, by month and rate: the sum of its receipts",
+      fr: "La TVA d'une année, par mois et par taux : la somme de ses reçus",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "ledger.verify",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({ year: z.coerce.number().int().min(2000).max(9998) }),
+    answer: z.object({ months: z.array(vatMonth) }),
+  },
+});

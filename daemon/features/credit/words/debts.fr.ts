@@ -1,0 +1,46 @@
+// Dettes : montrées à la personne, listées pour le comptable, nommées quand elles empêchent un effacement.
+import type { debts as english } from "./debts.en.ts";
+import type { Translation } from "../../../words/shape.ts";
+
+export const debts: Translation<typeof english> = {
+  "admin.page.debts": "Impayés",
+  "admin.close.debt": "Reste dû : {amount}. Ce montant figurera dans les impayés.",
+  "admin.fix.debts": "Voir les impayés",
+  "cli.help.debt": "Les impayés des invités et des personnes parties",
+  "cli.help.debt.list": "Lister les impayés",
+  "cli.help.debt.paid": "Noter un impayé comme réglé",
+  "cli.help.debt.write-off": "Passer un impayé en perte",
+  "cli.option.debt-amount": "Seulement cette partie de la dette, comme 2,50",
+  "cli.no-debt": "{login} ne doit rien.",
+  "cli.user-removed.debt": "Compte {login} fermé. Reste dû : {amount}.",
+  "debts.hint": "Notez un règlement, ou passez la somme en perte.",
+  "debts.all": "Inclure les utilisateurs actuels",
+  "debts.none": "Aucun impayé.",
+  "debts.none.hint": "Les dettes des invités et des personnes parties apparaîtront ici.",
+  "debts.total": { one: "{n} personne doit {amount}.", other: "{n} personnes doivent {amount}." },
+  "debts.standing": "Situation",
+  "debts.standing.guest": "Invité",
+  "debts.standing.left": "Personne partie",
+  "debts.standing.present": "Utilisateur actuel",
+  "debts.reason": "Référence du règlement ou motif",
+  "debts.paid.act": "Noter un règlement de {amount}",
+  "debts.paid.done": "Règlement de {amount} noté.",
+  "debts.written-off.act": "Passer {amount} en perte",
+  "debts.written-off.done": "Somme passée en perte : {amount}.",
+  "debts.head": "reste dû",
+  "debts.owed": "Reste dû : {amount}, à déduire du prochain paiement.",
+  "doctor.debts": {
+    one: "{n} invité ou ancien utilisateur doit {amount}.",
+    other: "{n} invités ou anciens utilisateurs doivent {amount}.",
+  },
+  "doctor.debts.remedy": "Sous Impayés, notez les règlements ou passez-les en perte.",
+  "entry.written-off": "Dette passée en perte : {reason}",
+  "entry.write-off-undone": "Passage en perte annulé",
+  "refused.credit-left.debt":
+    "{name} doit encore {debt}. Notez d'abord le règlement, ou passez la somme en perte.",
+  "refused.credit-left.lent": "Un boîtier injoignable garde {lent} de ce crédit en réserve.",
+  "refused.credit-left.payment": "{name} a un paiement en ligne de {total} en cours. Attendez son résultat.",
+  "refused.credit-left.reserved":
+    "Une impression ou une commande réserve {reserved}. Terminez-la ou annulez-la d'abord.",
+  "report.account.write-offs": "dettes passées en perte",
+};

@@ -1,0 +1,165 @@
+// Command `import`: users from a list, as a spreadsheet saves it; the last lists, and one of them taken back.
+import { readFile } from "node:fs/promises";
+import { type Span, spans } from "../../../domain/calendar.ts";
+import { defined } from "../../../domain/defined.ts";
+import { type AccountUnit, accountUnits } from "../import/shared-accounts.ts";
+import { type Language, say } from "../../../words/index.ts";
+import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
+import { table } from "../../../cli/table.ts";
+
+/** Adds the command `import` to the parser. */
+export const importCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
+  cli.command(
+    "import [file]",
+    say(language, "cli.help.import"),
+    (y) =>
+      y
+        .positional("file", { type: "string", describe: say(language, "cli.option.list") })
+        .option("columns", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.columns"),
+        })
+        .option("from", {
+          choices: ["list", "gespage", "papercut"] as const,
+          requiresArg: true,
+          describe: say(language, "cli.option.credit-from"),
+        })
+        .option("accounts", {
+          choices: accountUnits,
+          requiresArg: true,
+          describe: say(language, "cli.option.accounts"),
+        })
+        .option("period", {
+          choices: spans,
+          default: "year" as const,
+          describe: say(language, "cli.option.period"),
+        })
+        .option("dry-run", { type: "boolean", describe: say(language, "cli.option.dry-run") })
+        .option("undo", { type: "string", requiresArg: true, describe: say(language, "cli.option.undo") })
+        .option("login", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.undo-login"),
+        }),
+    run(
+      (
+        context,
+        { file, columns, from, accounts: kind, period: span, "dry-run": dryRun = false, undo, login },
+      ) => {
+        if (file !== undefined && undo !== undefined) throw new Usage(say(language, "cli.usage.import"));
+        if (undo !== undefined) return takeBack(context, undo, login);
+        if (file !== undefined && kind !== undefined)
+          return importAccounts(context, file, { dryRun, kind, span, ...defined({ columns }) });
+        return file === undefined
+          ? past(context)
+          : importList(context, file, { dryRun, ...defined({ columns, from }) });
+      },
+    ),
+  );
+
+interface ImportOptions {
+  readonly columns?: string;
+  readonly from?: "list" | "gespage" | "papercut";
+  readonly dryRun: boolean;
+}
+
+async function importList(
+  context: Context,
+  file: string,
+  { dryRun, ...query }: ImportOptions,
+): Promise<Output> {
+  const { client, language } = context;
+  const asked = { document: await documentIn(context, file), query };
+  const answer = dryRun
+    ? await client.call("POST /api/v1/imports/preview", asked)
+    : await client.call("POST /api/v1/imports", asked);
+  const { added, changed, unchanged, refused, credit } = answer;
+  return {
+    value: answer,
+    lines: [
+      say(language, dryRun ? "cli.import.would" : "cli.import.done", { added, changed, unchanged }),
+      ...(credit
+        ? (["listed", "before", "after"] as const).map(
+            (sum) => `${say(language, `import.credit.${sum}`)}: ${context.money(credit[sum])}`,
+          )
+        : []),
+      ...("pins" in answer && answer.pins > 0 ? [say(language, "import.pins", { n: answer.pins })] : []),
+      ...leftOutLines(language, answer.ignored, refused),
+    ],
+  };
+}
+
+interface AccountOptions extends Pick<ImportOptions, "columns" | "dryRun"> {
+  readonly kind: AccountUnit;
+  readonly span: Span;
+}
+
+async function importAccounts(
+  context: Context,
+  file: string,
+  { dryRun, ...query }: AccountOptions,
+): Promise<Output> {
+  const { client, language } = context;
+  const asked = { document: await documentIn(context, file), query };
+  const answer = dryRun
+    ? await client.call("POST /api/v1/imports/accounts/preview", asked)
+    : await client.call("POST /api/v1/imports/accounts", asked);
+  const { added, changed, unchanged, members, unlimited, refused, credit } = answer;
+  return {
+    value: answer,
+    lines: [
+      say(language, dryRun ? "cli.import.would" : "cli.import.done", { added, changed, unchanged }),
+      say(language, "import.accounts.members", { n: members }),
+      ...(unlimited > 0 ? [say(language, "import.accounts.unlimited", { n: unlimited })] : []),
+      `${say(language, "import.credit.listed")}: ${context.money(credit.listed)}`,
+      ...(["before", "after"] as const).map(
+        (sum) => `${say(language, `import.accounts.credit.${sum}`)}: ${context.money(credit[sum])}`,
+      ),
+      ...leftOutLines(language, answer.ignored, refused),
+    ],
+  };
+}
+
+/** Names the columns and the rows of a list that were left out. */
+export const leftOutLines = (
+  language: Language,
+  ignored: readonly string[],
+  rows: readonly { row: number; why: string }[],
+): string[] => [
+  ...(ignored.length === 0 ? [] : [say(language, "import.ignored", { columns: ignored.join(", ") })]),
+  ...rows.map(({ row, why }) => `${say(language, "import.row", { row })} · ${why}`),
+];
+
+/** Reads a file named on the command line; one that cannot be read is a usage error. */
+export const documentIn = ({ language }: Context, file: string) =>
+  readFile(file).catch(() => {
+    throw new Usage(say(language, "cli.usage.file", { file }));
+  });
+
+async function past(context: Context): Promise<Output> {
+  const { client, language } = context;
+  const { imports, pins } = await client.call("GET /api/v1/imports", {});
+  const rows = imports.map(({ id, at, added, changed, units, partial }) => [
+    id,
+    context.date(at),
+    units === undefined
+      ? say(language, "import.past.counts", { added, changed })
+      : say(language, "import.accounts.past", { n: units }),
+    partial ? say(language, "import.past.partial") : "",
+  ]);
+  const head = ["id", say(language, "cli.head.date"), "", ""];
+  const lines = rows.length === 0 ? [say(language, "cli.import.none")] : table(head, rows);
+  return {
+    value: imports,
+    lines: pins === 0 ? lines : [...lines, say(language, "import.pins", { n: pins })],
+  };
+}
+
+async function takeBack({ client, language }: Context, id: string, login?: string): Promise<Output> {
+  const answer = await client.call("DELETE /api/v1/imports/{import}", {
+    params: { import: id },
+    query: login === undefined ? {} : { login },
+  });
+  return { value: answer, lines: [say(language, "cli.import.undone", answer)] };
+}

@@ -1,0 +1,96 @@
+// Command `school-year`: new classes, leavers, credit and pages from one list.
+import { defined } from "../../../domain/defined.ts";
+import { money } from "../../../domain/money.ts";
+import { type Language, say } from "../../../words/index.ts";
+import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
+import { documentIn } from "./import.ts";
+import { amountOf } from "../../credit/cli/money.ts";
+import { untilOf } from "../../../cli/until.ts";
+
+export const schoolYearCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
+  cli.command(
+    "school-year <file>",
+    say(language, "cli.help.school-year"),
+    (y) =>
+      y
+        .positional("file", {
+          type: "string",
+          demandOption: true,
+          describe: say(language, "cli.option.list"),
+        })
+        .option("group", {
+          type: "string",
+          demandOption: true,
+          requiresArg: true,
+          describe: say(language, "cli.option.year-group"),
+        })
+        .option("leave", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.year-leave"),
+        })
+        .option("credit", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.year-credit"),
+        })
+        .option("until", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.year-until"),
+        })
+        .option("pages", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.year-pages"),
+        })
+        .option("columns", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.columns"),
+        })
+        .option("dry-run", { type: "boolean", default: false, describe: say(language, "cli.option.dry-run") })
+        .implies("credit", "until"),
+    run(async (context, { file, group, leave, credit, until, pages, columns, "dry-run": dryRun }) => {
+      const query = {
+        group,
+        ...(leave === undefined ? {} : { leave: untilOf(context, leave) }),
+        ...(credit === undefined ? {} : { amount: amountOf(context, credit) }),
+        ...defined({ until }),
+        ...(pages === undefined ? {} : { pages: Number(pages) }),
+        ...defined({ columns }),
+      };
+      const { client } = context;
+      const asked = { document: await documentIn(context, file), query };
+      const value = dryRun
+        ? await client.call("POST /api/v1/school-year/preview", asked)
+        : await client.call("POST /api/v1/school-year", asked);
+      return { value, lines: linesOf(context, "leavers" in value ? value.leavers : value.left, value) };
+    }),
+  );
+
+interface YearOutcome {
+  readonly added: number;
+  readonly changed: number;
+  readonly unchanged: number;
+  readonly refused: readonly { readonly row: number; readonly why: string }[];
+  readonly before: { readonly people: number; readonly credit: number };
+  readonly after: { readonly people: number; readonly credit: number };
+}
+
+function linesOf(
+  context: Context,
+  leavers: number,
+  { added, changed, unchanged, refused, ...sums }: YearOutcome,
+): string[] {
+  const { language } = context;
+  return [
+    say(language, "cli.import.would", { added, changed, unchanged }),
+    `${say(language, "year.leavers")}: ${leavers}`,
+    ...(["before", "after"] as const).map(
+      (when) =>
+        `${say(language, `year.${when}`)}: ${say(language, "cli.year", { people: sums[when].people, credit: context.money(money(sums[when].credit)) })}`,
+    ),
+    ...refused.map(({ row, why }) => `${say(language, "import.row", { row })} · ${why}`),
+  ];
+}

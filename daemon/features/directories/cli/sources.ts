@@ -1,0 +1,232 @@
+// Commands `sources`, also called `directory`: where people come from.
+import { readFile } from "node:fs/promises";
+import type { SourceView } from "../routes/sources.ts";
+import { defined } from "../../../domain/defined.ts";
+import { type Language, say } from "../../../words/index.ts";
+import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
+import { table } from "../../../cli/table.ts";
+
+export const sourceCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
+  cli.command(["sources", "directory"], say(language, "cli.help.source"), (source) =>
+    sourceVerbs(source, run, language),
+  );
+
+const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
+
+const presets = {
+  ad: "active-directory",
+  "active-directory": "active-directory",
+  openldap: "openldap",
+  supann: "supann",
+} as const;
+
+const sourceVerbs = (source: Cli, run: RunCommand, language: Language): Cli =>
+  source
+    .command(
+      "add <name>",
+      say(language, "cli.help.source.add"),
+      (y) =>
+        named(y)
+          .option("url", {
+            type: "string",
+            requiresArg: true,
+            demandOption: true,
+            describe: say(language, "cli.option.url"),
+          })
+          .option("base", {
+            type: "string",
+            requiresArg: true,
+            demandOption: true,
+            describe: say(language, "cli.option.base"),
+          })
+          .option("bind", { type: "string", requiresArg: true, describe: say(language, "cli.option.bind") })
+          .option("password-file", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.password-file"),
+          })
+          .option("preset", {
+            choices: ["ad", "active-directory", "openldap", "supann"] as const,
+            requiresArg: true,
+            default: "openldap" as const,
+            describe: say(language, "cli.option.preset"),
+          })
+          .option("filter", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.filter"),
+          })
+          .option("authority", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.ldap-authority"),
+          })
+          .option("at", { type: "string", requiresArg: true, describe: say(language, "cli.option.at") })
+          .option("every", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.every"),
+          }),
+      run((context, args) => addDirectory(context, args)),
+    )
+    .command(
+      "list",
+      say(language, "cli.help.source.list"),
+      (y) => y,
+      run(async (context) => {
+        const value = await context.client.call("GET /api/v1/sources", {});
+        return { value, lines: listed(context, value.sources) };
+      }),
+    )
+    .command(
+      "file <name> <file>",
+      say(language, "cli.help.source.file"),
+      (y) =>
+        named(y).positional("file", {
+          type: "string",
+          demandOption: true,
+          describe: say(language, "cli.option.list"),
+        }),
+      run(async (context, { name, file }) => {
+        const document = await fileBytes(context, file);
+        return ended(
+          context,
+          await context.client.call("POST /api/v1/sources/{source}/file", {
+            params: { source: name },
+            document,
+          }),
+        );
+      }),
+    )
+    .command(
+      "run <name>",
+      say(language, "cli.help.source.run"),
+      (y) =>
+        named(y)
+          .option("dry-run", { type: "boolean", describe: say(language, "cli.option.dry-run") })
+          .option("leavers", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.leavers"),
+          }),
+      run(async (context, { name, "dry-run": dryRun = false, leavers }) => {
+        if (dryRun) return preview(context, name);
+        const body = leavers === undefined ? {} : { leavers: Number(leavers) };
+        return ended(
+          context,
+          await context.client.call("POST /api/v1/sources/{source}/runs", { params: { source: name }, body }),
+        );
+      }),
+    )
+    .command(
+      "remove <name>",
+      say(language, "cli.help.source.remove"),
+      named,
+      run(async (context, { name }) => {
+        const value = await context.client.call("DELETE /api/v1/sources/{source}", {
+          params: { source: name },
+        });
+        return { value, lines: [say(context.language, "cli.removed", { name })] };
+      }),
+    )
+    .demandCommand(1, say(language, "cli.usage.verb"));
+
+interface DirectoryArguments {
+  readonly name: string;
+  readonly url: string;
+  readonly base: string;
+  readonly preset: keyof typeof presets;
+  readonly bind?: string | undefined;
+  readonly "password-file"?: string | undefined;
+  readonly filter?: string | undefined;
+  readonly authority?: string | undefined;
+  readonly at?: string | undefined;
+  readonly every?: string | undefined;
+}
+
+async function fileBytes({ language }: Context, file: string): Promise<Buffer> {
+  return readFile(file).catch(() => {
+    throw new Usage(say(language, "cli.usage.file", { file }));
+  });
+}
+
+/** Tries the directory first: one that cannot be read is not saved. */
+async function addDirectory(context: Context, args: DirectoryArguments): Promise<Output> {
+  const { client, language } = context;
+  const { name, url, base, preset, bind, "password-file": passwordFile, filter, authority, at, every } = args;
+  const password =
+    passwordFile === undefined
+      ? undefined
+      : (await fileBytes(context, passwordFile)).toString().replace(/\r?\n$/, "");
+  const directory = {
+    address: url,
+    base,
+    preset: presets[preset],
+    ...defined({ account: bind, filter }),
+    ...(authority === undefined ? {} : { authority: (await fileBytes(context, authority)).toString() }),
+    schedule: { ...defined({ at }), ...(every === undefined ? {} : { everyHours: Number(every) }) },
+  };
+  const secret = password === undefined ? {} : { password };
+  const tried = await client.call("POST /api/v1/sources/trial", { body: { directory, ...secret } });
+  if (tried.problem) return { value: tried, lines: [tried.problem.sentence], code: 1 };
+  const value = await client.call("PUT /api/v1/sources/{source}", {
+    params: { source: name },
+    body: { directory, ...secret },
+  });
+  return { value, lines: [say(language, "cli.source.added", { n: tried.people.length })] };
+}
+
+async function preview({ client, language }: Context, name: string): Promise<Output> {
+  const value = await client.call("POST /api/v1/sources/{source}/preview", { params: { source: name } });
+  const { problem, added, changed, left, refused } = value;
+  if (problem) return { value, lines: [problem.sentence], code: 1 };
+  const lines = [
+    say(language, "cli.source.would", { added: added.n, changed: changed.n, left: left.n }),
+    ...added.names.map((each) => `+ ${each}`),
+    ...left.names.map((each) => `- ${each}`),
+    ...refused.map(({ row, why }) => `${row} · ${why}`),
+  ];
+  return { value, lines };
+}
+
+const lookEveryMs = 300;
+
+/** Waits for the end of the run that has begun, and tells it. */
+async function ended(context: Context, begun: SourceView): Promise<Output> {
+  const { client, language, io } = context;
+  for (;;) {
+    const value = await client.call("GET /api/v1/sources/{source}", { params: { source: begun.name } });
+    const { run } = value.source;
+    if (run?.endedAt === undefined) {
+      await io.clock.sleep(lookEveryMs);
+      continue;
+    }
+    const { counts = { read: 0, added: 0, changed: 0, left: 0 }, problem, awaits } = run;
+    if (problem) return { value, lines: [problem.sentence], code: 1 };
+    const { read, added, changed, left } = counts;
+    const lines = [
+      say(language, "cli.source.done", { read, added, changed, left }),
+      ...(awaits === undefined ? [] : [say(language, "cli.source.awaits", { n: awaits, name: begun.name })]),
+      ...value.refused.map(({ row, why }) => `${row} · ${why}`),
+    ];
+    return { value, lines };
+  }
+}
+
+const listed = (context: Context, sources: readonly SourceView[]): string[] => {
+  const { language } = context;
+  if (sources.length === 0) return [say(language, "cli.source.none")];
+  const head = [
+    say(language, "thing.source"),
+    say(language, "source.address"),
+    say(language, "source.last"),
+    "",
+  ];
+  const rows = sources.map(({ name, directory, list, run }) => [
+    name,
+    directory?.address ?? list?.file ?? "",
+    run ? context.date(run.startedAt) : say(language, "source.state.never"),
+    run?.problem?.sentence ?? (run?.counts ? say(language, "source.counts", run.counts) : ""),
+  ]);
+  return table(head, rows);
+};

@@ -1,0 +1,105 @@
+// Imports users from a list, for the console and the command line.
+import { isRefusal, refuse } from "../../../domain/refusal.ts";
+import type { AccountChoices } from "../import/account-importer.ts";
+import type { Preview } from "../import/importer.ts";
+import type { RefusedRow } from "../import/plan.ts";
+import { priceListOf } from "../../printers/price-list.ts";
+import { readSheetApart } from "../../../runtime/sheets/sheet-reader.ts";
+import { type Language, say } from "../../../words/index.ts";
+import type { ImportPreview, importRoutes } from "../routes/imports.ts";
+import type { Handlers } from "../../../http/handler.ts";
+import { rowSentences } from "../../../http/refused-rows.ts";
+import { withAnybody } from "../../people/handlers/users.ts";
+
+const mostShown = 1000;
+
+export const importHandlers: Handlers<typeof importRoutes> = {
+  "POST /api/v1/imports/preview": async ({ importer }, { document, query, language }) => {
+    const read = await importer.preview(document, { fields: query.columns, from: query.from });
+    return isRefusal(read) ? read : previewOf(read, language);
+  },
+
+  "POST /api/v1/imports": async ({ importer }, { document, query, by, language }) => {
+    const imported = await importer.run(document, by, {
+      fields: query.columns,
+      from: query.from,
+      reason: say(language, `import.opening.${query.from}`),
+    });
+    return isRefusal(imported)
+      ? imported
+      : {
+          ...imported,
+          ignored: [...imported.ignored],
+          refused: imported.refused.map((row) => told(language, row)),
+        };
+  },
+
+  "POST /api/v1/imports/accounts/preview": async ({ accountImporter }, { document, query, language }) => {
+    const read = await accountImporter.preview(document, choicesOf(query));
+    if (isRefusal(read)) return read;
+    return {
+      ...read,
+      columns: read.columns.map((column) => ({ ...column })),
+      refused: rowSentences(language, "import.account", read.refused),
+    };
+  },
+
+  "POST /api/v1/imports/accounts": async ({ accountImporter }, { document, query, by, language }) => {
+    const imported = await accountImporter.run(document, by, choicesOf(query));
+    return isRefusal(imported)
+      ? imported
+      : { ...imported, refused: rowSentences(language, "import.account", imported.refused) };
+  },
+
+  "POST /api/v1/prices/preview": async ({ clock, currency }, { document, query, language }) => {
+    const rows = await readSheetApart(document, clock);
+    if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
+    const { table, prices, refused } = priceListOf(rows, currency, query.columns);
+    if (prices.length > mostShown)
+      return refuse("bad-input", { field: "file", detail: "too-many", n: mostShown });
+    return {
+      columns: [...table.columns],
+      prices: prices.map(({ row: _row, ...price }) => price),
+      refused: rowSentences(language, "import.price", refused),
+    };
+  },
+
+  "GET /api/v1/imports": async ({ importer, pins }) => ({
+    imports: [...(await importer.past())],
+    pins: pins.waiting,
+  }),
+
+  "DELETE /api/v1/imports/{import}": (deps, { params, query, by }) => {
+    const only = query.login === undefined ? undefined : withAnybody(deps, query.login, ({ id }) => id);
+    return isRefusal(only) ? only : deps.schoolYear.undo(params.import, by, only);
+  },
+};
+
+const choicesOf = ({
+  columns: fields,
+  ...rest
+}: { readonly columns?: AccountChoices["fields"] } & Omit<AccountChoices, "fields">) => ({
+  fields,
+  ...rest,
+});
+
+/** Preview of an import for the API: its columns with examples, its counts, and the first refused rows. */
+export const previewOf = (
+  { columns, ignored, plan, credit }: Preview,
+  language: Language,
+): ImportPreview => ({
+  columns: [...columns],
+  ignored: [...ignored],
+  added: plan.added.length,
+  changed: plan.changed.length,
+  unchanged: plan.unchanged,
+  refused: plan.refused.slice(0, mostShown).map((row) => told(language, row)),
+  refusedInAll: plan.refused.length,
+  ...(credit ? { credit } : {}),
+});
+
+/** A refused row of a list, with its reason as a sentence. */
+export const told = (language: Language, { row, why, what }: RefusedRow) => ({
+  row,
+  why: say(language, `import.why.${why}`, { what }),
+});

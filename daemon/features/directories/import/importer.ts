@@ -1,0 +1,417 @@
+// Adds and changes users by a list, many at a time, and keeps what is needed to undo all of it.
+import type { Accounting } from "../../../accounting.ts";
+import { defined } from "../../../domain/defined.ts";
+import type { UserId } from "../../../domain/ids.ts";
+import type { Actor } from "../../../domain/ledger.ts";
+import { isOpenPayment } from "../../../domain/open-money.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { User } from "../../../domain/user.ts";
+import type { Clock } from "../../../runtime/clock.ts";
+import { type Random, uuidv7 } from "../../../runtime/random.ts";
+import type { ListPins } from "../list-pins.ts";
+import type { Secrets } from "../../../runtime/secrets.ts";
+import { type Column, type ImportField, listOf } from "./columns.ts";
+import {
+  type CodeChange,
+  type ImportRecord,
+  type ImportRecords,
+  type PastImport,
+  type ProfileChange,
+  type ProfilePart,
+  profileKeys,
+} from "./import-records.ts";
+import { joinGroup } from "./join-group.ts";
+import {
+  type CreditSource,
+  type CreditSums,
+  type OpeningCreditDeps,
+  OpeningCredits,
+} from "./opening-credit.ts";
+import { type ImportPlan, type KnownPeople, type PersonRow, planImport, type RefusedRow } from "./plan.ts";
+import { readSheetApart } from "../../../runtime/sheets/sheet-reader.ts";
+import { ignoredColumns } from "../../../runtime/sheets/table.ts";
+import { together } from "./together.ts";
+import { takeBackUnit } from "./unit-steps.ts";
+
+interface ImporterDeps extends OpeningCreditDeps {
+  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly secrets: Pick<Secrets, "cardIndex" | "cardIndexes" | "codeIndex" | "codeIndexes">;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly pins: Pick<ListPins, "add" | "takeBack">;
+  readonly records: ImportRecords;
+  readonly currency: string;
+}
+
+export interface Preview {
+  readonly columns: readonly Column[];
+  /** Filled columns that are left aside. */
+  readonly ignored: readonly string[];
+  readonly plan: ImportPlan;
+  /** Absent: the list brings no credit. */
+  readonly credit?: CreditSums;
+}
+
+export interface ImportResult {
+  readonly id: string;
+  readonly added: number;
+  readonly changed: number;
+  readonly unchanged: number;
+  readonly refused: readonly RefusedRow[];
+  readonly ignored: readonly string[];
+  /** PINs that are set in the background. */
+  readonly pins: number;
+  readonly credit?: CreditSums;
+}
+
+/** Choices of the operator who imports a list. */
+export interface ImportChoices extends CreditSource {
+  /** Everybody in the list joins this group, where the list names none. */
+  readonly group?: string;
+  readonly fields?: readonly (ImportField | undefined)[] | undefined;
+}
+
+export interface TakenBack {
+  readonly undone: number;
+  readonly kept: number;
+}
+
+interface UndoOptions {
+  /** Only what concerns this person; the rest can still be taken back. */
+  readonly only?: UserId | undefined;
+  /** People of whom something else was taken back, or was not. */
+  readonly undone?: Set<string>;
+  readonly kept?: Set<string>;
+}
+
+/** A person of the list, and everything that is to happen to them. */
+interface PersonStep {
+  readonly row: PersonRow;
+  readonly user: UserId;
+  readonly isNew: boolean;
+  readonly profile?: ProfileChange;
+  readonly cards: readonly { readonly number: string; readonly index: string }[];
+  readonly code?: CodeChange;
+  readonly pin?: string;
+}
+
+const lists: ReadonlySet<string> = new Set(["groups", "activities", "logins"]);
+
+export class PeopleImporter {
+  readonly #deps: ImporterDeps;
+  readonly #credits: OpeningCredits;
+
+  constructor(deps: ImporterDeps) {
+    this.#deps = deps;
+    this.#credits = new OpeningCredits(deps);
+  }
+
+  /** Changes nothing. `fields`: what a person said of each column. */
+  async preview(
+    file: AsyncIterable<Uint8Array>,
+    { fields, from, group = "" }: Omit<ImportChoices, "reason">,
+  ): Promise<Preview | Refusal> {
+    const rows = await readSheetApart(file, this.#deps.clock);
+    if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
+    const { currency } = this.#deps;
+    const list = listOf(rows, { fields, from, currency });
+    if (!list.columns.some(({ field }) => field === "login"))
+      return refuse("bad-input", { field: "file", detail: "list-no-login" });
+    const people = this.#people();
+    const read = planImport(list, people, currency);
+    const plan = group === "" ? read : joinGroup(read, group, people.byLogin);
+    if (plan.credited.length > 0) await this.#deps.caughtUp();
+    const credit = plan.credited.length === 0 ? {} : { credit: this.#credits.sums(plan.credited, from) };
+    return { columns: list.columns, ignored: ignoredColumns(list), plan, ...credit };
+  }
+
+  async run(
+    file: AsyncIterable<Uint8Array>,
+    by: Actor,
+    choices: ImportChoices,
+  ): Promise<ImportResult | Refusal> {
+    const read = await this.preview(file, choices);
+    if (isRefusal(read)) return read;
+    const { plan } = read;
+    const steps = [
+      ...plan.added.map((row) => this.#adding(row)),
+      ...plan.changed.map(({ user, to }) => this.#changing(user, to)),
+    ];
+    const id = uuidv7(this.#deps.clock.now(), this.#deps.random);
+    const credits = this.#creditsOf(plan, steps, choices.from);
+    const record = { ...recordOf(steps), credits: credits.map(({ due }) => due) };
+    return this.#deps.records.during(id, record, async () => {
+      const refused = [...plan.refused];
+      let added = 0;
+      let pins = 0;
+      await together(steps, async (step) => {
+        const isDone = await (step.isNew ? this.#add(step, by) : this.#change(step, by));
+        if (!isDone) return void refused.push({ row: step.row.row, why: "not-now", what: step.row.login });
+        if (step.isNew) added++;
+        refused.push(...(await this.#give(step, by)));
+        if (!step.pin) return;
+        pins++;
+        this.#deps.pins.add(step.user, step.pin, step.isNew ? undefined : id);
+      });
+      await together(credits, async ({ due, row }) => {
+        const isGiven = await this.#credits.give(due, by, choices.reason);
+        if (!isGiven) refused.push({ row: row.row, why: "credit-refused", what: row.login });
+      });
+      const { unchanged } = plan;
+      const after = this.#credits.sums(plan.credited, choices.from).before;
+      const credit = read.credit ? { credit: { ...read.credit, after } } : {};
+      return {
+        ...credit,
+        id,
+        added,
+        pins,
+        changed: plan.changed.length,
+        unchanged,
+        ignored: read.ignored,
+        refused: refused.toSorted((a, b) => a.row - b.row),
+      };
+    });
+  }
+
+  past = (): Promise<readonly PastImport[]> => this.#deps.records.past();
+
+  /** Answers how many people stay as they are, because they printed, have credit or were changed since. */
+  async undo(
+    id: string,
+    by: Actor,
+    { only, undone = new Set(), kept = new Set() }: UndoOptions = {},
+  ): Promise<TakenBack | Refusal> {
+    const whole = await this.#deps.records.read(id);
+    if (!whole) return refuse("no-such-thing", { kind: "import", name: id });
+    const record = only === undefined ? whole : recordOfPeople(whole, (user) => user === only);
+    const { accounting, caughtUp } = this.#deps;
+    if (record.credits?.length) await caughtUp();
+    const count = (user: string, isUndone: boolean | undefined): void => {
+      if (isUndone !== undefined) (isUndone ? undone : kept).add(user);
+    };
+    await together(record.credits ?? [], async (given) =>
+      count(given.user, await this.#credits.takeBack(given, by, "import undone")),
+    );
+    await together(
+      record.cards,
+      async ({ user, index }) => void (await accounting.propose({ name: "remove-card", by, user, index })),
+    );
+    await together(record.codes ?? [], async (change) =>
+      count(change.user, await this.#restoreCode(change, by)),
+    );
+    if (only === undefined)
+      for (const [user, isTaken] of await this.#deps.pins.takeBack(id, by)) count(user, isTaken);
+    await together(record.changed, async (change) => count(change.user, await this.#restore(change, by)));
+    await together(record.added, async (user) => count(user, await this.#remove(user, by)));
+    await together(record.units ?? [], async (step) =>
+      count(`${step.kind} ${step.name}`, await takeBackUnit(accounting, step, by)),
+    );
+    if (only === undefined) await this.#deps.records.delete(id);
+    else
+      await this.#deps.records.extend(
+        id,
+        recordOfPeople(whole, (user) => user !== only),
+      );
+    return { undone: [...undone].filter((user) => !kept.has(user)).length, kept: kept.size };
+  }
+
+  #people(): KnownPeople {
+    const { accounting, secrets } = this.#deps;
+    return {
+      byLogin: (login) => accounting.ask({ name: "user-by-login", login }),
+      byCard: (number) => accounting.ask({ name: "user-by-card", indexes: secrets.cardIndexes(number) })?.id,
+      byCode: (code) => accounting.ask({ name: "user-by-code", indexes: secrets.codeIndexes(code) })?.id,
+    };
+  }
+
+  #creditsOf({ credited }: ImportPlan, steps: readonly PersonStep[], from: string) {
+    const people = new Map(steps.map(({ row, user }) => [row.login, user]));
+    return credited.flatMap((row) => {
+      const user =
+        people.get(row.login) ?? this.#deps.accounting.ask({ name: "user-by-login", login: row.login })?.id;
+      const due = user && this.#credits.due(user, row, from);
+      return due ? [{ row, due }] : [];
+    });
+  }
+
+  #adding(row: PersonRow): PersonStep {
+    const user = uuidv7(this.#deps.clock.now(), this.#deps.random) as UserId;
+    return { row, user, isNew: true, ...defined({ pin: row.pin }), ...this.#keysOf(row) };
+  }
+
+  #changing(before: User, row: PersonRow): PersonStep {
+    const after = Object.fromEntries(
+      profileKeys.flatMap((key) =>
+        row[key] === undefined || String(row[key]) === String(before[key]) ? [] : [[key, row[key]]],
+      ),
+    ) as ProfilePart;
+    const profile =
+      Object.keys(after).length === 0
+        ? {}
+        : { profile: { user: before.id, before: partOf(before, after), after } };
+    const pin = row.pin === undefined || before.pin !== undefined ? {} : { pin: row.pin };
+    return { row, user: before.id, isNew: false, ...profile, ...pin, ...this.#keysOf(row, before) };
+  }
+
+  /** Cards that are not theirs yet, and the code where it is another. */
+  #keysOf({ cards, code }: PersonRow, owner?: User): Pick<PersonStep, "cards" | "code"> {
+    const { accounting, secrets } = this.#deps;
+    const has = (index: string): boolean => owner?.cards.includes(index) ?? false;
+    const given = cards
+      .filter((number) => !secrets.cardIndexes(number).some(has))
+      .map((number) => ({ number, index: secrets.cardIndex(number) }));
+    if (code === undefined || (owner?.code !== undefined && secrets.codeIndexes(code).includes(owner.code)))
+      return { cards: given };
+    const before = owner && accounting.ask({ name: "code", user: owner.id });
+    const after = { index: secrets.codeIndex(code), digits: code.length };
+    return {
+      cards: given,
+      code: { user: owner?.id ?? ("" as UserId), after, ...(before ? { before } : {}) },
+    };
+  }
+
+  /** Adds the user of a row. false: they were added in another way since the list was read. */
+  async #add({ user, row }: PersonStep, by: Actor): Promise<boolean> {
+    const {
+      login,
+      name,
+      email,
+      department,
+      groups,
+      limited = true,
+      site,
+      activities,
+      homeFolder,
+      comment,
+      asksActivity,
+    } = row;
+    const made = await this.#deps.accounting.propose({
+      name: "add-user",
+      by,
+      user,
+      login,
+      limited,
+      displayName: name ?? login,
+      ...defined({ department, groups, email, site, activities, homeFolder, comment }),
+      ...(asksActivity ? { asksActivity } : {}),
+    });
+    if (isRefusal(made)) return false;
+    const { logins, release } = row;
+    const change = {
+      ...(logins ? { logins } : {}),
+      ...(release && release !== "default" ? { release } : {}),
+    };
+    // A further login that another user has stays theirs.
+    if (Object.keys(change).length > 0)
+      await this.#deps.accounting.propose({ name: "change-user", by, user, change });
+    return true;
+  }
+
+  async #change({ user, profile }: PersonStep, by: Actor): Promise<boolean> {
+    if (!profile) return true;
+    const { after } = profile;
+    const change = { ...after, ...defined({ enteredEmail: after.email }) };
+    return !isRefusal(await this.#deps.accounting.propose({ name: "change-user", by, user, change }));
+  }
+
+  /** Cards and the code. */
+  async #give(
+    { user, row: { row, code: typed = "" }, cards, code }: PersonStep,
+    by: Actor,
+  ): Promise<RefusedRow[]> {
+    const { accounting } = this.#deps;
+    const refused: RefusedRow[] = [];
+    for (const { number, index } of cards) {
+      const given = await accounting.propose({
+        name: "add-card",
+        by,
+        user,
+        index,
+        ends: number.slice(-2).toUpperCase(),
+      });
+      if (isRefusal(given)) refused.push({ row, why: "card-taken", what: number });
+    }
+    if (code && isRefusal(await accounting.propose({ name: "set-code", by, user, ...code.after })))
+      refused.push({ row, why: "code-refused", what: typed });
+    return refused;
+  }
+
+  /** undefined: the import never came to it. */
+  async #restore({ user: id, before, after }: ProfileChange, by: Actor): Promise<boolean | undefined> {
+    const user = this.#deps.accounting.ask({ name: "user", id });
+    const isNow = (part: ProfilePart): boolean =>
+      user !== undefined && JSON.stringify(partOf(user, after)) === JSON.stringify(partOf(part, after));
+    if (isNow(before)) return undefined;
+    if (!isNow(after)) return false;
+    const none = (key: string): string | boolean | readonly string[] =>
+      lists.has(key) ? [] : key === "asksActivity" ? false : "";
+    const change = Object.fromEntries(
+      (Object.keys(after) as (keyof ProfilePart)[]).map((key) => [key, before[key] ?? none(key)]),
+    );
+    return !isRefusal(await this.#deps.accounting.propose({ name: "change-user", by, user: id, change }));
+  }
+
+  /** undefined: the import never came to it. */
+  async #restoreCode({ user, before, after }: CodeChange, by: Actor): Promise<boolean | undefined> {
+    const { accounting } = this.#deps;
+    const now = accounting.ask({ name: "code", user })?.index;
+    if (now === before?.index) return undefined;
+    if (now !== after.index) return false;
+    const restored = before
+      ? accounting.propose({ name: "set-code", by, user, ...before })
+      : accounting.propose({ name: "remove-code", by, user, index: after.index });
+    return !isRefusal(await restored);
+  }
+
+  async #remove(id: UserId, by: Actor): Promise<boolean | undefined> {
+    const { accounting, clock } = this.#deps;
+    const user = accounting.ask({ name: "user", id });
+    if (!user || user.closed) return undefined;
+    const { own = 0, debt = 0, reserved = 0 } = accounting.ask({ name: "user-credit", user: id }) ?? {};
+    const hasPaid = accounting
+      .ask({ name: "payments", user: id })
+      .some((payment) => isOpenPayment(payment, clock.now()));
+    const isUsed =
+      accounting.ask({ name: "jobs", user: id }).length > 0 || own + debt + reserved > 0 || hasPaid;
+    return (
+      !isUsed &&
+      !isRefusal(
+        await accounting.propose({ name: "close-user", by, user: id, jobs: [], reason: "import undone" }),
+      )
+    );
+  }
+}
+
+const recordOf = (steps: readonly PersonStep[]): ImportRecord => ({
+  added: steps.flatMap(({ isNew, user }) => (isNew ? [user] : [])),
+  changed: steps.flatMap(({ profile }) => (profile ? [profile] : [])),
+  cards: steps.flatMap(({ isNew, user, cards }) =>
+    isNew ? [] : cards.map(({ index }) => ({ user, index })),
+  ),
+  codes: steps.flatMap(({ isNew, code }) => (isNew || !code ? [] : [code])),
+  pins: steps.flatMap(({ isNew, pin, user }) => (isNew || !pin ? [] : [user])),
+});
+
+/** Record of some of the people. Departments and activities stay with all of them. */
+function recordOfPeople(record: ImportRecord, isMeant: (user: UserId) => boolean): ImportRecord {
+  const theirs = <T extends { readonly user: UserId }>(all: readonly T[] = []): readonly T[] =>
+    all.filter(({ user }) => isMeant(user));
+  const { added, changed, cards, codes, pins = [], credits, year, units: _units, ...rest } = record;
+  return {
+    ...rest,
+    added: added.filter(isMeant),
+    changed: theirs(changed),
+    cards: theirs(cards),
+    codes: theirs(codes),
+    pins: pins.filter(isMeant),
+    credits: theirs(credits),
+    ...(year ? { year: { ...year, leavers: theirs(year.leavers), grants: theirs(year.grants) } } : {}),
+  };
+}
+
+const partOf = (user: ProfilePart, keys: ProfilePart): ProfilePart =>
+  Object.fromEntries(
+    profileKeys.flatMap((key) =>
+      key in keys ? [[key, user[key] ?? (lists.has(key) ? [] : undefined)]] : [],
+    ),
+  );

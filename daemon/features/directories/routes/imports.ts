@@ -1,0 +1,319 @@
+// Imports of users: read, previewed, applied, and undone.
+import { z } from "zod";
+import { importFields } from "../import/columns.ts";
+import { spans } from "../../../domain/calendar.ts";
+import { accountFields, accountUnits } from "../import/shared-accounts.ts";
+import { priceFields } from "../../printers/price-list.ts";
+import { note, defineRoutes } from "../../../http/route.ts";
+import { moneyOut, time, typedLogin } from "../../../http/schemas/shapes.ts";
+
+const field = z.enum(importFields);
+export type ImportFieldName = z.output<typeof field>;
+
+export const refusedRow = z.object({
+  /** Row number in the spreadsheet. */
+  row: z.int(),
+  /** A sentence. */
+  why: z.string(),
+});
+
+export const ignored = z
+  .array(z.string())
+  .meta(
+    note(
+      "Filled columns that are left aside, by head or number",
+      "Colonnes remplies qui sont ignorées, par en-tête ou numéro",
+    ),
+  );
+
+const credit = z
+  .object({ listed: moneyOut, before: moneyOut, after: moneyOut })
+  .exactOptional()
+  .meta(
+    note(
+      "Sums of the people who bring a credit: in the list, and on their accounts before and after",
+      "sommes des personnes qui apportent un crédit : dans la liste, et sur leurs comptes avant et après",
+    ),
+  );
+
+export const importPreview = z
+  .object({
+    columns: z.array(z.object({ head: z.string(), field: field.exactOptional(), example: z.string() })),
+    added: z.int(),
+    changed: z.int(),
+    unchanged: z.int(),
+    /** The first thousand. */
+    refused: z.array(refusedRow),
+    refusedInAll: z.int(),
+    ignored,
+    credit,
+  })
+  .meta({ id: "ImportPreview" });
+export type ImportPreview = z.output<typeof importPreview>;
+
+/** Contents of the columns, from the first, with commas between: `login,name,,card`. Absent: by the heads. */
+export const importQuery = z.strictObject({
+  columns: z
+    .string()
+    .max(1000)
+    .regex(/^[A-Za-z]*(,[A-Za-z]*)*$/)
+    .transform((text) => text.split(",").map((each) => field.safeParse(each).data))
+    .exactOptional(),
+  from: z
+    .enum(["list", "gespage", "papercut"])
+    .default("list")
+    .meta(
+      note(
+        "Product of the credit: each person is given it once for each of them",
+        "produit d'où vient le crédit : chaque personne le reçoit une fois pour chacun",
+      ),
+    ),
+});
+
+const accountField = z.enum(accountFields);
+export type AccountFieldName = z.output<typeof accountField>;
+
+const accountsQuery = z.strictObject({
+  columns: z
+    .string()
+    .max(1000)
+    .regex(/^[a-z]*(,[a-z]*)*$/)
+    .transform((text) => text.split(",").map((each) => accountField.safeParse(each).data))
+    .exactOptional(),
+  kind: z
+    .enum(accountUnits)
+    .default("activity")
+    .meta(note("What each account becomes", "ce que devient chaque compte")),
+  span: z
+    .enum(spans)
+    .default("year")
+    .meta(note("Period after which its budget begins anew", "période après laquelle son budget recommence")),
+});
+
+const accountCounts = {
+  added: z.int(),
+  changed: z.int().meta(note("Known ones that get a budget", "déjà connus, qui reçoivent un budget")),
+  unchanged: z.int(),
+  members: z.int().meta(note("People who join one of them", "personnes rattachées à l'un d'eux")),
+  unlimited: z
+    .int()
+    .meta(
+      note(
+        "Accounts without a limit: they get no budget",
+        "comptes sans limite : ils ne reçoivent pas de budget",
+      ),
+    ),
+  /** Also of rows that were taken in without a part. */
+  refused: z.array(refusedRow),
+  ignored,
+  credit: z
+    .object({ listed: moneyOut, before: moneyOut, after: moneyOut })
+    .meta(
+      note(
+        "Sums of the limited accounts: in the list, and of their budgets before and after",
+        "sommes des comptes limités : dans la liste, et de leurs budgets avant et après",
+      ),
+    ),
+};
+
+export const accountsPreview = z
+  .object({
+    columns: z.array(
+      z.object({ head: z.string(), field: accountField.exactOptional(), example: z.string() }),
+    ),
+    ...accountCounts,
+  })
+  .meta({ id: "SharedAccountsPreview" });
+export type AccountsPreview = z.output<typeof accountsPreview>;
+
+const document = ["application/octet-stream"] as const;
+
+const priceField = z.enum(priceFields);
+export type PriceFieldName = z.output<typeof priceField>;
+
+export const priceListPreview = z
+  .object({
+    columns: z.array(z.object({ head: z.string(), field: priceField.exactOptional(), example: z.string() })),
+    /** Fields of `PUT /api/v1/prices/{price}`; `a3` is the factor of its sizes. */
+    prices: z.array(
+      z.object({
+        name: z.string(),
+        mono: moneyOut,
+        color: moneyOut,
+        a3: z.int().exactOptional().meta(note("permille of the price of A4", "pour mille du prix de l'A4")),
+        sheet: moneyOut.exactOptional(),
+        vat: z
+          .int()
+          .exactOptional()
+          .meta(note("VAT in the prices, in permille", "TVA comprise dans les prix, en pour mille")),
+      }),
+    ),
+    refused: z.array(refusedRow),
+  })
+  .meta({ id: "PriceListPreview" });
+export type PriceListPreview = z.output<typeof priceListPreview>;
+
+export const importRoutes = defineRoutes({
+  "POST /api/v1/imports/preview": {
+    summary: {
+      en: "Read a list of people (CSV or XLSX; the body is the file itself) and say what it would do. Changes nothing",
+      fr: "Lire une liste de personnes (CSV ou XLSX ; le corps est le fichier même) et dire ce qu'elle ferait. Ne change rien",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.import",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: importQuery,
+    answer: importPreview,
+    document,
+  },
+  "POST /api/v1/imports": {
+    summary: {
+      en: "Add and change people by a list. Nobody is removed, and an empty cell takes nothing away",
+      fr: "Ajouter et modifier des personnes par une liste. Personne n'est retiré, et une case vide n'enlève rien",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.import",
+    freshProof: "never",
+    approval: "when-large",
+    repeat: "runs-again",
+    query: importQuery,
+    answer: z.object({
+      id: z.string(),
+      added: z.int(),
+      changed: z.int(),
+      unchanged: z.int(),
+      refused: z.array(refusedRow),
+      ignored,
+      pins: z
+        .int()
+        .meta(
+          note(
+            "PINs that are set in the background, a fifth of a second each",
+            "codes PIN préparés en arrière-plan, un cinquième de seconde chacun",
+          ),
+        ),
+      credit,
+    }),
+    document,
+  },
+  "POST /api/v1/imports/accounts/preview": {
+    summary: {
+      en: "Read a list of shared accounts, such as PaperCut's, and say what it would do. Changes nothing",
+      fr: "Lire une liste de comptes partagés, comme ceux de PaperCut, et dire ce qu'elle ferait. Ne change rien",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: accountsQuery,
+    answer: accountsPreview,
+    document,
+  },
+  "POST /api/v1/imports/accounts": {
+    summary: {
+      en: "Make a department or an activity of each shared account, with its credit as a budget and its people as members",
+      fr: "Faire de chaque compte partagé un département ou une activité : son solde devient un budget, ses utilisateurs des membres",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "when-large",
+    repeat: "runs-again",
+    query: accountsQuery,
+    answer: z.object({ id: z.string(), ...accountCounts }),
+    document,
+  },
+  "POST /api/v1/prices/preview": {
+    summary: {
+      en: "Read a list of prices (CSV or XLSX; the body is the file itself), one profile a row. Changes nothing",
+      fr: "Lire une liste de prix (CSV ou XLSX ; le corps est le fichier même), un tarif par ligne. Ne change rien",
+    },
+    subject: "prices",
+    who: "operator",
+    permission: "prices.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({
+      columns: z
+        .string()
+        .max(1000)
+        .regex(/^[A-Za-z0-9]*(,[A-Za-z0-9]*)*$/)
+        .transform((text) => text.split(",").map((each) => priceField.safeParse(each).data))
+        .exactOptional(),
+    }),
+    answer: priceListPreview,
+    document,
+  },
+  "GET /api/v1/imports": {
+    summary: {
+      en: "The last imports, newest first, as long as they can be taken back",
+      fr: "Les derniers imports, le plus récent d'abord, tant qu'on peut les reprendre",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.import",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({
+      imports: z.array(
+        z.object({
+          id: z.string(),
+          at: time,
+          added: z.int(),
+          changed: z.int(),
+          units: z
+            .int()
+            .exactOptional()
+            .meta(
+              note(
+                "Departments or activities, where it brought shared accounts",
+                "départements ou activités, s'il apportait des comptes partagés",
+              ),
+            ),
+          partial: z
+            .boolean()
+            .meta(
+              note(
+                "It broke off, and a part of the list was taken in",
+                "interrompu : une partie de la liste est importée",
+              ),
+            ),
+        }),
+      ),
+      pins: z.int().meta(note("PINs that are not set yet", "codes PIN encore en préparation")),
+    }),
+  },
+  "DELETE /api/v1/imports/{import}": {
+    summary: {
+      en: "Take one of the last five imports back. `kept`: people who printed, have credit or were changed since, and stay as they are",
+      fr: "Reprendre l'un des cinq derniers imports. `kept` : les personnes qui ont imprimé, ont du crédit ou ont changé depuis, et restent telles quelles",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.import",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ import: z.uuid() }),
+    query: z.strictObject({
+      login: typedLogin
+        .exactOptional()
+        .meta(
+          note(
+            "Only of this person; the rest can still be taken back",
+            "seulement de cette personne ; le reste peut encore être annulé",
+          ),
+        ),
+    }),
+    answer: z.object({ undone: z.int(), kept: z.int() }),
+  },
+});

@@ -1,0 +1,111 @@
+// A new school year: new classes, leavers, credit and a quota in one act.
+import { z } from "zod";
+import { spans } from "../../../domain/calendar.ts";
+import { importPreview, importQuery, refusedRow } from "./imports.ts";
+import { note, defineRoutes } from "../../../http/route.ts";
+import { groupName, moneyOut } from "../../../http/schemas/shapes.ts";
+
+const document = ["application/octet-stream"] as const;
+const positive = z.coerce.number().int().min(1);
+
+const query = importQuery.extend({
+  group: groupName.meta(
+    note(
+      "Only people of this group leave, and everybody in the list joins it",
+      "seules les personnes de ce groupe partent, et toute la liste y entre",
+    ),
+  ),
+  leave: positive
+    .exactOptional()
+    .meta(
+      note(
+        "Last moment of those who are not in the list, ms since 1970; absent: nobody leaves",
+        "dernier moment de ceux qui ne sont pas dans la liste, en ms depuis 1970 ; absent : personne ne part",
+      ),
+    ),
+  amount: positive
+    .max(1e8)
+    .exactOptional()
+    .meta(
+      note(
+        "Credit for each person of the list, in ten-thousandths; with `until`",
+        "crédit de chaque personne de la liste, en dix-millièmes ; avec `until`",
+      ),
+    ),
+  until: z.iso.date().exactOptional().meta(note("Last day of that credit", "dernier jour de ce crédit")),
+  pages: positive
+    .max(1e6)
+    .exactOptional()
+    .meta(
+      note(
+        "Pages for each person of the group; with `span`",
+        "pages de chaque personne du groupe ; avec `span`",
+      ),
+    ),
+  span: z.enum(spans).default("year"),
+});
+export type SchoolYearQuery = z.output<typeof query>;
+
+const sums = z.object({ people: z.int(), credit: moneyOut });
+const counts = {
+  granted: z.int().meta(note("People who are given credit", "personnes qui reçoivent un crédit")),
+  before: sums,
+  after: sums,
+};
+
+const preview = importPreview
+  .extend({
+    ...counts,
+    leavers: z.int(),
+    /** The first hundred. */
+    leaving: z.array(z.object({ login: z.string(), name: z.string() })),
+  })
+  .meta({ id: "SchoolYearPreview" });
+export type SchoolYearPreview = z.output<typeof preview>;
+
+const result = z
+  .object({
+    id: z.string(),
+    added: z.int(),
+    changed: z.int(),
+    unchanged: z.int(),
+    refused: z.array(refusedRow),
+    pins: z.int(),
+    ...counts,
+    left: z.int(),
+  })
+  .meta({ id: "SchoolYear" });
+export type SchoolYearResult = z.output<typeof result>;
+
+export const schoolYearRoutes = defineRoutes({
+  "POST /api/v1/school-year/preview": {
+    summary: {
+      en: "Read the list of a new school year and say what it would do, with the sums before and after. Changes nothing",
+      fr: "Lire la liste d'une rentrée et dire ce qu'elle ferait, avec les sommes avant et après. Ne change rien",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query,
+    document,
+    answer: preview,
+  },
+  "POST /api/v1/school-year": {
+    summary: {
+      en: "Begin a new school year by a list. `DELETE /api/v1/imports/{import}` takes it back",
+      fr: "Faire la rentrée à partir d'une liste. `DELETE /api/v1/imports/{import}` l'annule",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "when-large",
+    repeat: "runs-again",
+    query,
+    document,
+    answer: result,
+  },
+});

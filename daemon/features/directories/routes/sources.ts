@@ -1,0 +1,317 @@
+// Sources of people: directories and lists, tried, read and watched.
+import { z } from "zod";
+import { namePattern, type SourceName } from "../../../domain/ids.ts";
+import { directoryOptions, mappedFields, presets } from "../sources/directory-options.ts";
+import { listOptions } from "../sources/list-options.ts";
+import { note, defineRoutes } from "../../../http/route.ts";
+import { done, text, time, version } from "../../../http/schemas/shapes.ts";
+
+const params = z.object({
+  source: z
+    .string()
+    .regex(namePattern)
+    .transform((value) => value as SourceName),
+});
+
+const domain = z
+  .string()
+  .trim()
+  .min(1)
+  .max(253)
+  .regex(/^[^\\@/\s]+$/);
+
+/** Reason why a source could not be read. */
+const problem = z
+  .object({
+    code: z.string(),
+    sentence: z.string(),
+    fingerprint: z
+      .string()
+      .exactOptional()
+      .meta(
+        note(
+          "SHA-256 of the certificate that the server shows, to be trusted by it",
+          "SHA-256 du certificat que montre le serveur, à reconnaître par elle",
+        ),
+      ),
+  })
+  .meta({ id: "SourceProblem" });
+export type SourceProblemView = z.output<typeof problem>;
+
+const refusedPerson = z.object({
+  row: z
+    .string()
+    .meta(
+      note("row of the list, or login in the directory", "ligne de la liste, ou identifiant dans l'annuaire"),
+    ),
+  why: z.string().meta(note("a sentence", "une phrase")),
+});
+
+const counts = z.object({ read: z.int(), added: z.int(), changed: z.int(), left: z.int(), refused: z.int() });
+
+const run = z
+  .object({
+    run: z.int(),
+    full: z
+      .boolean()
+      .meta(
+        note(
+          "everybody was read, not only those who changed",
+          "tout le monde a été lu, et pas seulement ce qui a changé",
+        ),
+      ),
+    startedAt: time,
+    endedAt: time.exactOptional(),
+    progress: z.object({ read: z.int(), done: z.int(), total: z.int().exactOptional() }).exactOptional(),
+    counts: counts.exactOptional(),
+    problem: problem.exactOptional(),
+    awaits: z
+      .int()
+      .exactOptional()
+      .meta(
+        note(
+          "people who left the source and stay here until an administrator says yes",
+          "personnes absentes de l'annuaire, qui restent ici jusqu'à ce qu'un administrateur dise oui",
+        ),
+      ),
+  })
+  .meta({ id: "SourceRun" });
+
+export const sourceView = z
+  .object({
+    name: z.string(),
+    title: z.string().exactOptional(),
+    kind: z.enum(["directory", "list"]),
+    order: z
+      .int()
+      .meta(
+        note(
+          "of several sources that know one person, the lowest gives a field",
+          "quand plusieurs annuaires connaissent une personne, le plus petit donne le champ",
+        ),
+      ),
+    domains: z.array(z.string()),
+    paused: z.boolean(),
+    password: z.boolean(),
+    directory: directoryOptions.exactOptional(),
+    list: listOptions.exactOptional(),
+    run: run.exactOptional(),
+    version,
+  })
+  .meta({ id: "Source" });
+export type SourceView = z.output<typeof sourceView>;
+
+const triedPerson = z.object({
+  login: z.string(),
+  id: z.string(),
+  name: z.string(),
+  email: z.string().exactOptional(),
+  department: z.string().exactOptional(),
+  site: z.string().exactOptional(),
+  groups: z.array(z.string()),
+  activities: z.array(z.string()),
+  cards: z.array(z.string()),
+  disabled: z.boolean(),
+  problems: z.array(z.string()),
+});
+
+const people = z.object({
+  n: z.int(),
+  names: z.array(z.string()).meta(note("the first hundred", "les cent premiers")),
+});
+
+export const sourcePreview = z
+  .object({
+    problem: problem.exactOptional(),
+    read: z.int(),
+    added: people,
+    changed: people,
+    left: people,
+    asks: z
+      .boolean()
+      .meta(
+        note(
+          "so many leave that an administrator has to say yes",
+          "les départs sont si nombreux qu'un administrateur doit dire oui",
+        ),
+      ),
+    refused: z.array(refusedPerson),
+  })
+  .meta({ id: "SourcePreview" });
+export type SourcePreview = z.output<typeof sourcePreview>;
+
+const mostOrder = 1_000;
+const longestPassword = 1_024;
+
+export const sourceRoutes = defineRoutes({
+  "GET /api/v1/sources": {
+    summary: {
+      en: "Directories and lists that people come from, with their last run",
+      fr: "Les annuaires et listes d'où viennent les personnes, avec leur dernière lecture",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.import",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({
+      sources: z.array(sourceView),
+      presets: z
+        .array(
+          z.object({
+            name: z.enum(presets),
+            filter: z.string(),
+            attributes: z.record(z.enum(mappedFields), z.string()),
+          }),
+        )
+        .meta(
+          note(
+            "filter and attributes of each kind of directory, where a source names no others",
+            "filtre et attributs de chaque type d'annuaire, quand la source n'en nomme pas d'autres",
+          ),
+        ),
+    }),
+  },
+  "GET /api/v1/sources/{source}": {
+    summary: {
+      en: "One source, with those whom its last run could not take as they are",
+      fr: "Une source, avec les fiches que sa dernière lecture n'a pas pu prendre telles quelles",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.import",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: z.object({ source: sourceView, refused: z.array(refusedPerson) }),
+  },
+  "PUT /api/v1/sources/{source}": {
+    summary: {
+      en: "Add or change a source. What is not given stays as it is; a new one needs `directory` or `list`",
+      fr: "Ajouter ou modifier une source. Ce qui n'est pas donné reste tel quel ; une nouvelle a besoin de `directory` ou de `list`",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "when-large",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({
+      title: z.string().trim().max(200).exactOptional(),
+      order: z.int().min(0).max(mostOrder).exactOptional(),
+      domains: z.array(domain).max(50).exactOptional(),
+      paused: z.boolean().exactOptional(),
+      directory: directoryOptions.exactOptional(),
+      list: listOptions.exactOptional(),
+      password: z
+        .string()
+        .max(longestPassword)
+        .exactOptional()
+        .meta(note("of the account that reads; empty: none", "du compte qui lit ; vide : aucun")),
+      version: version.exactOptional(),
+    }),
+    answer: sourceView,
+  },
+  "DELETE /api/v1/sources/{source}": {
+    summary: {
+      en: "Remove a source. Its people stay, and every field of theirs can be changed",
+      fr: "Retirer une source. Ses personnes restent, et tous leurs champs se modifient",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: done,
+  },
+  "POST /api/v1/sources/trial": {
+    summary: {
+      en: "Read ten people of a directory with these options, and the attributes they have. Saves and changes nothing",
+      fr: "Lire dix personnes d'un annuaire avec ces réglages, et les attributs qu'elles ont. N'enregistre et ne change rien",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({
+      directory: directoryOptions,
+      password: z.string().max(longestPassword).exactOptional(),
+      source: text
+        .exactOptional()
+        .meta(
+          note(
+            "the source whose stored password is used where none is given",
+            "l'annuaire dont le mot de passe enregistré sert quand aucun n'est donné",
+          ),
+        ),
+    }),
+    answer: z.object({
+      problem: problem.exactOptional(),
+      people: z.array(triedPerson),
+      attributes: z.array(z.object({ name: z.string(), example: z.string() })),
+    }),
+  },
+  "POST /api/v1/sources/{source}/preview": {
+    summary: {
+      en: "Read everybody and say what a run would do, with names. Changes nothing",
+      fr: "Lire tout le monde et dire ce qu'une lecture ferait, avec les noms. Ne change rien",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.import",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: sourcePreview,
+  },
+  "POST /api/v1/sources/{source}/runs": {
+    summary: {
+      en: "Read a source now. Answers when it has begun",
+      fr: "Lire une source maintenant. Répond quand la lecture a commencé",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.import",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({
+      full: z.boolean().default(true),
+      leavers: z
+        .int()
+        .min(1)
+        .exactOptional()
+        .meta(
+          note(
+            "the number of leavers that an administrator has seen and says yes to",
+            "le nombre de départs qu'un administrateur a vu et accepte",
+          ),
+        ),
+    }),
+    answer: sourceView,
+  },
+  "POST /api/v1/sources/{source}/file": {
+    summary: {
+      en: "Bring the list of a source (CSV or XLSX; the body is the file itself) and read it. A new source is made where there is none",
+      fr: "Apporter la liste d'une source (CSV ou XLSX ; le corps est le fichier même) et la lire. Crée la source s'il n'y en a pas",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.import",
+    freshProof: "never",
+    approval: "when-large",
+    repeat: "runs-again",
+    params,
+    document: ["application/octet-stream"],
+    answer: sourceView,
+  },
+});

@@ -1,0 +1,47 @@
+// API keys: made, listed and taken back; and the key that a request shows.
+import { type ApiKey, isKeyOver, keyPrefix } from "../../../domain/api-key.ts";
+import { defined } from "../../../domain/defined.ts";
+import { isRefusal } from "../../../domain/refusal.ts";
+import { seenEveryMs } from "../../../domain/user.ts";
+import type { apiKeyRoutes, ApiKeyView } from "../routes/api-keys.ts";
+import type { Deps } from "../../../deps.ts";
+import type { Handlers } from "../../../http/handler.ts";
+
+export const apiKeyHandlers: Handlers<typeof apiKeyRoutes> = {
+  "GET /api/v1/api-keys": ({ accounting }) => ({
+    keys: accounting
+      .ask({ name: "api-keys" })
+      .toSorted((a, b) => a.name.localeCompare(b.name))
+      .map(viewOf),
+  }),
+
+  "POST /api/v1/api-keys": async ({ accounting, secrets }, { body, by }) => {
+    const token = `${keyPrefix}${secrets.newToken()}`;
+    const key = { ...body, scopes: [...new Set(body.scopes)], hash: secrets.tokenHash(token) };
+    const made = await accounting.propose({ name: "add-api-key", by, key });
+    return isRefusal(made) ? made : { ...viewOf(made), token };
+  },
+
+  "DELETE /api/v1/api-keys/{key}": ({ accounting }, { params, by }) =>
+    accounting.propose({ name: "end-api-key", by, key: params.key }),
+};
+
+const viewOf = ({ name, scopes, createdAt, by, endsAt, seenAt }: ApiKey): ApiKeyView => ({
+  name,
+  scopes: [...scopes],
+  createdAt,
+  by,
+  ...defined({ endsAt, seenAt }),
+});
+
+/** Key with this token, where it is in force. Its use is recorded once an hour, without delaying the request. */
+export function keyWith({ accounting, secrets, clock, log }: Deps, token: string): ApiKey | undefined {
+  const hash = secrets.tokenHash(token);
+  const key = accounting.ask({ name: "api-keys" }).find((each) => each.hash === hash);
+  if (!key || isKeyOver(key, clock.now())) return undefined;
+  if (clock.now() - (key.seenAt ?? 0) >= seenEveryMs)
+    accounting
+      .propose({ name: "see-api-key", by: { kind: "box", name: "api" }, key: key.name })
+      .catch((error) => log.debug("the use of an API key was not recorded", { error }));
+  return key;
+}

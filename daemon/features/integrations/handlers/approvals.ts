@@ -1,0 +1,50 @@
+// Large acts that wait for a second administrator.
+import { type ApprovalRule, approvalMs, isAwaited, type LargeAct } from "../../../domain/approval.ts";
+import { defined } from "../../../domain/defined.ts";
+import { isRefusal } from "../../../domain/refusal.ts";
+import type { approvalRoutes, LargeActView } from "../routes/approvals.ts";
+import type { Deps } from "../../../deps.ts";
+import type { Handlers } from "../../../http/handler.ts";
+
+export const approvalHandlers: Handlers<typeof approvalRoutes> = {
+  "GET /api/v1/approvals": ({ accounting, clock }) => ({
+    rule: ruleView(accounting.ask({ name: "approval-rule" })),
+    acts: accounting.ask({ name: "large-acts" }).map((act) => viewOf(accounting, act, clock.now())),
+  }),
+
+  "PUT /api/v1/approvals": async ({ accounting }, { body, by }) => {
+    const rule = await accounting.propose({ name: "set-approval-rule", by, rule: body });
+    return isRefusal(rule) ? rule : ruleView(rule);
+  },
+
+  "POST /api/v1/approvals/{act}": async ({ accounting, clock }, { params, body, by }) => {
+    const judged = await accounting.propose({
+      name: "judge-act",
+      by,
+      act: params.act,
+      approved: body.approved,
+    });
+    return isRefusal(judged) ? judged : viewOf(accounting, judged, clock.now());
+  },
+};
+
+const ruleView = ({ amount = 0, people = 0 }: Partial<Record<keyof ApprovalRule, number>>) => ({
+  amount,
+  people,
+});
+
+const viewOf = (accounting: Deps["accounting"], act: LargeAct, now: number): LargeActView => ({
+  id: act.id,
+  kind: act.kind,
+  by: act.by,
+  at: act.at,
+  until: act.at + approvalMs,
+  people: act.people,
+  state: act.state === "waiting" && !isAwaited(act, now) ? "expired" : act.state,
+  ...defined({
+    amount: act.amount,
+    judge: act.judge,
+    name: act.user && accounting.ask({ name: "user", id: act.user })?.name,
+    rule: act.rule && ruleView(act.rule),
+  }),
+});

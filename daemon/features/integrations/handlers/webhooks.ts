@@ -1,0 +1,74 @@
+// Webhooks: set up, listed, tried and removed.
+import { defined } from "../../../domain/defined.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { Webhook } from "../../../domain/webhook.ts";
+import { uuidv7 } from "../../../runtime/random.ts";
+import { newWebhookSecret } from "../webhooks/client.ts";
+import { eventId, isTaken } from "../webhooks/deliveries.ts";
+import { bodyOf, eventOf } from "../webhooks/events.ts";
+import type { webhookRoutes, WebhookView } from "../routes/webhooks.ts";
+import type { Deps } from "../../../deps.ts";
+import type { Handlers } from "../../../http/handler.ts";
+
+const secretBytes = 32;
+
+export const webhookHandlers: Handlers<typeof webhookRoutes> = {
+  "GET /api/v1/webhooks": ({ accounting }) => ({
+    webhooks: accounting.ask({ name: "webhooks" }).map(viewOf),
+  }),
+
+  "POST /api/v1/webhooks": async (deps, { body, by }) => {
+    const { accounting, secrets, clock, random, books } = deps;
+    const why = deps.refusesReceiver(body.url);
+    if (why !== undefined) return refuse("bad-input", { field: "address", detail: why });
+    const secret = newWebhookSecret(random.bytes(secretBytes));
+    await books.caughtUp();
+    const hook = {
+      id: uuidv7(clock.now(), random),
+      ...body,
+      secret: secrets.seal(secret),
+      upTo: books.rowCount,
+    };
+    const made = await accounting.propose({ name: "set-webhook", by, hook });
+    return isRefusal(made) ? made : { ...viewOf(made), secret };
+  },
+
+  "DELETE /api/v1/webhooks/{hook}": ({ accounting }, { params, by }) =>
+    accounting.propose({ name: "remove-webhook", by, hook: params.hook }),
+
+  "POST /api/v1/webhooks/{hook}/send": async (deps, { params, body }) => {
+    const hook = deps.accounting.ask({ name: "webhooks" }).find(({ id }) => id === params.hook);
+    if (!hook) return refuse("no-such-thing", { kind: "webhook", name: params.hook });
+    const event = body.delivery === undefined ? trialOf(deps) : eventAgain(deps, hook, body.delivery);
+    if (isRefusal(event)) return event;
+    const answer = await deps.postWebhook(hook.url, deps.secrets.unseal(hook.secret) ?? "", event);
+    return { taken: isTaken(answer), ...answer };
+  },
+};
+
+const trialOf = ({ clock, random }: Deps) => ({
+  id: uuidv7(clock.now(), random),
+  body: bodyOf({ type: "test", at: clock.now(), data: {} }),
+});
+
+/** The same event with its former id. */
+function eventAgain(
+  { books }: Deps,
+  { id: hook, last = [] }: Webhook,
+  id: string,
+): { readonly id: string; readonly body: string } | Refusal {
+  const delivery = last.find((each) => each.id === id);
+  const [row] = delivery ? books.rowsAfter(delivery.row - 1) : [];
+  // After a restore another row may have this place.
+  const event = row && eventId(hook, row.id) === id ? eventOf(row) : undefined;
+  return event ? { id, body: bodyOf(event) } : refuse("no-such-thing", { kind: "delivery", name: id });
+}
+
+const viewOf = ({ id, url, topics, createdAt, failure, last = [] }: Webhook): WebhookView => ({
+  id,
+  url,
+  topics: [...topics],
+  createdAt,
+  ...defined({ failure }),
+  last: last.map(({ row: _row, ...delivery }) => delivery),
+});

@@ -1,0 +1,60 @@
+// API keys: each opens the API to one program, within its scopes.
+import { z } from "zod";
+import { keyScopes } from "../../../domain/api-key.ts";
+import { namePattern } from "../../../domain/ids.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { done, time } from "../../../http/schemas/shapes.ts";
+
+const name = z.string().regex(namePattern);
+const scopes = z.array(z.enum(keyScopes)).min(1).max(keyScopes.length);
+
+const apiKey = z
+  .object({
+    name: z.string(),
+    scopes,
+    createdAt: time,
+    by: z.string(),
+    endsAt: time.exactOptional(),
+    /** To the hour. */
+    seenAt: time.exactOptional(),
+  })
+  .meta({ id: "ApiKey" });
+export type ApiKeyView = z.output<typeof apiKey>;
+
+export const apiKeyRoutes = defineRoutes({
+  "GET /api/v1/api-keys": {
+    summary: { en: "API keys, with their last use", fr: "Les clés d'API, avec leur dernière utilisation" },
+    subject: "settings",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ keys: z.array(apiKey) }),
+  },
+  "POST /api/v1/api-keys": {
+    summary: {
+      en: "Make an API key. Its token is in this answer only",
+      fr: "Créer une clé d'API. Son jeton n'est que dans cette réponse",
+    },
+    subject: "settings",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ name, scopes, endsAt: time.min(0).exactOptional() }),
+    answer: apiKey.extend({ token: z.string() }),
+  },
+  "DELETE /api/v1/api-keys/{key}": {
+    summary: { en: "Take an API key back, at once", fr: "Retirer une clé d'API, tout de suite" },
+    subject: "settings",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ key: name }),
+    answer: done,
+  },
+});

@@ -1,0 +1,72 @@
+// Large acts that wait for a second administrator, and the limits above which they do.
+import { z } from "zod";
+import { largeActs } from "../../../domain/approval.ts";
+import { note, defineRoutes } from "../../../http/route.ts";
+import { amount, moneyOut, time } from "../../../http/schemas/shapes.ts";
+
+const rule = z.object({ amount: moneyOut, people: z.int() });
+
+const largeAct = z
+  .object({
+    id: z.string(),
+    kind: z.enum(largeActs),
+    by: z.string(),
+    at: time,
+    /** End of the time in which it can be approved. */
+    until: time,
+    people: z.int(),
+    amount: moneyOut.exactOptional(),
+    /** Name of the person it concerns, where it is a single one. */
+    name: z.string().exactOptional(),
+    /** Limits that it sets. */
+    rule: rule.exactOptional(),
+    state: z.enum(["waiting", "approved", "refused", "done", "failed", "expired"]),
+    judge: z.string().exactOptional().meta(note("Who approved or refused it", "qui l'a approuvé ou refusé")),
+  })
+  .meta({ id: "LargeAct" });
+export type LargeActView = z.output<typeof largeAct>;
+
+export const approvalRoutes = defineRoutes({
+  "GET /api/v1/approvals": {
+    summary: {
+      en: "Acts that need a second administrator, newest first, and the limits above which they do; 0: none",
+      fr: "Ce qui demande un second administrateur, le plus récent d'abord, et les limites à partir desquelles ; 0 : aucune",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ rule, acts: z.array(largeAct) }),
+  },
+  "PUT /api/v1/approvals": {
+    summary: {
+      en: "Set the limits: money given in one act, and people in one act. Higher ones wait for approval themselves",
+      fr: "Fixer les limites : argent donné en une fois, et personnes touchées en une fois. Les relever demande aussi un accord",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "when-large",
+    repeat: "runs-again",
+    body: z.strictObject({ amount, people: z.int().min(0).max(1_000_000) }),
+    answer: rule,
+  },
+  "POST /api/v1/approvals/{act}": {
+    summary: {
+      en: "Approve the act of another administrator, which is then carried out; or refuse it, as its author may, too",
+      fr: "Approuver la demande d'un autre administrateur, qui est alors exécutée ; ou la refuser, ce que peut aussi son auteur",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ act: z.string().max(64) }),
+    body: z.strictObject({ approved: z.boolean() }),
+    answer: largeAct,
+  },
+});

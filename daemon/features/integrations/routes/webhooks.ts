@@ -1,0 +1,91 @@
+// Webhooks: receivers of signed events about jobs and money.
+import { z } from "zod";
+import { webhookTopics } from "../../../domain/webhook.ts";
+import { note, defineRoutes } from "../../../http/route.ts";
+import { done, time } from "../../../http/schemas/shapes.ts";
+
+const params = z.object({ hook: z.uuid() });
+const status = z
+  .int()
+  .exactOptional()
+  .meta(
+    note(
+      "HTTP status of the receiver; absent: no answer",
+      "statut HTTP du destinataire ; absent : pas de réponse",
+    ),
+  );
+const topics = z.array(z.enum(webhookTopics)).min(1).max(webhookTopics.length);
+
+const webhook = z
+  .object({
+    id: z.string(),
+    url: z.string(),
+    topics,
+    createdAt: time,
+    failure: z
+      .object({ since: time, tries: z.int(), next: time, status, problem: z.string().exactOptional() })
+      .exactOptional()
+      .meta(
+        note(
+          "The receiver takes nothing now; all later events wait",
+          "le destinataire ne prend rien ; les événements suivants attendent",
+        ),
+      ),
+    /** Newest first. */
+    last: z.array(z.object({ id: z.string(), type: z.string(), at: time, status, tries: z.int() })),
+  })
+  .meta({ id: "Webhook" });
+export type WebhookView = z.output<typeof webhook>;
+
+export const webhookRoutes = defineRoutes({
+  "GET /api/v1/webhooks": {
+    summary: { en: "Webhooks, with their last deliveries", fr: "Les webhooks, avec leurs derniers envois" },
+    subject: "settings",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ webhooks: z.array(webhook) }),
+  },
+  "POST /api/v1/webhooks": {
+    summary: {
+      en: "Send each event from now on to this address, in order and signed. The secret is in this answer only",
+      fr: "Envoyer désormais chaque événement à cette adresse, dans l'ordre et signé. Le secret n'est que dans cette réponse",
+    },
+    subject: "settings",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ url: z.url({ protocol: /^https?$/ }).max(500), topics }),
+    answer: webhook.extend({ secret: z.string() }),
+  },
+  "DELETE /api/v1/webhooks/{hook}": {
+    summary: { en: "Send no more events there", fr: "N'y envoyer plus rien" },
+    subject: "settings",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: done,
+  },
+  "POST /api/v1/webhooks/{hook}/send": {
+    summary: {
+      en: "Send one of the last events again, or without one a test",
+      fr: "Renvoyer un des derniers événements ou, sans en nommer, un essai",
+    },
+    subject: "settings",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ delivery: z.string().max(100).exactOptional() }),
+    answer: z.object({ taken: z.boolean(), status, problem: z.string().exactOptional() }),
+  },
+});

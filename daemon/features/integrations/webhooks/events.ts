@@ -1,0 +1,62 @@
+// Events of webhooks, out of the rows of the ledger.
+import { defined } from "../../../domain/defined.ts";
+import { isMoneyRow, type JobRow, type MoneyRow, type Row } from "../../../domain/ledger.ts";
+import { userAccount } from "../../../domain/ids.ts";
+import type { WebhookTopic } from "../../../domain/webhook.ts";
+import { dateOf } from "../../../runtime/clock.ts";
+
+export interface WebhookEvent {
+  readonly topic: WebhookTopic;
+  readonly type: string;
+  readonly at: number;
+  readonly data: object;
+}
+
+const moneyTypes = {
+  charge: "charged",
+  refund: "refunded",
+  "top-up": "added",
+  adjustment: "corrected",
+} as const;
+
+/** Turns a row of the ledger into an event. undefined: the row tells of neither a job nor money. Titles of documents stay here. */
+export function eventOf(row: Row): WebhookEvent | undefined {
+  if (row.kind === "job") return { topic: "jobs", type: `job.${row.ended}`, at: row.at, data: jobData(row) };
+  if (!isMoneyRow(row)) return undefined;
+  return { topic: "money", type: `money.${moneyTypes[row.kind]}`, at: row.at, data: moneyData(row) };
+}
+
+const jobData = (row: JobRow): object => ({
+  row: row.id,
+  job: row.job,
+  number: row.number,
+  queue: row.queue,
+  ...defined({
+    printer: row.printer,
+    login: row.login,
+    activity: row.activity,
+    fields: row.fields,
+    service: row.service,
+  }),
+  impressions: row.impressions,
+  color: row.impressionsColor,
+  sheets: row.sheets,
+  charged: row.charged,
+});
+
+function moneyData(row: MoneyRow): object {
+  const own = row.legs.find(
+    ({ account, currency }) => currency === "money" && account === userAccount(row.user),
+  );
+  return {
+    row: row.id,
+    login: row.login,
+    amount: own?.amount ?? 0,
+    by: row.by.name,
+    ...defined({ balance: own?.balance, reason: row.reason, job: row.job, corrects: row.corrects }),
+  };
+}
+
+/** Body of a request about an event. */
+export const bodyOf = ({ type, at, data }: Omit<WebhookEvent, "topic">): string =>
+  JSON.stringify({ type, timestamp: dateOf(at).toISOString(), data });

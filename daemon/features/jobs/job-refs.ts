@@ -1,0 +1,67 @@
+// Finds the job that is meant: programs give its id, people its number. Each box counts its own, so a number is one of this box unless
+// another is named.
+import { type BoxRecord, endOf } from "../../domain/box.ts";
+import type { BoxId, JobId } from "../../domain/ids.ts";
+import type { Job } from "../../domain/job.ts";
+import type { JobRow } from "../../domain/ledger.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Deps } from "../../deps.ts";
+
+/** `box`: as `boxOf` names it. */
+export type JobRef = { readonly id: JobId } | { readonly number: number; readonly box?: string };
+
+/** Refusal for a job that neither waits nor is in the ledger: a slip of the keyboard. */
+export const unknownJob = (ref: JobRef): Refusal =>
+  refuse("no-such-thing", { kind: "job", name: nameOf(ref) });
+
+const nameOf = (ref: JobRef): string =>
+  "id" in ref ? ref.id : [ref.number, ref.box].filter(Boolean).join("@");
+
+/** Name of another box, beside a number that is that box's. */
+export function boxOf({ accounting, box }: Deps, spoolBox: BoxId): { box?: string } {
+  if (spoolBox === box) return {};
+  const boxes = accounting.ask({ name: "boxes" });
+  const other = boxes.find(({ id }) => id === spoolBox);
+  return { box: other ? labelOf(other, boxes) : endOf(spoolBox) };
+}
+
+/** Name of a box; where others share it, with the end of its id. A removed box leaves its name to the next. */
+function labelOf({ id, name, removed }: BoxRecord, boxes: readonly BoxRecord[]): string {
+  const isShared = boxes.some(
+    (other) => other.id !== id && other.name === name && (removed || !other.removed),
+  );
+  return isShared || name === "" ? endOf(id) : name;
+}
+
+/** Finds a job that has not ended, by its id or by its number at a box. */
+export function liveJob(deps: Deps, ref: JobRef): Job | undefined {
+  const { accounting } = deps;
+  if ("id" in ref) return accounting.ask({ name: "job", id: ref.id });
+  const box = countingBox(deps, ref.box);
+  if (box === deps.box) return accounting.ask({ name: "job-by-number", number: ref.number });
+  return accounting
+    .ask({ name: "jobs" })
+    .find(({ number, spoolBox }) => number === ref.number && spoolBox === box);
+}
+
+function countingBox({ accounting, box }: Deps, label: string | undefined): BoxId | undefined {
+  if (label === undefined) return box;
+  const boxes = accounting.ask({ name: "boxes" });
+  return boxes.find((each) => labelOf(each, boxes) === label)?.id;
+}
+
+/** Finds ended jobs of a number in the ledger, the last first: several, where the box began to count anew. */
+export function endedByNumber(deps: Deps, ref: JobRef): readonly JobRow[] {
+  const box = "id" in ref ? undefined : countingBox(deps, ref.box);
+  return "id" in ref || box === undefined ? [] : deps.books.jobsByNumber(box, ref.number);
+}
+
+/** Also finds jobs that ended: a client that lost the answer to a release asks again. */
+export function jobId(deps: Deps, ref: JobRef): JobId | undefined {
+  if ("id" in ref) return ref.id;
+  const just =
+    countingBox(deps, ref.box) === deps.box
+      ? deps.accounting.ask({ name: "ended-job", number: ref.number })
+      : undefined;
+  return liveJob(deps, ref)?.id ?? just?.job.id ?? endedByNumber(deps, ref)[0]?.job;
+}

@@ -1,0 +1,85 @@
+// Operations of administrators by IPP on a queue, its printers and its jobs.
+import type { Accounting } from "../../../accounting.ts";
+import { isPool } from "../../../domain/pool.ts";
+import { isRefusal, refuse } from "../../../domain/refusal.ts";
+import type { OperatorService } from "../../../ipp/server/print-service.ts";
+import type { Delivery } from "../../../printing/jobs/delivery.ts";
+import type { Pools } from "../../../printing/jobs/pools.ts";
+import type { PrinterMonitor } from "../../../printing/printers/printer-monitor.ts";
+import type { Progress } from "../../../printing/printers/drivers/contract.ts";
+import type { Releases, RunningRelease } from "../../../printing/jobs/release.ts";
+import type { Log } from "../../../runtime/log.ts";
+
+export interface OperatorServiceParts {
+  readonly forget: OperatorService["forget"];
+  readonly accounting: Accounting;
+  readonly releases: Pick<Releases, "release" | "running">;
+  readonly pools: Pick<Pools, "release">;
+  readonly delivery: Pick<Delivery, "next">;
+  readonly monitor: Pick<PrinterMonitor, "probe">;
+  readonly log: Log;
+}
+
+/** Current progress of a job. */
+export function progressOf(running: RunningRelease): Progress {
+  let latest: Progress = { state: "sending" };
+  running.follow((now) => {
+    latest = now;
+  })();
+  return latest;
+}
+
+/** Makes the service behind the IPP operations of administrators. */
+export function createOperatorService(parts: OperatorServiceParts): OperatorService {
+  const { forget, accounting, releases, pools, delivery, monitor, log } = parts;
+  /**
+   * Says whether a job can be taken back: while it waits for its printer, or from a printer whose count is known to be true while nothing
+   * has come out. With any other the job would be over.
+   */
+  const mayTakeBack = (
+    { reservation: { printer } }: RunningRelease,
+    { state, impressions = 0 }: Progress,
+  ): boolean =>
+    state === "waiting" ||
+    (impressions === 0 && accounting.ask({ name: "printer", printer })?.evidence !== undefined);
+
+  return {
+    change: ({ name, mode, printers }, change, by) =>
+      accounting.propose({
+        name: "set-queue",
+        queue: { name, mode, printers, ...change },
+        makeDefault: false,
+        by,
+      }),
+    askPrinters: ({ printers }) => {
+      for (const printer of printers)
+        monitor
+          .probe(printer)
+          .catch((error: unknown) => log.warn("printer does not answer", { printer, error }));
+    },
+    forget,
+    next: (job, after) => {
+      const printer = releases.running(job)?.reservation.printer;
+      return printer !== undefined && delivery.next(printer, job, after);
+    },
+    async suspend(id, by) {
+      const running = releases.running(id);
+      if (!running || !mayTakeBack(running, progressOf(running))) return refuse("job-not-possible");
+      running.stop();
+      const settled = await running.done;
+      if (!settled.heldAgain) return refuse("job-not-possible");
+      return accounting.propose({ name: "change-job", job: id, heldByClient: true, by });
+    },
+    async resume(id, by) {
+      const job = await accounting.propose({ name: "change-job", job: id, heldByClient: false, by });
+      const queue = isRefusal(job) ? undefined : accounting.ask({ name: "queue", queue: job.queue });
+      const [printer] = queue?.printers ?? [];
+      // A queue that waits for cards releases jobs by card only.
+      if (isRefusal(job) || queue?.mode === "pull" || printer === undefined) return job;
+      const running = await (queue && isPool(queue)
+        ? pools.release({ job, queue, by })
+        : releases.release({ job: id, printer, ticket: job.ticket, by }));
+      return isRefusal(running) ? running : running.job;
+    },
+  };
+}

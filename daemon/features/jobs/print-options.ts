@@ -1,0 +1,48 @@
+// Print options in the API: those of a printer, those to choose from for a waiting job, and a change of them.
+import type { Ticket } from "../../domain/document.ts";
+import type { Job } from "../../domain/job.ts";
+import {
+  checkOptionValues,
+  optionChoices,
+  optionNames,
+  type OptionValues,
+  valuesOffered,
+  withOptionValues,
+} from "../../domain/option-choices.ts";
+import type { Capabilities } from "../../domain/printing.ts";
+import type { Refusal } from "../../domain/refusal.ts";
+import type { OptionChoiceView } from "../printers/routes/print-options.ts";
+import type { PrinterView } from "../printers/routes/printing.ts";
+import type { Deps } from "../../deps.ts";
+
+function printersOf({ accounting }: Pick<Deps, "accounting">, job: Job): readonly Capabilities[] {
+  const names = accounting.ask({ name: "queue", queue: job.queue })?.printers ?? [];
+  return names.flatMap((printer) => accounting.ask({ name: "printer", printer })?.capabilities ?? []);
+}
+
+/** Lists the options that the printers of a job's queue have, with the job's values. */
+export const listJobOptions = (deps: Pick<Deps, "accounting">, job: Job): OptionChoiceView[] =>
+  optionChoices(job.ticket, printersOf(deps, job));
+
+/** Returns the ticket with these values, or refuses one that no printer of the job's queue has. */
+export const changeJobOptions = (
+  deps: Pick<Deps, "accounting">,
+  job: Job,
+  values: OptionValues,
+): Ticket | Refusal =>
+  checkOptionValues(values, printersOf(deps, job)) ?? withOptionValues(job.ticket, values);
+
+/** Describes the options of a printer, and the paper in its trays. */
+export function printerOptionsView(
+  printer: Capabilities,
+): Pick<PrinterView, "finishes" | "options" | "loaded"> {
+  const entries = optionNames
+    .map((name) => [name, [...valuesOffered([printer], name)]] as const)
+    .filter(([, values]) => values.length > 0);
+  const options: PrinterView["options"] = Object.fromEntries(entries);
+  return {
+    ...(options.staple || options.punch ? { finishes: true } : {}),
+    ...(entries.length > 0 ? { options } : {}),
+    ...(printer.loaded ? { loaded: [...printer.loaded] } : {}),
+  };
+}

@@ -1,0 +1,59 @@
+// Extra fields on jobs, such as an order number.
+import { z } from "zod";
+import { namePattern } from "../../../domain/ids.ts";
+import { longestFieldValue, mostChoices, mostJobFields } from "../../../domain/job-field.ts";
+import { note, defineRoutes } from "../../../http/route.ts";
+import { text } from "../../../http/schemas/shapes.ts";
+
+const name = z.string().regex(namePattern).max(32);
+const value = z.string().trim().max(longestFieldValue);
+
+export const jobFieldValues = z.record(name, value);
+
+export const jobField = z
+  .object({
+    /** Head of its column in files. It never changes. */
+    name,
+    title: text,
+    required: z.boolean().meta(note("Jobs print only with a value", "sans valeur, rien ne s'imprime")),
+    choices: z
+      .array(value.min(1))
+      .min(1)
+      .max(mostChoices)
+      .exactOptional()
+      .meta(note("Only these values; absent: any text", "seulement ces valeurs ; absent : tout texte")),
+  })
+  .meta({ id: "JobField" });
+export type JobFieldView = z.output<typeof jobField>;
+
+const fields = z.object({ fields: z.array(jobField).max(mostJobFields) });
+
+export const jobFieldRoutes = defineRoutes({
+  "GET /api/v1/job-fields": {
+    summary: {
+      en: "Extra fields that people fill in before they print",
+      fr: "Les champs en plus que les gens remplissent avant d'imprimer",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: fields,
+  },
+  "PUT /api/v1/job-fields": {
+    summary: {
+      en: "Set all extra fields, in their order",
+      fr: "Fixer tous les champs en plus, dans leur ordre",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: fields,
+    answer: fields,
+  },
+});

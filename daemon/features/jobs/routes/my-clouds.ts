@@ -1,0 +1,115 @@
+// A user's files in the site's clouds: permission given at the cloud itself, folders, and printing a file of them.
+import { z } from "zod";
+import { myJobView } from "./my-jobs.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { done, queueName, time } from "../../../http/schemas/shapes.ts";
+
+const params = z.object({ cloud: z.enum(["nextcloud"]) });
+/** Names from the root on; none leads up. */
+const name = z
+  .string()
+  .min(1)
+  .max(255)
+  .regex(/^(?!\.{1,2}$)[^/]+$/);
+const path = z.array(name).max(50);
+
+const cloud = z
+  .object({
+    kind: z.enum(["nextcloud"]),
+    address: z.string(),
+    /** Name of the account there; absent: no permission. */
+    login: z.string().exactOptional(),
+    since: time.exactOptional(),
+  })
+  .meta({ id: "MyCloud" });
+
+export const myCloudRoutes = defineRoutes({
+  "GET /api/v1/me/clouds": {
+    summary: {
+      en: "Clouds whose files I can print, and whether I let the box read them",
+      fr: "Les clouds dont je peux imprimer les fichiers, et si le boîtier peut les lire",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ clouds: z.array(cloud) }),
+  },
+  "POST /api/v1/me/clouds/{cloud}/sign-in": {
+    summary: {
+      en: "Begin to sign in at the cloud's own page. No password is typed here",
+      fr: "Commencer la connexion sur la page du cloud. Aucun mot de passe n'est tapé ici",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: z.object({ page: z.string(), ticket: z.string() }),
+  },
+  "POST /api/v1/me/clouds/{cloud}/permission": {
+    summary: {
+      en: "Ask whether the sign-in that gave this ticket is done",
+      fr: "Demander si la connexion qui a donné ce ticket est faite",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ ticket: z.string().max(4000) }),
+    answer: z.object({ given: z.boolean() }),
+  },
+  "DELETE /api/v1/me/clouds/{cloud}/permission": {
+    summary: {
+      en: "Take the permission back, here and at the cloud",
+      fr: "Retirer l'autorisation, ici et dans le cloud",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: done,
+  },
+  "POST /api/v1/me/clouds/{cloud}/folder": {
+    summary: {
+      en: "Files of a folder of mine, folders first. Changes nothing",
+      fr: "Les fichiers d'un dossier à moi, les dossiers d'abord. Ne modifie rien",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ path }),
+    answer: z.object({
+      files: z.array(z.object({ name: z.string(), folder: z.boolean(), bytes: z.number().exactOptional() })),
+    }),
+  },
+  "POST /api/v1/me/clouds/{cloud}/documents": {
+    summary: {
+      en: "Fetch a file of mine to print it. It waits like any other job",
+      fr: "Aller chercher un fichier à moi pour l'imprimer. Il attend comme tout autre document",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ path: path.min(1), queue: queueName.exactOptional() }),
+    answer: myJobView,
+  },
+});

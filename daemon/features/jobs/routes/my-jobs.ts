@@ -1,0 +1,326 @@
+// A user's own jobs: waiting ones with their options, printers and prices; uploads.
+import { z } from "zod";
+import { layouts } from "../../../domain/document.ts";
+import { finishings } from "../../../domain/finishes.ts";
+import type { ChosenPaper } from "../../../domain/paper.ts";
+import { periods } from "../../../domain/period.ts";
+import { jobField, jobFieldValues } from "./job-fields.ts";
+import { jobPlace, jobView, shownEffect } from "./jobs.ts";
+import { priceLine } from "../../../http/schemas/price-line.ts";
+import { optionChoice, optionValues } from "../../printers/routes/print-options.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import {
+  done,
+  jobRef,
+  jobSecret,
+  moneyOut,
+  printerName,
+  queueName,
+  stopped,
+  text,
+  time,
+  undoSeconds,
+} from "../../../http/schemas/shapes.ts";
+
+const layout = z.enum(layouts);
+const finishing = z.enum(finishings);
+const papers = ["a5", "a4", "a3", "letter", "legal", "ledger"] as const satisfies readonly ChosenPaper[];
+
+export const myJobView = jobView
+  .extend({
+    places: z.array(jobPlace),
+    /** Order of the print room that it waits for. */
+    order: z.string().exactOptional(),
+    color: z.enum(["auto", "monochrome", "color"]),
+    sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]),
+    /** Pages on a side, or a booklet. */
+    layout,
+    finishing,
+    /** Finishing that a printer of its queue offers, or that is chosen already. */
+    finishings: z.array(finishing),
+    /** Trays, paper types, finishes and other options that a printer of its queue has, or that are chosen already. */
+    options: z.array(optionChoice),
+    /** `own`: each page on paper of its size. */
+    paper: z.enum(["own", ...papers, "other"]),
+    /** Paper that a printer of its queue has, or that is asked for already. */
+    papers: z.array(z.enum(["own", ...papers, "other"])),
+    /** Questions that its owner answers before it is printed. */
+    asked: z
+      .object({
+        activities: z.array(z.string()).exactOptional(),
+        agree: z.string().exactOptional(),
+        fields: z.literal(true).exactOptional(),
+      })
+      .exactOptional(),
+    activity: z.string().exactOptional(),
+    /** Extra fields that it can have. */
+    extras: z.array(jobField).exactOptional(),
+    /** There is a picture of its first page. */
+    picture: z.literal(true).exactOptional(),
+    /** Some sides of the job, as it is set now, have colour. */
+    colored: z.boolean(),
+    /** Page range as it was written; "": all. */
+    pages: z.string(),
+    /** Number of pages of the document, whatever range is printed. */
+    documentPages: z.int().exactOptional(),
+    /** Its owner deleted it, and can still undo that. */
+    deleting: z.literal(true).exactOptional(),
+    /** The same was sent just before: to be printed only where it is wanted twice. */
+    sentTwice: z.literal(true).exactOptional(),
+    /** Period in which it prints by itself. */
+    later: z.enum(periods).exactOptional(),
+    /** Only its owner prints it, even where delegates may print their other documents. */
+    confidential: z.literal(true).exactOptional(),
+    /** To be printed once its owner typed what opens it. */
+    lock: z.enum(["document", "pin"]).exactOptional(),
+  })
+  .meta({ id: "MyJob" });
+export type MyJobView = z.output<typeof myJobView>;
+
+const params = z.object({ job: jobRef });
+
+/** More than anybody keeps waiting and chooses at once. */
+const mostTogether = 100;
+
+export const myJobRoutes = defineRoutes({
+  "GET /api/v1/me/jobs": {
+    summary: {
+      en: "My jobs that wait or print, newest first, with where each can come out",
+      fr: "Mes impressions qui attendent ou s'impriment, les plus anciennes d'abord, avec où chacune peut sortir",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ jobs: z.array(myJobView) }),
+  },
+  "GET /api/v1/me/unclaimed": {
+    summary: {
+      en: "Documents from this very device that are nobody's yet: when they came and how long they are, never their titles",
+      fr: "Les documents venus de cet appareil même qui ne sont encore à personne : quand ils sont arrivés et leur longueur, jamais leur titre",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({
+      jobs: z.array(z.object({ id: z.string(), createdAt: time, impressions: z.int().exactOptional() })),
+    }),
+  },
+  "POST /api/v1/me/unclaimed/{job}": {
+    summary: {
+      en: "Say that a document from this device is mine",
+      fr: "Dire qu'un document venu de cet appareil est à moi",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: myJobView,
+  },
+  "GET /api/v1/me/quote": {
+    summary: {
+      en: "What several waiting jobs of mine cost together, at each printer that takes any of them",
+      fr: "Ce que coûtent ensemble plusieurs de mes impressions en attente, sur chaque imprimante qui en prend une",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({
+      /** Their ids, with commas between; or numbers, each of a job that this box took. */
+      jobs: z
+        .string()
+        .transform((text) => [...new Set(text.split(","))])
+        .pipe(z.array(jobRef).max(mostTogether)),
+    }),
+    answer: z.object({
+      /** Most jobs first, then the cheapest. */
+      places: z.array(
+        z.object({
+          printer: z.string(),
+          state: z.string(),
+          total: moneyOut,
+          missing: moneyOut.exactOptional(),
+          /** `lines`: how the price comes about, where one job is asked about alone. */
+          jobs: z.array(
+            z.object({
+              id: z.string(),
+              number: z.int(),
+              price: moneyOut,
+              effect: z.string().exactOptional(),
+              lines: z.array(priceLine).exactOptional(),
+            }),
+          ),
+        }),
+      ),
+    }),
+  },
+  "GET /api/v1/me/jobs/{job}/picture": {
+    summary: {
+      en: "The first page of a waiting job of mine as a small picture (PNG)",
+      fr: "La première page d'une de mes impressions en attente, en petite image (PNG)",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: z.any(),
+    file: true,
+  },
+  "PATCH /api/v1/me/jobs/{job}": {
+    summary: {
+      en: "Change how a waiting job of mine is printed; the price follows",
+      fr: "Changer comment s'imprime une de mes impressions en attente ; le prix suit",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({
+      copies: z.int().min(1).max(999).exactOptional(),
+      color: z.enum(["auto", "monochrome", "color"]).exactOptional(),
+      sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).exactOptional(),
+      /** Pages on a side; a booklet's sheets are folded in the middle. */
+      layout: layout.exactOptional(),
+      finishing: finishing.exactOptional(),
+      /** Values from the job's `options`; others stay as they are. */
+      options: optionValues.exactOptional(),
+      /** `own`: each page on paper of its size. */
+      paper: z.enum(["own", ...papers]).exactOptional(),
+      /** Like `1-3, 5`; empty: all. */
+      pages: z.string().max(400).exactOptional(),
+      /** Prints in colour, whatever a rule makes of it: for those who may. */
+      asSent: z.boolean().exactOptional(),
+      /** One of mine. */
+      activity: text.exactOptional(),
+      /** Extra fields: an empty text takes one away, others stay. */
+      fields: jobFieldValues.exactOptional(),
+      /** Yes to what a rule asks. */
+      agreed: z.literal(true).exactOptional(),
+      confidential: z.boolean().exactOptional(),
+    }),
+    answer: myJobView,
+  },
+  "POST /api/v1/me/jobs/{job}/release": {
+    summary: {
+      en: "Print a waiting job of mine. `shown`: the price I saw; another one is refused. A key of which nothing came is refused: use a new one",
+      fr: "Imprimer une de mes impressions en attente. `shown` : le prix que j'ai vu ; un autre est refusé. Une clé dont rien n'est sorti est refusée : prenez-en une nouvelle",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
+    params,
+    body: z.strictObject({
+      printer: printerName,
+      shown: z.int().min(0),
+      effect: shownEffect,
+      /** Dearer printer that I was about to use, where this one was suggested instead. */
+      instead: printerName.exactOptional(),
+      /** Code of the printer's QR code: needed outside the site's network, as the printer's screen shows it now. */
+      code: z.string().max(64).exactOptional(),
+    }),
+    answer: z.object({ reservation: z.string(), reserved: moneyOut, impressions: z.int() }),
+  },
+  "POST /api/v1/me/jobs/{job}/unlock": {
+    summary: {
+      en: "What opens a locked job of mine. A document's password is kept nowhere: an open copy takes its place, under a number of its own",
+      fr: "Ce qui ouvre une de mes impressions. Le mot de passe d'un document n'est gardé nulle part : une copie ouverte prend sa place, sous un numéro à elle",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ secret: jobSecret }),
+    answer: done,
+  },
+  "DELETE /api/v1/me/jobs/{job}": {
+    summary: {
+      en: "Delete a waiting job of mine; `undo`: in that many seconds, unless it is kept meanwhile. One that is being printed is stopped",
+      fr: "Supprimer une de mes impressions en attente",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    query: z.strictObject({ undo: undoSeconds.exactOptional() }),
+    answer: stopped,
+  },
+  "POST /api/v1/me/jobs/{job}/stop": {
+    summary: {
+      en: "Stop a job of mine that is being printed: I pay for the pages that came out. It waits again if there are none",
+      fr: "Arrêter une impression à moi : je paie les pages sorties. S'il n'y en a aucune, elle reste en attente",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: stopped,
+  },
+  "POST /api/v1/me/jobs/{job}/keep": {
+    summary: {
+      en: "Undo the deletion of a job of mine",
+      fr: "Annuler la suppression d'une impression à moi",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: myJobView,
+  },
+  "POST /api/v1/me/documents": {
+    summary: {
+      en: "Send a document: the body is the file itself, in any format that `GET /api/v1/me` names. It waits like any other job",
+      fr: "Envoyer un document : le corps est le fichier lui-même (PDF, JPEG, PWG raster, URF). Il attend comme toute autre impression",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account-or-visit",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({ title: text, queue: queueName.exactOptional() }),
+    answer: myJobView,
+    document: [
+      "application/pdf",
+      "application/postscript",
+      "image/heic",
+      "image/jpeg",
+      "image/png",
+      "image/pwg-raster",
+      "image/tiff",
+      "image/urf",
+      "text/plain",
+    ],
+  },
+});

@@ -1,0 +1,22 @@
+// Pourquoi un document n'est pas imprimé : ce qu'il a, ce que cela change pour le papier et l'argent, ce qu'on peut faire.
+import type { documents as source } from "./documents.en.ts";
+import type { Translation } from "../../../words/shape.ts";
+
+export const documents: Translation<typeof source> = {
+  "refused.document-damaged": "Ce document est abîmé. Enregistrez-le de nouveau, puis renvoyez-le.",
+  "refused.document-empty": "Ce document est vide, ou n'a pas les pages choisies.",
+  "refused.document-font-missing": "Certaines lettres de ce texte ne s'impriment pas ici. Envoyez-le en PDF.",
+  "refused.document-for-browser": "C'est une page web. Ouvrez-la dans votre navigateur, puis imprimez-la.",
+  "refused.document-for-mail": "C'est un e-mail. Ouvrez-le dans votre messagerie, puis imprimez-le.",
+  "refused.document-for-program": "Ce fichier s'imprime depuis son logiciel. Ouvrez-le, puis imprimez-le.",
+  "refused.document-format-not-supported":
+    "Cette imprimante ne lit pas ce type de document. Envoyez-le en PDF.",
+  "refused.document-format-not-supported.other":
+    "Cette imprimante ne lit pas ce type de document. {other} peut l'imprimer.",
+  "refused.document-locked":
+    "Ce document protégé ne s'ouvre pas ici. Enregistrez-le en PDF, puis renvoyez-le.",
+  "refused.document-password-error":
+    "Ce document a un mot de passe. Tapez-le sur votre page ou à l'imprimante.",
+  "refused.document-too-large": "Ce document est trop gros. Envoyez-le en plusieurs parties.",
+  "refused.document-unreadable": "Ce document est illisible. Envoyez-le en PDF.",
+};

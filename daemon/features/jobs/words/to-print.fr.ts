@@ -1,0 +1,32 @@
+// Documents à imprimer, dans le portail.
+import type { toPrint as source } from "./to-print.en.ts";
+import type { Translation } from "../../../words/shape.ts";
+
+export const toPrint: Translation<typeof source> = {
+  "portal.to-print": "À imprimer",
+  "portal.to-print.none": "Envoyez un document pour l'imprimer.",
+  "portal.to-print.taken.pdf": "PDF ou images",
+  "portal.to-print.taken.text": "PDF, images ou texte",
+  "portal.to-print.taken.office": "PDF, Word, Excel, PowerPoint, images ou texte",
+  "portal.printing": {
+    one: "{n} page en cours d'impression à {printer} · {price}",
+    other: "{n} pages en cours d'impression à {printer} · {price}",
+  },
+  "portal.pages.tap": "Touchez les pages à imprimer",
+  "portal.pages.one": "Page {page}",
+  "portal.paper": "Papier",
+  "portal.paper.own": "comme le document",
+  "portal.paper.other": "autre format",
+  "portal.messages.count": { one: "{n} message", other: "{n} messages" },
+  "portal.messages.none": "Aucun message.",
+  "kiosk.portal": "Envoyer un document",
+  "kiosk.portal.hint": "Scannez ce code avec votre téléphone.",
+  "kiosk.portal.code": "Code de la page {address}",
+  "kiosk.cheaper": "{price} à {printer}",
+  "kiosk.print.at": "Imprimer à {printer}",
+  "admin.printer.code": "Code QR de l'imprimante",
+  "admin.printer.code.hint": "Collez ce code sur l'imprimante. Les téléphones y ouvrent le portail.",
+  "admin.printer.code.take": "Télécharger le code",
+  "refused.not-at-printer": "Hors du réseau du site, scannez le code affiché par l'imprimante.",
+  "refused.not-at-printer.named": "Hors du réseau du site, scannez le code affiché à {name}.",
+};

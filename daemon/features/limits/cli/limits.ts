@@ -1,0 +1,224 @@
+// Commands `quota` and `right`.
+import type { QuotaLineView } from "../routes/limits.ts";
+import { spans } from "../../../domain/calendar.ts";
+import { defined } from "../../../domain/defined.ts";
+import { money } from "../../../domain/money.ts";
+import { functions } from "../../../domain/right.ts";
+import { type Language, say } from "../../../words/index.ts";
+import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
+import { amountOf } from "../../credit/cli/money.ts";
+import { table } from "../../../cli/table.ts";
+
+export const limitCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
+  cli
+    .command("quota", say(language, "cli.help.quota"), (quota) => quotaVerbs(quota, run, language))
+    .command("right", say(language, "cli.help.right"), (right) => rightVerbs(right, run, language));
+
+const quotaVerbs = (quota: Cli, run: RunCommand, language: Language): Cli =>
+  quota
+    .command(
+      "set <who>",
+      say(language, "cli.help.quota.set"),
+      (y) =>
+        y
+          .positional("who", {
+            type: "string",
+            demandOption: true,
+            describe: say(language, "cli.option.who"),
+          })
+          .option("pages", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.quota-pages"),
+          })
+          .option("color", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.quota-color"),
+          })
+          .option("amount", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.quota-amount"),
+          })
+          .option("period", {
+            choices: spans,
+            default: "month" as const,
+            describe: say(language, "cli.option.period"),
+          })
+          .option("sheets", { type: "boolean", default: false, describe: say(language, "cli.option.sheets") })
+          .option("now", { type: "boolean", default: false, describe: say(language, "cli.option.now") }),
+      run(async (context, { who, pages, color, amount, period, sheets, now }) => {
+        const params = ownerIn(context, who);
+        const body = {
+          ...(pages === undefined ? {} : { pages: countOf(context, pages) }),
+          ...(color === undefined ? {} : { color: countOf(context, color) }),
+          ...(amount === undefined ? {} : { amount: amountOf(context, amount) }),
+          span: period,
+          sheets,
+          now,
+        };
+        const value = await context.client.call("PUT /api/v1/quotas/{kind}/{name}", { params, body });
+        return { value, lines: [say(context.language, "cli.quota-set", { name: value.name })] };
+      }),
+    )
+    .command(
+      "show <who>",
+      say(language, "cli.help.quota.show"),
+      (y) =>
+        y.positional("who", {
+          type: "string",
+          demandOption: true,
+          describe: say(language, "cli.option.who"),
+        }),
+      run(async (context, { who }) => shown(context, who)),
+    )
+    .command(
+      "reset <who>",
+      say(language, "cli.help.quota.reset"),
+      (y) =>
+        y.positional("who", {
+          type: "string",
+          demandOption: true,
+          describe: say(language, "cli.option.who"),
+        }),
+      run(async (context, { who }) => {
+        await context.client.call("POST /api/v1/quotas/{kind}/{name}/reset", {
+          params: ownerIn(context, who),
+        });
+        return shown(context, who);
+      }),
+    )
+    .demandCommand(1, say(language, "cli.usage.verb"));
+
+/** Its own quotas as one object for programs, and every quota that counts as a table for people. */
+async function shown(context: Context, who: string): Promise<Output> {
+  const params = ownerIn(context, who);
+  const { lines } = await context.client.call("GET /api/v1/quotas/{kind}/{name}", { params });
+  const own = lines.filter(({ kind }) => kind === params.kind);
+  const value = {
+    ...Object.fromEntries(
+      own.map(({ unit, used, limit }) => [unit === "sheets" ? "pages" : unit, { used, limit }]),
+    ),
+    ...(own[0] ? { until: own[0].next } : {}),
+  };
+  const { language } = context;
+  const amount = (unit: QuotaLineView["unit"], n: number): string =>
+    unit === "amount" ? context.money(money(n)) : String(n);
+  const rows = lines.map(({ name, unit, used, limit, next }) => [
+    name,
+    say(language, `quota.unit.${unit}`),
+    amount(unit, used),
+    amount(unit, limit),
+    next,
+  ]);
+  const head = (["who", "unit", "used", "limit", "next"] as const).map((column) =>
+    say(language, `quota.head.${column}`),
+  );
+  return {
+    value,
+    lines:
+      rows.length === 0
+        ? [say(language, "cli.no-quota")]
+        : table(head, rows, ["left", "left", "right", "right"]),
+  };
+}
+
+const kinds = ["user", "group", "department", "activity"] as const;
+
+/** `user:amelie`, `department:Physics`. */
+function ownerIn(
+  { language }: Context,
+  text: string,
+): { readonly kind: (typeof kinds)[number]; readonly name: string } {
+  const [, typed, name = ""] = /^([a-z]+):(.+)$/s.exec(text.trim()) ?? [];
+  const kind = kinds.find((each) => each === typed);
+  if (kind === undefined || name.trim() === "") throw new Usage(say(language, "cli.usage.who", { text }));
+  return { kind, name: name.trim() };
+}
+
+function countOf({ language }: Context, text: string): number {
+  if (!/^\d{1,9}$/.test(text.trim())) throw new Usage(say(language, "cli.usage.count", { text }));
+  return Number(text);
+}
+
+const rightVerbs = (right: Cli, run: RunCommand, language: Language): Cli =>
+  right
+    .command(
+      "set <group> <function> <tick>",
+      say(language, "cli.help.right.set"),
+      (y) =>
+        y
+          .positional("group", {
+            type: "string",
+            demandOption: true,
+            describe: say(language, "cli.option.right-group"),
+          })
+          .positional("function", { choices: functions, demandOption: true })
+          .positional("tick", { choices: ["yes", "no", "none"] as const, demandOption: true })
+          .option("printer", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.right-printer"),
+          })
+          .option("printer-group", {
+            type: "string",
+            requiresArg: true,
+            conflicts: "printer",
+            describe: say(language, "cli.option.right-printer-group"),
+          }),
+      run(async (context, { group, function: wanted, tick, printer, "printer-group": printerGroup }) => {
+        const ticks = { [wanted]: tick === "none" ? null : tick === "yes" };
+        const body = { ticks, ...defined({ printer, printerGroup }) };
+        const value = await context.client.call("PUT /api/v1/rights/{group}", { params: { group }, body });
+        return { value, lines: [say(context.language, "cli.right-set", { name: group })] };
+      }),
+    )
+    .command(
+      "show <login>",
+      say(language, "cli.help.right.show"),
+      (y) =>
+        y.positional("login", { type: "string", demandOption: true }).option("printer", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.right-printer"),
+        }),
+      run(async (context, { login, printer }) => {
+        const query = printer === undefined ? {} : { printer };
+        const value = await context.client.call("GET /api/v1/users/{login}/rights", {
+          params: { login },
+          query,
+        });
+        const rows = value.rights.map(({ function: name, allowed, group = "" }) => [
+          name,
+          say(context.language, allowed ? "cli.yes" : "cli.no"),
+          group,
+        ]);
+        return { value, lines: table(["", "", say(context.language, "right.group")], rows) };
+      }),
+    )
+    .command(
+      "list",
+      say(language, "cli.help.right.list"),
+      (y) => y,
+      run(async (context) => {
+        const { rights } = await context.client.call("GET /api/v1/rights", {});
+        const rows = rights.flatMap(({ group, all, printerGroups = {}, printers }) =>
+          [["", all] as const, ...Object.entries(printerGroups), ...Object.entries(printers)].map(
+            ([printer, ticks]) => [
+              group,
+              printer,
+              Object.entries(ticks)
+                .map(([name, tick]) => `${name} ${say(context.language, tick ? "cli.yes" : "cli.no")}`)
+                .join(", "),
+            ],
+          ),
+        );
+        const head = [say(context.language, "quota.head.who"), say(context.language, "thing.printer"), ""];
+        return {
+          value: { rights },
+          lines: rows.length === 0 ? [say(context.language, "cli.no-rights")] : table(head, rows),
+        };
+      }),
+    )
+    .demandCommand(1, say(language, "cli.usage.verb"));

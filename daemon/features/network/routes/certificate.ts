@@ -1,0 +1,145 @@
+// The box's certificate: the one in force, the three ways to get one, and what devices need to trust the box's own.
+import { z } from "zod";
+import { defineRoutes } from "../../../http/route.ts";
+import { text, time } from "../../../http/schemas/shapes.ts";
+
+const source = z.enum(["own", "uploaded", "acme"]);
+
+const facts = z.object({
+  subject: z.string(),
+  issuer: z.string(),
+  names: z.array(z.string()),
+  from: time,
+  until: time,
+  /** SHA-256 as browsers show it. */
+  fingerprint: z.string(),
+  /** End of its chain: itself, an authority every browser knows, one that was given along, or one that is missing here. */
+  end: z.enum(["self", "public", "given", "open"]),
+});
+
+const acme = z.object({
+  directory: z.string(),
+  email: z.string(),
+  names: z.array(z.string()),
+  keyId: z.string().exactOptional(),
+  /** An authority for the server itself was given. */
+  root: z.boolean(),
+  /** Current step of the order. */
+  step: z.enum(["directory", "account", "order", "proof", "certificate"]).exactOptional(),
+  /** Reason of the last failure, as a sentence. */
+  problem: z.string().exactOptional(),
+  failures: z.int(),
+  nextAt: time.exactOptional(),
+});
+
+export const certificateView = z
+  .object({
+    source,
+    /** Absent: no listener of this box speaks TLS. */
+    inForce: facts.exactOptional(),
+    authority: facts.exactOptional(),
+    acme: acme.exactOptional(),
+    /** Names that the operator gave all boxes. */
+    names: z.array(z.string()),
+    /** quoin-XXXX.local, where its own network is told. */
+    local: z.string().exactOptional(),
+  })
+  .meta({ id: "Certificate" });
+export type CertificateView = z.output<typeof certificateView>;
+
+/** A certificate is 2 KB, a chain with its key seldom 10; a request holds 64. */
+const file = z.base64().min(1).max(60_000);
+
+export const certificateRoutes = defineRoutes({
+  "GET /api/v1/certificate": {
+    summary: {
+      en: "Which certificate is in force, and what is under way",
+      fr: "Quel certificat est en vigueur, et ce qui est en cours",
+    },
+    subject: "certificate",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: certificateView,
+  },
+  "PUT /api/v1/certificate": {
+    summary: {
+      en: "Put a certificate of one's own in force: files with it, its chain and its key, in any order, PEM, DER or PFX",
+      fr: "Mettre en vigueur un certificat à soi : les fichiers qui le portent, sa chaîne et sa clé, dans n'importe quel ordre, PEM, DER ou PFX",
+    },
+    subject: "certificate",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ files: z.array(file).min(1).max(8), passphrase: z.string().max(256).default("") }),
+    answer: certificateView,
+  },
+  "DELETE /api/v1/certificate": {
+    summary: {
+      en: "Back to the box's own certificate; one that was brought is destroyed with its key, one that was ordered is ordered no more",
+      fr: "Revenir au certificat du boîtier ; celui qui a été apporté est détruit avec sa clé, celui qui a été commandé ne l'est plus",
+    },
+    subject: "certificate",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: certificateView,
+  },
+  "PUT /api/v1/certificate/acme": {
+    summary: {
+      en: "Order a certificate at an ACME server, and renew it from then on. Answers before it is here",
+      fr: "Commander un certificat à un serveur ACME, et le renouveler dès lors. Répond avant qu'il soit là",
+    },
+    subject: "certificate",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({
+      directory: z.string().trim().max(500),
+      email: z.string().trim().max(200),
+      names: z.array(z.string().trim().toLowerCase().max(253)).min(1).max(20),
+      keyId: text.exactOptional(),
+      hmac: z.string().trim().max(400).exactOptional(),
+      root: z.string().max(20_000).exactOptional(),
+      agreed: z.literal(true),
+    }),
+    answer: certificateView,
+  },
+  "POST /api/v1/certificate/acme/order": {
+    summary: { en: "Order again now", fr: "Commander de nouveau maintenant" },
+    subject: "certificate",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: certificateView,
+  },
+  "GET /api/v1/trust": {
+    summary: {
+      en: "Whether this box vouches for itself, and with which authority",
+      fr: "Si ce boîtier répond de lui-même, et avec quelle autorité",
+    },
+    subject: "certificate",
+    who: "anyone",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({
+      box: z.string(),
+      source,
+      /** Address of the pages with TLS; absent: none. */
+      https: z.string().exactOptional(),
+      authority: facts.pick({ subject: true, fingerprint: true, until: true }).exactOptional(),
+    }),
+  },
+});

@@ -1,0 +1,141 @@
+// The site's network as the box sees it, tests it and, on an appliance, changes it; and whether its clock can be trusted.
+import { z } from "zod";
+import { defineRoutes } from "../../../http/route.ts";
+import { done, time } from "../../../http/schemas/shapes.ts";
+
+/** Trust in the clock: whether it may close a period, and its source or the reason for distrust. */
+export const clockView = z
+  .object({
+    trusted: z.boolean(),
+    by: z.enum(["network", "chip", "person"]).exactOptional(),
+    why: z.enum(["unset", "stepped", "back"]).exactOptional(),
+  })
+  .meta({ id: "Clock" });
+export type ClockView = z.output<typeof clockView>;
+
+const networkView = z
+  .object({
+    name: z.string(),
+    interfaces: z.array(z.object({ name: z.string(), mac: z.string(), addresses: z.array(z.string()) })),
+    gateway: z.string().exactOptional(),
+    nameServers: z.array(z.string()),
+    timeServers: z.array(z.string()),
+    proxy: z.string().exactOptional(),
+    /** Certificates of the setting `network.authority`. */
+    authorities: z.array(z.object({ name: z.string(), until: time })).exactOptional(),
+    syslog: z.string().exactOptional(),
+    /** Name by which people reach the boxes. */
+    publicName: z.string().exactOptional(),
+    /** The box may change it; otherwise the machine's own system does. */
+    mayChange: z.boolean(),
+    /** Settings of an appliance as they were saved, in the form in which they are changed. */
+    plan: z
+      .object({
+        fixed: z
+          .object({ address: z.string(), prefix: z.int(), gateway: z.string().exactOptional() })
+          .exactOptional(),
+        vlan: z.int().exactOptional(),
+        nameServers: z.array(z.string()),
+        timeServers: z.array(z.string()),
+      })
+      .exactOptional(),
+    /** Token that confirms a new address, while the former one would still come back. */
+    unconfirmed: z.string().exactOptional(),
+    now: time,
+    zone: z.string(),
+    clock: clockView,
+  })
+  .meta({ id: "Network" });
+export type NetworkView = z.output<typeof networkView>;
+
+const host = z.string().trim().min(1).max(255);
+
+export const networkRoutes = defineRoutes({
+  "GET /api/v1/network": {
+    summary: { en: "The network and the clock of the box", fr: "Le réseau et l'horloge du boîtier" },
+    subject: "network",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: networkView,
+  },
+  "PUT /api/v1/network": {
+    summary: {
+      en: "Change the network of an appliance. A new address goes back by itself unless it is confirmed from there: `confirm` says where and how",
+      fr: "Changer le réseau d'un boîtier Quoin. Une nouvelle adresse est annulée si elle n'est pas confirmée : `confirm` dit où et comment",
+    },
+    subject: "network",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({
+      fixed: z
+        .strictObject({
+          address: host,
+          prefix: z.int(),
+          gateway: host.exactOptional(),
+          vlan: z.int().exactOptional(),
+        })
+        .exactOptional(),
+      /** VLAN id, with a fixed address or with DHCP. */
+      vlan: z.int().exactOptional(),
+      nameServers: z.array(host).max(16),
+      timeServers: z.array(host).max(16),
+    }),
+    answer: z.object({
+      done: z.literal(true),
+      confirm: z.object({ page: z.string(), withinMs: z.int() }).exactOptional(),
+    }),
+  },
+  "POST /api/v1/network/confirmation": {
+    summary: {
+      en: "Confirm that the box was found at its new address, with the token of the change",
+      fr: "Confirmer que le boîtier répond à sa nouvelle adresse, avec le jeton du changement",
+    },
+    subject: "network",
+    who: "anyone",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ token: z.string().min(8).max(128) }),
+    answer: done,
+  },
+  "POST /api/v1/network/trial": {
+    summary: {
+      en: "Try a name server, a time server, a proxy, a syslog server or the name of the boxes. Changes nothing",
+      fr: "Essayer un serveur de noms, de temps ou syslog, un proxy, ou le nom des boîtiers. Ne change rien",
+    },
+    subject: "network",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({
+      /** A name to look for, by `server` or by the machine's own; a time server; a proxy; a syslog server; a name of the boxes. */
+      try: z.enum(["name", "time", "proxy", "syslog", "box-name"]),
+      what: host,
+      server: host.exactOptional(),
+    }),
+    answer: z.object({ ok: z.boolean(), sentence: z.string() }),
+  },
+  "POST /api/v1/clock/confirmation": {
+    summary: {
+      en: "Somebody compared the box's clock with another, which says `now`: it can be trusted from here on",
+      fr: "Quelqu'un a comparé l'horloge du boîtier avec une autre, qui dit `now` : elle est digne de confiance dès maintenant",
+    },
+    subject: "network",
+    who: "operator",
+    permission: "box.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ now: time }),
+    answer: clockView,
+  },
+});

@@ -1,0 +1,33 @@
+// People to whom mails about the site go, by their roles.
+import { defined } from "../../domain/defined.ts";
+import type { Role, User } from "../../domain/user.ts";
+import { type Language, languageOf } from "../../words/index.ts";
+import type { Deps } from "../../deps.ts";
+
+const peopleAtOnce = 500;
+
+/** Language of a mail to a user: their own, else the box's. */
+export const languageFor = ({ language }: Pick<Deps, "language">, user: User | undefined): Language =>
+  user?.language === undefined ? language : languageOf(user.language);
+
+type Reachable = User & { readonly email: string };
+
+/** Everybody with one of these roles who has a mail address. */
+export async function peopleWith(
+  { accounting, clock }: Deps,
+  roles: readonly Role[],
+): Promise<readonly Reachable[]> {
+  const found: Reachable[] = [];
+  for (let after: User["id"] | undefined; roles.length > 0; ) {
+    const people = accounting.ask({ name: "users-after", limit: peopleAtOnce, ...defined({ after }) });
+    found.push(
+      ...people.filter((user): user is Reachable =>
+        Boolean(user.email && !user.closed && user.roles?.some((role) => roles.includes(role))),
+      ),
+    );
+    after = people.at(-1)?.id;
+    if (people.length < peopleAtOnce) break;
+    await clock.sleep(0);
+  }
+  return found;
+}

@@ -1,0 +1,87 @@
+// Encrypts a message for one browser (RFC 8291), and signs for its push service that these boxes send it (RFC 8292).
+import { createCipheriv, createECDH, createPrivateKey, hkdfSync, sign } from "node:crypto";
+import type { PushAddress } from "../../../domain/push-address.ts";
+
+const curve = "prime256v1";
+const recordBytes = 4096;
+const validS = 12 * 60 * 60;
+
+const bytesOf = (text: string): Buffer => Buffer.from(text, "base64url");
+
+/** `secret`: private key of this message alone; `salt`: 16 bytes. */
+export function encrypted(
+  text: string,
+  { key, auth }: PushAddress,
+  { secret, salt }: { readonly secret: Uint8Array; readonly salt: Uint8Array },
+): Buffer {
+  const own = createECDH(curve);
+  own.setPrivateKey(secret);
+  const theirs = bytesOf(key);
+  const ours = own.getPublicKey();
+  const derived = (
+    from: Uint8Array,
+    saltedBy: Uint8Array,
+    info: Uint8Array | string,
+    length: number,
+  ): Buffer => Buffer.from(hkdfSync("sha256", from, saltedBy, info, length));
+  const shared = derived(
+    own.computeSecret(theirs),
+    bytesOf(auth),
+    Buffer.concat([Buffer.from("WebPush: info\0"), theirs, ours]),
+    32,
+  );
+  const cipher = createCipheriv(
+    "aes-128-gcm",
+    derived(shared, salt, "Content-Encoding: aes128gcm\0", 16),
+    derived(shared, salt, "Content-Encoding: nonce\0", 12),
+  );
+  const size = Buffer.alloc(5);
+  size.writeUInt32BE(recordBytes);
+  size.writeUInt8(ours.length, 4);
+  // The 2 says that this record is the last.
+  return Buffer.concat([
+    salt,
+    size,
+    ours,
+    cipher.update(text),
+    cipher.update(Buffer.from([2])),
+    cipher.final(),
+    cipher.getAuthTag(),
+  ]);
+}
+
+/** Key by which push services know the boxes of this site, from a secret that they share. */
+export class PushKey {
+  readonly public: string;
+  readonly #private: ReturnType<typeof createPrivateKey>;
+
+  /** `secret`: 32 bytes. */
+  constructor(secret: Uint8Array) {
+    const own = createECDH(curve);
+    own.setPrivateKey(secret);
+    const point = own.getPublicKey();
+    const part = (from: number): string => point.subarray(from, from + 32).toString("base64url");
+    this.public = point.toString("base64url");
+    const jwk = {
+      kty: "EC",
+      crv: "P-256",
+      d: Buffer.from(secret).toString("base64url"),
+      x: part(1),
+      y: part(33),
+    };
+    this.#private = createPrivateKey({ key: jwk, format: "jwk" });
+  }
+
+  /** Value of the Authorization header. `contact`: address that a push service may write to. `now`: ms since 1970. */
+  authorization(endpoint: string, contact: string, now: number): string {
+    const encode = (part: object): string => Buffer.from(JSON.stringify(part)).toString("base64url");
+    const claims = {
+      aud: new URL(endpoint).origin,
+      exp: Math.floor(now / 1000) + validS,
+      sub: `mailto:${contact}`,
+    };
+    const signed = `${encode({ typ: "JWT", alg: "ES256" })}.${encode(claims)}`;
+    const signature = sign("sha256", Buffer.from(signed), { key: this.#private, dsaEncoding: "ieee-p1363" });
+    return `vapid t=${signed}.${signature.toString("base64url")}, k=${this.public}`;
+  }
+}

@@ -1,0 +1,69 @@
+// Messages of the box to a user, and their preferences.
+import { z } from "zod";
+import { noticeEvents } from "../../../domain/message.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { done, time } from "../../../http/schemas/shapes.ts";
+
+const event = z.enum(noticeEvents);
+const notice = z.enum(["none", "info", "confirm"]);
+/** `mail`: a mail comes, too. */
+const events = z.array(z.object({ event, notice, usual: notice, own: z.boolean(), mail: z.boolean() }));
+/** `mailTo`: address to which mails would go. Absent: this person has none, or the box sends none. */
+const notices = z.object({ events, mailTo: z.string().exactOptional() });
+
+export const myMessageRoutes = defineRoutes({
+  "GET /api/v1/me/messages": {
+    summary: {
+      en: "What I was told and have not closed or confirmed, oldest first",
+      fr: "Ce qui m'a été dit et que je n'ai ni fermé ni confirmé, le plus ancien d'abord",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({
+      messages: z.array(z.object({ id: z.string(), at: time, event, notice, sentence: z.string() })),
+    }),
+  },
+  "DELETE /api/v1/me/messages/{message}": {
+    summary: { en: "Close a message, or confirm it", fr: "Fermer un message, ou le confirmer" },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ message: z.string().min(1).max(250) }),
+    answer: done,
+  },
+  "GET /api/v1/me/notices": {
+    summary: { en: "Of what I am told, and how", fr: "De quoi je suis averti, et comment" },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: notices,
+  },
+  "PUT /api/v1/me/notices": {
+    summary: {
+      en: "How I want to be told of an event; `usual`: as the box is set",
+      fr: "Comment je veux être averti d'un événement ; `usual` : comme le boîtier est réglé",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({
+      event,
+      notice: z.enum(["none", "info", "confirm", "usual"]),
+      mail: z.boolean().exactOptional(),
+    }),
+    answer: notices,
+  },
+});

@@ -1,0 +1,85 @@
+// Les e-mails du boîtier, et les comptes que chacun crée.
+import type { mail as source } from "./mail.en.ts";
+import type { Translation } from "../../../words/shape.ts";
+
+export const mail: Translation<typeof source> = {
+  "mail.register.subject": "Votre compte d'impression",
+  "mail.register.text":
+    "Votre code : {code}. Tapez-le sur la page où vous avez demandé le compte {login}.\n\nCe n'est pas vous ? Ignorez cet e-mail.",
+  "mail.register.known":
+    "Vous avez déjà un compte d'impression. Votre identifiant : {login}.\n\nMot de passe oublié ? Demandez à l'accueil.",
+  "mail.trial.subject": "E-mail d'essai de Quoin",
+  "mail.trial.text": "La messagerie fonctionne.",
+
+  "refused.mail-failed": "L'e-mail n'est pas parti.",
+  "refused.mail-failed.detail": "L'e-mail n'est pas parti : {detail}.",
+  "refused.mail-failed.told": "L'e-mail n'est pas parti : {detail}. Réponse du serveur : {told}",
+  "detail.mail-not-set-up": "indiquez d'abord un serveur de messagerie et une adresse d'expéditeur",
+  "detail.mail-unreachable": "le serveur de messagerie ne répond pas",
+  "detail.mail-certificate": "le certificat du serveur de messagerie n'est pas fiable",
+  "detail.mail-no-tls": "le serveur de messagerie ne propose pas ce chiffrement",
+  "detail.mail-sign-in": "compte ou mot de passe incorrect",
+  "detail.mail-address": "l'adresse a été refusée",
+  "detail.mail-rejected": "le serveur de messagerie l'a refusé",
+  "refused.registration-closed": "Les comptes se créent à l'accueil.",
+  "refused.registration-code": "Code incorrect. Vérifiez l'e-mail et réessayez.",
+  "refused.registration-domain": "Cette adresse e-mail n'est pas acceptée.",
+  "refused.registration-domain.named": "Utilisez une adresse qui finit par {domains}.",
+  "refused.registration-over": "Ce code est trop ancien. Demandez-en un nouveau.",
+  "doctor.mail-failed": {
+    one: "{n} e-mail n'a pas pu être remis.",
+    other: "{n} e-mails n'ont pas pu être remis.",
+  },
+  "doctor.mail-failed.remedy": "Vérifiez les réglages de messagerie, puis réessayez.",
+  "doctor.mail-server": "Le serveur de messagerie {server} est en panne. Un autre envoie les e-mails.",
+  "doctor.mail-server.remedy": "Vérifiez les réglages, puis envoyez un e-mail d'essai.",
+  "admin.fix.mail": "Voir les e-mails",
+
+  "mail.title": "E-mail",
+  "mail.trial.to": "Envoyer un essai à",
+  "mail.trial.act": "Envoyer un e-mail d'essai",
+  "mail.trial.done": "E-mail envoyé à {to}.",
+  "mail.server.failing": "En panne",
+  "mail.waiting": {
+    one: "{n} e-mail n'est pas encore remis.",
+    other: "{n} e-mails ne sont pas encore remis.",
+  },
+  "mail.none": "Tous les e-mails sont remis.",
+  "mail.retry": "Réessayer maintenant",
+
+  "register.open": "Créer un compte",
+  "register.name": "Nom",
+  "register.email": "Adresse e-mail",
+  "register.login.hint": "Choisissez un nom court, sans espace.",
+  "register.domains": "Utilisez une adresse qui finit par {domains}.",
+  "register.send": "M'envoyer un code",
+  "register.sent": "Un code a été envoyé à {email}.",
+  "register.code": "Code reçu par e-mail",
+  "register.password": "Nouveau mot de passe",
+  "register.password.hint": "8 caractères au moins",
+  "register.make": "Créer mon compte",
+  "register.back": "Retour",
+
+  "mail.message.why": "Vous avez choisi ces e-mails dans votre compte.",
+  "mail.incident.over": "Résolu : {sentence}",
+  "mail.incident.since": "Depuis le {at}.",
+  "mail.incident.silent": "Le boîtier {name} ne répond pas.",
+  "mail.incident.silent.remedy": "Vérifiez son alimentation et son câble réseau.",
+  "portal.notice.mail": "Aussi par e-mail",
+  "portal.notice.mail.to": "Les e-mails arrivent à {email}.",
+
+  "mail.print.subject": "Vos documents",
+  "mail.print.ready": {
+    one: "« {title} » : {n} page, {price} à {printer}.",
+    other: "« {title} » : {n} pages, {price} à {printer}.",
+  },
+  "mail.print.refused": "« {title} » n'a pas été accepté. {sentence}",
+  "mail.print.taken": "« {title} » est sur votre page.",
+  "mail.print.printed": "« {title} » s'imprime.",
+  "mail.print.nothing": "Joignez à l'e-mail le document à imprimer.",
+  "mail.print.too-many": "Un e-mail peut contenir {n} documents. Envoyez les autres dans un deuxième.",
+  "mail.print.unknown": "Cette adresse n'est associée à personne ici. Adressez-vous à l'accueil.",
+  "mail.print.confirm":
+    "Confirmez les documents sur votre page : l'expéditeur de cet e-mail n'a pas pu être vérifié.",
+  "portal.push": "Afficher les messages sur cet appareil",
+};

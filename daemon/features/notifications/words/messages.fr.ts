@@ -1,0 +1,40 @@
+// Ce que le boîtier dit de lui-même à une personne, dans le portail et à un terminal.
+import type { messages as source } from "./messages.en.ts";
+import type { Translation } from "../../../words/shape.ts";
+
+export const messages: Translation<typeof source> = {
+  "message.printed": {
+    one: "« {title} » est imprimé : {n} page, {amount}.",
+    other: "« {title} » est imprimé : {n} pages, {amount}.",
+  },
+  "message.printed-at": {
+    one: "« {title} » est imprimé à {printer} : {n} page, {amount}.",
+    other: "« {title} » est imprimé à {printer} : {n} pages, {amount}.",
+  },
+  "message.refunded": {
+    one: "« {title} » s'est arrêté après {n} page. {refunded} remboursés.",
+    other: "« {title} » s'est arrêté après {n} pages. {refunded} remboursés.",
+  },
+  "message.refunded-at": {
+    one: "« {title} » s'est arrêté sur {printer} après {n} page. {refunded} remboursés.",
+    other: "« {title} » s'est arrêté sur {printer} après {n} pages. {refunded} remboursés.",
+  },
+  "message.expired": "« {title} » a expiré. Renvoyez-le pour l'imprimer.",
+  "message.expired.saved": {
+    one: "« {title} » a expiré : {n} feuille de papier économisée. Renvoyez-le pour l'imprimer.",
+    other: "« {title} » a expiré : {n} feuilles de papier économisées. Renvoyez-le pour l'imprimer.",
+  },
+  "message.expiring": "« {title} » sera supprimé à {at}. Imprimez-le avant.",
+  "message.deleted": "« {title} » a été supprimé par l'accueil : {reason}.",
+  "message.credit-low": "Il vous reste {amount}. Ajoutez du crédit avant la prochaine impression.",
+  "message.refused": "« {title} » ne peut pas être imprimé. {sentence}",
+  "message.lacks-credit":
+    "Crédit insuffisant pour « {title} » : il manque {missing}. Ajoutez du crédit, puis imprimez-le.",
+  "message.credited": "« {title} » est prêt. Lancez l'impression ici ou à l'imprimante.",
+  "message.named-only": "« {title} » est prêt. Confirmez l'impression ici ou à l'imprimante.",
+  "message.offer": "Imprimer « {title} » à {printer} et économiser {saved} ?",
+  "message.locked": "« {title} » a un mot de passe. Tapez-le ici ou à l'imprimante.",
+  "told.of": "Message {place} sur {of}",
+  "told.confirm": "J'ai lu",
+  "told.later": "Plus tard",
+};

@@ -1,0 +1,39 @@
+// Runs the trial of a payment contract, and puts its notes into the caller's language.
+import { resultsOfTrialNotes, trialResults } from "../../domain/contract-trial.ts";
+import { defined } from "../../domain/defined.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { TrialRequest } from "./contract-trial.ts";
+import type { TrialNote } from "./provider.ts";
+import { providerNamed } from "./registry.ts";
+import { type Language, say } from "../../words/index.ts";
+import type { ContractTrialView } from "./routes/payments.ts";
+import type { Deps } from "../../deps.ts";
+import { publicOrigin } from "../network/public-origin.ts";
+
+const notesOfOlderBox: readonly TrialNote[] = [{ name: "page-untried" }, { name: "payment" }];
+
+export async function runContractTrial(
+  deps: Deps,
+  request: TrialRequest & { readonly language: Language },
+): Promise<ContractTrialView | Refusal> {
+  const contract = deps.accounting.ask({ name: "payment-contract", contract: request.contract });
+  const currencies = providerNamed(contract?.provider ?? "")?.currencies;
+  if (currencies && !currencies.includes(deps.currency))
+    return refuse("bad-input", { field: "currency", detail: "options", options: currencies.join(", ") });
+  const outcome = await deps.payments.act("test", {
+    ...request,
+    ...defined({ notified: await publicOrigin(deps) }),
+  });
+  if (isRefusal(outcome)) return outcome;
+  const { known, notes = notesOfOlderBox } = outcome;
+  const checks = trialResults.flatMap((result) =>
+    notes
+      .filter(({ name }) => resultsOfTrialNotes[name] === result)
+      .map(({ name, detail = "" }) => ({
+        name,
+        result,
+        text: say(request.language, `contracts.trial.${name}`, { detail }),
+      })),
+  );
+  return { known, checks };
+}

@@ -1,0 +1,133 @@
+// Finds payments of any age: recent ones in the store, credited ones in the ledger.
+import type { Accounting } from "../../accounting.ts";
+import type { Books } from "../../books/index.ts";
+import { completePayment, noContract, readBookedPayment } from "../../domain/booked-payment.ts";
+import { defined } from "../../domain/defined.ts";
+import {
+  type CommandId,
+  type ContractName,
+  creditOf,
+  type PaymentId,
+  type UserId,
+} from "../../domain/ids.ts";
+import { isMoneyRow, type Row } from "../../domain/ledger.ts";
+import type { Payment, PaymentState } from "../../domain/payment.ts";
+import { providerNamed } from "./registry.ts";
+
+export interface RecordParts {
+  readonly accounting: Pick<Accounting, "ask">;
+  readonly books: Pick<Books, "findCommand" | "paymentIds" | "countPayments">;
+}
+
+export interface PaymentListQuery {
+  readonly state?: PaymentState;
+  /** Only payments that began before the one with this id. */
+  readonly before?: string;
+  readonly limit: number;
+}
+
+export interface PaymentList {
+  /** Newest first. */
+  readonly payments: readonly Payment[];
+  /** Number of matches, on all pages. */
+  readonly total: number;
+}
+
+const idsPerPage = 500;
+const newestFirst = (a: Payment, b: Payment): number => (a.id < b.id ? 1 : -1);
+
+export class PaymentRecords {
+  readonly #parts: RecordParts;
+
+  constructor(parts: RecordParts) {
+    this.#parts = parts;
+  }
+
+  /** With `user`, a credit is also found in the moment before its row reaches the ledger. */
+  find(id: PaymentId, user?: UserId): Payment | undefined {
+    const { accounting, books } = this.#parts;
+    const readRows = (act: CommandId): readonly Row[] => books.findCommand(act);
+    const booked = readBookedPayment(id, readRows);
+    const stored = accounting.ask({ name: "payment", id, ...defined({ user: booked?.user ?? user }) });
+    const payment = stored ? completePayment(id, stored, readRows) : booked;
+    return payment?.contract === noContract ? { ...payment, contract: this.#inferContract(id) } : payment;
+  }
+
+  /** Finds a payment by the provider's own id. */
+  findByReference(reference: string): Payment | undefined {
+    const { accounting, books } = this.#parts;
+    const [id] = books.paymentIds({ reference, limit: 1 });
+    return id
+      ? this.find(id)
+      : accounting.ask({ name: "payments-open" }).find((payment) => payment.reference === reference);
+  }
+
+  /** Finds a payment by either id, as a person typed it. Older rows hold no reference: it is searched for in the whole store last. */
+  search(text: string): Payment | undefined {
+    const found = this.find(text.toUpperCase() as PaymentId) ?? this.findByReference(text);
+    return (
+      found ??
+      this.#parts.accounting
+        .ask({ name: "payments" })
+        .find(({ id, reference }) => id === text || reference === text)
+    );
+  }
+
+  list({ state, before, limit }: PaymentListQuery): PaymentList {
+    const { accounting, books } = this.#parts;
+    const uncredited = accounting
+      .ask({ name: "payments-open" })
+      .filter((payment) => (state ?? payment.state) === payment.state);
+    const hasCredited = (state ?? "paid") === "paid";
+    const ids = hasCredited ? books.paymentIds({ limit, ...defined({ before }) }) : [];
+    const payments = this.#merge(
+      uncredited.filter(({ id }) => before === undefined || id < before),
+      ids,
+    );
+    return {
+      payments: payments.slice(0, limit),
+      total: uncredited.length + (hasCredited ? books.countPayments() : 0),
+    };
+  }
+
+  /** Lists one person's payments, newest first. */
+  listOf(user: UserId, limit: number): readonly Payment[] {
+    const { accounting, books } = this.#parts;
+    return this.#merge(accounting.ask({ name: "payments", user }), books.paymentIds({ user, limit })).slice(
+      0,
+      limit,
+    );
+  }
+
+  /** Yields the credited payments between two prefixes of ids, a page at a time, newest first. */
+  *credited(from: string, before: string): Generator<readonly Payment[]> {
+    for (let end: string | undefined = before; end !== undefined; ) {
+      const ids: readonly PaymentId[] = this.#parts.books.paymentIds({
+        from,
+        before: end,
+        limit: idsPerPage,
+      });
+      yield ids.flatMap((id) => this.find(id) ?? []);
+      end = ids.length === idsPerPage ? ids.at(-1) : undefined;
+    }
+  }
+
+  #merge(stored: readonly Payment[], credited: readonly PaymentId[]): Payment[] {
+    const known = new Set(stored.map(({ id }) => id));
+    return [...stored, ...credited.flatMap((id) => (known.has(id) ? [] : (this.find(id) ?? [])))].sort(
+      newestFirst,
+    );
+  }
+
+  /** An older row names its provider as its reason, until that is deleted. The contract is known if only one fits. */
+  #inferContract(id: PaymentId): ContractName {
+    const { accounting, books } = this.#parts;
+    const reason = books.findCommand(creditOf(id)).find(isMoneyRow)?.reason;
+    const [only, other] = accounting
+      .ask({ name: "payment-contracts" })
+      .filter(
+        ({ provider, mode }) => mode === "live" && (!reason || providerNamed(provider)?.title === reason),
+      );
+    return only && !other ? only.name : noContract;
+  }
+}

@@ -1,0 +1,80 @@
+// Commands `guest`: accounts with an end, and the code to hand over.
+import { defined } from "../../../domain/defined.ts";
+import { type Language, say } from "../../../words/index.ts";
+import type { Cli, RunCommand } from "../../../cli/context.ts";
+import { amountOf } from "../../credit/cli/money.ts";
+import { facts, table } from "../../../cli/table.ts";
+import { untilOf } from "../../../cli/until.ts";
+
+export const guestCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
+  cli.command(["guest", "guests"], say(language, "cli.help.guest"), (guest) =>
+    guest
+      .command(
+        "add [name]",
+        say(language, "cli.help.guest.add"),
+        (y) =>
+          y
+            .positional("name", { type: "string" })
+            .option("until", {
+              type: "string",
+              demandOption: true,
+              requiresArg: true,
+              describe: say(language, "cli.option.until"),
+            })
+            .option("credit", {
+              type: "string",
+              requiresArg: true,
+              describe: say(language, "cli.option.credit"),
+            }),
+        run(async (context, { name, until, credit }) => {
+          const value = await context.client.call("POST /api/v1/guests", {
+            body: {
+              endsAt: untilOf(context, until),
+              ...defined({ name }),
+              ...(credit === undefined ? {} : { credit: amountOf(context, credit) }),
+            },
+          });
+          const { user, code, page } = value;
+          const lines = facts([
+            [say(context.language, "guest.slip.login"), user.login],
+            [say(context.language, "guest.slip.code"), code],
+            [say(context.language, "guest.slip.until"), context.date(user.endsAt ?? 0)],
+            [say(context.language, "guest.slip.credit"), context.money(user.balance)],
+          ]);
+          return {
+            value,
+            lines: [
+              ...lines,
+              say(context.language, "guest.slip.send", { page }),
+              say(context.language, "guest.slip.print"),
+            ],
+          };
+        }),
+      )
+      .command(
+        "list",
+        say(language, "cli.help.guest.list"),
+        (y) => y,
+        run(async (context) => {
+          const value = await context.client.call("GET /api/v1/users", {
+            query: { guests: true, limit: 1000 },
+          });
+          const rows = value.users.map(({ login, name, endsAt, balance }) => [
+            login,
+            name,
+            endsAt === undefined ? "" : context.date(endsAt),
+            context.money(balance),
+          ]);
+          const heads = ["cli.head.login", "cli.head.name", "guest.slip.until", "thing.balance"] as const;
+          const head = heads.map((key) => say(context.language, key));
+          return {
+            value,
+            lines:
+              rows.length === 0
+                ? [say(context.language, "guest.none")]
+                : table(head, rows, ["left", "left", "left", "right"]),
+          };
+        }),
+      )
+      .demandCommand(1, say(language, "cli.usage.verb")),
+  );

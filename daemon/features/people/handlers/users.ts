@@ -1,0 +1,338 @@
+// Users: adding, changing, closing; their credentials; their credit.
+import { defined } from "../../../domain/defined.ts";
+import type { UserId } from "../../../domain/ids.ts";
+import type { Actor } from "../../../domain/ledger.ts";
+import { loginOf } from "../../../domain/login.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { type UnitKind, unitKinds } from "../../../domain/unit.ts";
+import type { PersonSource, RoleScope, User } from "../../../domain/user.ts";
+import { closePerson } from "../closing.ts";
+import { uuidv7 } from "../../../runtime/random.ts";
+import type { Outcome } from "../../../state/commands.ts";
+import type { userRoutes, UserView } from "../routes/users.ts";
+import { creditParts } from "../../credit/credit-parts.ts";
+import type { Deps } from "../../../deps.ts";
+import type { Handlers } from "../../../http/handler.ts";
+import { asked, cursorOf } from "../../../http/lists.ts";
+import { personalUri } from "../../printers/handlers/my-addresses.ts";
+import { asksProof, endSessions } from "../../sign-in/handlers/session.ts";
+
+export const userHandlers: Handlers<typeof userRoutes> = {
+  "POST /api/v1/users": async (deps, { body, by, me }) => {
+    const [site, another] = me?.scope?.sites ?? [];
+    const user = uuidv7(deps.clock.now(), deps.random) as UserId;
+    const { name, ...person } = body;
+    return viewed(
+      deps,
+      await deps.accounting.propose({
+        name: "add-user",
+        by,
+        user,
+        // People whom a site's manager adds are there.
+        ...(site === undefined || another !== undefined ? {} : { site }),
+        ...person,
+        displayName: name ?? body.login,
+      }),
+    );
+  },
+
+  "GET /api/v1/users": (deps, { query }) => {
+    const wanted = asked(query);
+    if (isRefusal(wanted)) return wanted;
+    const unit = unitAsked(query);
+    if (isRefusal(unit)) return unit;
+    const { users, total, next } = deps.accounting.ask({
+      name: "people",
+      ...wanted,
+      ...unit,
+      closed: query.closed,
+      guests: query.guests,
+    });
+    return {
+      users: users.map((user) => userView(deps, user)),
+      total,
+      ...(next ? { next: cursorOf(query.sort, next) } : {}),
+    };
+  },
+
+  "GET /api/v1/users/{login}": (deps, { params }) =>
+    withAnybody(deps, params.login, (user) => userView(deps, user)),
+
+  "PATCH /api/v1/users/{login}": (deps, { params, body, by }) =>
+    withUser(deps, params.login, async (user) => {
+      const { version, ...fields } = body;
+      const seen = version === undefined ? {} : { version };
+      const change = { ...fields, ...defined({ enteredEmail: fields.email }) };
+      return viewed(
+        deps,
+        await deps.accounting.propose({ name: "change-user", by, user: user.id, change, ...seen }),
+      );
+    }),
+
+  // Closes a user by their exact login: an act that cannot be undone must not hit a guessed one.
+  "DELETE /api/v1/users/{login}": async (deps, { params, query, by }) => {
+    const user = deps.accounting.ask({ name: "user-by-login", login: params.login });
+    return user
+      ? viewed(deps, await closePerson(deps.accounting, user, by, query.reason))
+      : noSuchUser(params.login);
+  },
+
+  "POST /api/v1/users/{login}/cards": (deps, { params, body, by }) =>
+    withUser(deps, params.login, async (user) => viewed(deps, await addCard(deps, user, by, body))),
+
+  "GET /api/v1/users/{login}/cards": (deps, { params }) =>
+    withUser(deps, params.login, (user) => ({
+      cards: [...deps.accounting.ask({ name: "cards", user: user.id })],
+    })),
+
+  "DELETE /api/v1/users/{login}/cards/{card}": (deps, { params, by }) =>
+    withUser(deps, params.login, async (user) =>
+      viewed(
+        deps,
+        await deps.accounting.propose({ name: "remove-card", by, user: user.id, index: params.card }),
+      ),
+    ),
+
+  "POST /api/v1/users/{login}/cards/remove": (deps, { params, body, by }) =>
+    withUser(deps, params.login, async (user) =>
+      viewed(
+        deps,
+        await deps.accounting.propose({
+          name: "remove-card",
+          by,
+          user: user.id,
+          index: deps.secrets.cardIndex(body.number),
+        }),
+      ),
+    ),
+
+  "PUT /api/v1/users/{login}/code": (deps, { params, body, by }) =>
+    withUser(deps, params.login, async (user) => {
+      const index = deps.secrets.codeIndex(body.code);
+      return viewed(
+        deps,
+        await deps.accounting.propose({
+          name: "set-code",
+          by,
+          user: user.id,
+          index,
+          digits: body.code.length,
+        }),
+      );
+    }),
+
+  "PUT /api/v1/users/{login}/pin": (deps, { params, body, by }) =>
+    withUser(deps, params.login, async (user) => {
+      const pin = await deps.secrets.hashSecret(body.pin);
+      return viewed(
+        deps,
+        await deps.accounting.propose({ name: "change-user", by, user: user.id, change: { pin } }),
+      );
+    }),
+
+  "PUT /api/v1/users/{login}/password": (deps, { params, body, by }) =>
+    withUser(deps, params.login, async (user) => {
+      const password = await deps.secrets.hashSecret(body.password);
+      const outcome = await deps.accounting.propose({
+        name: "change-user",
+        by,
+        user: user.id,
+        change: { password },
+      });
+      // A new password signs out every browser that used the old one.
+      if (!isRefusal(outcome)) await endSessions(deps, user, by);
+      return viewed(deps, outcome);
+    }),
+
+  "POST /api/v1/users/{login}/top-ups": (deps, { params, body, by, id, session }) =>
+    asksProof(deps, session, body.amount) ??
+    withUser(deps, params.login, (user) =>
+      deps.accounting.propose({
+        name: "top-up",
+        by,
+        id,
+        user: user.id,
+        amount: body.amount,
+        reason: body.reason,
+      }),
+    ),
+
+  "POST /api/v1/users/{login}/adjustments": (deps, { params, body, by, id, session }) =>
+    asksProof(deps, session, body.amount) ??
+    withAnybody(deps, params.login, (user) =>
+      deps.accounting.propose({
+        name: "adjust",
+        by,
+        id,
+        user: user.id,
+        amount: body.amount,
+        reason: body.reason,
+      }),
+    ),
+
+  "POST /api/v1/users/{login}/queue-tokens": (deps, { params, body, by }) =>
+    withUser(deps, params.login, async (user) => {
+      const token = deps.secrets.newToken();
+      const hash = deps.secrets.tokenHash(token);
+      const outcome = await deps.accounting.propose({
+        name: "add-queue-token",
+        by,
+        user: user.id,
+        hash,
+        queue: body.queue,
+      });
+      return isRefusal(outcome) ? outcome : { token, uri: await personalUri(deps, body.queue, token) };
+    }),
+
+  "DELETE /api/v1/queue-tokens/{token}": (deps, { params, by }) => {
+    const hash = deps.secrets.tokenHash(params.token);
+    const user = deps.accounting.ask({ name: "user-by-token", hash });
+    if (!user) return refuse("no-such-thing", { kind: "personal queue", name: "" });
+    return deps.accounting.propose({ name: "remove-queue-token", by, user: user.id, hash });
+  },
+};
+
+/** Unit that a list is narrowed to. */
+export function unitAsked(
+  query: Partial<Record<UnitKind, string>>,
+): { readonly unit?: { kind: UnitKind; name: string } } | Refusal {
+  const [unit, another] = unitKinds.flatMap((kind) =>
+    query[kind] === undefined ? [] : [{ kind, name: query[kind] }],
+  );
+  if (another) return refuse("bad-input", { field: another.kind, detail: "one-unit" });
+  return unit ? { unit } : {};
+}
+
+/** Adds a card; one that belongs to another person is refused, and administrators are told. */
+export async function addCard(
+  deps: Deps,
+  { id: user }: User,
+  by: Actor,
+  { number, endsAt }: { readonly number: string; readonly endsAt?: number },
+): Promise<Outcome<"add-card">> {
+  const card = cardOf(deps, number);
+  const end = endsAt === undefined ? {} : { endsAt };
+  const outcome = await deps.accounting.propose({ name: "add-card", by, user, ...card, ...end });
+  deps.cardClaims.heard(outcome, { user, ...card });
+  return outcome;
+}
+
+/** Index of a card, and its last characters, by which its owner knows it. */
+export const cardOf = (deps: Deps, number: string): { index: string; ends: string } => ({
+  index: deps.secrets.cardIndex(number),
+  ends: number.slice(-2).toUpperCase(),
+});
+
+/** Refusal for a login that no user has. */
+export const noSuchUser = (login: string): Refusal => refuse("no-such-thing", { kind: "user", name: login });
+
+/** The person of that name, or the refusal that says there is none. */
+export function withUser<A>(deps: Deps, login: string, act: (user: User) => A): A | Refusal {
+  const user = presentUser(deps, login);
+  return user ? act(user) : noSuchUser(login);
+}
+
+/** The login of a closed user means no other: a repeated top-up must not reach another person. */
+function presentUser({ accounting }: Deps, login: string): User | undefined {
+  const user = accounting.ask({ name: "user-by-login", login });
+  if (user || accounting.ask({ name: "closed-users", login }).length > 0) return user;
+  return accounting.ask({ name: "user-by-name", typed: login });
+}
+
+/**
+ * Finds closed users, too: by id, or by their login while it is still theirs alone. Their money can be seen and paid out; nothing else of
+ * theirs is reached.
+ */
+export function withAnybody<A>(deps: Deps, login: string, act: (user: User) => A): A | Refusal {
+  const present =
+    presentUser(deps, login) ?? deps.accounting.ask({ name: "user", id: login.toLowerCase() as UserId });
+  if (present) return act(present);
+  const left = deps.accounting.ask({ name: "closed-users", login });
+  const [one, another] =
+    left.length > 1 ? deps.accounting.ask({ name: "closed-users", login, owed: true }) : left;
+  if (another) return refuse("bad-input", { field: "login", detail: "several-left" });
+  return one ? act(one) : noSuchUser(login);
+}
+
+/** Finds also who was removed since they left, by the login under which the ledger still names them. */
+export async function withFormer<A>(
+  deps: Deps,
+  typed: string,
+  act: (user: User) => A,
+): Promise<Awaited<A> | Refusal> {
+  const found = withAnybody(deps, typed, (user) => ({ user }));
+  if (!isRefusal(found)) return await act(found.user);
+  const former =
+    found.refused === "no-such-thing" ? await deps.books.formerPerson(loginOf(typed)) : undefined;
+  if (!former || deps.accounting.ask({ name: "user", id: former.id })) return found;
+  const { id, login } = former;
+  return await act({
+    id,
+    realm: "local",
+    login,
+    name: login,
+    limited: true,
+    release: "default",
+    cards: [],
+    closed: true,
+  });
+}
+
+const viewed = (deps: Deps, outcome: Outcome<"add-user">): UserView | Refusal =>
+  isRefusal(outcome) ? outcome : userView(deps, outcome);
+
+const scopeView = ({ sites, departments }: RoleScope): NonNullable<UserView["scope"]> => ({
+  ...(sites ? { sites: [...sites] } : {}),
+  ...(departments ? { departments: [...departments] } : {}),
+});
+
+/** Fields beside the name and the groups, those that the person has. */
+function profileView({ accounting }: Deps, user: User): Partial<UserView> {
+  const { comment, homeFolder, logins, activities, asksActivity, site, kind, endsAt, leavingSince, sources } =
+    user;
+  const sourceOf = ({ name, fields }: PersonSource) => {
+    const source = accounting.ask({ name: "source", source: name });
+    return source ? [{ name, title: source.title ?? name, fields: [...fields] }] : [];
+  };
+  return {
+    ...defined({ comment, homeFolder }),
+    ...(logins === undefined ? {} : { logins: [...logins] }),
+    ...(activities === undefined ? {} : { activities: [...activities] }),
+    ...defined({ asksActivity, site }),
+    ...(kind === "guest" ? { guest: true as const } : {}),
+    ...defined({ endsAt, leavingSince }),
+    ...(sources === undefined ? {} : { sources: sources.flatMap(sourceOf) }),
+  };
+}
+
+/** A user as the API shows them, with their credit. Of secrets it says only whether they are set. */
+export function userView(deps: Deps, user: User): UserView {
+  const userCredit = deps.accounting.ask({ name: "user-credit", user: user.id });
+  return {
+    id: user.id,
+    login: user.login,
+    name: user.name,
+    limited: user.limited,
+    release: user.release,
+    titlesHidden: user.titlesHidden ?? false,
+    moreTime: user.moreTime ?? false,
+    roles: [...(user.roles ?? [])],
+    groups: [...(user.groups ?? [])],
+    ...defined({ department: user.department, site: user.site }),
+    ...(user.scope === undefined ? {} : { scope: scopeView(user.scope) }),
+    ...defined({ email: user.email }),
+    ...profileView(deps, user),
+    cards: user.cards.length,
+    code: user.code !== undefined,
+    pin: user.pin !== undefined,
+    password: user.password !== undefined,
+    ...(deps.secondFactors.isOn(user.id) ? { secondFactor: true } : {}),
+    closed: user.closed,
+    version: user.version ?? 1,
+    balance: userCredit?.balance ?? 0,
+    reserved: userCredit?.reserved ?? 0,
+    spendable: userCredit?.spendable ?? 0,
+    ...creditParts(userCredit),
+    overdraft: user.overdraft ?? 0,
+  };
+}

@@ -1,0 +1,48 @@
+// Visits of people without an account.
+import { dateAt } from "../../../domain/calendar.ts";
+import { isRefusal, refuse } from "../../../domain/refusal.ts";
+import { shownCode } from "../../../domain/voucher.ts";
+import { restCode, voucherIndex } from "../../vouchers/codes.ts";
+import { say } from "../../../words/index.ts";
+import type { visitRoutes } from "../routes/visits.ts";
+import type { Handlers } from "../../../http/handler.ts";
+import { sessionView } from "../../sign-in/handlers/session.ts";
+
+export const visitHandlers: Handlers<typeof visitRoutes> = {
+  "GET /api/v1/visits": ({ visits, documentFormats }) => ({
+    open: visits.isOpen,
+    documentFormats: [...documentFormats],
+  }),
+
+  "POST /api/v1/visits": async (deps, { browser, language }) => {
+    const token = deps.secrets.newToken();
+    const hash = deps.secrets.tokenHash(token);
+    const user = await deps.visits.begin({ hash, address: browser.address, agent: browser.agent, language });
+    if (isRefusal(user)) return user;
+    browser.remember("session", token);
+    return sessionView(deps, user, hash);
+  },
+
+  "GET /api/v1/me/visit": ({ visits }, { me }) => {
+    const code = me.visit === undefined ? undefined : visits.codeOf(me);
+    if (code === undefined || me.endsAt === undefined)
+      return refuse("no-such-thing", { kind: "visit", name: me.login });
+    return { endsAt: me.endsAt, code };
+  },
+
+  "POST /api/v1/me/visit/voucher": async ({ accounting, secrets, clock, zone, language }, { me, by, id }) => {
+    const [month] = dateAt(clock.now(), zone).split(/-\d\d$/);
+    const batch = { id: `visits-${month}`, title: say(language, "visit.left.batch", { month: month ?? "" }) };
+    // A repeated request under the same key gets the same code.
+    const code = restCode(secrets, id);
+    const given = await accounting.propose({
+      name: "give-voucher",
+      by,
+      id,
+      user: me.id,
+      batch,
+      voucher: voucherIndex(secrets, code),
+    });
+    return isRefusal(given) ? given : { code: shownCode(code), amount: given.amount };
+  },
+};

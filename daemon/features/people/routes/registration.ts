@@ -1,0 +1,54 @@
+// People who make their own account: a code by mail, then the account.
+import { z } from "zod";
+import { sessionView } from "./people.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { login, longText, text } from "../../../http/schemas/shapes.ts";
+
+export const registrationRoutes = defineRoutes({
+  "GET /api/v1/registration": {
+    summary: {
+      en: "Whether people may make their own account, and the mail domains that are accepted",
+      fr: "Si chacun peut créer son compte, et les domaines e-mail acceptés",
+    },
+    subject: "session",
+    who: "anyone",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ open: z.boolean(), domains: z.array(z.string()) }),
+  },
+  "POST /api/v1/registration": {
+    summary: {
+      en: "Send a code to a mail address, for a new account",
+      fr: "Envoyer un code à une adresse e-mail, pour un nouveau compte",
+    },
+    subject: "session",
+    who: "anyone",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ login, name: text, email: z.email().max(254) }),
+    /** To be sent back with the code from the mail. */
+    answer: z.object({ token: z.string() }),
+  },
+  "POST /api/v1/registration/confirmation": {
+    summary: {
+      en: "Make the account with the code from the mail, and sign in. Sets a cookie no script can read",
+      fr: "Créer le compte avec le code reçu, et se connecter. Pose un cookie qu'aucun script ne peut lire",
+    },
+    subject: "session",
+    who: "anyone",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({
+      token: longText,
+      code: z.string().trim().min(1).max(16),
+      password: z.string().min(8).max(256),
+    }),
+    answer: sessionView,
+  },
+});

@@ -1,0 +1,242 @@
+// Sites, groups, departments and activities: four lists with one set of shapes.
+import { z } from "zod";
+import { unitKinds } from "../../../domain/unit.ts";
+import { listQuery, pageView } from "../../../http/schemas/lists.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { done, groupName, text, typedLogin, version } from "../../../http/schemas/shapes.ts";
+
+export const unitView = z
+  .object({
+    kind: z.enum(unitKinds),
+    /** Word that people and prices hold. */
+    name: z.string(),
+    /** Name for people, where it is another. */
+    title: z.string().exactOptional(),
+    comment: z.string().exactOptional(),
+    manager: z.object({ login: z.string(), name: z.string() }).exactOptional(),
+    /** Directory or list that gives it. */
+    source: z.string().exactOptional(),
+    /** Time zone of a site. */
+    zone: z.string().exactOptional(),
+    /** Boxes at a site. */
+    boxes: z.array(z.string()).exactOptional(),
+    closed: z.boolean(),
+    members: z.int(),
+    /** 0: nothing was set for it; it is a word on people only. */
+    version,
+  })
+  .meta({ id: "Unit" });
+export type UnitView = z.output<typeof unitView>;
+
+const ofOne = unitView.extend({
+  /** Price profiles in which its members pay another price. */
+  prices: z.array(z.object({ price: z.string(), permille: z.int() })),
+});
+export type UnitDetails = z.output<typeof ofOne>;
+
+/** Empty text: none any more. */
+const word = z.string().trim().max(200);
+
+const change = z.strictObject({
+  title: word.exactOptional(),
+  comment: z.string().trim().max(1_000).exactOptional(),
+  manager: z.union([z.literal(""), typedLogin]).exactOptional(),
+  /** Takes no new members; its history stays. */
+  closed: z.boolean().exactOptional(),
+  version: version.exactOptional(),
+});
+const siteChange = change.extend({
+  zone: z.string().trim().max(64).exactOptional(),
+  boxes: z.array(z.string().min(1).max(64)).max(500).exactOptional(),
+});
+export type UnitChange = z.output<typeof siteChange>;
+
+/** A group's name appears in lists and prices, where commas and equals signs part names. */
+const params = z.object({ name: text });
+const groupParams = z.object({ name: groupName });
+
+const list = {
+  query: z.strictObject(listQuery(["name", "members"], "name")),
+  answer: z.object({ units: z.array(unitView), ...pageView }),
+};
+const one = { params, answer: ofOne };
+const set = { params, body: change, answer: ofOne };
+const remove = { params, answer: done };
+
+export const unitRoutes = defineRoutes({
+  "GET /api/v1/groups": {
+    summary: { en: "Groups, with their number of members", fr: "Les groupes, avec leur nombre de membres" },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...list,
+  },
+  "GET /api/v1/groups/{name}": {
+    summary: { en: "One group, and the prices of its members", fr: "Un groupe, et les prix de ses membres" },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...one,
+  },
+  "PUT /api/v1/groups/{name}": {
+    summary: { en: "Add or change a group", fr: "Ajouter ou modifier un groupe" },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...set,
+    params: groupParams,
+  },
+  "DELETE /api/v1/groups/{name}": {
+    summary: { en: "Delete a group that has no members", fr: "Supprimer un groupe sans membre" },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...remove,
+  },
+
+  "GET /api/v1/departments": {
+    summary: {
+      en: "Departments, with their number of members",
+      fr: "Les départements, avec leur nombre de membres",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...list,
+  },
+  "GET /api/v1/departments/{name}": {
+    summary: { en: "One department", fr: "Un département" },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...one,
+  },
+  "PUT /api/v1/departments/{name}": {
+    summary: { en: "Add or change a department", fr: "Ajouter ou modifier un département" },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...set,
+  },
+  "DELETE /api/v1/departments/{name}": {
+    summary: { en: "Delete a department that has no members", fr: "Supprimer un département sans membre" },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...remove,
+  },
+
+  "GET /api/v1/activities": {
+    summary: {
+      en: "Activities, with the number of people who print for them",
+      fr: "Les activités, avec le nombre de personnes qui impriment pour elles",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...list,
+  },
+  "GET /api/v1/activities/{name}": {
+    summary: { en: "One activity", fr: "Une activité" },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...one,
+  },
+  "PUT /api/v1/activities/{name}": {
+    summary: { en: "Add or change an activity", fr: "Ajouter ou modifier une activité" },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...set,
+    params: groupParams,
+  },
+  "DELETE /api/v1/activities/{name}": {
+    summary: {
+      en: "Delete an activity for which nobody prints",
+      fr: "Supprimer une activité pour laquelle personne n'imprime",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...remove,
+  },
+
+  "GET /api/v1/sites": {
+    summary: { en: "Sites, with their number of people", fr: "Les sites, avec leur nombre de personnes" },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...list,
+  },
+  "GET /api/v1/sites/{name}": {
+    summary: { en: "One site", fr: "Un site" },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...one,
+  },
+  "PUT /api/v1/sites/{name}": {
+    summary: { en: "Add or change a site", fr: "Ajouter ou modifier un site" },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...set,
+    body: siteChange,
+  },
+  "DELETE /api/v1/sites/{name}": {
+    summary: { en: "Delete a site to which nobody belongs", fr: "Supprimer un site sans personne" },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    ...remove,
+  },
+});

@@ -1,0 +1,350 @@
+// Users, their credentials, and their credit.
+import { z } from "zod";
+import { roles as roleNames } from "../../../domain/user.ts";
+import { peopleColumns } from "../../../state/people-index.ts";
+import { listQuery, pageView } from "../../../http/schemas/lists.ts";
+import { creditParts } from "../../credit/routes/grants.ts";
+import { note, defineRoutes } from "../../../http/route.ts";
+import {
+  amount,
+  byUnit,
+  cardNumber,
+  cardView,
+  digits,
+  done,
+  email,
+  groupNames,
+  login,
+  moneyOut,
+  queueName,
+  text,
+  time,
+  typedLogin,
+  version,
+  yes,
+} from "../../../http/schemas/shapes.ts";
+
+const release = z.enum(["default", "manual", "automatic"]);
+const roles = z.array(z.enum(roleNames));
+const unitNames = z.array(text).max(50);
+/** Sites and departments within which the roles hold; none: everywhere. */
+const scope = z.strictObject({ sites: unitNames.exactOptional(), departments: unitNames.exactOptional() });
+
+/** Never contains a card number, a code or a hash: only whether there is one. */
+export const userView = z
+  .object({
+    id: z.string(),
+    login: z.string(),
+    name: z.string(),
+    limited: z.boolean(),
+    department: z.string().exactOptional(),
+    groups: z.array(z.string()),
+    email: z.string().exactOptional(),
+    release,
+    /** Choices for printers' screens: titles show their first letter only, and sessions end later. */
+    titlesHidden: z.boolean(),
+    moreTime: z.boolean(),
+    roles,
+    scope: scope.exactOptional(),
+    comment: z.string().exactOptional(),
+    homeFolder: z.string().exactOptional(),
+    /** Further logins that lead to this person. */
+    logins: z.array(z.string()).exactOptional(),
+    activities: z.array(z.string()).exactOptional(),
+    /** Is asked for the activity of each job. */
+    asksActivity: z.boolean().exactOptional(),
+    site: z.string().exactOptional(),
+    guest: z.literal(true).exactOptional(),
+    /** End of the account. */
+    endsAt: time.exactOptional(),
+    /** Left at this time: nothing of theirs opens anything. */
+    leavingSince: time.exactOptional(),
+    /** Directories and lists that know this person, and the fields that each gives. */
+    sources: z
+      .array(z.object({ name: z.string(), title: z.string(), fields: z.array(z.string()) }))
+      .exactOptional(),
+    cards: z.int(),
+    code: z.boolean(),
+    pin: z.boolean(),
+    password: z.boolean(),
+    secondFactor: z.literal(true).exactOptional(),
+    closed: z.boolean(),
+    version,
+    balance: moneyOut,
+    reserved: moneyOut,
+    spendable: moneyOut,
+    ...creditParts,
+    /** Debt that is allowed. */
+    overdraft: moneyOut,
+  })
+  .meta({ id: "User" });
+export type UserView = z.output<typeof userView>;
+
+/** Fields beside the name and the groups. An empty text or list takes one away. */
+const profile = {
+  comment: z.string().trim().max(1_000).exactOptional(),
+  homeFolder: z.string().trim().max(400).exactOptional(),
+  /** Activities, projects or cost centres for which this person may print. */
+  activities: groupNames.exactOptional(),
+  asksActivity: z.boolean().exactOptional(),
+  site: z.string().trim().max(200).exactOptional(),
+  /** ms since 1970; 0: no end. */
+  endsAt: time.min(0).exactOptional(),
+};
+
+const params = z.object({ login: typedLogin });
+
+export const userRoutes = defineRoutes({
+  "POST /api/v1/users": {
+    summary: { en: "Add a person", fr: "Ajouter une personne" },
+    subject: "people",
+    who: "operator",
+    permission: "people.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({
+      login,
+      name: text.exactOptional(),
+      limited: z.boolean().default(true),
+      department: text.exactOptional(),
+      groups: groupNames.exactOptional(),
+      /** Mail address; the user is known by it, too, if it is theirs alone. */
+      email: email.exactOptional(),
+      ...profile,
+    }),
+    answer: userView,
+  },
+  "GET /api/v1/users": {
+    summary: {
+      en: "People, a page at a time; closed: those who left and whose money is still here",
+      fr: "Les personnes, page par page ; closed : celles qui sont parties et dont l'argent est encore ici",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({
+      ...listQuery(peopleColumns, "login"),
+      closed: yes.default(false),
+      /** Only guests. */
+      guests: yes.default(false),
+      /** Only the people of this unit; one of the four at a time. */
+      ...byUnit,
+    }),
+    answer: z.object({ users: z.array(userView), ...pageView }),
+  },
+  "GET /api/v1/users/{login}": {
+    summary: { en: "One person", fr: "Une personne" },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: userView,
+  },
+  "PATCH /api/v1/users/{login}": {
+    summary: { en: "Change a person", fr: "Modifier une personne" },
+    subject: "people",
+    who: "operator",
+    permission: "people.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({
+      name: text.exactOptional(),
+      email: email.exactOptional(),
+      limited: z.boolean().exactOptional(),
+      /** Empty: none any more. */
+      department: z.string().trim().max(200).exactOptional(),
+      /** All of them; what people pay goes by these. */
+      groups: groupNames.exactOptional(),
+      release: release.exactOptional(),
+      titlesHidden: z.boolean().exactOptional(),
+      moreTime: z.boolean().exactOptional(),
+      /** Further logins that lead to this person, all of them. */
+      logins: z.array(login).max(10).exactOptional(),
+      ...profile,
+      /** Roles; an empty list takes every right away. */
+      roles: roles.max(roleNames.length).exactOptional(),
+      scope: scope.exactOptional(),
+      /** Debt that a limited person may have. */
+      overdraft: amount.exactOptional(),
+      version: version.exactOptional(),
+    }),
+    answer: userView,
+  },
+  "DELETE /api/v1/users/{login}": {
+    summary: {
+      en: "Close a person: cards off, waiting jobs deleted, money kept and listed",
+      fr: "Fermer le compte d'une personne : cartes retirées, impressions en attente supprimées, argent gardé et listé",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    query: z.strictObject({ reason: text.exactOptional() }),
+    answer: userView,
+  },
+  "POST /api/v1/users/{login}/cards": {
+    summary: { en: "Give a card", fr: "Donner une carte" },
+    subject: "people",
+    who: "operator",
+    permission: "cards.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    /** `endsAt`: of a card that is lent, ms since 1970. */
+    body: z.strictObject({ number: cardNumber, endsAt: time.min(0).exactOptional() }),
+    answer: userView,
+  },
+  "GET /api/v1/users/{login}/cards": {
+    summary: {
+      en: "Cards of a person, by their last characters",
+      fr: "Les cartes d'une personne, par leurs derniers caractères",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "cards.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: z.object({ cards: z.array(cardView) }),
+  },
+  "DELETE /api/v1/users/{login}/cards/{card}": {
+    summary: { en: "Take one of these cards away", fr: "Retirer l'une de ces cartes" },
+    subject: "people",
+    who: "operator",
+    permission: "cards.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: params.extend({ card: z.string().max(200) }),
+    answer: userView,
+  },
+  "POST /api/v1/users/{login}/cards/remove": {
+    summary: { en: "Take a card away", fr: "Retirer une carte" },
+    subject: "people",
+    who: "operator",
+    permission: "cards.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ number: cardNumber }),
+    answer: userView,
+  },
+  "PUT /api/v1/users/{login}/code": {
+    summary: {
+      en: "Set the code typed instead of a card",
+      fr: "Choisir le code qui se tape à la place d'une carte",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "cards.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ code: digits }),
+    answer: userView,
+  },
+  "PUT /api/v1/users/{login}/pin": {
+    summary: {
+      en: "Set the PIN asked after a card or code",
+      fr: "Choisir le PIN demandé après une carte ou un code",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "cards.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ pin: digits }),
+    answer: userView,
+  },
+  "PUT /api/v1/users/{login}/password": {
+    summary: { en: "Set the password", fr: "Choisir le mot de passe" },
+    subject: "people",
+    who: "operator",
+    permission: "people.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ password: z.string().min(8).max(256) }),
+    answer: userView,
+  },
+  "POST /api/v1/users/{login}/top-ups": {
+    summary: { en: "Add credit", fr: "Recréditer" },
+    subject: "people",
+    who: "operator",
+    permission: "money.add",
+    freshProof: "large-amounts",
+    approval: "when-large",
+    repeat: "by-key",
+    params,
+    body: z.strictObject({ amount, reason: text }),
+    answer: z.object({
+      balance: moneyOut,
+      alone: z
+        .literal(true)
+        .optional()
+        .meta(
+          note(
+            "The box is cut off: it tells the balance as far as it knows, and books it when it is linked again",
+            "Le boîtier est isolé : il dit le solde tel qu'il le connaît, et le reportera une fois relié",
+          ),
+        ),
+    }),
+  },
+  "POST /api/v1/users/{login}/adjustments": {
+    summary: { en: "Correct credit, up or down", fr: "Corriger le crédit, en plus ou en moins" },
+    subject: "people",
+    who: "operator",
+    permission: "money.correct",
+    freshProof: "large-amounts",
+    approval: "when-large",
+    repeat: "by-key",
+    params,
+    body: z.strictObject({ amount, reason: text }),
+    answer: z.object({ balance: moneyOut }),
+  },
+  "POST /api/v1/users/{login}/queue-tokens": {
+    summary: {
+      en: "Make a personal address of a queue: whoever prints to it is this person",
+      fr: "Faire une adresse personnelle d'une file : qui y imprime est cette personne",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ queue: queueName }),
+    answer: z.object({ uri: z.string(), token: z.string() }),
+  },
+  "DELETE /api/v1/queue-tokens/{token}": {
+    summary: { en: "End a personal address", fr: "Mettre fin à une adresse personnelle" },
+    subject: "people",
+    who: "operator",
+    permission: "people.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ token: z.string().min(8).max(128) }),
+    answer: done,
+  },
+});

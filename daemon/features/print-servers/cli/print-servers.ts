@@ -1,0 +1,457 @@
+// Commands `print-server`: queues of the CUPS server on this machine print through a box, and as before again.
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { defined } from "../../../domain/defined.ts";
+import { type CupsQueue, cupsQueues } from "../cups-queues.ts";
+import { type CupsCall, CupsRefused, cupsAt } from "../cups-socket.ts";
+import { addressOfDevice } from "../device-address.ts";
+import { driverChanges } from "../driverless.ts";
+import { driverTrials } from "../driver-output.ts";
+import { formatsAt, ownAddressFor } from "../queue-formats.ts";
+import { type ClassOutcome, readServer, redirectSelection, returnSelection } from "../redirect-classes.ts";
+import { RedirectRecord } from "../redirect-record.ts";
+import {
+  type BoxQueues,
+  type BoxRemovals,
+  type DriverOutcome,
+  isEstimated,
+  printsAtBox,
+  type RedirectDeps,
+  type RedirectOutcome,
+  replaceDrivers,
+  type ReturnOutcome,
+  type KeepReason,
+} from "../redirect.ts";
+import { isFault } from "../../../runtime/faults.ts";
+import { type Language, say } from "../../../words/index.ts";
+import { ProblemAnswer } from "../../../cli/client.ts";
+import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
+import { withWords } from "../../../cli/parsing.ts";
+import { describeClassOutcome, describeMembers, listedClass, withPools } from "./print-server-classes.ts";
+import { table } from "../../../cli/table.ts";
+
+const modes = ["tracked", "direct", "pull"] as const;
+type Mode = (typeof modes)[number];
+const removalTimeoutMs = 15_000;
+
+export const printServerCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
+  cli.command("print-server", say(language, "cli.help.print-server"), (server) =>
+    serverVerbs(withPlaces(server, language), run, language),
+  );
+
+const withPlaces = (y: Cli, language: Language) =>
+  y
+    .option("cups", {
+      type: "string",
+      requiresArg: true,
+      default: "/etc/cups",
+      describe: say(language, "cli.option.print-server.cups"),
+    })
+    .option("socket", {
+      type: "string",
+      requiresArg: true,
+      default: "/run/cups/cups.sock",
+      describe: say(language, "cli.option.print-server.socket"),
+    });
+
+const chosen = (y: ReturnType<typeof withPlaces>, language: Language) =>
+  withWords(y, "queue")
+    .option("all", {
+      type: "boolean",
+      default: false,
+      describe: say(language, "cli.option.print-server.all"),
+    })
+    .option("now", {
+      type: "boolean",
+      default: false,
+      describe: say(language, "cli.option.print-server.now"),
+    });
+
+const serverVerbs = (server: ReturnType<typeof withPlaces>, run: RunCommand, language: Language): Cli =>
+  server
+    .command(
+      "list",
+      say(language, "cli.help.print-server.list"),
+      (y) => y,
+      run((context, places) => onServer(context, places, (deps) => listed(context, deps))),
+    )
+    .command(
+      "redirect [queue..]",
+      say(language, "cli.help.print-server.redirect"),
+      (y) =>
+        chosen(y, language)
+          .option("mode", {
+            choices: modes,
+            default: "tracked" as Mode,
+            describe: say(language, "cli.option.print-server.mode"),
+          })
+          .option("trust", {
+            type: "boolean",
+            default: false,
+            describe: say(language, "cli.option.print-server.trust"),
+          })
+          .option("driverless", {
+            type: "boolean",
+            default: false,
+            describe: say(language, "cli.option.print-server.driverless"),
+          })
+          .option("prefix", {
+            type: "string",
+            requiresArg: true,
+            default: "",
+            describe: say(language, "cli.option.print-server.prefix"),
+          }),
+      run((context, args) =>
+        onServer(context, args, async (deps) => {
+          const { queues, classes } = await readServer(deps);
+          const names = new Set(queuesNamed(context, [...queues, ...classes], args).map(({ name }) => name));
+          const isNamed = ({ name }: { readonly name: string }): boolean => names.has(name);
+          const box = withPools(context, await boxQueues(context, args));
+          const selection = { queues: queues.filter(isNamed), classes: classes.filter(isNamed) };
+          const outcomes = await redirectSelection({ ...deps, socket: args.socket }, box, selection, args);
+          return redirected(context, outcomes.queues, outcomes.classes);
+        }),
+      ),
+    )
+    .command(
+      "driverless <queue..>",
+      say(language, "cli.help.print-server.driverless"),
+      (y) => withWords(y, "queue"),
+      run((context, args) =>
+        onServer(context, args, async (deps) => {
+          const queues = queuesNamed(context, await cupsQueues(deps.cups, deps.directory), {
+            ...args,
+            all: false,
+          });
+          return driverless(
+            context,
+            await replaceDrivers(deps, queues, (queue) => endRawMode(context, queue)),
+          );
+        }),
+      ),
+    )
+    .command(
+      "undo [queue..]",
+      say(language, "cli.help.print-server.undo"),
+      (y) => chosen(y, language),
+      run((context, args) =>
+        onServer(context, args, async (deps) => {
+          const names = args.all ? [...deps.record.classes.keys(), ...deps.record.queues.keys()] : args.queue;
+          if (names.length === 0 && !args.all)
+            throw new Usage(say(context.language, "cli.usage.print-server.names"));
+          return returned(context, await returnSelection(deps, boxRemovals(context), names, args));
+        }),
+      ),
+    )
+    .demandCommand(1, say(language, "cli.usage.verb")) as unknown as Cli;
+
+interface ServerPaths {
+  readonly cups: string;
+  readonly socket: string;
+}
+
+async function onServer(
+  context: Context,
+  { cups, socket }: ServerPaths,
+  act: (deps: RedirectDeps) => Promise<Output>,
+): Promise<Output> {
+  const { language } = context;
+  const file = join(cups, "printers.conf");
+  await readFile(file).catch(() => {
+    throw new Usage(say(language, "cli.usage.print-server.root", { file }));
+  });
+  const drivers = await driverTrials(cups);
+  try {
+    const call: CupsCall = cupsAt(socket);
+    const { clock } = context.io;
+    const record = await RedirectRecord.open(cups);
+    const changes = driverChanges({ directory: cups, socket, record, clock });
+    return await act({ cups: call, directory: cups, record, drivers, clock, driverChanges: changes });
+  } catch (error) {
+    if (error instanceof CupsRefused)
+      throw new Usage(say(language, "cli.usage.print-server.silent", { socket, why: error.message }));
+    throw error;
+  } finally {
+    await drivers.close();
+  }
+}
+
+function queuesNamed<T extends { readonly name: string }>(
+  { language }: Context,
+  there: readonly T[],
+  { queue: names, all }: { readonly queue: readonly string[]; readonly all: boolean },
+): readonly T[] {
+  if (all) return there;
+  if (names.length === 0) throw new Usage(say(language, "cli.usage.print-server.names"));
+  const unknown = names.filter((name) => !there.some((queue) => queue.name === name));
+  if (unknown.length > 0)
+    throw new Usage(say(language, "cli.usage.print-server.unknown", { names: unknown.join(", ") }));
+  return there.filter(({ name }) => names.includes(name));
+}
+
+/** The box over its API. */
+async function boxQueues(
+  context: Context,
+  { mode, trust }: { readonly mode: Mode; readonly trust: boolean },
+): Promise<BoxQueues> {
+  const { client, target } = context;
+  const [{ printers }, { queues }] = await Promise.all([
+    client.call("GET /api/v1/printers", {}),
+    client.call("GET /api/v1/queues", {}),
+  ]);
+  // A box that listens everywhere names itself as its own network knows it; the address that was typed works from here.
+  const reached = (uri: string): string => {
+    const at = new URL(uri);
+    if ("url" in target) at.hostname = new URL(target.url).hostname;
+    return at.href;
+  };
+  let own: Promise<string | undefined> | undefined;
+  return {
+    printers: printers.map(({ name, uri, askedAt, formats }) => ({
+      name,
+      uri,
+      ...defined({ formats: askedAt === undefined ? undefined : formats }),
+    })),
+    queues: queues.map(({ name }) => name),
+    async addPrinter(printer, about) {
+      const answer = await client.call("PUT /api/v1/printers/{printer}", {
+        params: { printer },
+        body: about,
+      });
+      return answer.printer.askedAt === undefined && !answer.printer.uri.includes("takes=")
+        ? undefined
+        : answer.printer.formats;
+    },
+    inspect: (document) =>
+      client.call("POST /api/v1/print-servers/driver-trials", { document }).catch((error: unknown) => {
+        if (error instanceof ProblemAnswer && error.problem.code.startsWith("document-")) return undefined;
+        throw error;
+      }),
+    async addQueue(queue, { printer, ...about }) {
+      const asked = { params: { queue }, body: { mode, printers: [printer], ...about, makeDefault: false } };
+      const address = reached((await client.call("PUT /api/v1/queues/{queue}", asked)).uri);
+      own ??= trust ? ownAddressFor(address) : Promise.resolve(undefined);
+      const trusted = await own;
+      if (trusted !== undefined)
+        await client.call("PUT /api/v1/queues/{queue}", {
+          ...asked,
+          body: { ...asked.body, trustedComputers: [trusted] },
+        });
+      return address;
+    },
+    ...boxRemovals(context),
+  };
+}
+
+/** Has a raw queue of the box read its documents, and its printers say what they take. */
+async function endRawMode({ client }: Context, queue: string): Promise<void> {
+  const {
+    mode,
+    printers = [],
+    raw,
+  } = (await client.call("GET /api/v1/queues", {})).queues.find(({ name }) => name === queue) ?? {};
+  if (!raw || mode === undefined) return;
+  for (const { name: printer, uri } of (await client.call("GET /api/v1/printers", {})).printers)
+    if (printers.includes(printer) && uri.endsWith("?takes=RAW"))
+      await client.call("PUT /api/v1/printers/{printer}", {
+        params: { printer },
+        body: { uri: uri.replace("?takes=RAW", "") },
+      });
+  await client.call("PUT /api/v1/queues/{queue}", {
+    params: { queue },
+    body: { mode, printers, raw: false, makeDefault: false },
+  });
+}
+
+/** A box that does not answer is asked once, not for each of its queues. */
+function boxRemovals(context: Context): BoxRemovals {
+  const client = context.clientWithin(removalTimeoutMs);
+  let silence: unknown;
+  const remove = async (act: () => Promise<unknown>): Promise<void> => {
+    if (silence !== undefined) throw silence;
+    try {
+      await act();
+    } catch (error) {
+      if (error instanceof ProblemAnswer && error.problem.status === 404) return;
+      if (isFault(error)) silence = error;
+      throw error;
+    }
+  };
+  return {
+    removeQueue: (queue) =>
+      remove(() =>
+        client.call("DELETE /api/v1/queues/{queue}", { params: { queue }, query: { ifEmpty: true } }),
+      ),
+    removePrinter: (printer) =>
+      remove(() => client.call("DELETE /api/v1/printers/{printer}", { params: { printer } })),
+    formatsAt: (address) => formatsAt(address, context.io.clock),
+  };
+}
+
+async function listed({ language }: Context, deps: RedirectDeps): Promise<Output> {
+  const { directory, drivers, record } = deps;
+  const server = await readServer(deps);
+  const isRedirected = (queue: Pick<CupsQueue, "name" | "shown">): boolean => {
+    const before = record.queues.get(queue.name);
+    return before !== undefined && printsAtBox(queue, before);
+  };
+  const queues = await Promise.all(
+    server.queues.map(async ({ device, ...queue }) => {
+      const { writes } = await drivers.tryOut(join(directory, "ppd", `${queue.name}.ppd`));
+      const address = addressOfDevice(device ?? "", writes);
+      const why: KeepReason | undefined =
+        device === undefined
+          ? "unsaved"
+          : "why" in address
+            ? address.why
+            : writes === "unknown"
+              ? "driver"
+              : undefined;
+      const about = { writes, isEstimated: isEstimated(writes), redirected: isRedirected(queue) };
+      return { ...queue, ...about, ...defined({ why }) };
+    }),
+  );
+  const result = (queue: (typeof queues)[number]): string => {
+    if (queue.redirected) return say(language, "print-server.redirected");
+    if (queue.why !== undefined) return whyKept(language, queue.why, queue.name);
+    return say(language, queue.isEstimated ? "print-server.ready.estimated" : "print-server.ready");
+  };
+  const classes = server.classes.map((each) => listedClass(record, each));
+  const classResult = ({ members, redirected }: (typeof classes)[number]): string => {
+    if (redirected) return say(language, "print-server.pooled");
+    const isReady = members.every((member) =>
+      queues.some((queue) => queue.name === member && (queue.redirected || !queue.why)),
+    );
+    return say(language, isReady ? "print-server.ready.pool" : "print-server.why.member");
+  };
+  const rows = [
+    ...queues.map((queue) => [queue.name, queue.shown, String(queue.jobs), result(queue)]),
+    ...classes.map((each) => [
+      each.name,
+      describeMembers(language, each.members),
+      String(each.jobs),
+      classResult(each),
+    ]),
+  ];
+  return {
+    value: { queues, classes },
+    lines:
+      rows.length === 0
+        ? [say(language, "print-server.none")]
+        : [...table(headOf(language), rows), ...howToCount(language, queues)],
+  };
+}
+
+const whyKept = (language: Language, why: KeepReason, name: string): string =>
+  why === "driver"
+    ? say(language, "print-server.why.driver", { name: shellWord(name) })
+    : say(language, `print-server.why.${why}`);
+
+/** Reasons that no second try removes. */
+const lasting: readonly (KeepReason | undefined)[] = [
+  "cable",
+  "password",
+  "device",
+  "announced",
+  "driver",
+  "language",
+  "not-counted",
+  "stores",
+  "extra-pages",
+];
+
+/** The way to count those queues that cannot print through a box. */
+function howToCount(
+  language: Language,
+  queues: readonly { readonly name: string; readonly why?: KeepReason; readonly redirected?: boolean }[],
+): readonly string[] {
+  const names = queues
+    .filter(({ why, redirected }) => !redirected && lasting.includes(why))
+    .map(({ name }) => shellWord(name));
+  return names.length === 0
+    ? []
+    : ["", say(language, "print-server.count"), `  sh quoin-count.sh KEY ${names.join(" ")}`];
+}
+
+/** Names of CUPS may hold signs of the shell. */
+const shellWord = (name: string): string =>
+  /^[\p{L}\d_.-]+$/u.test(name) ? name : `'${name.replaceAll("'", "'\\''")}'`;
+
+const headOf = (language: Language): readonly string[] => [
+  say(language, "thing.queue"),
+  say(language, "print-server.head.device"),
+  say(language, "print-server.head.jobs"),
+  say(language, "print-server.head.result"),
+];
+
+function redirected(
+  { language }: Context,
+  queues: readonly RedirectOutcome[],
+  classes: readonly ClassOutcome[],
+): Output {
+  const all = [...queues, ...classes];
+  const done = all.filter((queue) => "to" in queue).length;
+  const result = (queue: RedirectOutcome): string => {
+    if ("refused" in queue) return say(language, "print-server.refused", { why: queue.refused });
+    if ("why" in queue) return whyKept(language, queue.why, queue.name);
+    if (queue.driverless) return say(language, "print-server.driverless");
+    return queue.counts === "estimated"
+      ? say(language, "print-server.redirected.estimated", { name: queue.name })
+      : say(language, queue.passes ? `print-server.redirected.${queue.passes}` : "print-server.redirected");
+  };
+  const [queue = "", device = "", , last = ""] = headOf(language);
+  return {
+    value: { queues: all },
+    lines: [
+      ...table(
+        [queue, device, last],
+        [
+          ...queues.map((each) => [each.name, each.shown, result(each)]),
+          ...classes.map((each) => [
+            each.name,
+            describeMembers(language, each.members),
+            describeClassOutcome(language, each),
+          ]),
+        ],
+      ),
+      say(language, "print-server.redirect.done", { n: done, all: all.length }),
+      ...howToCount(language, queues),
+    ],
+    ...(done === 0 && all.length > 0 ? { code: 1 as const } : {}),
+  };
+}
+
+function driverless({ language }: Context, queues: readonly DriverOutcome[]): Output {
+  const result = (queue: DriverOutcome): string =>
+    say(language, queue.driverless ? "print-server.driverless" : "print-server.driverless.not");
+  const [queue = "", , , last = ""] = headOf(language);
+  return {
+    value: { queues },
+    lines: table(
+      [queue, last],
+      queues.map((each) => [each.name, result(each)]),
+    ),
+    ...(queues.some((each) => each.driverless) ? {} : { code: 1 as const }),
+  };
+}
+
+function returned({ language }: Context, queues: readonly ReturnOutcome[]): Output {
+  const done = queues.filter((queue) => "device" in queue).length;
+  const result = (queue: ReturnOutcome): string => {
+    if ("refused" in queue) return say(language, "print-server.refused", { why: queue.refused });
+    if ("why" in queue) return say(language, `print-server.why.${queue.why}`);
+    return say(language, queue.emptied ? "print-server.returned" : "print-server.returned.waiting");
+  };
+  const [queue = "", , , last = ""] = headOf(language);
+  return {
+    value: { queues },
+    lines: [
+      ...table(
+        [queue, last],
+        queues.map((each) => [each.name, result(each)]),
+      ),
+      say(language, "print-server.undo.done", { n: done, all: queues.length }),
+    ],
+    ...(done < queues.length ? { code: 1 as const } : {}),
+  };
+}

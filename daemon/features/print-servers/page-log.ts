@@ -1,0 +1,141 @@
+// Reads the page_log of CUPS, as `cupsdLogPage` writes it. Pure. CUPS quotes nothing: user, billing code, title and paper may contain
+// spaces, be empty, or be "-" where the job has none.
+import { maxEarlierLines } from "../../domain/counted-print.ts";
+import { momentOf } from "../../runtime/clock.ts";
+import {
+  isPageCount,
+  type LoggedPrint,
+  type LogLine,
+  type PrintLog,
+  type SkippedLine,
+} from "./logged-print.ts";
+
+/** CUPS cuts its lines at 2048 bytes; a system log puts its own header before them. */
+const maxLineLength = 4096;
+/** Line breaks that are looked for in one title. */
+const maxTitleBreaks = 4;
+
+/** `%p %u %j %T %P %C`, then the fields that a format may leave out. */
+const pageLine =
+  /^(?<printer>\S+) (?<user>.*?) (?<number>\d{1,10}) \[(?<time>\d\d\/\w{3}\/\d{4}:[^\]]{14,30})\] (?<page>total|\d+) (?<count>\d+)(?: (?<rest>.*))?$/s;
+/** `PageLog syslog`, as journalctl or a file of rsyslog shows it. */
+const syslogHeader = /^[^[]{0,120}? cupsd(?:\[\d+\])?: /;
+/** `%{media} %{sides}` at the end of the default format. */
+const mediaAndSides = / \S* (?<sides>-|one-sided|two-sided\S*)$/;
+const evidentHost = /^(?:localhost|\d{1,3}(?:\.\d{1,3}){3}|\[\S*:\S*\])$/;
+
+interface PageLine extends LoggedPrint {
+  readonly isTotal: boolean;
+}
+
+/**
+ * Reads a print for each job. CUPS writes a total after each try, which includes the tries before it; older versions write a line for each
+ * page. The last total holds, or else the sum of the pages.
+ */
+export function readPageLog(text: string): PrintLog {
+  const jobs = new Map<string, PageLine[]>();
+  const all: PageLine[][] = [];
+  const skipped: SkippedLine[] = [];
+  for (const source of entriesIn(text)) {
+    const line = parseLine(source);
+    if (!line) {
+      skipped.push({ ...source, reason: "not-understood" });
+      continue;
+    }
+    // Job numbers begin anew when a server's spool is emptied.
+    const key = JSON.stringify([line.printer, line.number, line.user, line.title]);
+    const known = jobs.get(key);
+    const last = known?.at(-1);
+    if (known && !(last?.isTotal && line.isTotal && line.impressions < last.impressions)) known.push(line);
+    else {
+      const lines = [line];
+      jobs.set(key, lines);
+      all.push(lines);
+    }
+  }
+  const prints: LoggedPrint[] = [];
+  for (const print of all.flatMap(printOf)) {
+    if (print.impressions > 0 && isPageCount(print.impressions)) prints.push(print);
+    else skipped.push({ ...print.source, reason: print.impressions === 0 ? "no-pages" : "not-understood" });
+  }
+  return { prints, skipped };
+}
+
+function printOf(lines: readonly PageLine[]): LoggedPrint[] {
+  const last = lines.findLast(({ isTotal }) => isTotal) ?? lines.at(-1);
+  if (!last) return [];
+  const { isTotal, ...print } = last;
+  const impressions = isTotal ? last.impressions : lines.reduce((sum, line) => sum + line.impressions, 0);
+  const earlier = lines.filter((line) => line.impressions > 0 && line.at < last.at);
+  const earlierAt = [...new Set(earlier.map(({ at }) => at))].slice(-maxEarlierLines);
+  return [{ ...print, impressions, ...(earlierAt.length > 0 ? { earlierAt } : {}) }];
+}
+
+/** Splits the log into its entries: one line each, but for a title with line breaks. */
+function* entriesIn(text: string): Iterable<LogLine> {
+  const lines = text.split("\n").map(withoutWrapping);
+  for (let i = 0; i < lines.length; i++) {
+    const first = lines[i] ?? "";
+    if (first.trim() === "") continue;
+    const isCut = pageLine.test(first) && !mediaAndSides.test(first);
+    const following = isCut ? lines.slice(i + 1, i + 1 + maxTitleBreaks) : [];
+    const end = following.findIndex((line) => pageLine.test(line) || mediaAndSides.test(line));
+    const breaks = end >= 0 && !pageLine.test(following[end] ?? "") ? end + 1 : 0;
+    yield { line: i + 1, text: [first, ...following.slice(0, breaks)].join(" ") };
+    i += breaks;
+  }
+}
+
+/** Removes what surrounds a line: zeros that a power cut left, a system log's header, and the quotes of a quoted `PageLogFormat`. */
+const withoutWrapping = (line: string): string =>
+  line
+    .replaceAll(/[\0\r]/g, "")
+    .slice(0, maxLineLength)
+    .replace(syslogHeader, "")
+    .replace(/^"(.*)"$/, "$1");
+
+function parseLine(source: LogLine): PageLine | undefined {
+  const {
+    printer = "",
+    user = "",
+    number,
+    time = "",
+    page,
+    count,
+    rest = "",
+  } = pageLine.exec(source.text)?.groups ?? {};
+  const at = timeOf(time);
+  if (at === undefined) return undefined;
+  const ending = mediaAndSides.exec(rest);
+  return {
+    printer,
+    user: user === "-" ? "" : user,
+    title: titleIn(rest.slice(0, ending?.index)),
+    at,
+    number: Number(number),
+    impressions: Number(count),
+    ...(ending?.groups?.["sides"]?.startsWith("two-sided") ? { twoSided: true } : {}),
+    source,
+    isTotal: page === "total",
+  };
+}
+
+/** Reads the title from `%{job-billing} %{job-originating-host-name} %{job-name}`. Only the host tells where a billing code ends. */
+function titleIn(fields: string): string {
+  const words = fields.split(" ");
+  const host = words[0] === "-" ? 1 : words.findIndex((word, i) => i > 0 && evidentHost.test(word));
+  const title = words.slice(Math.max(1, host) + 1).join(" ");
+  return title === "-" ? "" : title.trim();
+}
+
+const months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+
+/** `21/Dec/2026:02:19:14 +0000`. `LogTimeFormat usecs` adds a fraction, and half hours west of Greenwich are written `-03-30`. */
+function timeOf(text: string): number | undefined {
+  const [, day, month = "", year, time, fraction = "", hours, minutes] =
+    /^(\d\d)\/(\w{3})\/(\d{4}):([\d:]{8})(\.\d{6})? ([+-]\d\d)-?(\d\d)$/.exec(text) ?? [];
+  const date = `${year}-${String(months.indexOf(month) + 1).padStart(2, "0")}-${day}`;
+  const at =
+    day === undefined ? Number.NaN : momentOf(`${date}T${time}${fraction.slice(0, 4)}${hours}:${minutes}`);
+  return Number.isNaN(at) ? undefined : at;
+}

@@ -1,0 +1,82 @@
+// Offers of a cheaper printer for documents that a computer is about to print by itself.
+import { z } from "zod";
+import type { JobId } from "../../../domain/ids.ts";
+import { mostCopies } from "../../../domain/document.ts";
+import { note, defineRoutes } from "../../../http/route.ts";
+import { moneyOut, text } from "../../../http/schemas/shapes.ts";
+
+const job = z.object({ job: z.uuid().transform((id) => id as JobId) });
+const state = z.object({
+  state: z
+    .enum(["waiting", "taken", "declined"])
+    .meta(
+      note(
+        "taken: it prints, or printed, at the other printer",
+        "taken : elle s'imprime, ou s'est imprimée, à l'autre imprimante",
+      ),
+    ),
+});
+
+export const printOfferRoutes = defineRoutes({
+  "POST /api/v1/print-offers": {
+    summary: {
+      en: "Offer the owner of a document (the body) a cheaper printer than the counted one: another of a queue that waits for cards. Without `job` there is no offer",
+      fr: "Proposer au propriétaire d'un document (le corps) une imprimante moins chère que celle qui est comptée : une autre d'une file qui attend les cartes. Sans `job`, il n'y a pas d'offre",
+    },
+    subject: "queues",
+    who: "operator",
+    permission: "prints.count",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({
+      server: text,
+      printer: text,
+      login: text,
+      title: text,
+      copies: z.coerce.number().int().min(1).max(mostCopies).default(1),
+      sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).default("one-sided"),
+      options: z
+        .string()
+        .max(4000)
+        .default("")
+        .meta(
+          note(
+            "options of the job, as CUPS hands them to a backend",
+            "options de l'impression, telles que CUPS les passe à un backend",
+          ),
+        ),
+    }),
+    answer: z.object({
+      job: z.string().exactOptional(),
+      printer: z.string().exactOptional(),
+      saved: moneyOut.exactOptional(),
+    }),
+    document: ["application/octet-stream"],
+  },
+  "GET /api/v1/print-offers/{job}": {
+    summary: { en: "What became of an offer", fr: "Ce qu'est devenue une offre" },
+    subject: "queues",
+    who: "operator",
+    permission: "prints.count",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: job,
+    answer: state,
+  },
+  "DELETE /api/v1/print-offers/{job}": {
+    summary: {
+      en: "Take an offer back, unless it is taken: the computer prints the document itself",
+      fr: "Retirer une offre, sauf si elle est acceptée : l'ordinateur imprime le document lui-même",
+    },
+    subject: "queues",
+    who: "operator",
+    permission: "prints.count",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: job,
+    answer: state,
+  },
+});

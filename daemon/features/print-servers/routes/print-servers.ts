@@ -1,0 +1,145 @@
+// Windows print servers whose queues print through a box; and logs of what servers and computers print by themselves.
+import { z } from "zod";
+import { skipReasons } from "../../../domain/counted-print.ts";
+import { note, defineRoutes } from "../../../http/route.ts";
+import { queueName, text } from "../../../http/schemas/shapes.ts";
+
+const document = ["application/octet-stream"] as const;
+
+export const windowsQueue = z
+  .object({
+    /** Name on the server. */
+    name: z.string(),
+    port: z.string(),
+    driver: z.string(),
+    location: z.string(),
+    /** Address by which a box prints there. */
+    uri: z.string().exactOptional(),
+    /** Reason why it has none. */
+    sentence: z.string().exactOptional(),
+    /** Name that a printer and its queue can have here. */
+    suggested: z.string(),
+    /** Printer of the box with this address. */
+    added: z.string().exactOptional(),
+  })
+  .meta({ id: "WindowsQueue" });
+export type WindowsQueueView = z.output<typeof windowsQueue>;
+
+const printLogAnswer = z.object({
+  found: z.int(),
+  counted: z.int(),
+  impressions: z.int(),
+  printers: z
+    .array(z.string())
+    .meta(note("printers that were added for it", "imprimantes ajoutées pour lui")),
+  skipped: z
+    .array(
+      z.object({
+        reason: z.enum(skipReasons),
+        count: z.int(),
+        sentence: z.string(),
+        lines: z
+          .array(z.object({ line: z.int(), text: z.string() }))
+          .meta(
+            note(
+              "the first twenty; in XML, events are numbered",
+              "les vingt premières ; en XML, ce sont les événements qui sont numérotés",
+            ),
+          ),
+      }),
+    )
+    .meta(note("lines that were not counted, by reason", "lignes non comptées, par motif")),
+});
+export type PrintLogAnswer = z.output<typeof printLogAnswer>;
+
+/** Names of Windows have at most 220 characters. */
+const windowsName = z.string().min(1).max(256);
+
+export const printServerRoutes = defineRoutes({
+  "POST /api/v1/print-servers/windows/preview": {
+    summary: {
+      en: "Read the queues of a Windows print server out of what Get-Printer and Get-PrinterPort say (CSV or JSON). Changes nothing",
+      fr: "Lire les files d'un serveur d'impression Windows dans ce que disent Get-Printer et Get-PrinterPort (CSV ou JSON). Ne change rien",
+    },
+    subject: "queues",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({
+      queues: z.array(windowsQueue),
+      lpdPort: z
+        .int()
+        .exactOptional()
+        .meta(
+          note(
+            "where the box takes LPR; absent: it does not",
+            "là où le boîtier reçoit du LPR ; absent : il n'en reçoit pas",
+          ),
+        ),
+    }),
+    document,
+  },
+  "POST /api/v1/print-servers/windows/scripts": {
+    summary: {
+      en: "PowerShell scripts that point printers of a Windows print server at this box, and back. Changes nothing",
+      fr: "Scripts PowerShell qui font passer par ce boîtier des imprimantes d'un serveur Windows, et qui les rendent. Ne change rien",
+    },
+    subject: "queues",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({
+      host: z
+        .string()
+        .max(253)
+        .regex(/^[\w.:-]+$/),
+      printers: z
+        .array(z.strictObject({ name: windowsName, port: windowsName, queue: queueName }))
+        .min(1)
+        .max(2000),
+    }),
+    answer: z.object({ redirect: z.string(), undo: z.string() }),
+  },
+  "POST /api/v1/print-logs/script": {
+    summary: {
+      en: "Scripts by which computers tell this box what they print by themselves: PowerShell, and a shell script for Linux. Changes nothing",
+      fr: "Scripts avec lesquels des ordinateurs disent à ce boîtier ce qu'ils impriment seuls : PowerShell, et un script shell pour Linux. Ne change rien",
+    },
+    subject: "queues",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ address: z.url({ protocol: /^https?$/ }).max(300) }),
+    answer: z.object({ windows: z.string(), linux: z.string() }),
+  },
+  "POST /api/v1/print-logs": {
+    summary: {
+      en: "Count what a print server or a computer printed by itself: its log with event 307 (XML), or the page_log of CUPS. Nothing is charged, and a log that comes twice counts once",
+      fr: "Compter ce qu'un serveur ou un ordinateur a imprimé seul : son journal avec l'événement 307 (XML), ou le page_log de CUPS. Rien n'est débité, et un journal envoyé deux fois compte une fois",
+    },
+    subject: "queues",
+    who: "operator",
+    permission: "prints.count",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({
+      server: text
+        .exactOptional()
+        .meta(
+          note(
+            "name of the server, for logs that do not say it",
+            "nom du serveur, pour les journaux qui ne le disent pas",
+          ),
+        ),
+    }),
+    answer: printLogAnswer,
+    document,
+  },
+});

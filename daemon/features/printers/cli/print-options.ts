@@ -1,0 +1,51 @@
+// Print options on the command line: lists of `name=value`, for a queue's defaults and for prices.
+import type { QueueDefaultsView } from "../routes/print-options.ts";
+import type { QueueView } from "../routes/printing.ts";
+import { defined } from "../../../domain/defined.ts";
+import { say } from "../../../words/index.ts";
+import { type Context, Usage } from "../../../cli/context.ts";
+import { listed } from "../../../cli/input.ts";
+import { amountOf } from "../../credit/cli/money.ts";
+
+function parsePairs(
+  { language }: Context,
+  text: string,
+  example: string,
+): readonly (readonly [name: string, value: string])[] {
+  return listed(text).map((pair) => {
+    const [name = "", value = "", ...more] = pair.split("=").map((part) => part.trim());
+    if (name === "" || value === "" || more.length > 0)
+      throw new Usage(say(language, "cli.usage.pair", { text: pair, example }));
+    return [name, value];
+  });
+}
+
+/** Parses "color=monochrome, tray=tray-2". The box checks names and values, and lists the valid ones. */
+export function parseQueueDefaults(context: Context, text: string): QueueDefaultsView {
+  const { color, sides, ...options } = Object.fromEntries(parsePairs(context, text, "tray=tray-2"));
+  return {
+    ...defined({ color, sides }),
+    ...(Object.keys(options).length === 0 ? {} : { options }),
+  } as QueueDefaultsView;
+}
+
+/** Returns a line for each queue that has defaults, with them as they are typed. */
+export const defaultsLines = ({ language }: Context, queues: readonly QueueView[]): string[] =>
+  queues.flatMap(({ name, defaults: { options, ...basic } = {} }) => {
+    const pairs = Object.entries({ ...basic, ...options }).map(([option, value]) => `${option}=${value}`);
+    return pairs.length === 0
+      ? []
+      : [say(language, "cli.queue-defaults", { name, defaults: pairs.join(", ") })];
+  });
+
+/** Parses "staple=0.02, fold=0.01". */
+export const parseOptionPrices = (context: Context, text: string, example: string): Record<string, number> =>
+  Object.fromEntries(
+    parsePairs(context, text, example).map(([name, price]) => [name, amountOf(context, price)]),
+  );
+
+/** Formats prices by name; empty where there are none. */
+export const formatOptionPrices = (context: Context, prices: Readonly<Record<string, number>> = {}): string =>
+  Object.entries(prices)
+    .map(([name, price]) => `${name} ${context.money(price)}`)
+    .join(", ");

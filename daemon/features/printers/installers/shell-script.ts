@@ -1,0 +1,59 @@
+// Writes the script that adds a queue to a computer with macOS or Linux, by the command that CUPS has for it.
+import type { Sides } from "../../../domain/document.ts";
+
+export interface ScriptSentences {
+  /** Said once the printer is there. */
+  readonly added: string;
+  /** Said where the system cannot add it by a command. */
+  readonly missing: string;
+}
+
+export interface PrinterScript {
+  /** Name of the printer in the computer's list. */
+  readonly name: string;
+  /** Address of the queue, over IPP. */
+  readonly uri: string;
+  readonly sentences: ScriptSentences;
+  /** Default sides of the queue. CUPS 2.4.2 takes the other defaults from the queue itself, but not this one. */
+  readonly sides?: Sides;
+}
+
+const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
+
+/** CUPS takes no spaces, slashes or number signs in a name, and at most 127 characters. */
+export const cupsName = (name: string): string =>
+  `quoin-${name
+    .normalize("NFKD")
+    .replaceAll(/[^\w-]+/g, "-")
+    .replaceAll(/^-+|-+$/g, "")}`.slice(0, 127);
+
+/** CUPS builds the printer's options in the background, so the script waits up to 20 seconds for them. */
+const setDuplex = (sides: Sides = "one-sided"): string =>
+  sides === "one-sided"
+    ? ""
+    : `tries=0
+until lpoptions -p "$printer" -l 2>/dev/null | grep -q '^Duplex/' || [ "$tries" -ge 20 ]; do
+  tries=$((tries + 1))
+  sleep 1
+done
+lpadmin -p "$printer" -o Duplex=${sides === "two-sided-short-edge" ? "DuplexTumble" : "DuplexNoTumble"}
+`;
+
+/** Writes the script: it adds the queue by `lpadmin`, and removes it when it is called with `remove`. */
+export const shellScript = ({ name, uri, sentences, sides }: PrinterScript): string => `#!/bin/sh
+# Adds a printer of Quoin to this computer. "sh quoin.sh remove" takes it away.
+set -eu
+printer=${quoted(cupsName(name))}
+address=${quoted(uri)}
+PATH="$PATH:/usr/sbin:/sbin"
+if ! command -v lpadmin >/dev/null; then
+  echo ${quoted(sentences.missing)} >&2
+  exit 1
+fi
+if [ "\${1:-}" = remove ]; then
+  lpadmin -x "$printer"
+  exit
+fi
+lpadmin -p "$printer" -E -D ${quoted(name)} -v "$address" -m everywhere
+${setDuplex(sides)}echo ${quoted(sentences.added)}
+`;

@@ -1,0 +1,125 @@
+// Makers' drivers: the driver of a queue, trial pages, and originals of which a printer counted more than was reserved.
+import { z } from "zod";
+import { driverOptions, removedCommands } from "../../../domain/driver-file.ts";
+import { driverColors, driverLanguages } from "../../../domain/queue-driver.ts";
+import { note, defineRoutes } from "../../../http/route.ts";
+import { done, printerName } from "../../../http/schemas/shapes.ts";
+
+const driverFields = {
+  name: z.string().trim().min(1).max(200),
+  language: z
+    .enum(driverLanguages)
+    .meta(note("format of the files that it writes", "format des fichiers qu'il écrit")),
+  colors: z
+    .enum(driverColors)
+    .exactOptional()
+    .meta(
+      note(
+        "colours of its printers; absent: as they report",
+        "couleurs de ses imprimantes ; absent : selon ce qu'elles annoncent",
+      ),
+    ),
+};
+
+export const queueDriver = z
+  .object({
+    ...driverFields,
+    printers: z
+      .array(z.string())
+      .meta(
+        note(
+          "printers that get its files unconverted",
+          "imprimantes qui reçoivent ses fichiers sans conversion",
+        ),
+      ),
+  })
+  .meta({ id: "QueueDriver" });
+export type QueueDriverView = z.output<typeof queueDriver>;
+
+export const queueDriverIn = z.union([
+  z.strictObject({
+    ...driverFields,
+    printers: z
+      .array(printerName)
+      .max(64)
+      .exactOptional()
+      .meta(note("absent: all printers of the queue", "absent : toutes les imprimantes de la file")),
+  }),
+  z.literal(false),
+]);
+
+const overrun = z
+  .object({
+    job: z.string(),
+    login: z.string().exactOptional(),
+    printer: z.string(),
+    counted: z.int(),
+    reserved: z.int(),
+    at: z.number(),
+  })
+  .meta({ id: "Overrun" });
+export type OverrunView = z.output<typeof overrun>;
+
+export const driverRoutes = defineRoutes({
+  "POST /api/v1/print-servers/driver-trials": {
+    summary: {
+      en: "Inspect a file that a printer driver wrote, as a queue would. Prints and keeps nothing",
+      fr: "Examiner un fichier écrit par un pilote, comme le ferait une file. N'imprime et ne garde rien",
+    },
+    subject: "queues",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({
+      format: z.string(),
+      impressions: z.int(),
+      options: z.array(z.enum(driverOptions)),
+      removed: z
+        .array(z.enum(removedCommands))
+        .meta(
+          note(
+            "kinds of commands that would not reach the printer",
+            "sortes de commandes qui n'atteindraient pas l'imprimante",
+          ),
+        ),
+      original: z
+        .boolean()
+        .meta(
+          note(
+            "a queue that is tied to the driver would pass it on unconverted",
+            "une file liée au pilote le transmettrait sans conversion",
+          ),
+        ),
+    }),
+    document: ["application/octet-stream"],
+  },
+  "GET /api/v1/overruns": {
+    summary: {
+      en: "Originals of which a printer counted more pages than were reserved. The files of these users are converted",
+      fr: "Originaux dont une imprimante a compté plus de pages qu'il n'en était réservé. Les fichiers de ces personnes sont convertis",
+    },
+    subject: "queues",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ overruns: z.array(overrun) }),
+  },
+  "DELETE /api/v1/overruns/{job}": {
+    summary: {
+      en: "Clear an overrun: the files of its user pass as originals again",
+      fr: "Classer un dépassement : les fichiers de cette personne passent de nouveau sans conversion",
+    },
+    subject: "queues",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ job: z.string().min(1).max(200) }),
+    answer: done,
+  },
+});

@@ -1,0 +1,33 @@
+// Print options in the API: what a printer has, what a job or a queue's defaults choose, and what they cost.
+import { z } from "zod";
+import { finishKinds } from "../../../domain/finishes.ts";
+import { optionNames } from "../../../domain/option-choices.ts";
+import { isOptionName } from "../../../domain/print-options.ts";
+
+export const optionName = z.enum(optionNames);
+const optionValue = z.string().refine(isOptionName);
+
+/** Values by option, as IPP's keywords: `{ tray: "tray-2", staple: "staple-dual-left" }`. `auto`, or `none` for a finish, removes one. */
+export const optionValues = z.partialRecord(optionName, optionValue);
+
+/** One option with its current value, and all values to choose from. The first of these leaves the option unset. */
+export const optionChoice = z.object({ name: optionName, value: z.string(), values: z.array(z.string()) });
+export type OptionChoiceView = z.output<typeof optionChoice>;
+
+export const loadedTray = z.object({
+  tray: z.string(),
+  media: z.string().exactOptional(),
+  paperType: z.string().exactOptional(),
+});
+
+export const queueDefaults = z.strictObject({
+  color: z.enum(["auto", "monochrome"]).exactOptional(),
+  sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).exactOptional(),
+  options: optionValues.exactOptional(),
+});
+export type QueueDefaultsView = z.output<typeof queueDefaults>;
+
+/** Prices by kind of finish. */
+export const finishPrices = <T extends z.ZodType>(price: T) => z.partialRecord(z.enum(finishKinds), price);
+/** Prices by paper type. */
+export const paperTypePrices = <T extends z.ZodType>(price: T) => z.record(optionValue, price);

@@ -1,0 +1,21 @@
+// Trouver une imprimante qui n'est pas encore ajoutée.
+import type { Translation } from "../../../words/shape.ts";
+import type { discovery as english } from "./discovery.en.ts";
+
+export const discovery: Translation<typeof english> = {
+  "discovery.silent": "Pas de réponse à cette adresse. Vérifiez que l'imprimante est allumée.",
+  "discovery.no-printer": "Pas d'imprimante IPP à cette adresse ({why}). Activez IPP dans ses réglages.",
+  "discovery.title": "Imprimantes de ce réseau",
+  "discovery.looking": "Recherche d'imprimantes…",
+  "discovery.none": "Aucune imprimante trouvée.",
+  "discovery.none.hint": "Vérifiez qu'elle est allumée, ou tapez son adresse.",
+  "discovery.new": {
+    one: "Une imprimante est branchée à ce boîtier : {names}.",
+    other: "{n} imprimantes sont branchées à ce boîtier : {names}.",
+  },
+  "discovery.search": "Chercher des imprimantes",
+  "discovery.added": "Déjà ajoutée : {name}",
+  "discovery.address": "Nom ou adresse de l'imprimante",
+  "discovery.address.hint": "Affichée sur l'écran de l'imprimante ou sur sa page d'état.",
+  "discovery.ask": "Chercher",
+};

@@ -1,0 +1,35 @@
+// Noms des imprimantes et des files pour les gens, et qui peut imprimer sur une file.
+import type { places as source } from "./places.en.ts";
+import type { Translation } from "../../../words/shape.ts";
+
+export const places: Translation<typeof source> = {
+  "place.title": "Nom affiché",
+  "place.title.hint": "Par exemple : Hall, rez-de-chaussée",
+  "place.address-name": "Dans les adresses : {name}",
+
+  "queue.who": "Qui peut imprimer ici ?",
+  "queue.who.none": "Tout le monde",
+  "queue.who.none.hint": "Même sans nom.",
+  "queue.who.named": "Toute personne qui a un compte",
+  "queue.who.named.hint": "Elle confirme avec sa carte ou sur sa page.",
+  "queue.who.bound": "Les personnes connectées",
+  "queue.who.bound.hint": "Sur leur page, ou sur un ordinateur de confiance.",
+  "queue.who.proven": "Avec un mot de passe",
+  "queue.who.proven.hint": "L'ordinateur le demande au moment d'imprimer.",
+  "queue.trusted": "Ordinateurs de confiance",
+  "queue.trusted.hint": "Leurs utilisateurs n'ont rien à confirmer. Adresse, réseau ou serveur d'impression.",
+  "queue.trusted.add": "10.2.0.0/16",
+  "queue.trusted.also": "{who}, ordinateurs de confiance",
+  "queue.release": "Avec la carte",
+  "queue.release.manual": "afficher la liste",
+  "queue.release.automatic": "tout imprimer",
+  "cli.option.queue-release": "Avec la carte : manual affiche la liste, automatic imprime tout",
+  "queue.own": "Une file pour elle seule",
+
+  "detail.network": "une adresse comme 10.2.0.12, ou un réseau comme 10.2.0.0/16",
+  "cli.option.title": "Le nom que les gens lisent, comme « Hall, rez-de-chaussée »",
+  "cli.option.trust":
+    "Ordinateurs de confiance : adresses et réseaux, comme 10.2.0.0/16,10.3.0.5. Vide : aucun",
+  "cli.head.title": "nom affiché",
+  "cli.head.trusted": "de confiance",
+};

@@ -1,0 +1,48 @@
+// Personal data: retention, export, erasure.
+import { isRefusal, refuse } from "../../../domain/refusal.ts";
+import type { User } from "../../../domain/user.ts";
+import type { Language } from "../../../words/index.ts";
+import type { privacyRoutes, PrivacyView } from "../routes/privacy.ts";
+import type { Deps } from "../../../deps.ts";
+import type { FileAnswer, Handlers } from "../../../http/handler.ts";
+import { noSuchUser, withFormer } from "../../people/handlers/users.ts";
+
+export const privacyHandlers: Handlers<typeof privacyRoutes> = {
+  "GET /api/v1/privacy": (deps) => view(deps),
+
+  "PATCH /api/v1/privacy": async (deps, { body, by }) => {
+    const changed = await deps.accounting.propose({ name: "set-retention", by, retention: body });
+    if (isRefusal(changed)) return changed;
+    deps.privacy.applySoon();
+    return view(deps);
+  },
+
+  "GET /api/v1/users/{login}/data": (deps, { params, language }) =>
+    withFormer(deps, params.login, (user) => fileOf(deps, user, language)),
+
+  // Takes only the exact login or id: what cannot be undone must not hit a guessed person.
+  "DELETE /api/v1/users/{login}/data": (deps, { params, by }) =>
+    withFormer(deps, params.login, (user) => {
+      const typed = params.login.normalize("NFC").toLowerCase();
+      if (user.login !== typed && user.id !== typed) return noSuchUser(params.login);
+      // An administrator cannot erase their own account.
+      if (by.kind === "operator" && by.name === user.login && user.login !== "")
+        return refuse("still-in-use", { kind: "user", name: user.login });
+      return deps.privacy.erase(user, by, deps.accounting);
+    }),
+
+  "GET /api/v1/me/data": (deps, { me, language }) => fileOf(deps, me, language),
+
+  "GET /api/v1/me/privacy": ({ accounting }) => ({ titles: accounting.ask({ name: "retention" }).titles }),
+};
+
+async function view({ accounting, privacy }: Deps): Promise<PrivacyView> {
+  return { ...accounting.ask({ name: "retention" }), clear: await privacy.clearRows() };
+}
+
+/** Its name holds no letters that a header cannot. */
+async function fileOf({ privacy, books }: Deps, user: User, language: Language): Promise<FileAnswer> {
+  await books.caughtUp();
+  const name = `${(user.login || user.id).replaceAll(/[^\w.-]/g, "_")}.html`;
+  return { name, type: "text/html; charset=utf-8", body: Buffer.from(await privacy.fileOf(user, language)) };
+}

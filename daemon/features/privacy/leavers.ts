@@ -1,0 +1,101 @@
+// Removes people without money from the state who left long ago, with what is known by their id alone.
+import type { BoxAccounting } from "../../accounting.ts";
+import type { Books } from "../../books/index.ts";
+import { type Allowance, outstanding } from "../../domain/allowance.ts";
+import { defined } from "../../domain/defined.ts";
+import { type BoxId, ownerOf, userAccount, type UserId } from "../../domain/ids.ts";
+import { isOpenOrder } from "../../domain/order.ts";
+import { isQuotaAccount } from "../../domain/quota.ts";
+import { isRefusal } from "../../domain/refusal.ts";
+import { daysAfter, daysAgo, daysOfLeavers, shortestStay } from "../../domain/retention.ts";
+import type { User } from "../../domain/user.ts";
+import { together } from "../directories/import/together.ts";
+import { userIdOf } from "../directories/sources/person-id.ts";
+import type { Clock } from "../../runtime/clock.ts";
+
+interface LeaverParts {
+  readonly accounting: Pick<BoxAccounting, "ask" | "propose" | "outbox" | "trim">;
+  readonly books: Pick<Books, "statement">;
+  readonly box: BoxId;
+  readonly clock: Pick<Clock, "now" | "sleep">;
+}
+
+/** People, or rows, looked at before others get their turn: some 10 ms. */
+const lookedAtAtOnce = 1_000;
+
+/** Answers how many were removed. */
+export async function removeLeavers(parts: LeaverParts): Promise<number> {
+  const { accounting, box, clock } = parts;
+  const breathe = (): Promise<void> => clock.sleep(0);
+  let removed = 0;
+  await together(await findLeavers(parts), async ({ id, sources = [] }) => {
+    const linked = sources.map((source) => userIdOf(source.name, source.id));
+    const outcome = await accounting.propose({
+      name: "remove-user",
+      by: { kind: "box", name: box },
+      user: id,
+      linked,
+    });
+    if (!isRefusal(outcome) && outcome.removed) removed += 1;
+  });
+  const isGone = (id: UserId): boolean => accounting.ask({ name: "user", id }) === undefined;
+  await accounting.trim("/q/token/", ({ user }) => isGone(user), breathe);
+  await accounting.trim("/q/linked/", isGone, breathe);
+  await accounting.trim("/q/delegation/", ({ from, to }) => isGone(from) || isGone(to), breathe);
+  const isSpent = (lent: Allowance): boolean =>
+    !isQuotaAccount(lent.account) && outstanding(lent) === 0 && isGone(ownerOf(lent.account));
+  await accounting.trim("/q/allowance/", isSpent, breathe);
+  return removed;
+}
+
+/** Closed people whose time is over, or is still to be written down. */
+async function findLeavers({ accounting, books, box, clock }: LeaverParts): Promise<readonly User[]> {
+  const now = clock.now();
+  const days = daysOfLeavers(accounting.ask({ name: "retention" }));
+  const heardAt = lastHeard(accounting, box);
+  const isDue = ({ closed, visit, closedAt = Number.POSITIVE_INFINITY }: User): boolean =>
+    closed &&
+    visit === undefined &&
+    (closedAt > now || (daysAfter(closedAt, days) <= now && closedAt < heardAt));
+  const found: User[] = [];
+  for (let after: UserId | undefined; ; ) {
+    const users = accounting.ask({ name: "users-after", limit: lookedAtAtOnce, ...defined({ after }) });
+    found.push(...users.filter(isDue));
+    after = users.at(-1)?.id;
+    if (users.length < lookedAtAtOnce || after === undefined) break;
+    await clock.sleep(0);
+  }
+  if (found.length === 0) return found;
+  const busy = await busyPeople(accounting, () => clock.sleep(0));
+  const isFree = ({ id }: User): boolean =>
+    !busy.has(id) && accounting.ask({ name: "jobs", user: id }).length === 0;
+  const hasNothing = ({ id }: User): boolean =>
+    (accounting.ask({ name: "user-credit", user: id })?.balance ?? 0) === 0;
+  const hasRested = ({ id }: User): boolean =>
+    (books.statement(userAccount(id), { limit: 1 })[0]?.at ?? 0) <= daysAgo(now, shortestStay);
+  return found.filter((user) => isFree(user) && hasNothing(user) && hasRested(user));
+}
+
+/** Time at which the box that is away for the longest was heard last: it may print for users who were closed since. */
+const lastHeard = (accounting: LeaverParts["accounting"], box: BoxId): number =>
+  Math.min(
+    ...accounting
+      .ask({ name: "boxes" })
+      .filter(({ id, removed }) => id !== box && !removed)
+      .map(({ saidAt = 0 }) => saidAt),
+  );
+
+/** People with an open order, payment or refund, or with a row that some ledger does not have yet. */
+async function busyPeople(
+  accounting: LeaverParts["accounting"],
+  breathe: () => Promise<void>,
+): Promise<ReadonlySet<UserId>> {
+  const busy = new Set<UserId>([
+    ...accounting.ask({ name: "orders" }).flatMap((order) => (isOpenOrder(order) ? [order.user] : [])),
+    ...accounting.ask({ name: "payments" }).map(({ user }) => user),
+    ...accounting.ask({ name: "refund-requests" }).flatMap(({ decision, user }) => (decision ? [] : [user])),
+  ]);
+  for await (const rows of accounting.outbox(lookedAtAtOnce, breathe))
+    for (const { row } of rows) if ("user" in row && row.user !== undefined) busy.add(row.user);
+  return busy;
+}

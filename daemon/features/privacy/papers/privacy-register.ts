@@ -1,0 +1,193 @@
+// The register entry that article 30 of the GDPR asks for, and a template for an impact assessment: written from the settings in force, so that
+// it names only what this box does.
+import { daysOfLeavers, type Retention } from "../../../domain/retention.ts";
+import { impactAssessment } from "./impact-assessment.ts";
+import { type Paper, type PaperSection, toComplete } from "./paper.ts";
+
+export interface RegisterFacts {
+  readonly organisation: string | undefined;
+  readonly contact: string | undefined;
+  readonly day: string;
+  readonly people: number;
+  readonly boxes: number;
+  /** Names with the host, where data comes from or goes to. */
+  readonly directories: readonly string[];
+  readonly signInServices: readonly string[];
+  readonly paymentProviders: readonly string[];
+  readonly mailServers: readonly string[];
+  readonly clouds: readonly string[];
+  /** Hosts that are told of each job or payment. */
+  readonly webhooks: readonly string[];
+  /** Programs with a key of the API. */
+  readonly programs: readonly string[];
+  readonly mailsReports: boolean;
+  /** Absent: no scanner is set up. */
+  readonly scans?: { readonly days: number; readonly folder?: string; readonly faxes?: true };
+  readonly mailToPrint: boolean;
+  readonly visits: boolean;
+  readonly holdHours: number;
+  readonly keepPrintedHours: number;
+  readonly retention: Retention;
+  readonly safePages: boolean;
+  readonly safePrinting: boolean;
+  /** Ways to print that are never encrypted, by name. */
+  readonly openWays: readonly string[];
+  readonly secondFactor: boolean;
+  /** Documents of each queue wait for their owner at the printer. */
+  readonly alwaysHeld: boolean;
+}
+
+const counted = (n: number, unit: string): string => `${n} ${unit}${n > 1 ? "s" : ""}`;
+/** Whole years are told as such. */
+function days(n: number): string {
+  const years = Math.round(n / 365.25);
+  return years > 0 && Math.abs(n - years * 365.25) < 1 ? counted(years, "an") : counted(n, "jour");
+}
+const hours = (n: number): string => counted(n, "heure");
+const when = (is: boolean, ...lines: readonly string[]): readonly string[] => (is ? lines : []);
+
+export function privacyRegister(facts: RegisterFacts): Paper {
+  const sections: readonly PaperSection[] = [
+    {
+      title: "Responsable du traitement",
+      table: [
+        ["Rubrique", "Contenu"],
+        ["Organisme", facts.organisation ?? toComplete],
+        ["Contact du service d'impression", facts.contact ?? toComplete],
+        ["Délégué à la protection des données", toComplete],
+        ["Base légale", toComplete],
+        ["Fiche établie le", facts.day],
+      ],
+    },
+    ...contentOf(facts),
+    retentionOf(facts),
+    { title: "Mesures de sécurité", list: measuresOf(facts) },
+    { title: "Points à corriger ou à justifier", list: weaknessesOf(facts) },
+    ...impactAssessment(facts),
+  ];
+  return { title: "Registre des activités de traitement : impression", sections };
+}
+
+function contentOf({ people, visits, scans, ...others }: RegisterFacts): readonly PaperSection[] {
+  return [
+    {
+      title: "Objectifs",
+      list: [
+        "Recevoir des documents, les garder jusqu'au retrait par leur auteur et les imprimer.",
+        "Compter les pages et les débiter du crédit de la personne.",
+        "Établir des statistiques d'impression.",
+        ...when(scans !== undefined, "Remettre les numérisations à leur auteur."),
+      ],
+    },
+    {
+      title: "Personnes concernées",
+      list: [
+        `Utilisateurs du service d'impression : ${people} compte${people > 1 ? "s" : ""} à ce jour.`,
+        ...when(visits, "Visiteurs sans compte."),
+      ],
+    },
+    {
+      title: "Données traitées",
+      list: [
+        "Identité : identifiant, nom et, s'ils sont connus, adresse e-mail, service et groupes.",
+        "Moyens de connexion : empreintes des cartes, des codes et des mots de passe.",
+        "Documents en attente, avec leur titre et l'adresse réseau de l'appareil qui les a envoyés.",
+        "Historique : date, imprimante, nombre de pages, prix.",
+        "Crédit : versements, débits et remboursements. Aucun numéro de carte bancaire n'est enregistré.",
+      ],
+      text: ["Le service ne demande aucune donnée sensible. Un document imprimé peut en contenir."],
+    },
+    originsOf({ people, visits, ...others, ...(scans ? { scans } : {}) }),
+    {
+      title: "Transferts hors de l'Union européenne",
+      text: [
+        "Les documents et l'historique restent sur les boîtiers de l'organisme.",
+        "Les services de notification de Google, Apple, Mozilla et Microsoft peuvent être situés hors de l'Union européenne.",
+        `Pays des autres services cités ci-dessus : ${toComplete}`,
+      ],
+    },
+  ];
+}
+
+function originsOf(facts: RegisterFacts): PaperSection {
+  const {
+    directories,
+    signInServices,
+    paymentProviders,
+    mailServers,
+    clouds,
+    mailToPrint,
+    webhooks,
+    programs,
+    mailsReports,
+    scans,
+  } = facts;
+  return {
+    title: "Origine et destinataires",
+    text: ["Accès interne : les personnes ayant un rôle dans la console, dans les limites de ce rôle."],
+    list: [
+      ...directories.map((name) => `Comptes lus dans : ${name}.`),
+      ...signInServices.map((name) => `Connexion par : ${name}.`),
+      ...paymentProviders.map(
+        (name) => `Paiement en ligne par : ${name} (montant et référence du paiement).`,
+      ),
+      ...mailServers.map((name) => `E-mails envoyés par : ${name}.`),
+      ...when(mailsReports, "Rapports d'impression envoyés par e-mail."),
+      ...clouds.map((name) => `Fichiers lus, à la demande de la personne, dans : ${name}.`),
+      ...(scans?.folder === undefined ? [] : [`Numérisations déposées sur : ${scans.folder}.`]),
+      ...when(
+        scans?.faxes === true,
+        "Fax par Internet envoyés par e-mail au destinataire que choisit la personne.",
+      ),
+      ...webhooks.map((host) => `Identifiants, pages et montants envoyés à : ${host}.`),
+      ...programs.map((name) => `Programme ayant une clé d'accès : ${name}.`),
+      ...when(mailToPrint, "Documents reçus par e-mail."),
+      "Notifications, si la personne les active : service de l'éditeur de son navigateur, avec un contenu chiffré.",
+    ],
+  };
+}
+
+const retentionOf = ({ holdHours, keepPrintedHours, retention, scans }: RegisterFacts): PaperSection => ({
+  title: "Durées de conservation",
+  text: ["Le boîtier supprime lui-même ce qui dépasse ces durées."],
+  table: [
+    ["Données", "Durée"],
+    ["Documents non retirés", hours(holdHours)],
+    ["Documents imprimés", keepPrintedHours === 0 ? "supprimés dans la minute" : hours(keepPrintedHours)],
+    ...(scans ? [["Numérisations", days(scans.days)]] : []),
+    ["Titres des documents imprimés", days(retention.titles)],
+    ["Noms dans l'historique des impressions", days(retention.history)],
+    ["Noms dans le journal", days(retention.log)],
+    ["Noms dans les paiements et débits", days(retention.money)],
+    ["Comptes fermés, une fois le crédit soldé", days(daysOfLeavers(retention))],
+    ["Sauvegardes", days(retention.backups)],
+  ],
+});
+
+const measuresOf = ({ boxes, safePages, safePrinting, secondFactor }: RegisterFacts): readonly string[] => [
+  "Les documents en attente et les titres des documents sont chiffrés sur le disque.",
+  "Les mots de passe, codes et numéros de carte ne sont pas conservés en clair.",
+  "Les droits dépendent du rôle, et les actes des administrateurs sont enregistrés.",
+  "Chacun peut télécharger ses données depuis sa page ; l'effacement se demande à l'administrateur.",
+  ...when(safePages, "Les pages sont proposées en TLS."),
+  ...when(safePrinting, "L'impression est proposée en TLS."),
+  ...when(secondFactor, "Les personnes ayant un rôle se connectent en deux étapes."),
+  ...when(boxes > 1, `Les comptes sont tenus sur ${boxes} boîtiers.`),
+];
+
+function weaknessesOf({
+  safePages,
+  safePrinting,
+  secondFactor,
+  openWays,
+  boxes,
+}: RegisterFacts): readonly string[] {
+  const found = [
+    ...when(!safePages, "Les pages ne sont pas chiffrées : un mot de passe peut être intercepté."),
+    ...when(!safePrinting, "L'impression n'est pas chiffrée : un document peut être intercepté."),
+    ...openWays.map((way) => `${way} : ces données circulent en clair.`),
+    ...when(!secondFactor, "Les administrateurs se connectent avec un seul mot de passe."),
+    ...when(boxes === 1, "Un seul boîtier tient les comptes : gardez une sauvegarde ailleurs."),
+  ];
+  return found.length === 0 ? ["Aucun point relevé dans les réglages."] : found;
+}

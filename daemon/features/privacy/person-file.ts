@@ -1,0 +1,272 @@
+// One person's data as one page that people can read; programs find the same in it as JSON.
+import type { Scan } from "../scans/scan-store.ts";
+import type { QueueToken } from "../../state/keys.ts";
+import type { Job } from "../../domain/job.ts";
+import { userAccount } from "../../domain/ids.ts";
+import { endOfJob, isMoneyRow, type JobRow, type Row } from "../../domain/ledger.ts";
+import type { CloudAccess } from "../../domain/cloud.ts";
+import type { Message } from "../../domain/message.ts";
+import type { Payment, RefundRequest } from "../../domain/payment.ts";
+import { money } from "../../domain/money.ts";
+import type { BrowserSession, CardOf, User } from "../../domain/user.ts";
+import { formatDate, formatMoney } from "../../words/format.ts";
+import { type Language, say } from "../../words/index.ts";
+import { messageSentence } from "../../words/messages.ts";
+
+export interface PersonData {
+  readonly user: User;
+  readonly cards: readonly CardOf[];
+  readonly devices: readonly QueueToken[];
+  readonly browsers: readonly BrowserSession[];
+  /** Permissions to read files in clouds. */
+  readonly clouds: readonly CloudAccess[];
+  readonly messages: readonly Message[];
+  readonly waiting: readonly Job[];
+  readonly refunds: readonly RefundRequest[];
+  readonly payments: readonly Payment[];
+  /** Scans of the person that a box still holds. */
+  readonly scans: readonly Scan[];
+  /** Rows of the ledger, oldest first. */
+  readonly rows: readonly Row[];
+}
+
+export interface FileSettings {
+  readonly language: Language;
+  readonly currency: string;
+  readonly zone: string;
+  /** ms since 1970. */
+  readonly now: number;
+}
+
+type Cells = readonly (string | number | undefined)[];
+
+/** Fields that are left out: hashes of secrets serve only the box. */
+const secretFields: ReadonlySet<string> = new Set([
+  "password",
+  "pin",
+  "code",
+  "cards",
+  "hash",
+  "secret",
+  "salt",
+  "salts",
+  "deleted",
+]);
+
+/** The same for programs, without secrets, and safe inside a page. */
+const jsonOf = (data: PersonData): string =>
+  JSON.stringify(data, (name, value: unknown) =>
+    secretFields.has(name) && name !== "" ? undefined : value,
+  ).replaceAll("<", "\\u003c");
+
+export function personFile(data: PersonData, settings: FileSettings): string {
+  const { language, now } = settings;
+  const { user, cards, clouds, devices, browsers, messages, waiting, refunds, payments } = data;
+  const date = (at: number | undefined): string =>
+    at === undefined ? "" : formatDate(language, at, settings.zone);
+  const title = say(language, "privacy.file", { name: user.name || user.login });
+  const head = (...names: readonly ("date" | "title" | "what")[]): string[] =>
+    names.map((name) => say(language, `privacy.file.${name}`));
+  const sections = [
+    table(settings, say(language, "privacy.file.profile"), [], profileOf(user)),
+    table(
+      settings,
+      say(language, "privacy.file.cards"),
+      head("date", "what"),
+      cards.map(({ addedAt, ends = "?" }) => [date(addedAt), say(language, "privacy.file.ends", { ends })]),
+    ),
+    table(
+      settings,
+      say(language, "privacy.file.devices"),
+      head("date", "what"),
+      devices.map(({ createdAt, device, queue }) => [date(createdAt), device ?? queue]),
+    ),
+    table(
+      settings,
+      say(language, "privacy.file.browsers"),
+      head("date", "what"),
+      browsers.map(({ createdAt, address, agent }) => [date(createdAt), `${address} ${agent}`]),
+    ),
+    cloudTable(clouds, settings, date),
+    table(
+      settings,
+      say(language, "privacy.file.messages"),
+      head("date", "what"),
+      messages.map((message) => [
+        date(message.at),
+        messageSentence(language, message, settings.currency, message.title ?? ""),
+      ]),
+    ),
+    table(
+      settings,
+      say(language, "privacy.file.waiting"),
+      head("date", "title"),
+      waiting.map((job) => [date(job.createdAt), job.title]),
+    ),
+    scanTable(data, settings, date),
+    table(
+      settings,
+      say(language, "admin.page.refunds"),
+      head("date", "what"),
+      refunds.map(({ at, reason, decision }) => [
+        date(at),
+        [reason, decision?.reason].filter(Boolean).join(" · "),
+      ]),
+    ),
+    table(
+      settings,
+      say(language, "admin.page.payments"),
+      head("date", "what"),
+      payments.map(({ at, amount, state }) => [
+        date(at),
+        `${formatMoney(language, amount, settings.currency)} · ${say(language, `pay.state.${state}`)}`,
+      ]),
+    ),
+    ...ledgerTables(data, settings, date),
+  ];
+  return `<!doctype html><html lang="${language}"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${safe(title)}</title>
+<style>${style}</style><h1>${safe(title)}</h1><p>${safe(say(language, "privacy.file.made", { at: date(now) }))}</p>
+${sections.join("\n")}
+<script type="application/json" id="data">${jsonOf(data)}</script></html>
+`;
+}
+
+const scanTable = ({ scans }: PersonData, settings: FileSettings, date: (at: number) => string): string => {
+  const heads = (["date", "title", "printer", "pages"] as const).map((name) =>
+    say(settings.language, `privacy.file.${name}`),
+  );
+  const rows = scans.map(({ at, name, arrived, scanner, pages }) => [
+    date(at),
+    arrived?.name ?? name,
+    scanner,
+    pages,
+  ]);
+  return table(settings, say(settings.language, "privacy.file.scans"), heads, rows);
+};
+
+const cloudTable = (
+  clouds: PersonData["clouds"],
+  settings: FileSettings,
+  date: (at: number) => string,
+): string => {
+  const heads = (["date", "what"] as const).map((name) => say(settings.language, `privacy.file.${name}`));
+  const rows = clouds.map(({ since, address, login }) => [date(since), `${address} ${login}`]);
+  return table(settings, say(settings.language, "privacy.file.clouds"), heads, rows);
+};
+
+/** Fields of the profile as they are named in the store, with their plain values. */
+const profileOf = (user: User): Cells[] =>
+  Object.entries(user).flatMap(([name, value]) => {
+    if (secretFields.has(name) || value === undefined || (typeof value === "object" && !Array.isArray(value)))
+      return [];
+    const text = Array.isArray(value)
+      ? value
+          .map((each: unknown) =>
+            typeof each === "object" && each !== null ? String((each as { name?: string }).name ?? "") : each,
+          )
+          .join(", ")
+      : String(value);
+    return text === "" ? [] : [[name, text]];
+  });
+
+function ledgerTables(
+  { user, rows }: PersonData,
+  settings: FileSettings,
+  date: (at: number) => string,
+): string[] {
+  const { language, currency } = settings;
+  const heads = (...names: readonly (keyof typeof headKeys)[]): string[] =>
+    names.map((name) => say(language, headKeys[name]));
+  const amountOf = (amount: number): string => formatMoney(language, money(amount), currency);
+  const stateOf = (row: JobRow): string =>
+    say(
+      language,
+      row.service && row.service !== "print"
+        ? `copier.made.${row.service}`
+        : `timeline.state.${endOfJob(row)}`,
+    );
+  const jobs = rows.flatMap((row): Cells[] =>
+    row.kind === "job"
+      ? [[date(row.at), stateOf(row), row.title, row.printer, row.impressions, amountOf(row.charged)]]
+      : row.kind === "attempt"
+        ? [[date(row.at), say(language, "timeline.state.refused"), "", row.printer, 0, ""]]
+        : [],
+  );
+  const moved = rows
+    .filter(isMoneyRow)
+    .flatMap((row): Cells[] =>
+      row.legs
+        .filter(({ account }) => account === userAccount(user.id))
+        .map(({ amount, balance = 0 }) => [
+          date(row.at),
+          row.kind === "charge"
+            ? say(language, "privacy.file.charge")
+            : say(language, `timeline.state.${row.kind}`),
+          row.title ?? row.reason,
+          row.by.name,
+          amountOf(amount),
+          amountOf(balance),
+        ]),
+    );
+  const acts = rows.flatMap((row): Cells[] =>
+    row.kind === "audit"
+      ? [[date(row.at), [row.act, row.detail].filter(Boolean).join(": "), row.reason, row.by.name]]
+      : [],
+  );
+  return [
+    table(
+      settings,
+      say(language, "privacy.file.jobs"),
+      heads("date", "state", "title", "printer", "pages", "amount"),
+      jobs,
+    ),
+    table(
+      settings,
+      say(language, "privacy.file.money"),
+      heads("date", "what", "reason", "by", "amount", "balance"),
+      moved,
+    ),
+    table(settings, say(language, "privacy.file.acts"), heads("date", "what", "reason", "by"), acts),
+  ];
+}
+
+const headKeys = {
+  date: "privacy.file.date",
+  state: "privacy.file.state",
+  title: "privacy.file.title",
+  printer: "privacy.file.printer",
+  pages: "privacy.file.pages",
+  amount: "privacy.file.amount",
+  balance: "privacy.file.balance",
+  reason: "privacy.file.reason",
+  what: "privacy.file.what",
+  by: "privacy.file.by",
+} as const;
+
+function table(
+  { language }: FileSettings,
+  title: string,
+  heads: readonly string[],
+  rows: readonly Cells[],
+): string {
+  const cells = (row: Cells, tag: "td" | "th"): string =>
+    row.map((cell = "") => `<${tag}>${safe(String(cell))}</${tag}>`).join("");
+  const body = rows.map((row) => `<tr>${cells(row, "td")}</tr>`).join("\n");
+  const head = heads.length === 0 ? "" : `<thead><tr>${cells(heads, "th")}</tr></thead>`;
+  const content =
+    rows.length === 0
+      ? `<p>${safe(say(language, "privacy.file.none"))}</p>`
+      : `<table>${head}<tbody>${body}</tbody></table>`;
+  return `<h2>${safe(title)}</h2>\n${content}`;
+}
+
+const safe = (text: string): string =>
+  text
+    .replaceAll("&", "&amp;")
+    .replaceAll("<", "&lt;")
+    .replaceAll(">", "&gt;")
+    .replaceAll('"', "&quot;")
+    .replaceAll("'", "&#39;");
+
+const style = `body{font:15px/1.5 system-ui,sans-serif;max-width:1000px;margin:32px auto;padding:0 16px;color:#1d2630}h2{font-size:18px;margin-top:32px}
+table{border-collapse:collapse;width:100%}td,th{text-align:left;padding:4px 12px 4px 0;border-bottom:1px solid #e4ded4;overflow-wrap:anywhere;vertical-align:top}`;

@@ -1,0 +1,22 @@
+// Papers that an organisation must be able to show, written from the settings in force.
+import { z } from "zod";
+import { defineRoutes } from "../../../http/route.ts";
+
+export const paperRoutes = defineRoutes({
+  "GET /api/v1/papers/{paper}": {
+    summary: {
+      en: "The accessibility statement, or the entry of the register of processing with the impact template: a French page to fill in and print, or a PDF",
+      fr: "La déclaration d'accessibilité, ou la fiche du registre des traitements avec le modèle d'analyse d'impact : une page à remplir et à imprimer, ou un PDF",
+    },
+    subject: "settings",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ paper: z.enum(["accessibility", "privacy-register"]) }),
+    query: z.object({ as: z.enum(["html", "pdf"]).default("html") }),
+    answer: z.unknown(),
+    file: true,
+  },
+});

@@ -1,0 +1,132 @@
+// Personal data: how long it is kept, one person's own, and their erasure.
+import { z } from "zod";
+import { note, defineRoutes } from "../../../http/route.ts";
+import { time, typedLogin } from "../../../http/schemas/shapes.ts";
+
+const params = z.object({ login: typedLogin });
+const days = z.int().min(1).max(36_525);
+
+const kinds = {
+  titles: days.meta(note("Titles of printed documents", "titres des documents imprimés")),
+  history: days.meta(note("Names in the history of jobs", "noms dans l'historique des impressions")),
+  log: days.meta(
+    note(
+      "Names in the log and in the record of acts",
+      "noms dans le journal et dans le relevé des modifications",
+    ),
+  ),
+  money: days.meta(note("Names in payments and charges", "noms dans les paiements et les débits")),
+  backups: days.meta(
+    note(
+      "Backups, and data that a restore replaced",
+      "sauvegardes, et données remplacées par une restauration",
+    ),
+  ),
+};
+
+export const privacyView = z
+  .object({
+    ...kinds,
+    clear: z
+      .object({ rows: z.int(), last: time.exactOptional() })
+      .meta(
+        note(
+          "Lines of the ledger from which no name can be deleted",
+          "écritures des comptes dont aucun nom ne peut être supprimé",
+        ),
+      ),
+  })
+  .meta({ id: "Privacy" });
+export type PrivacyView = z.output<typeof privacyView>;
+
+export const privacyRoutes = defineRoutes({
+  "GET /api/v1/privacy": {
+    summary: {
+      en: "How many days each kind of personal data is kept",
+      fr: "Pendant combien de jours chaque type de données personnelles est conservé",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: privacyView,
+  },
+  "PATCH /api/v1/privacy": {
+    summary: {
+      en: "Change how long personal data is kept. What is older is deleted within six hours, on every box",
+      fr: "Changer la durée de conservation des données personnelles. Ce qui est plus ancien est supprimé sous six heures, sur chaque boîtier",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({
+      titles: days.exactOptional(),
+      history: days.exactOptional(),
+      log: days.exactOptional(),
+      money: days.exactOptional(),
+      backups: days.exactOptional(),
+    }),
+    answer: privacyView,
+  },
+  "GET /api/v1/users/{login}/data": {
+    summary: {
+      en: "Everything that is known about a person, as one HTML page with the same data as JSON in it",
+      fr: "Tout ce qui est connu d'une personne, en une page HTML qui contient aussi les données en JSON",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: z.unknown(),
+    file: true,
+  },
+  "DELETE /api/v1/users/{login}/data": {
+    summary: {
+      en: "Erase a person for good; pages and amounts stay without a name. `backupsEnd`: until then a backup may still hold them",
+      fr: "Effacer définitivement une personne ; pages et montants restent sans nom. `backupsEnd` : jusque-là, une sauvegarde peut encore la contenir",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: z.object({ backupsEnd: time }),
+  },
+  "GET /api/v1/me/data": {
+    summary: {
+      en: "Everything that is known about me, as one HTML page with the same data as JSON in it",
+      fr: "Tout ce qui est connu de moi, en une page HTML qui contient aussi les données en JSON",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.unknown(),
+    file: true,
+  },
+  "GET /api/v1/me/privacy": {
+    summary: {
+      en: "For how many days titles of my documents are kept",
+      fr: "Pendant combien de jours les titres de mes documents sont conservés",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ titles: z.int() }),
+  },
+});

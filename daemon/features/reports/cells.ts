@@ -1,0 +1,38 @@
+// Figures of a report as people read them.
+import { money } from "../../domain/money.ts";
+import { formatCount, formatDecimal, formatMoney, formatWhen } from "../../words/format.ts";
+import { type Language, locales } from "../../words/say.ts";
+import type { ColumnKind } from "./definitions.ts";
+import type { ReportTable, ReportTableRow } from "./table.ts";
+
+/** Writes one figure by the kind of its column, in the reader's language; null is an empty cell. */
+export function cellText(
+  language: Language,
+  value: number | null,
+  kind: ColumnKind | undefined,
+  currency: string,
+): string {
+  if (value === null) return "";
+  if (kind === "money") return formatMoney(language, money(Math.round(value)), currency);
+  if (kind === "percent")
+    return value.toLocaleString(locales[language], {
+      style: "percent",
+      minimumFractionDigits: 2,
+      maximumFractionDigits: 2,
+    });
+  if (kind === "date")
+    return new Intl.DateTimeFormat(locales[language], { dateStyle: "medium", timeZone: "UTC" }).format(value);
+  if (kind === "time") return formatWhen(language, value, "UTC");
+  return kind === "decimal" ? formatDecimal(language, value, 2) : formatCount(language, value);
+}
+
+/** Name and figures of a line. */
+export const cellsOf = (
+  language: Language,
+  { columns, currency }: ReportTable,
+  { name, values }: ReportTableRow,
+): string[] => [name, ...values.map((value, i) => cellText(language, value, columns[i + 1]?.kind, currency))];
+
+/** Height of a line's bar. */
+export const barOf = ({ bars }: ReportTable, { values }: ReportTableRow): number =>
+  bars.reduce((sum, at) => sum + (values[at] ?? 0), 0);

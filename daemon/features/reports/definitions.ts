@@ -1,0 +1,232 @@
+// Reports about jobs: each is one declaration of what its lines are, which columns it has, and what its bars show.
+import { carbonOfSheet, energyOfSheet, type PaperFactors } from "../../domain/paper-footprint.ts";
+import {
+  type JobReportName,
+  pagesOf,
+  type ReportKey,
+  type ReportLine,
+  type ReportSums,
+  savedBy,
+} from "../../domain/report.ts";
+import type { SavedBy } from "../../domain/saving.ts";
+import type { Key } from "../../words/index.ts";
+
+export type ColumnKind = "text" | "count" | "decimal" | "percent" | "money" | "date" | "time";
+
+/** Sums that a line is compared with. */
+export interface LineContext {
+  /** Sums of the whole report. */
+  readonly all: ReportSums;
+  /** Sums of the same line in the period before. */
+  readonly before: ReportSums;
+  readonly paper: PaperFactors;
+}
+
+export interface ReportColumn {
+  readonly head: Extract<Key, `report.column.${string}`>;
+  readonly kind: Exclude<ColumnKind, "text">;
+  /** Cause by which the jobs behind its figures saved something. Absent: the figure is about all jobs of the line. */
+  readonly saved?: SavedBy;
+  /** undefined: there is none, and its cell stays empty. */
+  readonly value: (line: Omit<ReportLine, "key">, context: LineContext) => number | undefined;
+}
+
+export interface ReportDefinition {
+  /** Fact by which jobs are put together in lines. */
+  readonly by: ReportKey;
+  /** The reader may choose another fact. */
+  readonly byAny?: true;
+  readonly columns: readonly ReportColumn[];
+  /** Columns that its bars stack. */
+  readonly bars: readonly ReportColumn[];
+  /** Last days that it covers where no period is given; absent: this month. */
+  readonly days?: number;
+  /** Reads the period before, too. */
+  readonly compares?: true;
+  /** Lines; the others are summed up in one. */
+  readonly most?: number;
+  /** Shows printers with fewer pages than this, also those without any. */
+  readonly fewerThan?: number;
+  /** Sentences below the table. */
+  readonly notes?: readonly Extract<Key, `report.note.${string}`>[];
+}
+
+const pages = pagesOf;
+const share = (part: number, whole: number): number => (whole === 0 ? 0 : part / whole);
+
+const mono: ReportColumn = { head: "report.column.mono", kind: "count", value: (line) => line.mono };
+const color: ReportColumn = { head: "report.column.color", kind: "count", value: (line) => line.color };
+const total: ReportColumn = { head: "report.column.total", kind: "count", value: pages };
+const colorShare: ReportColumn = {
+  head: "report.column.color-share",
+  kind: "percent",
+  value: (line) => share(line.color, pages(line)),
+};
+const twoSidedShare: ReportColumn = {
+  head: "report.column.two-sided-share",
+  kind: "percent",
+  value: (line) => share(line.twoSided, pages(line)),
+};
+const a4Share: ReportColumn = {
+  head: "report.column.a4-share",
+  kind: "percent",
+  value: (line) => share(line.a4, pages(line)),
+};
+const scans: ReportColumn = { head: "report.column.scans", kind: "count", value: (line) => line.scans };
+const copyShare: ReportColumn = {
+  head: "report.column.copy-share",
+  kind: "percent",
+  value: (line) => share(line.copies, pages(line)),
+};
+const scanShare: ReportColumn = {
+  head: "report.column.scan-share",
+  kind: "percent",
+  value: (line) => share(line.scans, pages(line) + line.scans),
+};
+const ofTotal: ReportColumn = {
+  head: "report.column.of-total",
+  kind: "percent",
+  value: (line, { all }) => share(pages(line), pages(all)),
+};
+const charged: ReportColumn = { head: "report.column.charged", kind: "money", value: (line) => line.charged };
+const jobs: ReportColumn = { head: "report.column.jobs", kind: "count", value: (line) => line.jobs };
+const sheets: ReportColumn = { head: "report.column.sheets", kind: "count", value: (line) => line.sheets };
+
+const pagesBefore: ReportColumn = {
+  head: "report.column.total-before",
+  kind: "count",
+  value: (_, { before }) => pages(before),
+};
+const change: ReportColumn = {
+  head: "report.column.change",
+  kind: "count",
+  value: (line, { before }) => pages(line) - pages(before),
+};
+const changeShare: ReportColumn = {
+  head: "report.column.change-share",
+  kind: "percent",
+  value: (line, { before }) => (pages(before) === 0 ? undefined : pages(line) / pages(before) - 1),
+};
+const chargedBefore: ReportColumn = {
+  head: "report.column.charged-before",
+  kind: "money",
+  value: (_, { before }) => before.charged,
+};
+
+const lastPrint: ReportColumn = {
+  head: "report.column.last-print",
+  kind: "date",
+  value: (line) => line.last,
+};
+
+const unprinted: ReportColumn = {
+  head: "report.column.unprinted",
+  kind: "count",
+  saved: "not-released",
+  value: (line) => line.unprinted,
+};
+const notReleased: ReportColumn = {
+  head: "report.column.not-released",
+  kind: "money",
+  saved: "not-released",
+  value: (line) => line.savedNotReleased,
+};
+const black: ReportColumn = {
+  head: "report.column.black",
+  kind: "money",
+  saved: "black",
+  value: (line) => line.savedBlack,
+};
+const twoSided: ReportColumn = {
+  head: "report.column.two-sided",
+  kind: "money",
+  saved: "two-sided",
+  value: (line) => line.savedTwoSided,
+};
+const cheaper: ReportColumn = {
+  head: "report.column.cheaper",
+  kind: "money",
+  saved: "cheaper",
+  value: (line) => line.savedCheaper,
+};
+const declined: ReportColumn = {
+  head: "report.column.declined",
+  kind: "count",
+  saved: "declined",
+  value: (line) => line.declined,
+};
+const saved: ReportColumn = { head: "report.column.saved", kind: "money", saved: "any", value: savedBy };
+const savedSheets: ReportColumn = {
+  head: "report.column.saved-sheets",
+  kind: "count",
+  saved: "any",
+  value: (line) => line.savedSheets,
+};
+const sheetsSpared: ReportColumn = {
+  head: "report.column.sheets-spared",
+  kind: "count",
+  value: (line) => line.twoSided / 2,
+};
+
+const trees: ReportColumn = {
+  head: "report.column.trees",
+  kind: "decimal",
+  value: (line, { paper }) => line.sheets / paper.sheetsPerTree,
+};
+const energy: ReportColumn = {
+  head: "report.column.energy",
+  kind: "decimal",
+  value: (line) => (line.sheets * energyOfSheet.wattHours) / 1000,
+};
+const carbon: ReportColumn = {
+  head: "report.column.carbon",
+  kind: "decimal",
+  value: (line) => (line.sheets * carbonOfSheet.grams) / 1000,
+};
+
+const volume = {
+  columns: [jobs, mono, color, total, sheets, colorShare, twoSidedShare, ofTotal, charged],
+  bars: [mono, color],
+} as const;
+
+export const reports: Readonly<Record<JobReportName, ReportDefinition>> = {
+  departments: {
+    by: "department",
+    columns: [mono, color, total, scans, colorShare, twoSidedShare, a4Share, copyShare, scanShare, ofTotal],
+    bars: [mono, color],
+  },
+  users: { by: "user", ...volume },
+  printers: { by: "printer", ...volume },
+  activities: { by: "activity", ...volume },
+  groups: { by: "group", ...volume },
+  formats: { by: "format", ...volume },
+  sources: { by: "source", ...volume },
+  comparison: {
+    by: "department",
+    byAny: true,
+    compares: true,
+    columns: [total, pagesBefore, change, changeShare, charged, chargedBefore],
+    bars: [total],
+  },
+  "largest-users": { by: "user", ...volume, most: 20 },
+  "rarely-used": {
+    by: "printer",
+    columns: [total, jobs, charged, lastPrint],
+    bars: [],
+    days: 90,
+    fewerThan: 100,
+  },
+  savings: {
+    by: "department",
+    byAny: true,
+    columns: [unprinted, notReleased, black, twoSided, cheaper, declined, saved, savedSheets],
+    bars: [saved],
+  },
+  environment: {
+    by: "department",
+    byAny: true,
+    columns: [total, sheets, sheetsSpared, trees, energy, carbon],
+    bars: [sheets],
+    notes: ["report.note.environment"],
+  },
+};

@@ -1,0 +1,161 @@
+// Reports about printers and boxes: how often each was stopped and for how long, and the alerts behind it.
+import { type Alert, type AlertCause, alertCauses, type DeviceAlerts, noAlerts } from "../../domain/alert.ts";
+import { defined } from "../../domain/defined.ts";
+import { type Language, say } from "../../words/index.ts";
+import { standstillSentence } from "../../words/standstill.ts";
+import { supplyName } from "../../words/supplies.ts";
+import type { ReportColumn } from "./definitions.ts";
+import type { ReportTable, ReportTableRow, TableParts } from "./table.ts";
+
+const hourMs = 60 * 60_000;
+
+type DeviceSums = Omit<DeviceAlerts, "device">;
+
+interface DeviceColumn extends Pick<ReportColumn, "head" | "kind"> {
+  /** Cause of the alerts behind its figures. Absent: any. */
+  readonly cause?: AlertCause;
+  /** `ms`: time that was looked at, of all devices of the line. */
+  readonly value: (line: DeviceSums, ms: number) => number | undefined;
+}
+
+const numberOf = (cause: AlertCause): DeviceColumn => ({
+  head: `report.column.alert-${cause}`,
+  kind: "count",
+  cause,
+  value: ({ counts }) => counts[cause],
+});
+const hoursOut: DeviceColumn = {
+  head: "report.column.hours-out",
+  kind: "decimal",
+  value: ({ outMs }) => outMs / hourMs,
+};
+const uptime: DeviceColumn = {
+  head: "report.column.uptime",
+  kind: "percent",
+  value: ({ outMs }, ms) => (ms <= 0 ? undefined : Math.max(0, 1 - outMs / ms)),
+};
+
+const exposure: DeviceColumn = {
+  head: "report.column.exposure",
+  kind: "money",
+  value: ({ charged }) => charged,
+};
+
+/** Columns of the report, and those that its bars stack. */
+export const operations: {
+  readonly columns: readonly DeviceColumn[];
+  readonly bars: readonly DeviceColumn[];
+} = {
+  columns: [...alertCauses.map(numberOf), hoursOut, uptime, exposure],
+  bars: [hoursOut],
+};
+
+export interface DeviceLine extends DeviceAlerts {
+  /** Key by which its alerts are found. */
+  readonly key: string;
+  readonly title: string;
+}
+
+interface DeviceTableParts extends TableParts {
+  readonly lines: readonly DeviceLine[];
+  /** Time that was looked at, ms. */
+  readonly ms: number;
+  readonly upTo: number;
+}
+
+/** Longest out of order first. */
+export function operationsTable({
+  name,
+  language,
+  currency,
+  period,
+  missing = [],
+  lines,
+  ms,
+  upTo,
+}: DeviceTableParts): ReportTable {
+  const { columns, bars } = operations;
+  const valuesOf = (line: DeviceSums, of: number): ReportTableRow["values"] =>
+    columns.map(({ value }) => value(line, of) ?? null);
+  const alertsOf = ({ counts }: DeviceSums): number =>
+    Object.values(counts).reduce((sum, count) => sum + count, 0);
+  const sorted = lines.toSorted(
+    (a, b) => b.outMs - a.outMs || alertsOf(b) - alertsOf(a) || (a.title < b.title ? -1 : 1),
+  );
+  return {
+    title: say(language, `report.${name}`),
+    ...period,
+    currency,
+    upTo,
+    by: "device",
+    notes: missing,
+    columns: [
+      { head: say(language, "report.column.device"), kind: "text" },
+      ...columns.map(({ head, kind, cause }) => ({ head: say(language, head), kind, ...defined({ cause }) })),
+    ],
+    rows: sorted.map((line) => ({ key: line.key, name: line.title, values: valuesOf(line, ms) })),
+    total: {
+      key: "",
+      name: say(language, "report.total"),
+      values: valuesOf(lines.reduce(sum, noAlerts), ms * lines.length),
+    },
+    bars: bars.map((column) => columns.indexOf(column)),
+  };
+}
+
+const sum = (one: DeviceSums, other: DeviceSums): DeviceSums => ({
+  counts: Object.fromEntries(
+    alertCauses.map((cause) => [cause, one.counts[cause] + other.counts[cause]]),
+  ) as DeviceSums["counts"],
+  outMs: one.outMs + other.outMs,
+  charged: (one.charged ?? 0) + (other.charged ?? 0),
+});
+
+interface AlertsTableParts extends TableParts {
+  /** Newest first. */
+  readonly alerts: readonly Alert[];
+  readonly titleOf: (device: Alert["device"]) => string;
+  /** A moment by the clock of the site, as the table has it. */
+  readonly timeOf: (at: number) => number;
+  readonly now: number;
+  readonly upTo: number;
+}
+
+/** Table of alerts, each with its beginning, its end and its hours. One that is still open counts until now. */
+export function alertsTable(parts: AlertsTableParts): ReportTable {
+  const { name, language, currency, period, missing = [], alerts, titleOf, timeOf, now, upTo } = parts;
+  const hours = alerts.map(({ since, until = now }) => Math.max(0, until - since) / hourMs);
+  return {
+    title: say(language, `report.${name}`),
+    ...period,
+    currency,
+    upTo,
+    by: "alert",
+    bars: [],
+    notes: missing,
+    columns: [
+      { head: say(language, "report.column.alert"), kind: "text" },
+      { head: say(language, "report.column.begin"), kind: "time" },
+      { head: say(language, "report.column.end"), kind: "time" },
+      { head: say(language, "report.column.hours"), kind: "decimal" },
+    ],
+    rows: alerts.map((alert, i) => ({
+      key: `${alert.device.kind} ${alert.device.name} ${alert.cause} ${alert.supply ?? ""} ${alert.since}`,
+      name: `${titleOf(alert.device)} · ${alertText(language, alert)}`,
+      values: [timeOf(alert.since), alert.until === undefined ? null : timeOf(alert.until), hours[i] ?? 0],
+    })),
+    total: {
+      key: "",
+      name: say(language, "report.total"),
+      values: [null, null, hours.reduce((all, each) => all + each, 0)],
+    },
+  };
+}
+
+/** The printer's own reasons, where they say more than the cause. */
+function alertText(language: Language, { cause, supply, keywords = "" }: Alert): string {
+  if (supply !== undefined)
+    return say(language, "report.alert.supply", { name: supplyName(language, supply) });
+  if (cause === "stopped" && keywords !== "") return standstillSentence(language, keywords.split(", "));
+  return say(language, cause === "supply" ? "report.column.alert-supply" : `report.alert.${cause}`);
+}

@@ -1,0 +1,100 @@
+// Reports about money: movements by kind, and the statement of one person.
+import { noSums, type ReportResult, type ReportSums } from "../../domain/report.ts";
+import { fill, isKey, say } from "../../words/say.ts";
+import type { ReportTable, TableParts } from "./table.ts";
+
+/** Kinds as in the ledger's own lists; the account on the other side tells where credit came from, and is left out where it says nothing new. */
+export function transactionsTable(
+  { name, language, currency, period, missing = [] }: TableParts,
+  { lines, total, upTo }: ReportResult,
+  late: ReportSums = noSums,
+): ReportTable {
+  const nameOf = (key: string): string => {
+    const [kind = "", against = ""] = key.split(" ");
+    const [account = "", till = ""] = against.split(".");
+    const known = say(language, `money.${kind}` as "money.charge");
+    const other = `report.account.${account}`;
+    return kind !== "charge" && isKey(other) ? `${known} (${fill(language, other, { till })})` : known;
+  };
+  return {
+    title: say(language, `report.${name}`),
+    ...period,
+    currency,
+    upTo,
+    by: "transaction",
+    bars: [],
+    notes: missing,
+    columns: [
+      { head: say(language, "report.column.transaction"), kind: "text" },
+      { head: say(language, "report.column.number"), kind: "count" },
+      { head: say(language, "report.column.amount"), kind: "money" },
+    ],
+    rows: [
+      ...lines.map(({ key, jobs, charged }) => ({ key, name: nameOf(key), values: [jobs, charged] })),
+      ...(late.jobs > 0
+        ? [{ key: "", name: say(language, "report.late"), values: [late.jobs, late.charged] }]
+        : []),
+    ],
+    total: {
+      key: "",
+      name: say(language, "report.total"),
+      values: [total.jobs + late.jobs, total.charged + late.charged],
+    },
+  };
+}
+
+export interface StatementLine {
+  readonly id: string;
+  readonly at: number;
+  readonly kind: string;
+  readonly amount: number;
+  readonly balance: number;
+  /** Document, or reason. */
+  readonly about: string;
+}
+
+/** Newest first. `lines`: of one account. */
+export function statementTable(
+  {
+    name,
+    language,
+    currency,
+    period,
+    person,
+    dayOf,
+    upTo,
+  }: TableParts & {
+    readonly person: string;
+    readonly dayOf: (at: number) => number;
+    readonly upTo: number;
+  },
+  lines: readonly StatementLine[],
+): ReportTable {
+  return {
+    title: `${say(language, `report.${name}`)} · ${person}`,
+    ...period,
+    currency,
+    upTo,
+    by: "entry",
+    bars: [],
+    notes: [],
+    columns: [
+      { head: say(language, "report.column.transaction"), kind: "text" },
+      { head: say(language, "report.column.date"), kind: "date" },
+      { head: say(language, "report.column.amount"), kind: "money" },
+      { head: say(language, "report.column.balance"), kind: "money" },
+    ],
+    rows: lines.map(({ id, at, kind, amount, balance, about }) => ({
+      key: id,
+      name: [say(language, `money.${kind}` as "money.charge"), about]
+        .filter((part) => part !== "")
+        .join(" · "),
+      values: [dayOf(at), amount, balance],
+    })),
+    total: {
+      key: "",
+      name: say(language, "report.total"),
+      values: [null, lines.reduce((sum, { amount }) => sum + amount, 0), lines[0]?.balance ?? null],
+    },
+  };
+}

@@ -1,0 +1,109 @@
+// A report as a PDF: the site's name, a bar for each of the largest lines, and the whole table.
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import pdfmake, { type Content } from "pdfmake";
+import { dateOf, momentOf } from "../../runtime/clock.ts";
+import { formatDay } from "../../words/format.ts";
+import { type Language, say } from "../../words/index.ts";
+import { barOf, cellsOf, cellText } from "./cells.ts";
+import type { ReportTable, ReportTableRow } from "./table.ts";
+
+const mostBars = 12;
+const barWidth = 360;
+export const ink = "#1c2433";
+export const accent = "#0f766e";
+export const faint = "#94a3b8";
+
+const fonts = join(dirname(fileURLToPath(import.meta.resolve("pdfmake/package.json"))), "fonts/Roboto");
+pdfmake.addFonts({
+  Roboto: { normal: join(fonts, "Roboto-Regular.ttf"), bold: join(fonts, "Roboto-Medium.ttf") },
+});
+pdfmake.setUrlAccessPolicy(() => false);
+pdfmake.setLocalAccessPolicy((path) => path.startsWith(fonts));
+
+/** The font has no narrow no-break space. */
+export const drawn = (text: string): string => text.replaceAll("\u202f", "\u00a0");
+
+/** Lays a report out as a PDF, under the name of the site. */
+export async function pdfOf(table: ReportTable, language: Language, site: string): Promise<Uint8Array> {
+  const line = (row: ReportTableRow, bold = false): Content[] =>
+    cellsOf(language, table, row).map((text, i) => ({
+      text: drawn(text),
+      bold,
+      ...(i === 0 ? {} : { alignment: "right" as const }),
+    }));
+  const day = (date: string): string => formatDay(language, momentOf(date), "UTC");
+  const content: Content[] = [
+    { text: drawn(site), color: faint, margin: [0, 0, 0, 4] },
+    { text: table.title, fontSize: 18, bold: true },
+    {
+      text: say(language, "report.period", { from: day(table.from), to: day(table.to) }),
+      margin: [0, 2, 0, 14],
+    },
+    ...bars(table, language),
+    {
+      table: {
+        headerRows: 1,
+        widths: ["*", ...table.columns.slice(1).map(() => "auto")],
+        body: [
+          table.columns.map(({ head, kind }) => ({
+            text: head,
+            bold: true,
+            alignment: kind === "text" ? ("left" as const) : ("right" as const),
+          })),
+          ...table.rows.map((row) => line(row)),
+          line(table.total, true),
+        ],
+      },
+      layout: "lightHorizontalLines",
+    },
+    ...table.notes.map((note) => ({ text: drawn(note), color: faint, margin: [0, 8, 0, 0] })),
+  ];
+  const document = pdfmake.createPdf({
+    pageSize: "A4",
+    pageOrientation: "landscape",
+    pageMargins: [36, 36, 36, 40],
+    defaultStyle: { font: "Roboto", fontSize: 9, color: ink },
+    info: { title: table.title, creationDate: dateOf(momentOf(table.to)) },
+    footer: (page: number, pages: number) => ({
+      text: `${page} / ${pages}`,
+      alignment: "center",
+      color: faint,
+      margin: [0, 10, 0, 0],
+    }),
+    content,
+  });
+  return document.getBuffer();
+}
+
+/** Bars of the largest lines. */
+function bars(table: ReportTable, language: Language): Content[] {
+  const {
+    rows,
+    columns,
+    currency,
+    bars: [first],
+  } = table;
+  if (first === undefined) return [];
+  const most = Math.max(1, ...rows.map((row) => barOf(table, row)));
+  return rows.slice(0, mostBars).map((row) => ({
+    columns: [
+      { width: 150, text: drawn(row.name), noWrap: true },
+      {
+        width: barWidth + 8,
+        canvas: [
+          {
+            type: "rect",
+            x: 0,
+            y: 2,
+            w: Math.max(1, (barWidth * barOf(table, row)) / most),
+            h: 9,
+            color: accent,
+          },
+        ],
+      },
+      { width: "*", text: drawn(cellText(language, barOf(table, row), columns[first + 1]?.kind, currency)) },
+    ],
+    margin: [0, 0, 0, 3],
+  }));
+}

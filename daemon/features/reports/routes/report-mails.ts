@@ -1,0 +1,83 @@
+// Reports that go out by mail when a day, a week or a month is over.
+import { z } from "zod";
+import { mailedReports, reportFormats } from "../../../domain/report.ts";
+import { mailedRoles, mailSpans } from "../../../domain/report-mail.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { done } from "../../../http/schemas/shapes.ts";
+
+const params = z.object({ mail: z.string().max(100) });
+/** An address, or a role: everybody who has it. */
+const recipient = z.union([z.email().max(254), z.enum(mailedRoles)]);
+const fields = {
+  report: z.enum(mailedReports),
+  span: z.enum(mailSpans),
+  as: z.enum(reportFormats),
+  to: z.array(recipient).max(50),
+};
+
+const reportMail = z
+  .object({
+    id: z.string(),
+    ...fields,
+    /** Each head of a department gets the pages of theirs. */
+    heads: z.boolean(),
+    /** First day of the last period that was mailed. */
+    sent: z.iso.date(),
+  })
+  .meta({ id: "ReportMail" });
+export type ReportMailView = z.output<typeof reportMail>;
+
+export const reportMailRoutes = defineRoutes({
+  "GET /api/v1/report-mails": {
+    summary: {
+      en: "Reports that go out by mail. `ready`: a mail server is set up",
+      fr: "Les rapports qui partent par e-mail",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ ready: z.boolean(), mails: z.array(reportMail) }),
+  },
+  "POST /api/v1/report-mails": {
+    summary: {
+      en: "Mail a report each day, week or month from now on",
+      fr: "Envoyer désormais un rapport chaque jour, semaine ou mois",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ ...fields, heads: z.boolean().exactOptional() }),
+    answer: reportMail,
+  },
+  "DELETE /api/v1/report-mails/{mail}": {
+    summary: { en: "Mail this report no more", fr: "Ne plus envoyer ce rapport" },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: done,
+  },
+  "POST /api/v1/report-mails/{mail}/send": {
+    summary: {
+      en: "Mail the report of the last period now",
+      fr: "Envoyer maintenant le rapport de la dernière période",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    answer: z.object({ mails: z.int() }),
+  },
+});

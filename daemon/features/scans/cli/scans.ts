@@ -1,0 +1,150 @@
+// Command `scan`: scanners, where scans go, and the latest of them.
+import { scanTargets } from "../../../domain/scan.ts";
+import { formatBytes } from "../../../words/format.ts";
+import { type Language, say } from "../../../words/index.ts";
+import type { Cli, RunCommand } from "../../../cli/context.ts";
+import { firstLineOfInput } from "../../../cli/input.ts";
+import { table } from "../../../cli/table.ts";
+
+export const scanCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
+  cli.command("scan", say(language, "cli.help.scan"), (scan) =>
+    scannerVerbs(targetVerbs(scan, run, language), run, language).demandCommand(
+      1,
+      say(language, "cli.usage.verb"),
+    ),
+  );
+
+const targetVerbs = (scan: Cli, run: RunCommand, language: Language): Cli =>
+  scan
+    .command(
+      "list",
+      say(language, "cli.help.scan.list"),
+      (y) => y,
+      run(async (context) => {
+        const value = await context.client.call("GET /api/v1/scans", {});
+        const head = (["thing.scan", "thing.scanner", "admin.scans.owner", "admin.scans.state"] as const).map(
+          (key) => say(context.language, key),
+        );
+        const rows = value.scans.map(({ name, scanner, login, bytes, arrivedAt, nextAt, cut }) => [
+          `${name} (${formatBytes(context.language, bytes)})`,
+          scanner,
+          login ?? say(context.language, "admin.scans.unclaimed"),
+          say(
+            context.language,
+            `admin.scans.state.${arrivedAt !== undefined ? "arrived" : nextAt !== undefined ? "sending" : cut ? "cut" : "waiting"}`,
+          ),
+        ]);
+        return {
+          value,
+          lines: rows.length === 0 ? [say(context.language, "cli.no-scans")] : table(head, rows),
+        };
+      }),
+    )
+    .command(
+      "to <target>",
+      say(language, "cli.help.scan.to"),
+      (y) =>
+        y.positional("target", { type: "string", choices: scanTargets, demandOption: true }).option("group", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.scan-group"),
+        }),
+      run(async (context, { target, group }) => {
+        const { groups } = await context.client.call("GET /api/v1/scanning", {});
+        const body = group === undefined ? { to: target } : { groups: { ...groups, [group]: target } };
+        const value = await context.client.call("PUT /api/v1/scanning", { body });
+        return {
+          value,
+          lines: [
+            say(context.language, "cli.scans-to", {
+              target: say(context.language, `admin.scans.to.${target}`),
+            }),
+          ],
+        };
+      }),
+    )
+    .command(
+      "folder <path>",
+      say(language, "cli.help.scan.folder", { login: "{login}" }),
+      (y) =>
+        y.positional("path", { type: "string", demandOption: true }).option("user", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.scan-user"),
+        }),
+      run(async (context, { path, user }) => {
+        const account =
+          user === undefined
+            ? {}
+            : {
+                user,
+                password: await firstLineOfInput(
+                  context,
+                  `${say(context.language, "admin.scans.password")}: `,
+                ),
+              };
+        const value = await context.client.call("PUT /api/v1/scanning", {
+          body: { folder: { path, ...account } },
+        });
+        return {
+          value,
+          lines: [say(context.language, "cli.scans-folder", { path: value.folder?.path ?? "" })],
+        };
+      }),
+    )
+    .command(
+      "test <login>",
+      say(language, "cli.help.scan.test"),
+      (y) => y.positional("login", { type: "string", demandOption: true }),
+      run(async (context, { login }) => {
+        const value = await context.client.call("POST /api/v1/scanning/trial", { body: { login } });
+        return { value, lines: [say(context.language, "cli.scan-tested", value)] };
+      }),
+    );
+
+const scannerVerbs = (scan: Cli, run: RunCommand, language: Language): Cli =>
+  scan
+    .command(
+      "scanner <name>",
+      say(language, "cli.help.scan.scanner"),
+      (y) => {
+        const word = (name: "address" | "terminal" | "escl" | "mail") =>
+          ({
+            type: "string",
+            requiresArg: true,
+            describe: say(language, `cli.option.scan-${name}`),
+          }) as const;
+        return y
+          .positional("name", { type: "string", demandOption: true })
+          .option("address", word("address"))
+          .option("terminal", word("terminal"))
+          .option("escl", word("escl"))
+          .option("mail", word("mail"))
+          .option("ftp", { type: "boolean", describe: say(language, "cli.option.scan-ftp") })
+          .option("ifax", { type: "boolean", describe: say(language, "cli.option.scan-ifax") });
+      },
+      run(async (context, { name, address, terminal, escl, mail, ftp, ifax }) => {
+        const password = ftp
+          ? await firstLineOfInput(context, `${say(context.language, "admin.scanner.password")}: `)
+          : undefined;
+        const given = Object.entries({ address, terminal, escl, mail, password, ifax }).filter(
+          ([, value]) => value !== undefined,
+        );
+        const value = await context.client.call("PUT /api/v1/scanning/scanners/{scanner}", {
+          params: { scanner: name },
+          body: Object.fromEntries(given),
+        });
+        return { value, lines: [say(context.language, "cli.scanner-set", { name })] };
+      }),
+    )
+    .command(
+      "remove-scanner <name>",
+      say(language, "cli.help.scan.remove-scanner"),
+      (y) => y.positional("name", { type: "string", demandOption: true }),
+      run(async (context, { name }) => {
+        const value = await context.client.call("DELETE /api/v1/scanning/scanners/{scanner}", {
+          params: { scanner: name },
+        });
+        return { value, lines: [say(context.language, "cli.scanner-removed", { name })] };
+      }),
+    );

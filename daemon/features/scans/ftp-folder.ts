@@ -1,0 +1,253 @@
+// Keeps what a scanner sees by FTP: the files and folders that it has sent in the last minutes, also in an earlier connection. A scan is in the
+// store at once, but stays provisional for a moment, in which its scanner may rename, extend or delete it. Test and lock files live here only.
+import { posix } from "node:path";
+import { defined } from "../../domain/defined.ts";
+import type { ScanId, ScannerName, UserId } from "../../domain/ids.ts";
+import { isRefusal, type Refusal } from "../../domain/refusal.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import type { Log } from "../../runtime/log.ts";
+import { isSmallScan, isTemporary, maxServiceFileBytes, scanNameOf, startsLikeScan } from "./ftp-names.ts";
+import { hasEndMark } from "./scan-receiving.ts";
+import type { Scan } from "./scan-store.ts";
+import type { Scans } from "./scans.ts";
+
+export interface FtpFolderParts {
+  readonly scans: Pick<Scans, "take" | "provisional" | "confirm" | "discard" | "rename" | "read" | "usersAt">;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+export type FtpEntry = { readonly at: number; readonly bytes: number } & (
+  | { readonly kind: "folder" }
+  | { readonly kind: "service-file"; readonly content: Buffer }
+  | { readonly kind: "scan"; readonly id: ScanId }
+);
+
+/** `too-late`: the scan that was to be extended is no longer provisional. */
+export type StoreOutcome = "stored" | "too-late" | Refusal;
+
+/** Time for which a scan stays provisional after its scanner last touched it. */
+const provisionalMs = {
+  whole: 3_000,
+  /** A TIFF may get further pages. */
+  openEnded: 15_000,
+  temporary: 60_000,
+  /** A broken file may be resumed or sent again, and goes nowhere by itself anyway. */
+  cut: 5 * 60_000,
+} as const;
+
+/** After this an entry is forgotten, and with it a lock that a copier has left behind. */
+const entryMs = 10 * 60_000;
+const maxEntries = 500;
+/** Bytes of one scanner's test and lock files. */
+const maxServiceBytes = 128 * 1024;
+
+/** The FTP folder of one scanner. */
+export class FtpFolder {
+  readonly #scanner: ScannerName;
+  readonly #parts: FtpFolderParts;
+  /** By absolute path, oldest first. */
+  readonly #entries = new Map<string, FtpEntry>();
+  /** Cancels the timer that confirms a scan. */
+  readonly #timers = new Map<ScanId, () => void>();
+
+  constructor(scanner: ScannerName, parts: FtpFolderParts) {
+    this.#scanner = scanner;
+    this.#parts = parts;
+  }
+
+  /** Scans that are still provisional are confirmed at the next start. */
+  close(): void {
+    for (const cancel of this.#timers.values()) cancel();
+    this.#timers.clear();
+  }
+
+  find(path: string): FtpEntry | undefined {
+    this.#forgetOld();
+    return this.#entries.get(path);
+  }
+
+  /** Names and entries directly in a folder. */
+  list(folder: string): readonly (readonly [name: string, entry: FtpEntry])[] {
+    this.#forgetOld();
+    return [...this.#entries].flatMap(([path, entry]) =>
+      posix.dirname(path) === folder ? [[posix.basename(path), entry] as const] : [],
+    );
+  }
+
+  makeFolder(path: string): void {
+    if (path !== "/" && !this.find(path))
+      this.#set(path, { kind: "folder", at: this.#parts.clock.now(), bytes: 0 });
+  }
+
+  /** Scans in it stay. */
+  removeFolder(path: string): void {
+    for (const [each, { kind }] of this.#entries)
+      if (kind !== "scan" && `${each}/`.startsWith(`${path}/`)) this.#entries.delete(each);
+  }
+
+  /** A scan that is no longer provisional stays its owner's. */
+  async removeFile(path: string): Promise<void> {
+    const entry = this.find(path);
+    if (entry === undefined || entry.kind === "folder") return;
+    this.#entries.delete(path);
+    if (entry.kind === "scan") await this.#discard(entry.id);
+  }
+
+  async rename(from: string, to: string): Promise<StoreOutcome> {
+    const entry = this.find(from);
+    if (entry === undefined || from === to) return "stored";
+    // The new name may show that a short text is a scan.
+    const outcome = entry.kind === "service-file" ? await this.store(to, [entry.content], false) : "stored";
+    if (outcome !== "stored") return outcome;
+    this.#entries.delete(from);
+    if (entry.kind === "folder") this.#moveFolder(from, to, entry);
+    if (entry.kind !== "scan") return outcome;
+    this.#set(to, entry);
+    await this.#parts.scans.rename(entry.id, scanNameOf(to));
+    this.#confirmLater(entry.id, to);
+    return outcome;
+  }
+
+  /** Stores a file, or with `isAppended` extends one. Where `data` throws amid a scan, what came is kept; else this throws, too. */
+  async store(
+    path: string,
+    data: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+    isAppended: boolean,
+  ): Promise<StoreOutcome> {
+    const before = this.find(path);
+    const earlier = before?.kind === "scan" ? this.#parts.scans.provisional(before.id) : undefined;
+    if (isAppended && before?.kind === "scan")
+      return earlier ? this.#extend(path, earlier, data) : "too-late";
+    const start = isAppended && before?.kind === "service-file" ? [before.content] : [];
+    const stored = await this.#storeNew(path, concatenate(start, data));
+    if (stored === undefined) return "stored";
+    if (isRefusal(stored)) return stored;
+    // Only the remains of a broken transfer are replaced: copiers give different scans the same name.
+    if (earlier?.isCut && earlier.owner === stored.owner) await this.#discard(earlier.id);
+    return "stored";
+  }
+
+  /** Sealed documents do not grow: the earlier part and the new one become a new scan. */
+  async #extend(
+    path: string,
+    earlier: Scan,
+    data: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  ): Promise<StoreOutcome> {
+    const { scans } = this.#parts;
+    this.#cancelTimer(earlier.id);
+    try {
+      const extended = await this.#takeScan(
+        path,
+        concatenate(scans.read(earlier.id), data),
+        earlier.near ?? [],
+        earlier.owner,
+      );
+      if (isRefusal(extended)) return extended;
+      await this.#discard(earlier.id);
+      return "stored";
+    } finally {
+      this.#confirmLater(earlier.id, path);
+    }
+  }
+
+  /** Reads the start of a file, to tell a scan from a test or lock file. undefined: it is one of those. */
+  async #storeNew(path: string, data: AsyncGenerator<Uint8Array>): Promise<Scan | Refusal | undefined> {
+    const { scans, clock, log } = this.#parts;
+    const near = scans.usersAt(this.#scanner);
+    let content: Buffer = Buffer.alloc(0);
+    for (let next = await data.next(); !next.done; next = await data.next()) {
+      content = Buffer.concat([content, next.value]);
+      if (content.length > maxServiceFileBytes || startsLikeScan(content))
+        return this.#takeScan(path, concatenate([content], data), near);
+    }
+    if (isSmallScan(path, content)) return this.#takeScan(path, concatenate([content], []), near);
+    log.info("a scanner's test or lock file is not kept", { scanner: this.#scanner, bytes: content.length });
+    this.#set(path, { kind: "service-file", at: clock.now(), bytes: content.length, content });
+    return undefined;
+  }
+
+  async #takeScan(
+    path: string,
+    document: AsyncIterable<Uint8Array>,
+    near: readonly UserId[],
+    owner?: UserId,
+  ): Promise<Scan | Refusal> {
+    const { scans, clock } = this.#parts;
+    const name = scanNameOf(path);
+    const scan = await scans.take({
+      scanner: this.#scanner,
+      name,
+      document,
+      near,
+      isProvisional: true,
+      ...defined({ owner }),
+    });
+    if (isRefusal(scan)) return scan;
+    this.#set(path, { kind: "scan", at: clock.now(), bytes: scan.bytes, id: scan.id });
+    this.#confirmLater(scan.id, path);
+    return scan;
+  }
+
+  #confirmLater(id: ScanId, path: string): void {
+    const { scans, clock } = this.#parts;
+    this.#cancelTimer(id);
+    const scan = scans.provisional(id);
+    if (!scan) return;
+    const kind = scan.isCut
+      ? "cut"
+      : isTemporary(path)
+        ? "temporary"
+        : hasEndMark(scan.format)
+          ? "whole"
+          : "openEnded";
+    const confirm = (): void => {
+      this.#timers.delete(id);
+      void scans.confirm(id);
+    };
+    this.#timers.set(id, clock.after(provisionalMs[kind], confirm));
+  }
+
+  #cancelTimer(id: ScanId): void {
+    this.#timers.get(id)?.();
+    this.#timers.delete(id);
+  }
+
+  async #discard(id: ScanId): Promise<void> {
+    this.#cancelTimer(id);
+    await this.#parts.scans.discard(id);
+  }
+
+  #moveFolder(from: string, to: string, folder: FtpEntry): void {
+    for (const [path, entry] of [...this.#entries]) {
+      if (!path.startsWith(`${from}/`)) continue;
+      this.#entries.delete(path);
+      this.#entries.set(`${to}${path.slice(from.length)}`, entry);
+    }
+    this.#set(to, folder);
+  }
+
+  #set(path: string, entry: FtpEntry): void {
+    this.#entries.delete(path);
+    this.#entries.set(path, entry);
+    this.#forgetOld();
+  }
+
+  /** Forgetting the entry of a scan does not touch the scan. */
+  #forgetOld(): void {
+    const oldest = this.#parts.clock.now() - entryMs;
+    let count = 0;
+    let serviceBytes = 0;
+    for (const [path, { kind, at, bytes }] of [...this.#entries].toReversed()) {
+      if (kind === "service-file") serviceBytes += bytes;
+      const isTooMuch = ++count > maxEntries || (kind === "service-file" && serviceBytes > maxServiceBytes);
+      if (isTooMuch || at < oldest) this.#entries.delete(path);
+    }
+  }
+}
+
+async function* concatenate(
+  ...parts: readonly (AsyncIterable<Uint8Array> | Iterable<Uint8Array>)[]
+): AsyncGenerator<Uint8Array> {
+  for (const part of parts) yield* part;
+}

@@ -1,0 +1,84 @@
+// Books the pages of scans and Internet faxes for their owners, each scan once, where the machine's own counters do not.
+import type { Accounting } from "../../accounting.ts";
+import { defined } from "../../domain/defined.ts";
+import type { BoxId, CopierName, JobId } from "../../domain/ids.ts";
+import { isRefusal } from "../../domain/refusal.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import type { Log } from "../../runtime/log.ts";
+import { every, type ScheduledTask } from "../../runtime/schedule.ts";
+import type { ScanStore } from "./scan-store.ts";
+import { countsScans } from "./scanners.ts";
+import type { Scans } from "./scans.ts";
+
+export interface ScanBookingsParts {
+  readonly store: ScanStore;
+  readonly scans: Pick<Scans, "follow">;
+  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly box: BoxId;
+  readonly nextNumber: () => Promise<number>;
+  /** Word for scans or faxes in lists. */
+  readonly title: (service: "scan" | "fax") => string;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/** Interval of tries while the box is cut off. */
+const againMs = 30_000;
+
+export class ScanBookings {
+  readonly #parts: ScanBookingsParts;
+  readonly #task: ScheduledTask;
+  readonly #unfollow: () => void;
+
+  constructor(parts: ScanBookingsParts) {
+    this.#parts = parts;
+    this.#task = every(againMs, "book scans", () => this.#book(), parts);
+    this.#unfollow = parts.scans.follow(() => void this.#task.soon());
+  }
+
+  async close(): Promise<void> {
+    this.#unfollow();
+    await this.#task.stop();
+  }
+
+  async #book(): Promise<void> {
+    const { store, accounting, box, nextNumber, title, log } = this.#parts;
+    for (const {
+      id,
+      scanner,
+      owner: user,
+      pages = 0,
+      faxTo,
+      problem,
+      isFromTerminal = false,
+    } of store.unbooked()) {
+      if (user === undefined) continue;
+      if (!countsScans(accounting, scanner, isFromTerminal)) {
+        const service = faxTo === undefined ? ("scan" as const) : ("fax" as const);
+        const booked = await accounting
+          .propose({
+            name: "book-copies" as const,
+            by: { kind: "box" as const, name: box },
+            copier: scanner as string as CopierName,
+            user,
+            // The id of the scan: told twice, it is booked once.
+            job: id as string as JobId,
+            number: await nextNumber(),
+            service,
+            title: title(service),
+            ...defined({
+              isInternetFax: service === "fax" || undefined,
+              review: problem === "right-missing" ? ("copied-without-right" as const) : undefined,
+            }),
+            sides: [{ color: false, size: "a4", count: pages }],
+          })
+          .catch((error: unknown) => void log.info("scans wait to be booked", { error }));
+        if (booked === undefined) return;
+        if (isRefusal(booked)) log.warn("a scan was not booked", { scan: id, refused: booked.refused });
+        // Any other reason passes, as an upgrade of the cluster does.
+        if (isRefusal(booked) && booked.refused !== "bad-input") continue;
+      }
+      await store.booked(id);
+    }
+  }
+}

@@ -1,0 +1,139 @@
+// Starts what takes scans in, keeps and delivers them.
+import { lookup } from "node:dns/promises";
+import { isIP } from "node:net";
+import { join } from "node:path";
+import type { Config } from "../../../config/index.ts";
+import type { Accounting } from "../../accounting.ts";
+import type { ScanService } from "../../deps.ts";
+import type { BoxId, TerminalName } from "../../domain/ids.ts";
+import type { Scanner } from "../../domain/scan.ts";
+import type { Mailer } from "../../runtime/mail/mailer.ts";
+import type { Secrets } from "../../runtime/secrets.ts";
+import { openTrust } from "../../printing/printers/drivers/trust.ts";
+import type { Printing } from "../../printing/start.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import type { Log } from "../../runtime/log.ts";
+import type { Random } from "../../runtime/random.ts";
+import type { Shutdown } from "../../runtime/shutdown.ts";
+import { startFtpListener } from "./ftp-listener.ts";
+import { PersonalScans, type PersonalScansParts } from "./personal-scans.ts";
+import { ScanStore } from "./scan-store.ts";
+import { ScanBookings } from "./scan-bookings.ts";
+import { scannersOf } from "./scanners.ts";
+import { Scans } from "./scans.ts";
+import type { TerminalVisits } from "./terminal-visits.ts";
+import { TerminalScans } from "./terminal-scans.ts";
+import { say } from "../../words/index.ts";
+import { zoneOf } from "../system/site.ts";
+
+export interface ScansStart {
+  readonly data: string;
+  readonly config: Config;
+  readonly accounting: Accounting;
+  readonly secrets: Pick<Secrets, "boxKey" | "unseal" | "verifySecret">;
+  readonly mailer: Pick<Mailer, "isSetUp" | "attempt">;
+  readonly printing: Pick<Printing, "inspect" | "guard" | "spool">;
+  readonly visits: TerminalVisits;
+  readonly stay: (terminal: TerminalName) => void;
+  readonly box: BoxId;
+  readonly others?: PersonalScansParts["others"];
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly log: Log;
+  readonly shutdown: Shutdown;
+}
+
+/** Ports for data connections, from the first of the settings on. */
+const dataPorts = 100;
+
+export async function startScans(parts: ScansStart): Promise<ScanService> {
+  const { data, config, secrets, printing, visits, clock, random, shutdown } = parts;
+  const log = parts.log.child("scans");
+  const store = await ScanStore.open({
+    directory: join(data, "scans"),
+    boxKey: secrets.boxKey,
+    clock,
+    random,
+    log,
+    limits: {
+      documentBytes: config.spool.maxDocumentBytes,
+      totalBytes: config.scans.maxBytes,
+      keepFreeBytes: config.spool.keepFreeBytes,
+    },
+  });
+  const scans = new Scans({
+    ...parts,
+    store,
+    log,
+    inspect: printing.inspect,
+    keepDays: () => config.scans.keepDays,
+    language: () => config.language,
+    zone: zoneOf(config),
+  });
+  shutdown.add("scans", () => scans.close());
+  const bookings = new ScanBookings({
+    ...parts,
+    store,
+    scans,
+    log,
+    nextNumber: () => printing.spool.nextNumber(),
+    title: (service) => say(config.language, `copier.title.${service}`),
+  });
+  shutdown.add("bookings of scans", () => bookings.close());
+  const trust = await openTrust(join(data, "scanner-certificates.json"));
+  const terminal = new TerminalScans({
+    scans,
+    visits,
+    clock,
+    log,
+    stay: parts.stay,
+    closed: (port) => printing.guard.at(port),
+    accept: (authority, fingerprint) => trust.accept(authority, fingerprint),
+  });
+  shutdown.add("scans at terminals", async () => terminal.close());
+  const scannerAt = (address: string): Promise<Scanner | undefined> => findScanner(parts, address);
+  const port = await listenByFtp(parts, scans, log);
+  return Object.assign(scans, {
+    terminal,
+    personal: new PersonalScans({ ...parts, scans, log }),
+    signedIn: (name: TerminalName) => visits.now(name),
+    scannerAt,
+    ftpAddress: () => (port === undefined ? undefined : `ftp://${config.scans.ftp?.host}:${port}`),
+  });
+}
+
+async function listenByFtp(parts: ScansStart, scans: Scans, log: Log): Promise<number | undefined> {
+  const { config, accounting, secrets, clock, shutdown } = parts;
+  const { ftp, ftpDataPort: first } = config.scans;
+  if (!ftp) return undefined;
+  const listener = await startFtpListener(ftp, {
+    passivePorts: first === 0 ? [0, 0] : [first, first + dataPorts - 1],
+    isKnown: async (address) => (await findScanner(parts, address)) !== undefined,
+    signIn: async (name, password, address) => {
+      const scanner = scannersOf(accounting).find((each) => each.name === name);
+      const isRight = await secrets.verifySecret(password, scanner?.ftpHash);
+      return isRight && scanner && (await hasAddress(scanner, address)) ? scanner.name : undefined;
+    },
+    closed: (port) => parts.printing.guard.at(port),
+    scans,
+    clock,
+    log,
+  });
+  shutdown.add("ftp", () => listener.close());
+  return listener.port;
+}
+
+async function findScanner(
+  { accounting }: Pick<ScansStart, "accounting">,
+  address: string,
+): Promise<Scanner | undefined> {
+  for (const scanner of scannersOf(accounting)) if (await hasAddress(scanner, address)) return scanner;
+  return undefined;
+}
+
+async function hasAddress({ address: named }: Scanner, address: string): Promise<boolean> {
+  if (named === undefined) return false;
+  if (isIP(named) !== 0) return named === address;
+  const found = await lookup(named, { all: true }).catch(() => []);
+  return found.some((each) => each.address === address);
+}

@@ -1,0 +1,193 @@
+// Scans that are started at a terminal: one at a time for each, with what its screen shows of it. A scan is held until its owner has seen
+// its pages, size and price, and sends or discards it; the scan of a user who leaves is sent.
+import type { BlockList } from "node:net";
+import { defined } from "../../domain/defined.ts";
+import type { ScanId, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { CutReason, Scanner, ScanTarget } from "../../domain/scan.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import type { Log } from "../../runtime/log.ts";
+import { EsclScanner } from "./escl-client.ts";
+import type { ScanWish } from "./escl-messages.ts";
+import { ScanCutOff } from "./scan-cut-off.ts";
+import { scanPdf } from "./scan-pdf.ts";
+import type { Scan } from "./scan-store.ts";
+import type { Scans } from "./scans.ts";
+import type { TerminalVisits } from "./terminal-visits.ts";
+
+export interface TerminalScansParts {
+  readonly scans: Pick<Scans, "take" | "confirm" | "discard" | "hasRoom">;
+  readonly visits: Pick<TerminalVisits, "now" | "followEnds">;
+  readonly closed: (port: number) => BlockList;
+  readonly accept: (authority: string, fingerprint: string) => Promise<boolean>;
+  /** Keeps a visit from ending while its scan runs. */
+  readonly stay: (terminal: TerminalName) => void;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+export interface TerminalScan {
+  readonly user: UserId;
+  readonly scanner: ScannerName;
+  readonly to: ScanTarget;
+  /** `ready`: scanned, and held for its owner's answer. */
+  readonly state: "scanning" | "ready" | "done" | "failed";
+  readonly pages: number;
+  readonly scan?: ScanId;
+  readonly bytes?: number;
+  readonly cutReason?: CutReason;
+  readonly refusal?: Refusal;
+}
+
+export interface ScanOrder extends ScanWish {
+  readonly user: UserId;
+  readonly scanner: Scanner;
+  readonly to: ScanTarget;
+}
+
+const stayEveryMs = 5_000;
+
+export class TerminalScans {
+  readonly #parts: TerminalScansParts;
+  readonly #scans = new Map<TerminalName, TerminalScan & { readonly stop: AbortController }>();
+  readonly #unfollow: () => void;
+
+  constructor(parts: TerminalScansParts) {
+    this.#parts = parts;
+    this.#unfollow = parts.visits.followEnds((terminal) => this.#sendIfLeft(terminal));
+  }
+
+  /** The last scan of this user's at the terminal. */
+  of(terminal: TerminalName, user: UserId): TerminalScan | undefined {
+    const scan = this.#scans.get(terminal);
+    return scan?.user === user ? scan : undefined;
+  }
+
+  /** Answers at once; `of` tells how it goes on. */
+  start(terminal: TerminalName, order: ScanOrder): Refusal | undefined {
+    if (order.scanner.escl === undefined)
+      return refuse("no-such-thing", { kind: "scanner", name: order.scanner.name });
+    if (this.#scans.get(terminal)?.state === "scanning")
+      return refuse("scan-not-made", { detail: "scan-busy" });
+    void this.#send(terminal);
+    const stop = new AbortController();
+    this.#scans.set(terminal, {
+      user: order.user,
+      scanner: order.scanner.name,
+      to: order.to,
+      state: "scanning",
+      pages: 0,
+      stop,
+    });
+    void this.#run(terminal, order, stop.signal).catch((error: unknown) => {
+      this.#parts.log.error("a scan at a terminal failed", { error, terminal });
+      this.#change(terminal, { state: "failed", refusal: refuse("scan-not-made") });
+    });
+    return undefined;
+  }
+
+  /** Pages that came already are kept. */
+  stop(terminal: TerminalName, user: UserId): void {
+    const scan = this.#scans.get(terminal);
+    if (scan?.user === user) scan.stop.abort();
+  }
+
+  /** Sends or discards the scan that is ready for this user. A second answer changes nothing. */
+  async answer(terminal: TerminalName, user: UserId, act: "send" | "discard"): Promise<void> {
+    const { state, scan } = this.of(terminal, user) ?? {};
+    if (state !== "ready" || scan === undefined) return;
+    if (act === "send") return this.#send(terminal);
+    this.#scans.delete(terminal);
+    await this.#parts.scans.discard(scan);
+  }
+
+  close(): void {
+    this.#unfollow();
+    for (const { stop } of this.#scans.values()) stop.abort();
+  }
+
+  async #send(terminal: TerminalName): Promise<void> {
+    const { state, scan } = this.#scans.get(terminal) ?? {};
+    if (state !== "ready" || scan === undefined) return;
+    this.#change(terminal, { state: "done" });
+    await this.#parts.scans.confirm(scan);
+  }
+
+  #sendIfLeft(terminal: TerminalName): void {
+    if (this.#parts.visits.now(terminal) !== this.#scans.get(terminal)?.user) void this.#send(terminal);
+  }
+
+  #change(terminal: TerminalName, changed: Partial<TerminalScan>): void {
+    const scan = this.#scans.get(terminal);
+    if (scan) this.#scans.set(terminal, { ...scan, ...changed });
+  }
+
+  async #run(terminal: TerminalName, order: ScanOrder, signal: AbortSignal): Promise<void> {
+    const { clock, closed, accept, stay, log } = this.#parts;
+    let isRunning = true;
+    const remain = (): void => {
+      if (!isRunning) return;
+      stay(terminal);
+      clock.after(stayEveryMs, remain);
+    };
+    remain();
+    try {
+      const outcome = await this.#scan(
+        terminal,
+        order,
+        signal,
+        new EsclScanner(order.scanner.escl ?? "", { clock, closed, accept }),
+      );
+      if (isRefusal(outcome)) this.#change(terminal, { state: "failed", refusal: outcome });
+      else
+        this.#change(terminal, {
+          state: "ready",
+          scan: outcome.id,
+          bytes: outcome.bytes,
+          ...defined({ cutReason: outcome.cutReason }),
+        });
+      this.#sendIfLeft(terminal);
+    } finally {
+      isRunning = false;
+      stay(terminal);
+      log.info("a scan at a terminal ended", { terminal, scanner: order.scanner.name });
+    }
+  }
+
+  async #scan(
+    terminal: TerminalName,
+    order: ScanOrder,
+    signal: AbortSignal,
+    device: EsclScanner,
+  ): Promise<Scan | Refusal> {
+    const { scanner, user, to, color, duplex, size } = order;
+    const found = await device.scan({ color, duplex, size }, signal);
+    if (isRefusal(found)) return found;
+    let pages = 0;
+    let cutReason: CutReason | undefined;
+    const document = scanPdf(found, {
+      counted: () => this.#change(terminal, { pages: ++pages }),
+      hasRoom: (totalBytes, moreBytes) => this.#parts.scans.hasRoom(totalBytes, moreBytes),
+      broken: (error) => {
+        cutReason = signal.aborted ? "stopped" : error instanceof ScanCutOff ? error.reason : "scanner";
+        this.#parts.log.warn("a scan broke off", { error, scanner: scanner.name });
+      },
+    });
+    const taken = await this.#parts.scans.take({
+      scanner: scanner.name,
+      document,
+      owner: user,
+      to,
+      isHeld: true,
+      told: () => ({ pages, cutReason }),
+    });
+    return isRefusal(taken) && taken.refused === "document-empty" ? explainEmptyScan(cutReason) : taken;
+  }
+}
+
+/** Without a reason, nothing lay in the feeder or on the glass that could be scanned. */
+function explainEmptyScan(reason: CutReason | undefined): Refusal {
+  if (reason === "limit") return refuse("spool-full");
+  if (reason === "jam") return refuse("scan-not-made", { detail: "scan-jam" });
+  return refuse("scan-not-made", reason === "scanner" ? { detail: "scan-silent" } : {});
+}

@@ -1,0 +1,129 @@
+// Commands `sign-in` and `second-factor`: services where people sign in, and two-step sign-in.
+import { readFile } from "node:fs/promises";
+import { defined } from "../../../domain/defined.ts";
+import { type Language, say } from "../../../words/index.ts";
+import type { Cli, RunCommand } from "../../../cli/context.ts";
+import { firstLineOfInput } from "../../../cli/input.ts";
+import { table } from "../../../cli/table.ts";
+import { login } from "../../people/cli/users.ts";
+
+export const signInCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
+  cli
+    .command("sign-in", say(language, "cli.help.sign-in"), (signIn) => serviceVerbs(signIn, run, language))
+    .command("second-factor", say(language, "cli.help.second-factor"), (factor) =>
+      factor
+        .command(
+          "remove <login>",
+          say(language, "cli.help.second-factor.remove"),
+          login,
+          run(async (context, { login }) => {
+            const value = await context.client.call("DELETE /api/v1/users/{login}/second-factor", {
+              params: { login },
+            });
+            return { value, lines: [say(context.language, "cli.second-factor-removed", { login })] };
+          }),
+        )
+        .demandCommand(1, say(language, "cli.usage.verb")),
+    );
+
+const serviceVerbs = (signIn: Cli, run: RunCommand, language: Language): Cli =>
+  signIn
+    .command(
+      "set <service>",
+      say(language, "cli.help.sign-in.set"),
+      (y) => withSettings(named(y), language),
+      run(async (context, given) => {
+        const { service, kind, address, client, title, attribute, finds, domain, adds, on } = given;
+        const text = { address, client, title, attribute, domain };
+        const value = await context.client.call("PUT /api/v1/sign-in-services/{service}", {
+          params: { service },
+          body: {
+            ...Object.fromEntries(Object.entries(text).filter(([, typed]) => typed !== undefined)),
+            ...(kind === undefined ? {} : { kind: kind as "cas" }),
+            ...(finds === undefined ? {} : { finds: finds as "login" }),
+            ...defined({ addsPeople: adds, offered: on }),
+            ...(given.metadata === undefined ? {} : { metadata: await readFile(given.metadata, "utf8") }),
+            ...(given["secret-stdin"]
+              ? { secret: await firstLineOfInput(context, say(context.language, "services.secret")) }
+              : {}),
+          },
+        });
+        const { register } = value;
+        return {
+          value,
+          lines: [
+            say(context.language, "cli.sign-in-set", { name: service }),
+            ...(register
+              ? [say(context.language, "cli.sign-in.register", { address: register.answer })]
+              : []),
+          ],
+        };
+      }),
+    )
+    .command(
+      "list",
+      say(language, "cli.help.sign-in.list"),
+      (y) => y,
+      run(async (context) => {
+        const { services } = await context.client.call("GET /api/v1/sign-in-services", {});
+        const head = (["admin.name", "services.kind", "services.address", "services.state"] as const).map(
+          (key) => say(context.language, key),
+        );
+        const rows = services.map(({ name, kind, address, offered }) => [
+          name,
+          say(context.language, `services.kind.${kind}`),
+          address,
+          say(context.language, offered ? "services.on" : "services.off"),
+        ]);
+        return {
+          value: { services },
+          lines: rows.length === 0 ? [say(context.language, "cli.no-sign-in")] : table(head, rows),
+        };
+      }),
+    )
+    .command(
+      "remove <service>",
+      say(language, "cli.help.sign-in.remove"),
+      named,
+      run(async (context, { service }) => {
+        const value = await context.client.call("DELETE /api/v1/sign-in-services/{service}", {
+          params: { service },
+        });
+        return { value, lines: [say(context.language, "cli.sign-in-removed", { name: service })] };
+      }),
+    )
+    .demandCommand(1, say(language, "cli.usage.verb"));
+
+const named = (y: Cli) => y.positional("service", { type: "string", demandOption: true });
+
+const withSettings = (y: ReturnType<typeof named>, language: Language) =>
+  y
+    .option("kind", {
+      type: "string",
+      choices: ["cas", "oidc", "saml"],
+      requiresArg: true,
+      describe: say(language, "cli.option.kind"),
+    })
+    .option("address", { type: "string", requiresArg: true, describe: say(language, "cli.option.address") })
+    .option("client", { type: "string", requiresArg: true, describe: say(language, "cli.option.client") })
+    .option("secret-stdin", { type: "boolean", describe: say(language, "cli.option.secret-stdin") })
+    .option("metadata", { type: "string", requiresArg: true, describe: say(language, "cli.option.metadata") })
+    .option("title", {
+      type: "string",
+      requiresArg: true,
+      describe: say(language, "cli.option.service-title"),
+    })
+    .option("attribute", {
+      type: "string",
+      requiresArg: true,
+      describe: say(language, "cli.option.attribute"),
+    })
+    .option("finds", {
+      type: "string",
+      choices: ["login", "email"],
+      requiresArg: true,
+      describe: say(language, "cli.option.finds"),
+    })
+    .option("domain", { type: "string", requiresArg: true, describe: say(language, "cli.option.domain") })
+    .option("adds", { type: "boolean", describe: say(language, "cli.option.adds") })
+    .option("on", { type: "boolean", describe: say(language, "cli.option.on") });

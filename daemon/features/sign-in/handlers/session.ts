@@ -1,0 +1,161 @@
+// Signs browsers in and out.
+import { defined } from "../../../domain/defined.ts";
+import type { Actor } from "../../../domain/ledger.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { type BrowserSession, isOver, type User } from "../../../domain/user.ts";
+import { permissionsOf } from "../../../domain/permissions.ts";
+import type { sessionRoutes, SessionView } from "../../people/routes/people.ts";
+import { type Browser, csrfOf, needsSecondFactor } from "../../../http/browsers.ts";
+import type { Deps } from "../../../deps.ts";
+import type { Handlers } from "../../../http/handler.ts";
+import { printerTitles } from "../../jobs/job-printers.ts";
+import { publicOrigin } from "../../network/public-origin.ts";
+
+/** A phone, a laptop, a library's machines forgotten over a year: beyond it the oldest is signed out. */
+const mostBrowsers = 20;
+
+export const sessionHandlers: Handlers<typeof sessionRoutes> = {
+  "POST /api/v1/session": async (deps, { body, browser }) => {
+    const { login, password, code } = body;
+    const user = await deps.signIn.byPassword(login, password, browser.address);
+    if (isRefusal(user)) return user;
+    return openSession(deps, user, browser, { password, ...defined({ code }) });
+  },
+
+  "POST /api/v1/session/entry": async (deps, { body, browser }) => {
+    const { proof } = body;
+    const token = browser.shown("sign-in");
+    const entry = token === undefined ? refuse("sign-in-over") : await deps.providers.entryOf(token, proof);
+    if (isRefusal(entry) || token === undefined) return isRefusal(entry) ? entry : refuse("sign-in-over");
+    const session = await openSession(deps, entry.user, browser, { token, signIn: entry.signIn, ...body });
+    if (!isRefusal(session)) browser.forget("sign-in");
+    return session;
+  },
+
+  "POST /api/v1/session/proof": async (deps, { me, session, body: { secret }, browser }) => {
+    const isCode = deps.secondFactors.isOn(me.id) && /^[\d ]{6,7}$/.test(secret.trim());
+    const proved = isCode
+      ? await deps.secondFactors.check(me, secret)
+      : await deps.signIn.byPassword(me.login, secret, browser.address);
+    if (isRefusal(proved)) return proved;
+    deps.proofs.prove(session);
+    return { done: true };
+  },
+
+  "GET /api/v1/session/services": ({ accounting, certificates }) => ({
+    services:
+      certificates.publicName === undefined
+        ? []
+        : accounting
+            .ask({ name: "providers" })
+            .filter(({ offered }) => offered)
+            .map(({ name, title = name }) => ({ name, title })),
+  }),
+
+  "GET /api/v1/session": (deps, { me, session }) => sessionView(deps, me, session.id),
+
+  "DELETE /api/v1/session": async (deps, { me, by, session, browser }) => {
+    browser.forget("session");
+    deps.present.left(browser.address, me.id);
+    const ended = await deps.accounting.propose({ name: "end-session", by, hash: session.id });
+    const origin = session.provider === undefined || isRefusal(ended) ? undefined : await publicOrigin(deps);
+    const next =
+      session.provider && origin && (await deps.providers.signOutAddress(session.provider, origin));
+    return next ? { ...ended, next } : ended;
+  },
+};
+
+/** Proof of a user: their password, or a provider's answer; and the code of their second factor. */
+interface Proof {
+  readonly password?: string;
+  readonly token?: string;
+  /** Shows that this browser brought the provider's answer. */
+  readonly proof?: string;
+  /** Record of the provider's answer. */
+  readonly signIn?: string;
+  readonly code?: string;
+}
+
+/** Opens a session for a user. `proof` absent: they have just been made, and proved to be the box's owner. */
+export async function openSession(
+  deps: Deps,
+  user: User,
+  browser: Browser,
+  proof?: Proof,
+): Promise<SessionView | Refusal> {
+  const token = deps.secrets.newToken();
+  const id = deps.secrets.tokenHash(token);
+  const now = deps.clock.now();
+  const open = deps.accounting.ask({ name: "sessions", user: user.id });
+  const oldest =
+    open.find((session) => isOver(session, now)) ?? (open.length >= mostBrowsers ? open[0] : undefined);
+  const by: Actor = { kind: "user", name: user.login };
+  const session = {
+    hash: id,
+    address: browser.address,
+    agent: browser.agent,
+    ...(oldest ? { oldest: oldest.id } : {}),
+  };
+  const { signIn, ...shown } = proof ?? {};
+  const there = proof && (await deps.cluster.signIn({ login: user.login, ...shown, session }));
+  // The box that opens the session checks the code: it counts once.
+  const refused = there ? undefined : await deps.secondFactors.check(user, proof?.code);
+  if (refused) return refused;
+  // Opened elsewhere it is looked at here once more: the next request is to find it.
+  const outcome = isRefusal(there)
+    ? there
+    : await deps.accounting.propose(
+        there
+          ? { name: "see-session", by, hash: id }
+          : { name: "open-session", by, user: user.id, ...session, ...defined({ signIn }) },
+      );
+  if (isRefusal(outcome)) return outcome;
+  browser.remember("session", token);
+  return sessionView(deps, user, id);
+}
+
+/** Largest amount that an open page may change without another proof of who sits there, in ten-thousandths. */
+const mostWithoutProof = 50 * 10_000;
+
+/** undefined: the amount is small, its author proved themselves lately, or it comes from a program. */
+export const asksProof = (
+  { proofs }: Deps,
+  session: BrowserSession | undefined,
+  amount: number,
+): Refusal | undefined =>
+  session && Math.abs(amount) > mostWithoutProof && !proofs.isRecent(session)
+    ? refuse("proof-needed", { most: mostWithoutProof })
+    : undefined;
+
+/** Asks for a new proof of who sits at the page. undefined: the user gave one lately, or the act comes from a program. */
+export const asksRecentProof = (
+  { proofs }: Deps,
+  session: BrowserSession | undefined,
+): Refusal | undefined => (session && !proofs.isRecent(session) ? refuse("proof-needed") : undefined);
+
+/** Ends the sessions of a user, except for the browser that asks. */
+export async function endSessions(deps: Deps, user: User, by: Actor, except?: string): Promise<void> {
+  for (const { id } of deps.accounting.ask({ name: "sessions", user: user.id }))
+    if (id !== except) await deps.accounting.propose({ name: "end-session", by, hash: id });
+}
+
+/** A session as its page sees it. A user who lacks a required second factor has no roles and no permissions in it. */
+export const sessionView = (deps: Deps, user: User, session: string): SessionView => {
+  const { login, name, language } = user;
+  // A user who comes from a request has lost the roles that lack their second factor.
+  const known = deps.accounting.ask({ name: "user", id: user.id }) ?? user;
+  const isMissing = needsSecondFactor(deps, known);
+  return {
+    login,
+    name,
+    roles: isMissing ? [] : [...(user.roles ?? [])],
+    permissions: isMissing ? [] : permissionsOf(user),
+    ...(isMissing ? { needsSecondFactor: true } : {}),
+    ...(user.visit === undefined ? {} : { visit: true }),
+    ...defined({ language }),
+    csrf: csrfOf(deps, session),
+    currency: deps.currency,
+    zone: deps.zone,
+    printerTitles: printerTitles(deps),
+  };
+};

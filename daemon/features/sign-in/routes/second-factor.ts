@@ -1,0 +1,81 @@
+// Second factor of a user: codes of an app after the password.
+import { z } from "zod";
+import { factorCode } from "../../people/routes/people.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { done, typedLogin } from "../../../http/schemas/shapes.ts";
+
+const secondFactorView = z
+  .object({ on: z.boolean(), /** Recovery codes that are left. */ recovery: z.int(), needed: z.boolean() })
+  .meta({ id: "SecondFactor" });
+
+export const secondFactorRoutes = defineRoutes({
+  "GET /api/v1/me/second-factor": {
+    summary: { en: "My second factor", fr: "Ma connexion en deux étapes" },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: secondFactorView,
+  },
+  "POST /api/v1/me/second-factor": {
+    summary: {
+      en: "Draw a secret for my app. It counts once a code has proven that the app has it",
+      fr: "Tirer un secret pour mon application. Il compte dès qu'un code a prouvé qu'elle l'a",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "conditional",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ secret: z.string(), address: z.string() }),
+  },
+  "PUT /api/v1/me/second-factor": {
+    summary: {
+      en: "Switch my second factor on. Tells recovery codes, this once; every other browser is signed out",
+      fr: "Activer ma connexion en deux étapes. Donne des codes de secours, cette seule fois ; les autres navigateurs sont déconnectés",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "conditional",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({
+      secret: z.string().min(16).max(64),
+      code: factorCode,
+      before: factorCode.exactOptional(),
+    }),
+    answer: z.object({ recovery: z.array(z.string()) }),
+  },
+  "POST /api/v1/me/second-factor/remove": {
+    summary: {
+      en: "Switch my second factor off, with one of its codes",
+      fr: "Désactiver ma connexion en deux étapes, avec l'un de ses codes",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ code: factorCode }),
+    answer: done,
+  },
+  "DELETE /api/v1/users/{login}/second-factor": {
+    summary: {
+      en: "Switch off the second factor of a user who has lost it",
+      fr: "Désactiver la connexion en deux étapes de qui l'a perdue",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.change",
+    freshProof: "conditional",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ login: typedLogin }),
+    answer: done,
+  },
+});

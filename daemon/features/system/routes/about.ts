@@ -1,0 +1,73 @@
+// About: what runs here and what it is made of, and a backup to download.
+import { z } from "zod";
+import { defineRoutes } from "../../../http/route.ts";
+import { passphrase, time } from "../../../http/schemas/shapes.ts";
+
+export const aboutView = z
+  .object({
+    box: z.string(),
+    name: z.string(),
+    version: z.string(),
+    license: z.string(),
+    node: z.string(),
+    startedAt: time,
+    now: time,
+    http: z.string(),
+    https: z.string().exactOptional(),
+    ipp: z.string(),
+    ipps: z.string().exactOptional(),
+    /** The data directory, and the bytes of the disk it lies on. */
+    data: z.string(),
+    disk: z.object({ free: z.number(), total: z.number() }),
+  })
+  .meta({ id: "About" });
+export type AboutView = z.output<typeof aboutView>;
+
+const packageView = z
+  .object({ name: z.string(), version: z.string(), license: z.string() })
+  .meta({ id: "Package" });
+export type PackageView = z.output<typeof packageView>;
+
+export const aboutRoutes = defineRoutes({
+  "GET /api/v1/about": {
+    summary: {
+      en: "Which Quoin runs here, on what, and where its data lies",
+      fr: "Quel Quoin tourne ici, sur quoi, et où sont ses données",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "box.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: aboutView,
+  },
+  "GET /api/v1/about/packages": {
+    summary: {
+      en: "The packages that are installed with it, with their licences",
+      fr: "Les paquets installés avec lui, et leurs licences",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "box.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ packages: z.array(packageView) }),
+  },
+  "POST /api/v1/backup": {
+    summary: {
+      en: "A backup to take away, sealed under a passphrase: without it nobody opens the file, nor does the box",
+      fr: "Une sauvegarde à emporter, scellée sous une phrase secrète : sans elle personne n'ouvre le fichier, pas même le boîtier",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ passphrase }),
+    answer: z.object({}),
+    file: true,
+  },
+});

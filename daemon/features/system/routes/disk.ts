@@ -1,0 +1,41 @@
+// Encryption of an appliance's disk.
+import { z } from "zod";
+import { defineRoutes } from "../../../http/route.ts";
+
+const diskView = z
+  .object({
+    /** Place of its key: `disk` protects nothing. Absent: this machine's own system looks after its disks. */
+    key: z.enum(["tpm", "stick", "disk"]).exactOptional(),
+    /** Opens the disk in any computer. Absent: it was written down. */
+    recoveryKey: z.string().exactOptional(),
+  })
+  .meta({ id: "Disk" });
+
+export const diskRoutes = defineRoutes({
+  "GET /api/v1/box/disk": {
+    summary: {
+      en: "Where an appliance keeps the key of its disk, and the recovery key until it is written down",
+      fr: "Où un boîtier garde la clé de son disque, et la clé de secours tant qu'elle n'est pas notée",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: diskView,
+  },
+  "DELETE /api/v1/box/disk/recovery-key": {
+    summary: {
+      en: "Delete the recovery key from the box: it is written down",
+      fr: "Supprimer la clé de secours du boîtier : elle est notée",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({}),
+  },
+});

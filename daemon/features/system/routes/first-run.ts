@@ -1,0 +1,92 @@
+// The first run of a box, after it has its administrator: its progress, and the acts that no page of the console has alone.
+import { z } from "zod";
+import { defineRoutes } from "../../../http/route.ts";
+import { login, printerName, terminalName } from "../../../http/schemas/shapes.ts";
+
+const step = z.enum(["place", "network", "printer", "calibration", "prices", "person", "ready"]);
+
+export const firstRunView = z
+  .object({
+    /** The first run is not finished. */
+    open: z.boolean(),
+    step: step.exactOptional(),
+    printer: z.string().exactOptional(),
+    person: z.string().exactOptional(),
+    /** The terminal whose reader hears cards now. */
+    reader: z.string().exactOptional(),
+  })
+  .meta({ id: "FirstRun" });
+export type FirstRunView = z.output<typeof firstRunView>;
+
+export const firstRunRoutes = defineRoutes({
+  "GET /api/v1/first-run": {
+    summary: { en: "How far the first run has come", fr: "Jusqu'où la mise en service est arrivée" },
+    subject: "setup",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: firstRunView,
+  },
+  "PUT /api/v1/first-run": {
+    summary: {
+      en: "A step is reached, or all is done. Reaching an earlier one again changes nothing",
+      fr: "Une étape est atteinte, ou tout est fait. En atteindre de nouveau une précédente ne change rien",
+    },
+    subject: "setup",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({
+      step: step.or(z.literal("done")),
+      printer: printerName.exactOptional(),
+      person: login.exactOptional(),
+    }),
+    answer: firstRunView,
+  },
+  "POST /api/v1/first-run/terminal": {
+    summary: {
+      en: "Let a card reader that is plugged in serve this printer. `restarts`: the box starts again for it",
+      fr: "Faire servir cette imprimante par un lecteur de cartes branché. `restarts` : le boîtier redémarre pour cela",
+    },
+    subject: "setup",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ printer: printerName }),
+    answer: z.object({ terminal: z.string().exactOptional(), restarts: z.boolean() }),
+  },
+  "POST /api/v1/first-run/test-print": {
+    summary: {
+      en: "A test page in three sides, as a job of this person: it waits like any other until it is released",
+      fr: "Une page d'essai en trois faces, comme impression de cette personne : elle attend comme toute autre d'être libérée",
+    },
+    subject: "setup",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ login }),
+    answer: z.object({ job: z.int() }),
+  },
+  "POST /api/v1/terminals/{terminal}/card-readings": {
+    summary: {
+      en: "Wait for the next card at a terminal's reader, and take it from its session. `number` is absent where none came in half a minute",
+      fr: "Attendre la prochaine carte au lecteur d'un terminal, et la prendre à sa session. `number` manque si aucune n'est venue en une demi-minute",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "cards.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ terminal: terminalName }),
+    answer: z.object({ number: z.string().exactOptional() }),
+  },
+});

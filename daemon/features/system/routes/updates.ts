@@ -1,0 +1,53 @@
+// Updates of an appliance's whole system.
+import { z } from "zod";
+import { defineRoutes } from "../../../http/route.ts";
+import { time } from "../../../http/schemas/shapes.ts";
+
+const release = z.object({ version: z.string(), built: time });
+
+const updateView = z
+  .object({
+    /** Release that runs; absent: this machine's own system updates the box. */
+    running: release.exactOptional(),
+    /** Progress or result of the last update. */
+    last: z
+      .object({
+        state: z.enum(["writing", "trying", "installed", "went-back", "refused", "failed"]),
+        at: time,
+        release: release.exactOptional(),
+        sentence: z.string(),
+      })
+      .exactOptional(),
+  })
+  .meta({ id: "Update" });
+export type UpdateView = z.output<typeof updateView>;
+
+export const updateRoutes = defineRoutes({
+  "GET /api/v1/update": {
+    summary: {
+      en: "The release of an appliance, and what came of its last update",
+      fr: "La version d'un boîtier, et le résultat de sa dernière mise à jour",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: updateView,
+  },
+  "POST /api/v1/update": {
+    summary: {
+      en: "Update an appliance: the body is the signed file. The box restarts within minutes, and goes back by itself where the new release does not work",
+      fr: "Mettre un boîtier à jour : le corps est le fichier signé. Le boîtier redémarre en quelques minutes, et revient de lui-même à l'ancienne version si la nouvelle ne marche pas",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: release,
+    document: ["application/octet-stream"],
+  },
+});

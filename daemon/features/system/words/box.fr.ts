@@ -1,0 +1,185 @@
+// Ce que le boîtier dit à ceux qui s'en occupent : à sa porte, dans doctor, sur sa première page.
+import type { box as source } from "./box.en.ts";
+import type { Translation } from "../../../words/shape.ts";
+
+export const box: Translation<typeof source> = {
+  "door.not-authenticated":
+    "Il faut le jeton du boîtier, en « Bearer ». Il est dans secrets/api-token, avec ses données.",
+  "door.not-authorized": "Lancez cette commande sur le boîtier, avec son utilisateur.",
+  "door.not-allowed": "Seul un administrateur peut le faire.",
+  "door.not-a-person": "Connectez-vous d'abord, ou utilisez l'écran d'une imprimante.",
+  "door.stale-page": "Cette page n'est plus à jour. Rechargez-la.",
+  "door.foreign-origin": "Cette demande vient d'un autre site. Ouvrez le boîtier par sa propre adresse.",
+  "door.unknown-host": "Le boîtier ne connaît pas ce nom. Utilisez son adresse ou son nom local.",
+  "door.no-such-route": "Cette adresse n'existe pas. La liste est à /api/openapi.json.",
+  "door.too-many-tries": "Trop d'essais avec un mauvais jeton. Réessayez dans un quart d'heure.",
+
+  "doctor.no-price": "Aucun prix : les impressions payantes sont bloquées.",
+  "doctor.no-price.remedy": "quoin price set default --mono 0.05 --color 0.20",
+  "doctor.price-missing": "{name} : le profil de prix {price} n'existe pas.",
+  "doctor.price-missing.remedy": "quoin price set {price} --mono 0.05 --color 0.20",
+  "doctor.no-printer": "Aucune imprimante.",
+  "doctor.no-printer.remedy": "quoin printer add hall --uri ipp://192.168.1.20/ipp/print",
+  "doctor.no-queue": "Aucune file : personne ne peut imprimer.",
+  "doctor.no-queue.remedy": "quoin queue add main --pull hall --default",
+  "doctor.no-default-queue": "Aucune file par défaut.",
+  "doctor.no-default-queue.remedy": "Choisissez-en une avec quoin queue add … --default.",
+  "doctor.queue-without-printer": "La file {name} n'a pas d'imprimante.",
+  "doctor.queue-without-printer.remedy": "quoin queue add {name} --pull hall",
+  "doctor.printer-without-queue": "{name} n'est dans aucune file.",
+  "doctor.printer-without-queue.remedy": "Ajoutez-la à une file : quoin queue add main --pull hall,{name}",
+  "doctor.printer-silent":
+    "Pas de réponse à {uri}. L'imprimante est enregistrée : vérifiez qu'elle est allumée.",
+  "doctor.printer-unreachable": "{name} ne répond pas.",
+  "doctor.printer-unreachable.remedy":
+    "Vérifiez qu'elle est allumée. Nouvelle adresse ({uri}) : quoin printer add {name} --uri ipp://…",
+  "doctor.printer-certificate": "Le certificat de {name} a changé. Ses impressions attendent.",
+  "doctor.printer-certificate.remedy":
+    "Imprimante remplacée ou réinitialisée ? Acceptez-la : quoin printer add {name} --uri {uri}",
+  "doctor.printer-stopped": "{name} est arrêtée : {reasons}.",
+  "doctor.printer-stopped.remedy": "Allez voir l'imprimante.",
+  "doctor.printer-never-asked": "{name} n'a jamais répondu.",
+  "doctor.printer-never-asked.remedy": "Allumez-la, puis : quoin printer add {name} --uri {uri}",
+  "doctor.printer-copies-unproven":
+    "{name} a peut-être imprimé un seul exemplaire quand plusieurs étaient débités.",
+  "doctor.printer-copies-unproven.remedy":
+    "Le boîtier produit désormais ses exemplaires. Pour la vérifier : quoin printer calibrate {name}",
+  "doctor.printer-uncalibrated": "{name} n'est pas étalonnée.",
+  "doctor.printer-uncalibrated.remedy": "Mettez du papier, puis : quoin printer calibrate {name}",
+  "doctor.printer-snmp": "{name} ne donne pas tous ses détails : {reason}.",
+  "doctor.printer-snmp.remedy":
+    "Vérifiez ses réglages SNMP, puis : quoin printer add {name} --uri {uri} --snmp-user quoin",
+  "doctor.codes-short": {
+    one: "Code trop court pour {logins} : avec {users} personnes, il faut {digits} chiffres.",
+    other: "{n} codes trop courts ({logins}) : avec {users} personnes, il faut {digits} chiffres.",
+  },
+  "doctor.codes-short.remedy": "Donnez un code d'au moins {asked} chiffres : quoin code set {login} …",
+  "doctor.device-failed": "L'appareil {name} ne marche pas : {problem}.",
+  "doctor.device-failed.remedy": "Débranchez-le, puis rebranchez-le.",
+  "doctor.device-profile": "L'appareil {name} n'a pas de profil lecteur {problem}.",
+  "doctor.device-profile.remedy": "Apprenez-le de nouveau à la page Terminaux, ou choisissez-en un autre.",
+  "doctor.device-ambiguous": "Plusieurs appareils branchés correspondent à {name} : {problem}.",
+  "doctor.device-ambiguous.remedy":
+    "Indiquez son port ou son serialNumber dans les réglages, puis redémarrez le boîtier.",
+  "doctor.device-not-allowed": "Le boîtier n'a pas le droit d'utiliser {name}, à {problem}.",
+  "doctor.device-not-allowed.remedy":
+    "Ajoutez l'utilisateur du boîtier au groupe affiché par ls -l {problem}, puis redémarrez.",
+  "doctor.device-library": "L'appareil {name} ne marche pas : {problem} n'est pas installé.",
+  "doctor.device-library.remedy": "Lancez npm install dans le dossier de Quoin, puis redémarrez le boîtier.",
+  "doctor.device-package": "L'appareil {name} ne marche pas : {problem} n'a pas pu être chargé.",
+  "doctor.device-package.remedy": "apt install {package}, puis redémarrez le boîtier.",
+  "doctor.device-absent": "L'appareil {name} n'est pas branché.",
+  "doctor.device-absent.remedy": "Branchez-le, ou retirez-le des réglages.",
+  "doctor.reviews": {
+    one: "{n} impression à vérifier depuis sept jours.",
+    other: "{n} impressions à vérifier depuis sept jours.",
+  },
+  "doctor.reviews.remedy": "quoin job list --review",
+  "doctor.unexplained": {
+    one: "{n} page imprimée sans Quoin en sept jours ({names}) : au moins {amount}.",
+    other: "{n} pages imprimées sans Quoin en sept jours ({names}) : au moins {amount}.",
+  },
+  "doctor.unexplained.remedy": "La fiche de {name}, dans la console, indique quels accès fermer.",
+  "doctor.store-quarantined": "Des données abîmées ont été mises de côté dans {file}.",
+  "doctor.store-quarantined.remedy":
+    "Restaurez la dernière sauvegarde (quoin restore my.backup), puis supprimez ce fichier.",
+  "doctor.box-copy": "{name} n'imprime plus : ses données sont une ancienne copie.",
+  "doctor.box-copy.remedy":
+    "Arrêtez tout autre boîtier qui utilise ces données. Puis remettez {name} en service dans sa console, page Boîtiers.",
+  "doctor.box-damaged": "{name} n'imprime plus : son journal hors connexion est abîmé.",
+  "doctor.box-damaged.remedy": "Remettez {name} en service dans sa console, page Boîtiers.",
+  "doctor.keys-damaged": "Cartes, codes et mots de passe ne marchent plus : fichier de clés abîmé ({files}).",
+  "doctor.keys-damaged.remedy":
+    "Remettez ce fichier depuis une copie, ou restaurez la dernière sauvegarde : quoin restore my.backup",
+  "doctor.documents-unreadable": {
+    one: "Un document en attente est illisible et ne s'imprimera pas.",
+    other: "{n} documents en attente sont illisibles et ne s'imprimeront pas.",
+  },
+  "doctor.documents-unreadable.remedy":
+    "Demandez à leurs propriétaires de les renvoyer. Si secrets/box.key est abîmé, remettez-le depuis une copie.",
+  "doctor.spool-full": "Place pour les documents : {percent} % utilisés.",
+  "doctor.spool-full.remedy": "Imprimez ou supprimez des impressions en attente : quoin job list --held",
+  "doctor.store-large": "Sur {name}, l'espace réservé au livre est plein à {percent} %.",
+  "doctor.store-large.remedy":
+    "Il reste normalement presque vide. Vérifiez que tous les boîtiers principaux fonctionnent : quoin cluster status",
+  "doctor.store-full":
+    "Sur {name}, l'espace réservé au livre est plein à {percent} %. À 100 %, plus personne ne peut imprimer ni payer.",
+  "doctor.store-full.remedy":
+    "Démarrez tous les boîtiers principaux et cherchez « store » dans le journal : quoin cluster status",
+  "doctor.state-contradicts": {
+    one: "Les données du boîtier contiennent une erreur : {breach}.",
+    other: "Les données du boîtier contiennent {n} erreurs, dont : {breach}.",
+  },
+  "doctor.state-contradicts.remedy":
+    "Copiez le dossier de données, puis restaurez la dernière sauvegarde : quoin restore my.backup",
+  "doctor.books-unsound": "Erreur dans les comptes. {sentence}",
+  "doctor.books-unsound.remedy":
+    "Copiez le dossier de données, puis restaurez la dernière sauvegarde : quoin restore my.backup",
+  "doctor.books-stopped":
+    "Les comptes ne peuvent pas être enregistrés : {problem}. {rows} mouvements attendent.",
+  "doctor.books-stopped.remedy": "Vérifiez que le disque n'est ni plein ni en panne.",
+  "doctor.books-behind": "{rows} mouvements ne sont pas encore dans les comptes.",
+  "doctor.books-behind.remedy": "Vérifiez le disque et le journal.",
+  "doctor.no-engine": "Les documents ne peuvent pas être analysés : leurs impressions restent sans prix.",
+  "doctor.no-engine.remedy": "apt install poppler-utils, puis redémarrez le boîtier.",
+  "doctor.no-poppler": "Poppler manque : les gros documents sont analysés plus lentement.",
+  "doctor.no-poppler.remedy": "apt install poppler-utils",
+  "doctor.sandbox-none": "Les documents sont analysés sans limite de mémoire ni de temps.",
+  "doctor.sandbox-none.remedy": "apt install util-linux",
+  "doctor.sandbox-limits": "L'analyse des documents n'est pas coupée du réseau.",
+  "doctor.sandbox-limits.remedy": "Autorisez les espaces de noms : sysctl kernel.unprivileged_userns_clone=1",
+  "doctor.no-tls": "Connexion non chiffrée : on peut intercepter les mots de passe.",
+  "doctor.no-tls.remedy": "Démarrez le boîtier avec --ipps 0.0.0.0:8632 et --https 0.0.0.0:8443.",
+
+  "doctor.not-running": "Aucun boîtier ne tourne avec les données de {data}.",
+  "doctor.not-running.remedy": "quoin run --data {data}",
+  "doctor.no-answer": "Le boîtier ne répond pas sur {socket}.",
+  "doctor.no-answer.remedy": "Redémarrez le boîtier. Si cela recommence, consultez son journal.",
+  "doctor.data-unreadable": "Cet utilisateur ne peut pas lire les données dans {data}.",
+  "doctor.data-unreadable.remedy": "Lancez la commande avec l'utilisateur du boîtier.",
+  "doctor.data-open": "D'autres utilisateurs de cette machine peuvent lire {file}.",
+  "doctor.data-open.remedy": "chmod go= {file}",
+  "doctor.data-readonly": "Impossible d'écrire dans {data}.",
+  "doctor.data-readonly.remedy":
+    "Donnez ce dossier à l'utilisateur du boîtier (chown), ou montez-le en écriture.",
+  "doctor.disk-low": "Il reste {free} Mo sur le disque de {data}.",
+  "doctor.disk-low.remedy": "Libérez de la place : sous {least} Mo, les documents sont refusés.",
+  "doctor.node-old": "Quoin demande Node {needed}, et non {version}.",
+  "doctor.node-old.remedy": "Lancez npx quoin dans le dossier du projet.",
+  "doctor.clock-wrong": "L'horloge indique {date} : c'est faux.",
+  "doctor.clock-wrong.remedy": "timedatectl set-ntp true",
+  "doctor.clock-unsynchronised": "L'horloge n'est pas synchronisée.",
+  "doctor.clock-unsynchronised.remedy": "timedatectl set-ntp true, ou apt install systemd-timesyncd",
+  "doctor.port-taken": "Un autre programme utilise déjà {address}.",
+  "doctor.port-taken.remedy": "Arrêtez-le, ou choisissez une autre adresse avec --{option}.",
+  "doctor.config-invalid": "Erreur dans les réglages : {problem}",
+  "doctor.config-invalid.remedy": "Corrigez-la, puis relancez quoin doctor.",
+
+  "home.title": "Quoin sur {name}",
+  "home.lead": "Ce boîtier reçoit les impressions et les libère au lecteur de cartes.",
+  "home.runs": "Ce qui tourne ici",
+  "home.printing": "Imprimer sur",
+  "home.printing-safe": "Imprimer, chiffré, sur",
+  "home.queues": "Files",
+  "home.printers": "Imprimantes",
+  "home.terminals": "Terminaux",
+  "home.none": "pas encore",
+  "home.next": "Ensuite",
+  "home.next.price": "Fixer le prix d'une page",
+  "home.next.printer": "Ajouter une imprimante",
+  "home.next.queue": "Ajouter une file",
+  "home.next.user": "Ajouter une personne",
+  "home.next.card": "Lui donner une carte",
+  "home.next.topup": "Lui ajouter du crédit",
+  "home.next.jobs": "Voir les impressions en attente",
+  "home.next.terminal": "Voir un terminal",
+  "home.next.doctor": "Vérifier le boîtier",
+  "home.where": "Sur cette machine, dans le dossier du projet :",
+  "home.state.ready": "prêt",
+  "home.state.starting": "démarre",
+
+  "ledger.right": {
+    one: "Comptes en ordre : {n} mouvement vérifié.",
+    other: "Comptes en ordre : {n} mouvements vérifiés.",
+  },
+};

@@ -1,0 +1,144 @@
+// Reader profiles, and the devices of terminals: set up, given a profile, taken away.
+import { z } from "zod";
+import { pluggedIn } from "../../printers/routes/discovery.ts";
+import { note, defineRoutes } from "../../../http/route.ts";
+import { cardNumber, profileName, terminalName } from "../../../http/schemas/shapes.ts";
+
+const done = z.object({ done: z.literal(true) });
+
+const notation = ["hex", "decimal", "facility"] as const;
+const bits = z.int().min(4).max(128);
+const characters = z.int().min(1).max(64);
+
+/** Rules that make a reader's text the number of a card, in their order. Absent: nothing is done. */
+export const cardForm = z
+  .strictObject({
+    cutStart: characters.exactOptional(),
+    cutEnd: characters.exactOptional(),
+    written: z.enum([...notation, "text"]).exactOptional(),
+    bits: bits.exactOptional(),
+    reverse: z.boolean().exactOptional(),
+    dropParity: z.boolean().exactOptional(),
+    keepBits: bits.exactOptional(),
+    write: z.enum(notation).exactOptional(),
+    digits: characters.exactOptional(),
+  })
+  .meta({ id: "CardForm" });
+
+const described = z.object({ form: cardForm, sentence: z.string() });
+export const readerProfile = described.extend({ name: z.string() }).meta({ id: "ReaderProfile" });
+export type ReaderProfileView = z.output<typeof readerProfile>;
+
+const terminal = z.object({ terminal: terminalName });
+const device = terminal.extend({ device: z.string().min(1).max(100) });
+const profile = z.object({ profile: profileName });
+
+export const readerRoutes = defineRoutes({
+  "GET /api/v1/reader-profiles": {
+    summary: {
+      en: "How the makes of readers here write cards",
+      fr: "Comment les marques de lecteurs d'ici écrivent les cartes",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "printers.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ profiles: z.array(readerProfile) }),
+  },
+  "PUT /api/v1/reader-profiles/{profile}": {
+    summary: {
+      en: "Add or change a reader profile. Readers that follow it do so at once",
+      fr: "Ajouter ou modifier un profil lecteur. Les lecteurs qui le suivent le font aussitôt",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: profile,
+    body: z.strictObject({ form: cardForm }),
+    answer: readerProfile,
+  },
+  "DELETE /api/v1/reader-profiles/{profile}": {
+    summary: { en: "Remove a reader profile", fr: "Retirer un profil lecteur" },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: profile,
+    answer: done,
+  },
+  "POST /api/v1/terminals/{terminal}/forms": {
+    summary: {
+      en: "Wait until a known card was read twice at a terminal, and say which usual forms make its number of what the reader writes. `number`: of a card that nobody uses yet. `read`: how often it was read within a minute",
+      fr: "Attendre qu'une carte connue soit lue deux fois à un terminal, et dire quelles formes usuelles font son numéro de ce que le lecteur écrit. `number` : d'une carte que personne n'utilise encore. `read` : combien de fois elle a été lue en une minute",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: terminal,
+    body: z.strictObject({ number: cardNumber.exactOptional() }),
+    answer: z.object({ read: z.int(), forms: z.array(described), sentence: z.string() }),
+  },
+  "POST /api/v1/terminals/{terminal}/devices": {
+    summary: {
+      en: "Let a terminal use a device that is plugged in, or a reader on the network: a line of its settings, in effect at once",
+      fr: "Confier à un terminal un appareil branché, ou un lecteur sur le réseau : une ligne de ses réglages, en vigueur aussitôt",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: terminal,
+    body: z.strictObject({
+      ...pluggedIn
+        .pick({ driver: true, vendorId: true, productId: true, serialNumber: true, port: true })
+        .partial().shape,
+      address: z
+        .string()
+        .trim()
+        .min(3)
+        .max(260)
+        .exactOptional()
+        .meta(note("`host:port` of a reader on the network", "`hôte:port` d'un lecteur sur le réseau")),
+      profile: profileName.exactOptional(),
+    }),
+    answer: done,
+  },
+  "PATCH /api/v1/terminals/{terminal}/devices/{device}": {
+    summary: {
+      en: "Let a device follow a reader profile; null: none",
+      fr: "Donner un profil lecteur à un appareil ; null : aucun",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: device,
+    body: z.strictObject({ profile: profileName.nullable() }),
+    answer: done,
+  },
+  "DELETE /api/v1/terminals/{terminal}/devices/{device}": {
+    summary: { en: "Take a device from a terminal", fr: "Retirer un appareil d'un terminal" },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: device,
+    answer: done,
+  },
+});

@@ -1,0 +1,74 @@
+// Acts of the demonstration at a screen: only where the settings enable simulated devices, and for the printers beside that screen.
+import { z } from "zod";
+import { defineRoutes } from "../../../http/route.ts";
+import { done, printerName, time } from "../../../http/schemas/shapes.ts";
+
+const trouble = z.enum(["jam", "empty", "off"]);
+
+export const simulationView = z
+  .object({
+    cards: z.array(z.object({ name: z.string(), number: z.string() })),
+    /** A simulated acceptor takes coins here. */
+    coins: z.boolean(),
+    /** A simulated copier is at this terminal. */
+    copier: z.boolean(),
+    printers: z.array(
+      z.object({
+        name: z.string(),
+        trouble: trouble.exactOptional(),
+        /** Sides of paper that came out, newest last. */
+        sides: z.array(z.object({ id: z.string(), at: time })),
+      }),
+    ),
+  })
+  .meta({ id: "Simulation" });
+export type SimulationView = z.output<typeof simulationView>;
+
+export const simulationRoutes = defineRoutes({
+  "GET /api/v1/kiosk/simulation": {
+    summary: {
+      en: "Simulated cards and printers beside this screen; refused where there are none",
+      fr: "Les cartes et imprimantes simulées à côté de cet écran ; refusé s'il n'y en a pas",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: simulationView,
+  },
+  "PUT /api/v1/kiosk/simulation/printers/{printer}": {
+    summary: {
+      en: "Jam a simulated printer, take its paper, switch it off; or mend it, where no trouble is named",
+      fr: "Bourrer une imprimante simulée, lui prendre son papier, l'éteindre ; ou la remettre en marche, si aucune panne n'est nommée",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ printer: printerName }),
+    body: z.strictObject({ trouble: trouble.exactOptional() }),
+    answer: done,
+  },
+  "GET /api/v1/kiosk/simulation/sides/{side}": {
+    summary: {
+      en: "The picture of a side that came out of a simulated printer",
+      fr: "L'image d'une face sortie d'une imprimante simulée",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ side: z.string().min(1).max(200) }),
+    answer: z.object({
+      type: z.enum(["image/png", "image/jpeg"]),
+      data: z.base64(),
+      monochrome: z.literal(true).exactOptional(),
+    }),
+  },
+});

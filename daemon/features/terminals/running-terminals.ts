@@ -1,0 +1,122 @@
+// Runs the terminals of this box: one session each, started and ended as the operator sets them up, with input from readers and keypads.
+import type { Accounting } from "../../accounting.ts";
+import type { Terminals } from "../../deps.ts";
+import type { PrinterName, TerminalName } from "../../domain/ids.ts";
+import type { CutOff } from "../../domain/cut-off.ts";
+import { displayName, type Queue, type Terminal } from "../../domain/printing.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import type { Log } from "../../runtime/log.ts";
+import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
+import type { TerminalService } from "../../terminals/terminal-service.ts";
+import type { TerminalVisits } from "../scans/terminal-visits.ts";
+import { createTerminal, type TerminalHandle } from "../../terminals/terminal.ts";
+import { textLines } from "../../terminals/text.ts";
+import { pageDue, twoLinePages } from "../../terminals/two-lines.ts";
+
+export interface RunningTerminalsParts {
+  readonly accounting: Accounting;
+  readonly service: TerminalService;
+  readonly cutOff: CutOff;
+  readonly monitor: Pick<PrinterMonitor, "follow">;
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly currency: string;
+  /** The place's, for times. */
+  readonly zone: string;
+  readonly visits: Pick<TerminalVisits, "begin">;
+}
+
+export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "follow"> {
+  readonly #parts: RunningTerminalsParts;
+  readonly #running = new Map<
+    TerminalName,
+    { readonly set: string; readonly beside: readonly PrinterName[]; readonly handle: TerminalHandle }
+  >();
+  readonly #unfollow: () => void;
+
+  constructor(parts: RunningTerminalsParts) {
+    this.#parts = parts;
+    this.#sync();
+    this.#unfollow = parts.accounting.follow((fact) => {
+      if (fact.kind === "config") this.#sync();
+    });
+  }
+
+  /** The session of a terminal, for its devices. */
+  handle(name: TerminalName): TerminalHandle | undefined {
+    return this.#running.get(name)?.handle;
+  }
+
+  screen(name: TerminalName, language: Parameters<Terminals["screen"]>[1]): ReturnType<Terminals["screen"]> {
+    const handle = this.handle(name);
+    if (!handle) return undefined;
+    const { accounting, currency, zone } = this.#parts;
+    const printerName = (printer: string): string => {
+      const known = accounting.ask({ name: "printer", printer: printer as PrinterName });
+      return known ? displayName(known) : printer;
+    };
+    const reader = { language, currency, zone, printerName };
+    const screen = handle.screen();
+    return {
+      state: screen.state,
+      lines: textLines(screen, reader),
+      twoLines: pageDue(twoLinePages(screen, reader), handle.page()),
+    };
+  }
+
+  view(name: TerminalName): ReturnType<Terminals["view"]> {
+    return this.handle(name)?.screen();
+  }
+
+  follow(name: TerminalName, changed: () => void): (() => void) | undefined {
+    const unfollow = this.handle(name)?.follow(changed);
+    if (!unfollow) return undefined;
+    const unheard = this.#parts.monitor.follow(changed);
+    return () => {
+      unfollow();
+      unheard();
+    };
+  }
+
+  /** Shows the name of a queue at every terminal beside one of its printers. */
+  identify({ name, printers }: Queue): void {
+    for (const { beside, handle } of this.#running.values())
+      if (beside.some((printer) => printers.includes(printer))) handle.identify(name);
+  }
+
+  close(): void {
+    this.#unfollow();
+    for (const { handle } of this.#running.values()) handle.close();
+    this.#running.clear();
+  }
+
+  /** A terminal that was changed starts anew: no user stays signed in at another place. */
+  #sync(): void {
+    const wanted = new Map(
+      this.#parts.accounting.ask({ name: "terminals" }).map((terminal) => [terminal.name, terminal]),
+    );
+    for (const [name, { set, handle }] of this.#running) {
+      if (JSON.stringify(wanted.get(name)) === set) continue;
+      handle.close();
+      this.#running.delete(name);
+    }
+    for (const terminal of wanted.values()) if (!this.#running.has(terminal.name)) this.#start(terminal);
+  }
+
+  #start(terminal: Terminal): void {
+    const { service: all, visits, cutOff, clock, log } = this.#parts;
+    // A session follows its user's jobs for as long as the visit lasts.
+    const service: TerminalService = {
+      ...all,
+      follow: (user, changed) => {
+        const ends = [visits.begin(terminal.name, user), all.follow(user, changed)];
+        return () => ends.forEach((end) => void end());
+      },
+    };
+    this.#running.set(terminal.name, {
+      set: JSON.stringify(terminal),
+      beside: terminal.printers,
+      handle: createTerminal({ terminal, service, cutOff, clock, log }),
+    });
+  }
+}

@@ -1,0 +1,37 @@
+// Shows a terminal on its two-line displays: each change of its screen, in the language of the site.
+import type { Config } from "../../../config/index.ts";
+import type { Accounting } from "../../accounting.ts";
+import type { TerminalName } from "../../domain/ids.ts";
+import type { RunningTerminals } from "./running-terminals.ts";
+
+interface DisplayParts {
+  readonly config: Pick<Config, "language">;
+  readonly accounting: Pick<Accounting, "follow">;
+  readonly running: Pick<RunningTerminals, "screen" | "follow">;
+}
+
+type Show = (lines: readonly [string, string]) => void;
+
+/** Calls `show` with the lines of now, then with every change. The answer ends it. */
+export function followLines(
+  { config, accounting, running }: DisplayParts,
+  terminal: TerminalName,
+  show: Show,
+): () => void {
+  let stop: (() => void) | undefined;
+  const draw = (): void => show(running.screen(terminal, config.language)?.twoLines ?? ["", ""]);
+  const begin = (): void => {
+    stop?.();
+    stop = running.follow(terminal, draw);
+    draw();
+  };
+  // A terminal that was changed has another session.
+  const unfollow = accounting.follow((fact) => {
+    if (fact.kind === "config") begin();
+  });
+  begin();
+  return () => {
+    unfollow();
+    stop?.();
+  };
+}

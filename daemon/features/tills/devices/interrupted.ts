@@ -1,0 +1,45 @@
+// Lists a card payment or a vending sale whose end the device did not confirm. It stands with the terminal's till until that is counted, to be
+// compared with the device's own report.
+import type { Accounting } from "../../../accounting.ts";
+import type { CommandId, TillName } from "../../../domain/ids.ts";
+import type { Actor } from "../../../domain/ledger.ts";
+import type { Money } from "../../../domain/money.ts";
+import { isRefusal } from "../../../domain/refusal.ts";
+import type { Clock } from "../../../runtime/clock.ts";
+import type { Log } from "../../../runtime/log.ts";
+import type { CashFile } from "./cash-record.ts";
+
+/** Parts that a card terminal and a vending machine have in common. */
+export interface CashlessParts {
+  readonly file: CashFile;
+  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly by: Actor;
+  readonly till: TillName;
+  readonly title: string;
+  readonly clock: Clock;
+  readonly log: Log;
+  /** Sets up the till. Answers whether this box may use it. */
+  readonly hasTill: () => Promise<boolean>;
+}
+
+/** Pause before a step that could not be booked is tried again. */
+export const retryMs = 5_000;
+
+/** `at`: the start of the payment; records of earlier versions have none. */
+export async function listInterrupted(
+  parts: CashlessParts,
+  id: CommandId,
+  payment: { amount: Money; at?: number },
+): Promise<void> {
+  const { accounting, by, till, clock, log, hasTill } = parts;
+  const unclaimed = { at: payment.at ?? clock.now(), amount: payment.amount };
+  const command = {
+    name: "report-unclaimed",
+    by,
+    id: `${id}.unclaimed` as CommandId,
+    till,
+    unclaimed,
+  } as const;
+  const isListed = (await hasTill()) && !isRefusal(await accounting.propose(command));
+  log.warn("a payment was cut off: compare it with the device's report", { payment: id, isListed });
+}

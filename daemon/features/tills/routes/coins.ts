@@ -1,0 +1,51 @@
+// Coins at a terminal: given back at its screen, or dropped into a simulated acceptor.
+import { z } from "zod";
+import { defineRoutes } from "../../../http/route.ts";
+import { amount, done, terminalName } from "../../../http/schemas/shapes.ts";
+
+const coin = z.strictObject({ amount });
+
+export const coinRoutes = defineRoutes({
+  "POST /api/v1/terminals/{terminal}/coins": {
+    summary: {
+      en: "Drop a coin or note into a simulated acceptor; refused where the slot is closed",
+      fr: "Insérer une pièce ou un billet dans un monnayeur simulé ; refusé si la fente est fermée",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "queues.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ terminal: terminalName }),
+    body: coin,
+    answer: done,
+  },
+  "POST /api/v1/kiosk/coins": {
+    summary: {
+      en: "Drop a coin or note into the simulated acceptor; refused where the slot is closed",
+      fr: "Insérer une pièce ou un billet dans le monnayeur simulé ; refusé si la fente est fermée",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: coin,
+    answer: done,
+  },
+  "POST /api/v1/kiosk/coins/return": {
+    summary: {
+      en: "Give back the coins of this visit, as far as the device has change; the rest stays credit",
+      fr: "Rendre les pièces de cette visite, selon la monnaie disponible ; le reste est du crédit",
+    },
+    subject: "screen",
+    who: "kiosk",
+    permission: "none",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: done,
+  },
+});

@@ -1,0 +1,162 @@
+// Commands `voucher`: cards that add credit once.
+import { defined } from "../../../domain/defined.ts";
+import { money } from "../../../domain/money.ts";
+import { dateOrders } from "../../../runtime/sheets/cells.ts";
+import { type Language, say } from "../../../words/index.ts";
+import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
+import { documentIn, leftOutLines } from "../../directories/cli/import.ts";
+import { amountOf } from "../../credit/cli/money.ts";
+import { table } from "../../../cli/table.ts";
+import { untilOf } from "../../../cli/until.ts";
+
+export const voucherCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
+  cli.command(["voucher", "vouchers"], say(language, "cli.help.voucher"), (voucher) =>
+    batches(voucher, run, language)
+      .command(
+        "redeem <code>",
+        say(language, "cli.help.voucher.redeem"),
+        (y) =>
+          y
+            .positional("code", { type: "string", demandOption: true })
+            .option("user", {
+              type: "string",
+              demandOption: true,
+              requiresArg: true,
+              describe: say(language, "cli.option.voucher-user"),
+            })
+            .option("key", { type: "string", requiresArg: true, describe: say(language, "cli.option.key") }),
+        run(async (context, { code, user, key }) => {
+          const asked = { params: { login: user }, body: { code }, once: key ?? context.newKey() };
+          const value = await context.client.call("POST /api/v1/users/{login}/vouchers", asked);
+          const told = {
+            login: user,
+            amount: context.money(money(value.amount)),
+            balance: context.money(money(value.balance)),
+          };
+          return { value, lines: [say(context.language, "cli.voucher.redeemed", told)] };
+        }),
+      )
+      .demandCommand(1, say(language, "cli.usage.verb")),
+  );
+
+const batch = (y: Cli) => y.positional("batch", { type: "string", demandOption: true });
+
+function batches(voucher: Cli, run: RunCommand, language: Language): Cli {
+  return voucher
+    .command(
+      "make <count>",
+      say(language, "cli.help.voucher.make"),
+      (y) =>
+        y
+          .positional("count", { type: "string", demandOption: true })
+          .option("amount", {
+            type: "string",
+            demandOption: true,
+            requiresArg: true,
+            describe: say(language, "cli.option.voucher-amount"),
+          })
+          .option("until", { type: "string", requiresArg: true, describe: say(language, "cli.option.until") })
+          .option("title", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.voucher-title"),
+          }),
+      run(async (context, { count, amount, until, title = say(context.language, "voucher.title") }) => {
+        const end = until === undefined ? {} : { endsAt: untilOf(context, until) };
+        const body = { title, amount: amountOf(context, amount), count: Number(count), ...end };
+        const value = await context.client.call("POST /api/v1/vouchers", { body });
+        return { value, lines: value.codes };
+      }),
+    )
+    .command(
+      "list",
+      say(language, "cli.help.voucher.list"),
+      (y) => y,
+      run((context) => list(context)),
+    )
+    .command(
+      "end <batch>",
+      say(language, "cli.help.voucher.end"),
+      batch,
+      run(async (context, { batch: id }) => {
+        const value = await context.client.call("DELETE /api/v1/vouchers/{batch}", { params: { batch: id } });
+        return { value, lines: [say(context.language, "cli.voucher.ended", { title: value.title })] };
+      }),
+    )
+    .command(
+      "sheets <batch> <file>",
+      say(language, "cli.help.voucher.sheets"),
+      (y) => batch(y).positional("file", { type: "string", demandOption: true }),
+      run(async (context, { batch: id, file }) => {
+        await context.client.save("GET /api/v1/vouchers/{batch}/sheets", { params: { batch: id } }, file);
+        return { value: { file }, lines: [say(context.language, "cli.voucher.written", { file })] };
+      }),
+    )
+    .command(
+      "import <file>",
+      say(language, "cli.help.voucher.import"),
+      (y) =>
+        y
+          .positional("file", { type: "string", demandOption: true })
+          .option("title", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.voucher-title"),
+          })
+          .option("columns", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.voucher-columns"),
+          })
+          .option("dates", {
+            choices: dateOrders,
+            requiresArg: true,
+            describe: say(language, "cli.option.voucher-dates"),
+          })
+          .option("dry-run", { type: "boolean", describe: say(language, "cli.option.dry-run") }),
+      run(async (context, { file, title, columns, dates, "dry-run": dryRun }) => {
+        const document = await documentIn(context, file);
+        const query = defined({ columns, dates });
+        const value = dryRun
+          ? await context.client.call("POST /api/v1/vouchers/preview", { document, query })
+          : await context.client.call("POST /api/v1/vouchers/file", {
+              document,
+              query: { ...query, ...defined({ title }) },
+            });
+        const { count, open: total } =
+          "batch" in value ? value.batch : { count: value.count, open: value.total };
+        const lines = [
+          say(context.language, dryRun ? "voucher.would" : "voucher.brought", { n: count }),
+          `${say(context.language, "import.voucher.sum")}: ${context.money(total)}`,
+          ...leftOutLines(context.language, value.ignored, value.problems),
+        ];
+        return { value, lines };
+      }),
+    );
+}
+
+async function list(context: Context): Promise<Output> {
+  const value = await context.client.call("GET /api/v1/vouchers", {});
+  const rows = value.batches.map(({ id, title, amount, count, used, endsAt }) => [
+    id,
+    title,
+    amount === undefined ? "" : context.money(money(amount)),
+    `${used} / ${count}`,
+    endsAt === undefined ? "" : context.date(endsAt),
+  ]);
+  const { language } = context;
+  const head = [
+    "ID",
+    say(language, "voucher.title"),
+    say(language, "cli.head.amount"),
+    say(language, "voucher.used"),
+    say(language, "guest.slip.until"),
+  ];
+  return {
+    value,
+    lines:
+      rows.length === 0
+        ? [say(language, "cli.voucher.none")]
+        : table(head, rows, ["left", "left", "right", "right", "left"]),
+  };
+}

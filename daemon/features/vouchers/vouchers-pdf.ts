@@ -1,0 +1,85 @@
+// Vouchers as a PDF: cards to cut, eighteen on a page.
+import pdfmake, { type Content } from "pdfmake";
+import type { Money } from "../../domain/money.ts";
+import { dateOf } from "../../runtime/clock.ts";
+import { formatDay, formatMoney } from "../../words/format.ts";
+import { type Language, say } from "../../words/index.ts";
+import { drawn, faint, ink } from "../reports/pdf.ts";
+
+export interface VoucherSheetOrder {
+  readonly codes: readonly string[];
+  readonly title: string;
+  readonly amount: Money;
+  readonly endsAt?: number;
+  readonly site: string;
+  /** Address of the page where they are redeemed. */
+  readonly page: string;
+  readonly language: Language;
+  readonly currency: string;
+  readonly zone: string;
+}
+
+const columns = 3;
+const cardHeight = 118;
+
+export function vouchersPdf(order: VoucherSheetOrder): Promise<Uint8Array> {
+  const { codes, title } = order;
+  const rows = Array.from({ length: Math.ceil(codes.length / columns) }, (_, i) =>
+    Array.from({ length: columns }, (_, j) => card(order, codes[i * columns + j])),
+  );
+  const document = pdfmake.createPdf({
+    pageSize: "A4",
+    pageMargins: [24, 30, 24, 24],
+    defaultStyle: { font: "Roboto", fontSize: 9, color: ink },
+    info: { title, creationDate: dateOf(0) },
+    content: [
+      {
+        table: {
+          widths: Array.from({ length: columns }, () => "*"),
+          heights: cardHeight,
+          dontBreakRows: true,
+          body: rows,
+        },
+        layout: {
+          hLineColor: () => faint,
+          vLineColor: () => faint,
+          hLineWidth: () => 0.5,
+          vLineWidth: () => 0.5,
+        },
+      },
+    ],
+  });
+  return document.getBuffer();
+}
+
+function card(
+  { title, amount, endsAt, site, page, language, currency, zone }: VoucherSheetOrder,
+  code: string | undefined,
+): Content {
+  if (code === undefined) return { text: "" };
+  return {
+    stack: [
+      { text: drawn(site), color: faint },
+      {
+        text: drawn(formatMoney(language, amount, currency)),
+        fontSize: 20,
+        bold: true,
+        margin: [0, 4, 0, 0],
+      },
+      { text: drawn(title) },
+      { text: code, fontSize: 14, bold: true, margin: [0, 8, 0, 4] },
+      { text: drawn(say(language, "voucher.card.use", { page })), fontSize: 7 },
+      ...(endsAt === undefined
+        ? []
+        : [
+            {
+              text: drawn(
+                say(language, "voucher.card.until", { day: formatDay(language, endsAt - 1, zone) }),
+              ),
+              fontSize: 7,
+            },
+          ]),
+    ],
+    margin: [8, 6, 8, 6],
+  };
+}

@@ -1,0 +1,58 @@
+// Common parameters of lists: a page at a time, sorted by one of the columns, searched for words.
+import { z } from "zod";
+import { count } from "./shapes.ts";
+import { note } from "../route.ts";
+
+/** A page in a browser has a hundred, a script takes a thousand at once. */
+const mostAtOnce = 1_000;
+/** Longer than any sorted value with the id of its row. */
+const longestCursor = 1_024;
+
+type Sort<C extends string> = C | `-${C}`;
+
+/** `first`: how it is sorted where nothing else is asked for. */
+export function listQuery<const C extends readonly [string, ...string[]]>(
+  columns: C,
+  first: Sort<C[number]>,
+) {
+  const sorts = columns.flatMap((column: C[number]): Sort<C[number]>[] => [column, `-${column}`]);
+  return {
+    sort: z
+      .enum(sorts as [Sort<C[number]>, ...Sort<C[number]>[]])
+      .default(first as never)
+      .meta(
+        note(
+          "the column to sort by; with a - before it the other way round",
+          "la colonne selon laquelle trier ; avec un - devant, dans l'autre sens",
+        ),
+      ),
+    search: z
+      .string()
+      .max(64)
+      .exactOptional()
+      .meta(
+        note(
+          "words that all stand in a row; accents and capitals count for nothing",
+          "des mots qui sont tous dans une ligne ; accents et majuscules ne comptent pas",
+        ),
+      ),
+    after: z
+      .string()
+      .max(longestCursor)
+      .exactOptional()
+      .meta(
+        note(
+          "`next` of the page before, asked with the same sort; nothing else can be read from it",
+          "`next` de la page d'avant, demandée avec le même tri ; rien d'autre ne s'y lit",
+        ),
+      ),
+    limit: count(mostAtOnce).default(200),
+  };
+}
+
+export const pageView = {
+  total: z
+    .int()
+    .meta(note("how many rows there are on all pages", "le nombre de lignes sur toutes les pages")),
+  next: z.string().exactOptional().meta(note("absent on the last page", "absent à la dernière page")),
+};

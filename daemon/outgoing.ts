@@ -1,0 +1,32 @@
+// Prepares a box's connections to others: the guard of addresses, the HTTP client, and the site's certificate authorities.
+import { parseCertificates } from "../config/index.ts";
+import type { Accounting } from "./accounting.ts";
+import { createHttpClient, type HttpClient } from "./runtime/outgoing/http-client.ts";
+import { setSiteAuthorities } from "./runtime/outgoing/site-authorities.ts";
+import { type Guard, guardOf } from "./runtime/outgoing/guard.ts";
+import type { Clock } from "./runtime/clock.ts";
+import type { BoxSettings } from "./settings.ts";
+
+interface OutgoingParts {
+  readonly accounting: Pick<Accounting, "ask">;
+  readonly settings: Pick<BoxSettings, "config" | "follow">;
+  readonly clock: Clock;
+}
+
+export function openOutgoing({ accounting, settings, clock }: OutgoingParts): {
+  readonly guard: Guard;
+  readonly http: HttpClient;
+} {
+  const { config } = settings;
+  const trust = (): void =>
+    setSiteAuthorities((parseCertificates(config.network.authority ?? "") ?? []).map(String));
+  trust();
+  settings.follow(async (changed) => {
+    if (changed.includes("network.authority")) trust();
+  });
+  const guard = guardOf({ accounting, config });
+  return {
+    guard,
+    http: createHttpClient({ clock, settings: () => config.network, closedAt: (port) => guard.atWeb(port) }),
+  };
+}

@@ -1,5 +1,0 @@
-// The worker thread of `daemon/people/import/sheet-reader.ts`.
-import { parentPort, workerData } from "node:worker_threads";
-import { readSheetRows } from "./sheet.ts";
-
-parentPort?.postMessage(await readSheetRows(workerData as Uint8Array));

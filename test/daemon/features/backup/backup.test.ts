@@ -1,0 +1,344 @@
+// Tests a backup made while the box works, and its restore: the ledger goes on where the state goes on.
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { after, describe, test } from "node:test";
+import { UnusableBackup } from "../../../../daemon/features/backup/flaw.ts";
+import { authorityOf, fingerprintOf } from "../../../../daemon/features/backup/authority.ts";
+import {
+  backupBox,
+  type BackupParts,
+  type BackupEnd,
+  type BackupHead,
+  linesIn,
+} from "../../../../daemon/features/backup/backup-file.ts";
+import { unseal } from "../../../../daemon/features/backup/seal.ts";
+import { carryOn } from "../../../../daemon/features/backup/restore/exchange.ts";
+import type { BoxId } from "../../../../daemon/domain/ids.ts";
+import { type RestoreInput, restoreBox } from "../../../../daemon/features/backup/restore/restore.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import { dump, restoring, type StateStore } from "../../../../cluster/index.ts";
+import { Keeper } from "../../../../daemon/books/index.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { isFault } from "../../../../daemon/runtime/faults.ts";
+import type { Log } from "../../../../daemon/runtime/log.ts";
+import { sentence } from "../../../../daemon/words/refusals.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { ann, incarnation, openPlace, type BooksFixture } from "../../books/keeping.ts";
+
+const root = mkdtempSync(join(tmpdir(), "quoin-backup-"));
+after(() => rmSync(root, { recursive: true }));
+
+const made = { madeAt: 1_700_000_000_000, box: "b-1", name: "corridor", version: "0.1.0" };
+const passphrase = "correct horse battery";
+
+/** Parts of a backup, as the box with this store makes it. */
+const partsOf = (
+  data: string,
+  { store, books }: Pick<BooksFixture, "store" | "books">,
+  slow: StateStore = store,
+): BackupParts => ({
+  data,
+  books,
+  moment: async () => {
+    const { rows } = books;
+    return { rows, journals: [], state: dump(slow, (await store.status()).revision) };
+  },
+  made: () => made,
+  authority: () =>
+    authorityOf(data, { box: "b-1" as BoxId, boxName: "corridor", clock: systemClock, random: systemRandom }),
+  random: systemRandom,
+});
+
+let ids = 0;
+const restore = (file: string, data: string, asked: Partial<RestoreInput> = {}) =>
+  restoreBox(
+    file,
+    data,
+    { engine: restoring, newId: () => `i-${++ids}` },
+    { passphrase: async () => passphrase, ...asked },
+  );
+
+const silent: Log = {
+  debug: () => undefined,
+  info: () => undefined,
+  warn: () => undefined,
+  error: (event) => assert.fail(event),
+  child: () => silent,
+};
+const keeperOf = ({ accounting, books }: BooksFixture): Keeper =>
+  new Keeper({ books: books.file, outbox: accounting, incarnation, clock: new ManualClock(), log: silent });
+
+/** A box's directory with who it is, and what its cards mean. */
+function boxAt(name: string): string {
+  const data = join(root, name);
+  mkdirSync(join(data, "secrets"), { recursive: true });
+  writeFileSync(join(data, "box.json"), "{}");
+  writeFileSync(join(data, "secrets", "pepper.key"), "pepper");
+  return data;
+}
+
+test("where there is no directory for it, the backup says which", async () => {
+  const file = join(root, "nowhere", "b");
+  const place = await openPlace(boxAt("nowhere-to"));
+  const refused = await backupBox(file, partsOf(join(root, "nowhere-to"), place));
+  await place.close();
+  assert.ok(isRefusal(refused));
+  const whole = "“file” isn't valid: there is no folder";
+  assert.equal(
+    sentence("en", refused, "EUR").slice(0, whole.length + root.length + 10),
+    `${whole} ${join(root, "nowhere")}.`,
+  );
+});
+
+describe("a backup of a box that works on meanwhile", () => {
+  test("holds one moment of state and books, and what is done after the restore finds its place in both", async () => {
+    const place = await openPlace(boxAt("busy"));
+    const keeper = keeperOf(place);
+    await Promise.all(Array.from({ length: 30 }, (_, i) => place.topUp(`before-${i}`, 100)));
+    await keeper.settled();
+    await place.topUp("in-the-outbox", 100);
+    const file = join(root, "busy.backup");
+    // The state's revision is pinned, then people go on paying, and the keeper keeping, before the keys are read.
+    const slow: StateStore = Object.assign(Object.create(place.store) as StateStore, {
+      range: async (...which: Parameters<StateStore["range"]>) => {
+        for (let i = 0; i < 20; i++) await place.topUp(`later-${i}`, 7);
+        await keeper.settled();
+        return place.store.range(...which);
+      },
+    });
+    await backupBox(file, partsOf(join(root, "busy"), place, slow), passphrase);
+    await keeper.close();
+    await place.close();
+
+    const data = join(root, "fresh");
+    mkdirSync(data);
+    writeFileSync(join(data, "restore.unfinished"), "what another restore left, and nobody can read");
+    await assert.rejects(
+      carryOn(data),
+      (error: Error) => isFault(error, "data-damaged") && /quoin restore FILE/.test(error.message),
+    );
+    await restore(file, data);
+    const restored = await openPlace(data);
+    const again = keeperOf(restored);
+    // The clock of this place begins anew, so these rows are not those of the same id that came after the backup.
+    for (let i = 0; i < 20; i++) await restored.topUp(`later-${i}`, 7);
+    await again.settled();
+    assert.equal(restored.accounting.rows(10).length, 0, "the keeper took them all");
+    assert.equal(restored.books.verify().ok, true);
+    const ids = restored.books
+      .statement(`user.${ann}` as never, { limit: 1000 })
+      .map(({ id }) => id as string);
+    for (let i = 0; i < 30; i++) assert.ok(ids.includes(`before-${i}/0`));
+    assert.ok(ids.includes("in-the-outbox/0"));
+    assert.equal(
+      restored.books.balances().find(({ account }) => account === `user.${ann}`)?.balance,
+      restored.accounting.ask({ name: "user-credit", user: ann })?.balance,
+    );
+    assert.equal(readFileSync(join(data, "secrets", "pepper.key"), "utf8"), "pepper");
+    await again.close();
+    await restored.close();
+  });
+
+  test("payments that wait for the ledger come out of it in their order, whatever their ids", async () => {
+    const place = await openPlace(boxAt("waiting"));
+    for (const id of ["z-first", "m-second", "a-third"]) await place.topUp(id, 100);
+    const file = join(root, "waiting.backup");
+    await backupBox(file, partsOf(join(root, "waiting"), place), passphrase);
+    await place.close();
+    const data = join(root, "waiting-restored");
+    await restore(file, data);
+    const restored = await openPlace(data);
+    const keeper = keeperOf(restored);
+    await restored.topUp("later", 100);
+    await keeper.settled();
+    assert.deepEqual(restored.books.verify(), { ok: true, rows: restored.books.rows });
+    const ids = restored.books.statement(`user.${ann}` as never, { limit: 10 }).map(({ id }) => id as string);
+    assert.deepEqual(ids, ["later/0", "a-third/0", "m-second/0", "z-first/0"]);
+    await keeper.close();
+    await restored.close();
+  });
+
+  test("names in rows from before they were hashed can be deleted after a restore", async () => {
+    const place = await openPlace(boxAt("clear"));
+    await place.topUp("in-clear", 100);
+    const clear = (value: string): string =>
+      JSON.stringify({ ...(JSON.parse(value) as object), salt: undefined });
+    const writes = Array.from(place.store.projection.scan("/k/row/"), ({ key, value }) => ({
+      key,
+      value: clear(value),
+    }));
+    await place.store.commit({ compares: [], writes });
+    const keeper = keeperOf(place);
+    await keeper.settled();
+    await keeper.close();
+    const deleteNames = ({ books }: Pick<BooksFixture, "books">): string[] => {
+      books.file.deleteWords(
+        Array.from({ length: books.rows }, (_, i) => i + 1),
+        ["by", "login", "reason"],
+      );
+      assert.equal(books.verify().ok, true);
+      return [...books.rowsAfter(0)].flatMap((row) => ("login" in row && row.login ? [row.login] : []));
+    };
+    const file = join(root, "clear.backup");
+    await backupBox(file, partsOf(join(root, "clear"), place), passphrase);
+    assert.deepEqual(deleteNames(place), ["ann"]);
+    await place.close();
+    const data = join(root, "clear-restored");
+    await restore(file, data);
+    const restored = await openPlace(data);
+    assert.deepEqual(deleteNames(restored), []);
+    await restored.close();
+  });
+
+  test("a crash amid a backup leaves half of one; the next to that name replaces it, and only one is written at a time", async () => {
+    const place = await openPlace(boxAt("half"));
+    const file = join(root, "half.backup");
+    writeFileSync(`${file}.partial`, "half", { mode: 0o644 });
+    const backup = () => backupBox(file, partsOf(join(root, "half"), place));
+    const [first, second] = await Promise.all([backup(), backup()]);
+    assert.ok("bytes" in first, JSON.stringify(first));
+    assert.ok("refused" in second, JSON.stringify(second));
+    assert.equal(existsSync(`${file}.partial`), false);
+    assert.deepEqual([statSync(file).mode & 0o777, statSync(file).size], [0o600, first.bytes]);
+    assert.ok("bytes" in (await backup()));
+    const nowhere = await backupBox(join(root, "no", "such.backup"), partsOf(join(root, "half"), place));
+    assert.ok("refused" in nowhere);
+    await place.close();
+  });
+
+  test("cut, altered, with another passphrase or without: each has its sentence, and nothing is put in place", async () => {
+    const { file, data } = await ours();
+    const whole = readFileSync(file);
+    const flaws = async (bytes: Buffer, asked?: Partial<RestoreInput>): Promise<string> => {
+      writeFileSync(file, bytes);
+      const into = join(root, "cut-into");
+      const told = await restore(file, into, asked).catch((error: unknown) => error);
+      assert.equal(existsSync(join(into, "box.json")), "keys" in (told as object));
+      return told instanceof UnusableBackup
+        ? told.flaw
+        : isRefusal(told)
+          ? String(told.with?.["detail"])
+          : "none";
+    };
+    const altered = (at: number): Buffer => Buffer.from(whole).fill((whole[at] ?? 0) ^ 1, at, at + 1);
+    for (const length of [60, 400, whole.length >> 1, whole.length - 1])
+      assert.equal(
+        await flaws(whole.subarray(0, length)),
+        length === 60 ? "no-backup" : "backup-cut",
+        `${length}`,
+      );
+    for (const at of [200, whole.length >> 1, whole.length - 30])
+      assert.equal(await flaws(altered(at)), "backup-damaged", `${at} of ${whole.length}`);
+    assert.equal(
+      await flaws(Buffer.concat([whole.subarray(0, -21), whole.subarray(-21)])),
+      "none",
+      "the same again",
+    );
+    rmSync(join(root, "cut-into"), { recursive: true });
+    assert.equal(
+      await flaws(whole, { passphrase: async () => "correct horse batterie" }),
+      "backup-passphrase",
+    );
+    assert.equal(await flaws(whole, { passphrase: async () => undefined }), "backup-sealed");
+    assert.ok(
+      !whole.includes("corridor") && !readFileSync(join(data, "box.json"), "utf8").includes("sealed"),
+    );
+  });
+
+  test("without a passphrase a key is drawn, lies beside it, and opens it also by hand", async () => {
+    const { file, key = "" } = await theirs();
+    assert.match(readFileSync(key, "utf8"), /^([A-Z0-9]{6}-){4}[A-Z0-9]{6}\n$/);
+    assert.equal(statSync(key).mode & 0o777, 0o600);
+    const none = { passphrase: () => assert.fail("nobody is asked") };
+    assert.ok("keys" in (await restore(file, join(root, "drawn-1"), none)));
+    const text = readFileSync(key, "utf8");
+    rmSync(key);
+    assert.ok(
+      "keys" in (await restore(file, join(root, "drawn-2"), { passphrase: async () => ` ${text.trim()}` })),
+    );
+    writeFileSync(key, text);
+  });
+
+  test("one that another authority signed is refused where a box knows its own, unless its fingerprint is given", async () => {
+    const own = await ours();
+    const foreign = await theirs();
+    const refused = await restore(foreign.file, own.data);
+    assert.ok(isRefusal(refused));
+    assert.deepEqual(
+      [refused.refused, refused.with?.["detail"], refused.with?.["authority"]],
+      ["backup-unusable", "backup-foreign", foreign.authority],
+    );
+    assert.deepEqual(
+      await restore(own.file, join(root, "checked"), { authority: foreign.authority }).then(isRefusal),
+      true,
+      "also on a new box",
+    );
+    const again = await restore(own.file, own.data);
+    assert.ok("keys" in again);
+    assert.deepEqual(
+      again.lost,
+      { rows: 1, in: join(own.data, "replaced-1") },
+      "what came after it is kept, and said",
+    );
+    assert.ok(
+      "keys" in (await restore(foreign.file, own.data, { authority: foreign.authority.toLowerCase() })),
+    );
+  });
+
+  test("one of before backups were sealed and signed is restored as it was", async () => {
+    const { file } = await ours();
+    const { text } = await unseal(file, async () => passphrase);
+    const lines = await Readable.from(linesIn(text)).toArray();
+    const { authority: certificate = "", ...head } = JSON.parse(lines.shift() ?? "") as BackupHead;
+    const { rows } = JSON.parse(lines.pop() ?? "") as BackupEnd;
+    const before = [JSON.stringify({ ...head, format: 1 }), ...lines].map((line) => `${line}\n`).join("");
+    const sha256 = createHash("sha256").update(before).digest("hex");
+    writeFileSync(file, `${before}${JSON.stringify({ section: "end", rows, sha256 })}\n`);
+    assert.match(fingerprintOf(certificate), /^([0-9A-F]{2}:){31}[0-9A-F]{2}$/);
+    const restored = await restore(file, join(root, "old-into"));
+    assert.ok("keys" in restored, JSON.stringify(restored));
+    assert.equal(restored.authority, undefined);
+  });
+});
+
+test("lines end where a line feed is, wherever the chunks were cut", async () => {
+  const lines = ["one", "José\u2028Ana", "", "last"];
+  for (const size of [1, 7, 1000]) {
+    const whole = lines.join("\n");
+    const chunks = Array.from({ length: Math.ceil(whole.length / size) }, (_, i) =>
+      whole.slice(i * size, (i + 1) * size),
+    );
+    const given = (async function* () {
+      yield* chunks;
+    })();
+    assert.deepEqual(await Readable.from(linesIn(given)).toArray(), lines);
+  }
+});
+
+type SmallBackup = Awaited<ReturnType<typeof small>>;
+const kept: { ours?: Promise<SmallBackup>; theirs?: Promise<SmallBackup> } = {};
+const ours = () => (kept.ours ??= small("ours"));
+/** Under a key that was drawn. */
+const theirs = () => (kept.theirs ??= small("theirs", null));
+
+/** A backup of a box with some payments. */
+async function small(name: string, under: string | null = passphrase) {
+  const data = boxAt(name);
+  const place = await openPlace(data);
+  const keeper = keeperOf(place);
+  for (let i = 0; i < 5; i++) await place.topUp(`c-${i}`, 100);
+  await keeper.settled();
+  const file = join(root, `${name}.backup`);
+  const written = await backupBox(file, partsOf(data, place), under ?? undefined);
+  await place.topUp("after-it", 100);
+  await keeper.settled();
+  await keeper.close();
+  await place.close();
+  if (isRefusal(written)) throw new Error(written.refused);
+  return { file, data, ...written };
+}

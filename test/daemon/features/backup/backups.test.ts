@@ -1,0 +1,107 @@
+// Tests a backup to download: whole before its first byte leaves, one at a time, and nothing of it stays on the disk.
+import assert from "node:assert/strict";
+import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { type TestContext, test } from "node:test";
+import type { BoxId } from "../../../../daemon/domain/ids.ts";
+import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
+import { backupsOf } from "../../../../daemon/features/backup/backups.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+
+const whole = Buffer.alloc(1_000_000, "sealed");
+
+const journals = [{ box: "b-1" as BoxId, held: 7, safe: 5 }];
+const quiet = createLog({ level: "error", sink: { write: () => {} } });
+
+const telling = (recorded: unknown[]) =>
+  ({ ask: () => [], propose: async (command: object) => recorded.push(command) }) as unknown as Parameters<
+    typeof backupsOf
+  >[0]["accounting"];
+
+const all = async (read: AsyncIterable<Buffer>): Promise<Buffer> =>
+  Buffer.concat(await Readable.from(read).toArray());
+
+async function place(t: TestContext) {
+  const data = await mkdtemp(join(tmpdir(), "quoin-backups-"));
+  t.after(() => rm(data, { recursive: true }));
+  const made = Promise.withResolvers<void>();
+  const backup = async (file: string) => {
+    await writeFile(file, whole);
+    await made.promise;
+    return { bytes: 1, authority: "AB", journals };
+  };
+  const recorded: unknown[] = [];
+  return {
+    data,
+    made,
+    recorded,
+    backups: backupsOf({ data, backup, accounting: telling(recorded), log: quiet, clock: { now: () => 0 } }),
+  };
+}
+
+test("it is read from a file that has no name any more", async (t) => {
+  const { data, made, backups } = await place(t);
+  made.resolve();
+  const lines = await backups.takeBackup("passphrase", new AbortController().signal);
+  assert.ok(!isRefusal(lines));
+  assert.deepEqual(await readdir(data), []);
+  assert.ok(whole.equals(await all(lines)));
+});
+
+test("a second one meanwhile is told so; afterwards there may be another", async (t) => {
+  const { made, backups } = await place(t);
+  const { signal } = new AbortController();
+  const first = backups.takeBackup("passphrase", signal);
+  assert.deepEqual(await backups.takeBackup("passphrase", signal), refuse("backup-under-way"));
+  made.resolve();
+  assert.ok(!isRefusal(await first));
+  assert.ok(!isRefusal(await backups.takeBackup("passphrase", AbortSignal.abort())));
+});
+
+test("what stands on a disk lets the boxes forget; of what was taken away nobody knows whether it arrived", async (t) => {
+  const { data, made, recorded, backups } = await place(t);
+  made.resolve();
+  assert.ok(!isRefusal(await backups.takeBackup("passphrase", new AbortController().signal)));
+  assert.deepEqual(recorded, []);
+  assert.ok(!isRefusal(await backups.backup(join(data, "monday.backup"))));
+  assert.deepEqual(recorded, [
+    { name: "record-backup", by: { kind: "operator", name: "backup" }, boxes: journals },
+  ]);
+});
+
+test("a reader who leaves, before or while it is read, leaves nothing behind", async (t) => {
+  const { data, made, backups } = await place(t);
+  const gone = new AbortController();
+  const asked = backups.takeBackup("passphrase", gone.signal);
+  gone.abort();
+  made.resolve();
+  const never = await asked;
+  assert.ok(!isRefusal(never));
+  await assert.rejects(all(never), "no part of a backup passes for a whole one");
+  const later = new AbortController();
+  const lines = await backups.takeBackup("passphrase", later.signal);
+  assert.ok(!isRefusal(lines));
+  await assert.rejects(async () => {
+    for await (const _ of lines) later.abort();
+  });
+  assert.deepEqual(await readdir(data), []);
+});
+
+test("a backup that cannot be made says why, and the next one may try", async () => {
+  const backup = async () => refuse("bad-input", { field: "file", detail: "not-writable" });
+  const backups = backupsOf({
+    data: "nowhere",
+    accounting: telling([]),
+    log: quiet,
+    backup,
+    clock: { now: () => 0 },
+  });
+  const { signal } = new AbortController();
+  for (const _ of [1, 2])
+    assert.deepEqual(
+      await backups.takeBackup("passphrase", signal),
+      refuse("bad-input", { field: "file", detail: "not-writable" }),
+    );
+});

@@ -1,0 +1,122 @@
+// Tests the state of a cluster restored by one box: the identities afterwards, and the return of a box that survived.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { BoxRecord } from "../../../../daemon/domain/box.ts";
+import type { BoxId } from "../../../../daemon/domain/ids.ts";
+import { beginAfresh } from "../../../../daemon/features/backup/restore/first-box.ts";
+import type { RestoredStore } from "../../../../daemon/features/backup/restore/engine.ts";
+import type { Prefix } from "../../../../daemon/state/keys.ts";
+import { World } from "../../state/world.ts";
+import { ownLevel } from "../../../../daemon/state/levels.ts";
+
+const by = { kind: "operator", name: "odile" } as const;
+const [first, second, third, fresh] = ["box-1", "box-2", "box-3", "box-new"] as BoxId[] as [
+  BoxId,
+  BoxId,
+  BoxId,
+  BoxId,
+];
+
+const joining = (box: BoxId, hash: string, returns = false) =>
+  ({
+    name: "join-box",
+    by,
+    hash,
+    box,
+    boxName: box,
+    fingerprint: `f-${box}`,
+    serial: box,
+    addresses: [],
+    version: "1",
+    level: ownLevel,
+    returns,
+  }) as const;
+
+/** Two that vote, one that was removed; the second's journal is booked up to its seventh entry. */
+function cluster(): World {
+  const world = new World();
+  world.must({ name: "init-box", by, box: first, boxName: "hall", incarnation: "i", currency: "EUR" });
+  world.must({
+    name: "report-box",
+    by,
+    box: first,
+    role: "voter",
+    renewed: { fingerprint: "f", serial: "01" },
+  });
+  for (const box of [second, third]) {
+    world.must({ name: "add-join-token", by, hash: box });
+    world.must(joining(box, box));
+  }
+  world.must({ name: "remove-box", by, box: third, reason: "stolen" });
+  world.apply(new Map([[`/q/epoch/${second}`, { epoch: 2, drained: 7, head: "seven" }]]));
+  return world;
+}
+
+const storeOf = (world: World): RestoredStore => ({
+  projection: {
+    *scan(prefix) {
+      for (const [key, { value }] of [...world.records])
+        if (key.startsWith(prefix)) yield { key, value: JSON.stringify(value) };
+    },
+  },
+  get: async (key) => ({ value: JSON.stringify(world.get(key)) }),
+  commit: async ({ writes }) =>
+    world.apply(
+      new Map(writes.map(({ key, value }) => [key, value === undefined ? undefined : JSON.parse(value)])),
+    ),
+  close: async () => undefined,
+});
+
+const boxesIn = (world: World): BoxRecord[] => [...world.scan("/q/box/" as Prefix)] as BoxRecord[];
+
+test("on a new box: it is a new one that works alone; the others are awaited, without a voice; what was removed stays so", async () => {
+  const world = cluster();
+  assert.equal(await beginAfresh(storeOf(world), boxesIn(world), { box: undefined, newId: fresh }), fresh);
+  const told = boxesIn(world).map(({ id, role, awaited, fingerprint, removed }) => [
+    id,
+    role,
+    awaited,
+    fingerprint,
+    removed !== undefined,
+  ]);
+  assert.deepEqual(told, [
+    [first, "observer", true, undefined, false],
+    [second, "observer", true, undefined, false],
+    [third, "observer", undefined, `f-${third}`, true],
+    [fresh, undefined, undefined, undefined, false],
+  ]);
+  assert.deepEqual(world.get(`/q/epoch/${fresh}`), { epoch: 1 });
+  assert.deepEqual([...world.scan("/q/join/")], []);
+});
+
+test("on a box that the backup knows: it is who it was; of a box that worked alone nothing is changed", async () => {
+  const world = cluster();
+  assert.equal(await beginAfresh(storeOf(world), boxesIn(world), { box: second, newId: fresh }), second);
+  assert.deepEqual(world.get(`/q/epoch/${second}`), { epoch: 2, drained: 7, head: "seven" });
+  assert.equal(world.get(`/q/box/${fresh}`), undefined);
+  const alone = new World();
+  alone.must({ name: "init-box", by, box: first, boxName: "hall", incarnation: "i", currency: "EUR" });
+  assert.equal(
+    await beginAfresh(storeOf(alone), boxesIn(alone), { box: undefined, newId: fresh }),
+    undefined,
+  );
+});
+
+test("one that is awaited comes back by a token as who it was, once; a box of another cluster does not", async () => {
+  const world = cluster();
+  await beginAfresh(storeOf(world), boxesIn(world), { box: undefined, newId: fresh });
+  world.from = fresh;
+  world.must({ name: "init-box", by, box: fresh, boxName: "new", incarnation: "i2", currency: "EUR" });
+  world.must({ name: "add-join-token", by, hash: "t" });
+  assert.deepEqual(world.propose(joining("box-other" as BoxId, "t", true)), { refused: "box-not-awaited" });
+  const back = world.must(joining(second, "t", true));
+  assert.deepEqual([back.awaited, back.revoked, back.fingerprint], [undefined, [second], `f-${second}`]);
+  assert.deepEqual(
+    world.get(`/q/epoch/${second}`),
+    { epoch: 2, drained: 7, head: "seven" },
+    "its journal goes on where the backup has it",
+  );
+  world.must({ name: "add-join-token", by, hash: "u" });
+  assert.deepEqual(world.propose(joining(second, "u", true)), { refused: "box-not-awaited" });
+  assert.deepEqual(world.breaches(), []);
+});

@@ -1,0 +1,170 @@
+// Tests copiers with codes of their own: from the list that is downloaded to the charge for a file that is uploaded.
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import { copierCodeOf, giveCopierCodes } from "../../../../daemon/features/copiers/codes/people.ts";
+import type { BoxId, PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
+import { quoinHere } from "../../cli/quoin.ts";
+import { servedCopier } from "./served-copiers.ts";
+import { ask, browser } from "../../http/asking.ts";
+
+const path = "/api/v1/copiers/library/codes";
+
+/** A Ricoh that is the printer in the hall, with Ann's code loaded into it. */
+async function ricoh(t: TestContext) {
+  const place = await servedCopier(t, {
+    interface: "codes",
+    profile: "ricoh",
+    printer: "hall" as PrinterName,
+  });
+  const list = async (): Promise<string> => (await ask(place.it.web, "GET", path)).text;
+  const code = /^(\d{8}),Ann Martin/m.exec(await list())?.[1] ?? assert.fail("Ann is on no list");
+  const upload = (copies: number, query = "") =>
+    ask(place.it.web, "POST", `${path}${query}`, {
+      raw: `User,Name,Copier Black & White\r\n${code},Ann Martin,${copies}\r\n99,Service,7\r\n`,
+      headers: { "content-type": "application/octet-stream" },
+    });
+  return { ...place, list, upload };
+}
+
+test("an uploaded file is charged; an older one is refused with an alarm, until the operator tells of a reset", async (t) => {
+  const { upload, booked, call } = await ricoh(t);
+  const view = async () => (await call("GET", "copiers")).json.copiers[0];
+  assert.deepEqual((await upload(30)).json, { people: 1, pages: 30, unknown: ["99"] });
+  const november = ["copy", 30, "ann", 15_000, undefined];
+  assert.deepEqual(await booked(1), [november]);
+  assert.equal((await view()).control, "own-codes");
+
+  const older = await upload(20);
+  assert.equal(older.status, 409);
+  assert.match(older.text, /Some counters went down/);
+  assert.equal((await view()).alarm.why, "backwards");
+
+  assert.equal((await upload(20, "?reset=all")).json.pages, 20);
+  assert.deepEqual(await booked(2), [november, ["copy", 20, "ann", 10_000, undefined]]);
+  assert.equal((await view()).alarm, undefined);
+  assert.deepEqual((await upload(30)).json, { people: 1, pages: 0, unknown: ["99"], repeat: true });
+});
+
+test("a file in which nothing is understood is refused and changes nothing; A3 in a good one costs A3", async (t) => {
+  const { it, list, booked, call } = await ricoh(t);
+  const code = /^\d{8}/m.exec(await list())?.[0];
+  const send = (...lines: readonly string[]) =>
+    ask(it.web, "POST", path, {
+      raw: lines.join("\r\n"),
+      headers: { "content-type": "application/octet-stream" },
+    });
+  const view = async () => (await call("GET", "copiers")).json.copiers[0];
+  const heads =
+    "User,Black & WhiteTotal(Copier/Document Server),Black & White(Large size)(Copier/Document Server),Agrafes";
+  for (const lines of [["User,Kopien", `${code},4`], [heads], [heads, `[${code}],many,0,0`]])
+    assert.equal((await send(...lines)).status, 400);
+  assert.match((await send(heads, "[77],4,0,0")).text, /No code in this file belongs to a user: 77/);
+  assert.equal((await view()).control, "none");
+
+  const { json } = await send(heads, `[${code}],5,2,-`, "[77],?,0,0");
+  assert.deepEqual(json, {
+    people: 1,
+    pages: 5,
+    unknown: [],
+    unreadColumns: ["Agrafes"],
+    unreadCodes: ["77"],
+  });
+  assert.deepEqual(await booked(1), [["copy", 5, "ann", 3 * 500 + 2 * 1_000, undefined]]);
+  const { counters } = await view();
+  assert.deepEqual([counters.sizes, counters.color, counters.scans], ["programs", "unknown", "unknown"]);
+});
+
+test("outside the printer's hours the list is whole, and a file is charged without a review", async (t) => {
+  const { world, by, list, upload, booked } = await ricoh(t);
+  const inThreeDays = ((new Date().getUTCDay() + 2) % 7) + 1;
+  const open = { hours: [{ from: "08:00", to: "09:00", days: [inThreeDays] }], zone: "UTC" };
+  world.must({ name: "set-printer", by, printer: "hall" as PrinterName, uri: "folder:/srv/hall", open });
+  assert.match(await list(), /Ann Martin/);
+  await upload(3);
+  assert.deepEqual(await booked(1), [["copy", 3, "ann", 1_500, undefined]]);
+});
+
+test("a user who left is on no list, and their last pages are booked", async (t) => {
+  const { world, by, ann, list, upload, booked } = await ricoh(t);
+  world.must({ name: "close-user", by, user: ann, jobs: [], reason: "left" });
+  assert.doesNotMatch(await list(), /Ann Martin/);
+  await upload(3);
+  assert.deepEqual(await booked(1), [["copy", 3, "ann", 1_500, undefined]]);
+});
+
+test("a box that takes a copier over charges none of the pages that the box before has read", async (t) => {
+  const { it, world, list, upload, booked, passUntil, record } = await ricoh(t);
+  await upload(30);
+  await booked(1);
+  const annex = "0199a0c0-0000-7000-8000-000000000002" as BoxId;
+  world.apply(
+    new Map([
+      [keys.box(annex), { ...(world.get(keys.box(it.box.deps.box)) as object), id: annex, name: "annex" }],
+    ]),
+  );
+  const moved = await quoinHere([
+    "copier",
+    "set",
+    "library",
+    "--counted-by",
+    "annex",
+    "--data",
+    it.data,
+    "--json",
+  ]);
+  assert.equal(moved.json.box, annex, moved.stdout);
+  assert.match((await upload(40)).text, /The box annex counts/);
+  const copier = { name: "library" as never, box: it.box.deps.box };
+  await it.box.deps.accounting.propose({
+    name: "set-copier",
+    by: { kind: "operator", name: "test" },
+    copier,
+  });
+  await passUntil("its start", () => record() !== undefined);
+  await list();
+  assert.deepEqual([(await upload(50)).json.pages, (await upload(52)).json.pages], [0, 2]);
+});
+
+test("users whose codes would be the same get different ones, and keep them", async () => {
+  const { accounting } = fakeBox().deps;
+  // Everybody's first code is the same.
+  const parts = {
+    accounting,
+    secrets: { mac: (text: string) => text.replace(/^copier code u\d+$/, "copier code") },
+  };
+  const users = Array.from({ length: 120 }, (_, i) => `u${i}` as UserId);
+  const by = { kind: "operator", name: "test" } as const;
+  await giveCopierCodes(parts, users.slice(60), by);
+  const first = users.map((user) => copierCodeOf(parts, user));
+  await giveCopierCodes(parts, users, by);
+  const all = users.map((user) => copierCodeOf(parts, user));
+  assert.deepEqual(first, [...Array(60).fill(undefined), ...all.slice(60)]);
+  assert.equal(new Set(all.map((code) => code?.id ?? assert.fail("no code"))).size, users.length);
+});
+
+test("a user's page shows what each copier asks for: Canon's id and PIN, or the code of the others", async (t) => {
+  const { it, call } = await servedCopier(t, { interface: "codes", profile: "canon" });
+  const own = await browser(it, "ann");
+  const shown = async () => (await ask(own, "GET", "/api/v1/me/copier-code")).json;
+  assert.deepEqual(await shown(), {}, "on no list yet");
+  const [, id, pin] =
+    /^(\d{7}),(\d{7})\r$/m.exec((await ask(it.web, "GET", path)).text) ?? assert.fail("no line");
+  assert.deepEqual(await shown(), { department: { id, pin } });
+  await call("PUT", "copiers/library", { profile: "ricoh" });
+  assert.deepEqual(await shown(), { code: /^\d{8}/m.exec((await ask(it.web, "GET", path)).text)?.[0] });
+});
+
+test("an operator of one site sees the codes of its people alone", async (t) => {
+  const { it, call } = await servedCopier(t, { interface: "codes", profile: "ricoh" });
+  for (const [login, site] of Object.entries({ bob: "north", eve: "south" })) {
+    await call("PUT", `sites/${site}`, {});
+    await call("POST", "users", { login, site });
+  }
+  const clerk = await browser(it, "clerk", ["operator"], { sites: ["north"] });
+  const list = (await ask(clerk, "GET", path)).text;
+  assert.match(list, /bob/);
+  assert.doesNotMatch(list, /eve|ann/);
+  assert.match((await ask(it.web, "GET", path)).text, /eve/);
+});

@@ -1,0 +1,185 @@
+// Tests what a running copier charges and what it must not: prints, faxes that came in, counters that dip, a trial that failed.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { BoxId, PrinterName, TerminalName } from "../../../../daemon/domain/ids.ts";
+import type { Job } from "../../../../daemon/domain/job.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { needs } from "../../../setup/tools.ts";
+import { printed } from "../../state/school.ts";
+import { goodTrial, library, servedCopier, servedMachine } from "./served-copiers.ts";
+
+const skip = needs("snmpd");
+const hall = "hall" as PrinterName;
+const terminal = "hall" as TerminalName;
+
+const findingsOf = async ({
+  call,
+}: Pick<Awaited<ReturnType<typeof servedCopier>>, "call">): Promise<string> =>
+  (await call("GET", "findings")).text;
+
+for (const profile of ["hp", "xerox-totals", "standard"] as const)
+  test(`${profile}: a print that begins and ends between two looks is no copy, and the next visitor pays only theirs`, {
+    skip,
+  }, async (t) => {
+    const { it, world, by, ann, clock, machine, signIn, passUntil, record, booked } = await servedMachine(
+      t,
+      profile,
+      {
+        profile: profile.replace("-totals", ""),
+      },
+    );
+    const { id } = it.box.hold("Essay", ann);
+    const reservation = world.must({
+      name: "reserve",
+      by,
+      job: id,
+      printer: hall,
+      settler: it.box.deps.box,
+    }).id;
+    const job = world.get(keys.job(id)) as Job;
+    it.box.tell({ kind: "job", revision: world.revision, job, ended: false });
+    world.must({ name: "settle", by, reservation, evidence: printed(2) });
+    it.box.tell({ kind: "job", revision: world.revision, job, ended: true });
+    const countedBy = clock.now() + 10_000;
+    await machine.press({ print: 2 });
+
+    await signIn();
+    await passUntil("late counters", () => (record()?.look?.at ?? 0) > countedBy);
+    await machine.press({ copy: 3 });
+    assert.deepEqual(await booked(2), [
+      ["Essay", 2, "ann", 1_000, undefined],
+      ["copy", 3, "ann", 1_500, undefined],
+    ]);
+  });
+
+test("a counter that dips and returns is an alarm while it is low, and charges only what was made", {
+  skip,
+}, async (t) => {
+  const place = await servedMachine(t, "kyocera");
+  const { machine, signIn, passUntil, record, booked, status } = place;
+  await signIn();
+  await machine.set({ copy: 0 });
+  await passUntil("the alarm", () => record()?.alarm !== undefined);
+  assert.equal((await status()).alarm.why, "backwards");
+  assert.match(await findingsOf(place), /copier-alarm/);
+  await machine.set({ copy: 12_002 });
+  assert.deepEqual(await booked(1), [["copy", 2, "ann", 1_000, undefined]]);
+  assert.equal((await status()).alarm, undefined);
+});
+
+test("counters that stay low are believed after trial copies; the pages in between are listed", {
+  skip,
+}, async (t) => {
+  const { machine, signIn, passUntil, during, record, booked, status, call, copiers } = await servedMachine(
+    t,
+    "kyocera",
+  );
+  await machine.set({ copy: 0 });
+  await passUntil("the alarm", () => record()?.alarm !== undefined);
+  await machine.press({ copy: 4 });
+  await during(
+    copiers.point(library)?.trial(async () => {
+      await machine.press({ copy: 3 });
+      return goodTrial;
+    }) ?? assert.fail(),
+  );
+  assert.equal((await status()).alarm, undefined);
+  assert.doesNotMatch(await findingsOf({ call }), /copier-alarm/);
+  await signIn();
+  await machine.press({ copy: 1 });
+  assert.deepEqual(await booked(2), [
+    ["copy", 4, undefined, 0, "copied-unchecked"],
+    ["copy", 1, "ann", 500, undefined],
+  ]);
+});
+
+test("a fax that is sent is the visitor's; one that comes in is counted for no user", { skip }, async (t) => {
+  const { machine, signIn, booked, call, jobs } = await servedMachine(t, "kyocera");
+  await call("PUT", "prices/default", { copier: { fax: 1_000 } });
+  await signIn();
+  await machine.press({ fax: 2 });
+  await booked(1);
+  await machine.press({ "fax-in": 5 });
+  assert.deepEqual(await booked(2), [
+    ["fax", 2, "ann", 2_000, undefined],
+    ["fax-in", 5, undefined, 0, undefined],
+  ]);
+  assert.deepEqual([jobs()[1]?.service, jobs()[1]?.price], ["fax", undefined]);
+});
+
+test("a copier that miscounted its trial copies charges no user, and its pages are listed", {
+  skip,
+}, async (t) => {
+  const { machine, signIn, booked, status } = await servedMachine(t, "kyocera", {
+    trial: { ...goodTrial, counted: 6 },
+  });
+  assert.equal((await status()).control, "none");
+  await signIn();
+  await machine.press({ copy: 2 });
+  assert.deepEqual(await booked(1), [["copy", 2, undefined, 0, "copied-unchecked"]]);
+});
+
+const locked = {
+  address: "simulated:1",
+  interface: "coin-box",
+  trial: { ...goodTrial, locked: true, runsOn: 2 },
+} as const;
+
+test("credit closes a copier as many sheets early as it runs on", async (t) => {
+  const { copiers, signIn, passUntil, booked } = await servedCopier(t, locked);
+  const press = (pages: number): boolean => copiers.panel(terminal)?.press("copy", pages) === undefined;
+  await signIn();
+  // Five euros are a hundred copies.
+  assert.ok(press(97));
+  await booked(1);
+  assert.ok(press(1), "three are left, and two would follow");
+  await passUntil("the copier to close", () => !press(0));
+  assert.deepEqual((await booked(2))[1], ["copy", 1, "ann", 500, undefined]);
+});
+
+test("a copier that does not stop in a second test of its lock is locked no longer", async (t) => {
+  const { copiers, call, passUntil, during } = await servedCopier(t, locked);
+  const trial = call("POST", "copiers/library/trial", { part: "stopped", made: 10 });
+  await passUntil("all ten copies", () => copiers.panel(terminal)?.press("copy", 10) === undefined);
+  const { json } = await during(trial);
+  assert.deepEqual([json.control, json.trial], ["counted", goodTrial]);
+});
+
+test("a sign-in beside a copier that another box counts is a finding, until the copier is given to this box", async (t) => {
+  const place = await servedCopier(t, locked);
+  const { it, world, by, ann, copiers, call, signIn, passUntil, record } = place;
+  const annex = "0199a0c0-0000-7000-8000-000000000002" as BoxId;
+  world.apply(
+    new Map([
+      [keys.box(annex), { ...(world.get(keys.box(it.box.deps.box)) as object), id: annex, name: "annex" }],
+    ]),
+  );
+  const { boxes } = (await call("GET", "copiers")).json;
+  assert.deepEqual(boxes[0], { id: annex, name: "annex", here: false });
+  await call("PUT", "copiers/library", { box: annex });
+  assert.doesNotMatch(await findingsOf(place), /copier-elsewhere/);
+  assert.equal(copiers.visit(terminal, { user: ann, copied: () => undefined }), undefined);
+  assert.match(await findingsOf(place), /copier-elsewhere/);
+
+  await it.box.deps.accounting.propose({
+    name: "set-copier",
+    by,
+    copier: { name: library, box: it.box.deps.box },
+  });
+  await passUntil("its start", () => record() !== undefined);
+  await signIn();
+  assert.equal(copiers.panel(terminal)?.press("copy", 1), undefined);
+  assert.doesNotMatch(await findingsOf(place), /copier-elsewhere/);
+});
+
+test("a card that comes while the copier is being saved opens it", async (t) => {
+  const { it, by, copiers, signIn, booked } = await servedCopier(t, locked);
+  await it.box.deps.accounting.propose({
+    name: "set-copier",
+    by,
+    copier: { name: library, title: "Library" },
+  });
+  await signIn();
+  assert.equal(copiers.panel(terminal)?.press("copy", 2), undefined);
+  assert.deepEqual(await booked(1), [["copy", 2, "ann", 1_000, undefined]]);
+});

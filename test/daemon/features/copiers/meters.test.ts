@@ -1,0 +1,186 @@
+// Tests how copiers are read: the counters of each maker by SNMP, and pulses behind an I/O module.
+import assert from "node:assert/strict";
+import { BlockList } from "node:net";
+import { test } from "node:test";
+import { afterLook } from "../../../../daemon/features/copiers/attribution.ts";
+import { featuresOf } from "../../../../daemon/features/copiers/counts.ts";
+import { type MadePages, madeBetween, tallyOf } from "../../../../daemon/features/copiers/made-pages.ts";
+import { layoutNamed, makerNamed } from "../../../../daemon/features/copiers/makers/registry.ts";
+import { coinBoxMeter } from "../../../../daemon/features/copiers/meters/coin-box.ts";
+import { proposeMaker, snmpMeter } from "../../../../daemon/features/copiers/meters/snmp.ts";
+import type { CopierRecord } from "../../../../daemon/features/copiers/record.ts";
+import { tryCopier } from "../../../../daemon/features/copiers/trial.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import { openIoModule } from "../../../../devices/index.ts";
+import { startCopier } from "../../../fakes/copier.ts";
+import type { layouts } from "../../../fakes/copier-layouts.ts";
+import { startModule } from "../../../fakes/io-module.ts";
+import { needs } from "../../../setup/tools.ts";
+
+const signal = new AbortController().signal;
+
+const pages = [
+  { copy: 5, "copy-color": 2 },
+  { "copy-a3": 3 },
+  { "copy-color-a3": 1, scan: 4, fax: 3 },
+  { "fax-in": 6 },
+];
+const bySize = "5 a4, 2 colour a4, 3 a3, 1 colour a3";
+const byColor = "8 a4, 3 colour a4";
+const everything = `${bySize}; 4 scan; 3 fax; 6 fax in`;
+
+/** Profile that is proposed for each machine, and what it makes of `pages`. Totals take the faxes that came in for copies. */
+const expected: Readonly<Record<keyof typeof layouts, readonly [profile: string, pages: string]>> = {
+  kyocera: ["kyocera", everything],
+  "kyocera-black": ["kyocera", "11 a4; 4 scan; 3 fax; 6 fax in"],
+  "konica-minolta": ["konica-minolta", `${bySize}; 4 scan`],
+  rebranded: ["konica-minolta", `${bySize}; 4 scan`],
+  ricoh: ["ricoh", everything],
+  "ricoh-black": ["ricoh", "11 a4"],
+  canon: ["canon", `${bySize}; 4 scan; 6 fax in`],
+  "canon-scanning-copies": ["canon", `${bySize}; 15 scan; 6 fax in`],
+  "canon-named": ["canon", `${bySize}; 4 scan`],
+  "canon-totals": ["canon", "11 a4, 2 colour a4, 3 a3, 1 colour a3"],
+  xerox: ["xerox", `${bySize}; 4 scan`],
+  "xerox-totals": ["xerox", "11 a4, 2 colour a4, 3 a3, 1 colour a3"],
+  fujifilm: ["fujifilm", `${bySize}; 4 scan`],
+  hp: ["hp", "14 a4, 3 colour a4"],
+  "hp-laser": ["hp", everything],
+  samsung: ["samsung", everything],
+  sharp: ["sharp", `${byColor}; 4 scan`],
+  "sharp-black": ["sharp", "11 a4; 4 scan"],
+  toshiba: ["toshiba", everything],
+  "oki-mc7xx": ["toshiba", everything],
+  oki: ["oki", `${bySize}; 4 scan; 6 fax in`],
+  epson: ["epson", `${bySize}; 6 fax in`],
+  lexmark: ["lexmark", everything],
+  dell: ["lexmark", everything],
+  brother: ["brother", `${byColor}; 4 scan; 6 fax in`],
+  standard: ["standard", "17 a4"],
+};
+
+for (const [machine, [profile, counted]] of Object.entries(expected))
+  test(`${machine}: its profile is proposed, and tells pages apart as far as the machine does`, {
+    skip: needs("snmpd"),
+  }, async (t) => {
+    const copier = await startCopier(machine as keyof typeof layouts);
+    t.after(() => copier.close());
+    const deps = {
+      clock: systemClock,
+      random: systemRandom,
+      access: { community: "public", port: copier.port },
+    };
+    const proposed = await proposeMaker("127.0.0.1", deps, signal);
+    assert.equal(proposed.name, profile);
+    const meter = snmpMeter("127.0.0.1", proposed, deps);
+    let counts = await meter.read(signal);
+    const { proofs } = layoutNamed(counts.layout) ?? assert.fail("no layout");
+    for (const feature of featuresOf(counts, meter.countsPrints))
+      assert.ok(proofs[feature], `no evidence is named for ${feature}`);
+    /** Makes pages, and describes what is counted. */
+    const make = async (...presses: readonly Parameters<typeof copier.press>[0][]): Promise<string> => {
+      let record: CopierRecord = { visits: [], unbooked: [], look: { at: 0, counts } };
+      for (const press of presses) {
+        await copier.press(press);
+        counts = await meter.read(signal);
+        record = afterLook(record, { at: 1, counts, lateMs: 0, control: "counted", hasPrinted: false });
+      }
+      return record.unbooked.map(describePages).join("; ");
+    };
+    assert.equal(await make(...pages), counted);
+    if (!meter.countsPrints)
+      assert.equal(
+        await make({ copy: 2, print: 10, "print-a3": 4 }).then((text) => text.split(";")[0]),
+        "2 a4",
+      );
+    await copier.set({ copy: 3 });
+    assert.equal(madeBetween(counts, await meter.read(signal)), "backwards");
+  });
+
+function describePages(made: MadePages): string {
+  if (made.service !== "copy") return `${made.mono} ${made.service}${made.received ? " in" : ""}`;
+  return tallyOf(made)
+    .map(({ count, color, size }) => `${count} ${color ? "colour " : ""}${size}`)
+    .join(", ");
+}
+
+test("an agent that speaks only version 1 is recognised and read", { skip: needs("snmpd") }, async (t) => {
+  const copier = await startCopier("lexmark", { isVersion1: true });
+  t.after(() => copier.close());
+  const deps = {
+    clock: systemClock,
+    random: systemRandom,
+    access: { community: "public", port: copier.port },
+  };
+  const { layout, copy, scan } = await snmpMeter(
+    "127.0.0.1",
+    await proposeMaker("127.0.0.1", deps, signal),
+    deps,
+  ).read(signal);
+  assert.deepEqual([layout, copy, scan], ["lexmark", 12_000, 300]);
+});
+
+test("the profile of another maker finds no counters, and says so", { skip: needs("snmpd") }, async (t) => {
+  const copier = await startCopier("ricoh");
+  t.after(() => copier.close());
+  const deps = {
+    clock: systemClock,
+    random: systemRandom,
+    access: { community: "public", port: copier.port },
+  };
+  await assert.rejects(
+    snmpMeter("127.0.0.1", makerNamed("kyocera"), deps).read(signal),
+    /no counters of Kyocera/,
+  );
+});
+
+test("counters that wrap go on, one that goes down is an alarm, and another machine is told", () => {
+  const end = 2 ** 32;
+  assert.deepEqual(madeBetween({ copy: end - 2 }, { copy: 3 }), [{ service: "copy", mono: 5, color: 0 }]);
+  assert.equal(madeBetween({ copy: 500 }, { copy: 400 }), "backwards");
+  assert.equal(madeBetween({ copy: 500 }, { copy: 900_000 }), "other");
+  assert.equal(madeBetween({ copy: 500 }, { copy: 501, scan: 3 }), "other");
+  // A side is counted before its colour is.
+  assert.deepEqual(madeBetween({ copy: 10, "copy-color": 5 }, { copy: 9, "copy-color": 7 }), [
+    { service: "copy", mono: 0, color: 1 },
+  ]);
+});
+
+test("an I/O module counts pulses while the box is away, opens the copier, and its trial learns how far it runs on", async (t) => {
+  const module = await startModule();
+  t.after(() => module.close());
+  const io = openIoModule(module.address, () => new BlockList());
+  t.after(async () => io.close());
+  const meter = coinBoxMeter(io, "one-line");
+  module.pulse(70_000);
+  const before = await meter.read(signal);
+  assert.deepEqual(before, { copy: 70_000 });
+  io.close();
+  module.pulse(7);
+  assert.deepEqual(madeBetween(before, await meter.read(signal)), [{ service: "copy", mono: 7, color: 0 }]);
+  assert.equal(module.isOpen(), false);
+
+  // The copier makes ten copies as long as it may, and has two sheets in its path when it is stopped.
+  const copying = (async () => {
+    while (!module.isOpen()) await systemClock.sleep(20);
+    for (let page = 0; page < 10 && module.isOpen(); page++) {
+      module.pulse(1);
+      await systemClock.sleep(600);
+    }
+    module.pulse(2);
+  })();
+  const trial = await tryCopier(meter, { part: "stopped", made: 10, clock: systemClock, signal });
+  await copying;
+  assert.ok(trial && "locked" in trial);
+  assert.ok((trial.runsOn ?? 0) >= 2, `${trial.runsOn} sheets after the stop`);
+  assert.equal(module.isOpen(), false);
+});
+
+test("a module at a closed address is not asked", async () => {
+  const closed = new BlockList();
+  closed.addAddress("127.0.0.1");
+  const module = await startModule();
+  await assert.rejects(openIoModule(module.address, () => closed).counts(1));
+  await module.close();
+});

@@ -1,0 +1,120 @@
+// Tests what is shown of a copier's profile, and copiers whose counters the second release stored.
+import assert from "node:assert/strict";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { afterLook } from "../../../../daemon/features/copiers/attribution.ts";
+import type { Counts } from "../../../../daemon/features/copiers/counts.ts";
+import { copierProfiles } from "../../../../daemon/features/copiers/profiles.ts";
+import { CopierFile } from "../../../../daemon/features/copiers/record.ts";
+import { counterFeatures } from "../../../../daemon/domain/copier.ts";
+import { countsScans } from "../../../../daemon/features/scans/scanners.ts";
+import { needs } from "../../../setup/tools.ts";
+import { quoinHere } from "../../cli/quoin.ts";
+import { library, servedMachine } from "./served-copiers.ts";
+
+const skip = needs("snmpd");
+
+/** Waits until the box has reported what it found in the machine. */
+const reported = ({ it, passUntil }: Awaited<ReturnType<typeof servedMachine>>): Promise<void> =>
+  passUntil("the report", () => it.box.deps.accounting.ask({ name: "copiers" })[0]?.found !== undefined);
+
+test("what a model lacks of its profile is shown as unknown, and its scans are booked when they arrive", {
+  skip,
+}, async (t) => {
+  const place = await servedMachine(t, "xerox-totals", { profile: "xerox" });
+  await reported(place);
+  const { proof, counters, countersFound, version } = await place.status();
+  assert.deepEqual([proof, countersFound, version], ["programs", true, 1]);
+  assert.deepEqual(Object.values(counters), [
+    "unknown",
+    "programs",
+    "programs",
+    "unknown",
+    "unknown",
+    "unknown",
+  ]);
+  assert.equal(countsScans(place.it.box.deps.accounting, library, false), false);
+  const { stdout } = await quoinHere(["copier", "list", "--data", place.it.data]);
+  assert.match(stdout, /Other programs only +Copies apart from prints, Scans, Faxes sent, Faxes received/);
+  const profiles = await quoinHere(["copier", "profiles", "--data", place.it.data]);
+  assert.match(profiles.stdout, /^sharp +counters +Sharp +Recording of a real device +Paper size$/m);
+});
+
+test("a Sharp that is counted by the life counter is a finding; a brand names its profile, and a typing error is refused", {
+  skip,
+}, async (t) => {
+  const place = await servedMachine(t, "sharp", { profile: "standard" });
+  await reported(place);
+  assert.match((await place.call("GET", "findings")).text, /Choose the profile sharp/);
+  const typo = await place.call("PUT", "copiers/library", { profile: "shrap" });
+  assert.deepEqual([typo.status, /Choose from: brother, canon/.test(typo.text)], [400, true]);
+  const { json } = await place.call("PUT", "copiers/library", { profile: "Triumph-Adler" });
+  assert.deepEqual([json.profile, json.betterProfile, json.control], ["kyocera", undefined, "none"]);
+});
+
+/** Pages and alarm of the first look after one that the second release stored. */
+function afterUpgrade(stored: Counts, counts: Counts): readonly unknown[] {
+  const record = { visits: [], unbooked: [], look: { at: 0, counts: stored } };
+  const { alarm, unbooked } = afterLook(record, {
+    at: 1,
+    counts,
+    lateMs: 0,
+    control: "counted",
+    hasPrinted: false,
+  });
+  return [alarm?.why, ...unbooked.map(({ service, mono, color }) => `${service} ${mono}+${color}`)];
+}
+
+test("after an upgrade, counters that are read from the same place go on, and the others begin anew without an alarm", () => {
+  const kyocera = { layout: "kyocera", copy: 12, "copy-color": 5, scan: 300, "copy:a3": 9 };
+  assert.deepEqual(afterUpgrade({ copy: 10, "copy-color": 5, scan: 1_320 }, kyocera), [
+    undefined,
+    "copy 2+0",
+  ]);
+  assert.deepEqual(
+    afterUpgrade(
+      { copy: 7_000, "copy-color": 200 },
+      { layout: "xerox", copy: 900, "copy-color": 300, scan: 9 },
+    ),
+    [undefined],
+  );
+  assert.deepEqual(afterUpgrade({ copy: 7_000 }, { layout: "xerox-totals", copy: 7_004 }), [
+    undefined,
+    "copy 4+0",
+  ]);
+  // The profile's name was unknown then, and gave the life counter.
+  assert.deepEqual(afterUpgrade({ copy: 500 }, { layout: "sharp", copy: 900, "copy-color": 40 }), [
+    undefined,
+  ]);
+  assert.deepEqual(afterUpgrade({ layout: "xerox", copy: 900 }, { layout: "xerox-totals", copy: 7_000 }), [
+    "other",
+  ]);
+});
+
+test("a box that is rolled back finds no look to compare, and its own look wins after the next upgrade", async (t) => {
+  const directory = await mkdtemp(join(tmpdir(), "quoin-copier-file-"));
+  t.after(() => rm(directory, { recursive: true }));
+  const path = join(directory, "library.json");
+  const look = { at: 1, counts: { layout: "kyocera", copy: 10, scan: 300 } };
+  await CopierFile.open(path).change((record) => ({ ...record, look }));
+  assert.deepEqual(CopierFile.open(path).record.look, look);
+  const stored = JSON.parse(await readFile(path, "utf8"));
+  assert.equal(stored.look, undefined);
+  const older = { at: 2, counts: { copy: 50, scan: 1_400 } };
+  await writeFile(path, JSON.stringify({ ...stored, look: older }));
+  assert.deepEqual(CopierFile.open(path).record, { visits: [], unbooked: [], look: older });
+});
+
+test("the table of makes in the documentation says of each profile what the product says", async () => {
+  const text = await readFile(new URL("../../../../docs/printers.md", import.meta.url), "utf8");
+  const marks = { recording: "R", programs: "P", none: "N", unknown: "–" };
+  for (const { interface: way, name, counters } of copierProfiles.filter(
+    (each) => each.interface !== "coin-box",
+  )) {
+    const table = text.slice(text.indexOf(way === "codes" ? "### Files of user codes" : "## Makes"));
+    const cells = counterFeatures.map((feature) => marks[counters[feature]]).join(" | ");
+    assert.ok(table.includes(`| \`${name}\` | ${cells} |`), `${way} ${name}: ${cells}`);
+  }
+});

@@ -1,0 +1,142 @@
+// The real API, state and copiers of a box, under a clock that the test moves.
+import assert from "node:assert/strict";
+import type { TestContext } from "node:test";
+import type { Accounting } from "../../../../daemon/accounting.ts";
+import type { CopierVisitHandle } from "../../../../daemon/features/copiers/copier-point.ts";
+import { Copiers } from "../../../../daemon/features/copiers/copiers.ts";
+import type { CopierRecord } from "../../../../daemon/features/copiers/record.ts";
+import type { Copier } from "../../../../daemon/domain/copier.ts";
+import type { CopierName, PrinterName, TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
+import type { JobRow } from "../../../../daemon/domain/ledger.ts";
+import { Guard } from "../../../../daemon/runtime/outgoing/guard.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { startCopier } from "../../../fakes/copier.ts";
+import type { layouts } from "../../../fakes/copier-layouts.ts";
+import { ask, furnished } from "../../http/asking.ts";
+
+/** Name of the copier in these tests. */
+export const library = "library" as CopierName;
+/** Trial copies that were counted right. */
+export const goodTrial = { at: 0, made: 3, counted: 3 } as const;
+const patienceMs = 60_000;
+
+/** Time passes faster than a real agent answers, so no question is given up. */
+class PatientClock extends ManualClock {
+  override timeout(): AbortSignal {
+    return new AbortController().signal;
+  }
+}
+
+/** A furnished box with a copier beside its terminal, which ends with the test. `snmpPort`: of the copier that the test plays. */
+export async function servedCopier(t: TestContext, copier: Partial<Copier>, snmpPort = 0) {
+  const it = await furnished();
+  const { deps, world } = it.box;
+  const clock = new PatientClock(systemClock.now());
+  const { propose } = deps.accounting;
+  const telling: Accounting["propose"] = async (command) => {
+    const outcome = await propose(command);
+    if (command.name === "set-copier") it.box.tell({ kind: "config", revision: world.revision });
+    return outcome;
+  };
+  Object.assign(deps.accounting, { propose: telling });
+  let number = 0;
+  const copiers = new Copiers({
+    data: it.data,
+    accounting: deps.accounting,
+    box: deps.box,
+    clock,
+    random: systemRandom,
+    log: deps.log,
+    guard: new Guard(),
+    simulated: true,
+    titleOf: (service) => service,
+    nextNumber: async () => ++number,
+    snmp: { clock: systemClock, random: systemRandom, access: { community: "public", port: snmpPort } },
+  });
+  Object.assign(deps, { copiers, clock });
+  t.after(async () => {
+    await during(copiers.close());
+    await it[Symbol.asyncDispose]();
+  });
+
+  /** Lets time pass until a condition holds. */
+  async function passUntil(what: string, isSo: () => boolean): Promise<void> {
+    for (const start = systemClock.monotonic(); !isSo(); await systemClock.sleep(1)) {
+      assert.ok(systemClock.monotonic() - start < patienceMs, `waited for ${what}`);
+      clock.advance(250);
+    }
+  }
+  /** Lets time pass until an act has ended. */
+  async function during<T>(act: Promise<T>): Promise<T> {
+    let isOver = false;
+    void Promise.allSettled([act]).then(() => (isOver = true));
+    await passUntil("an answer", () => isOver);
+    return act;
+  }
+  const record = (): CopierRecord | undefined => copiers.point(library)?.record;
+  const jobs = (): readonly JobRow[] => world.rows.filter((row) => row.kind === "job");
+
+  const by = { kind: "operator", name: "test" } as const;
+  await telling({
+    name: "set-copier",
+    by,
+    copier: { name: library, address: "127.0.0.1", terminal: "hall" as TerminalName, ...copier },
+  });
+  await passUntil("the first look", () => record()?.look !== undefined);
+  const ann = deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id as UserId;
+  return {
+    it,
+    world,
+    by,
+    clock,
+    copiers,
+    ann,
+    passUntil,
+    during,
+    record,
+    jobs,
+    /** Asks the API, under `/api/v1/`. */
+    call: (method: string, path: string, body?: unknown) => ask(it.web, method, `/api/v1/${path}`, { body }),
+    /** Signs Ann in beside the copier. */
+    async signIn(): Promise<CopierVisitHandle | undefined> {
+      let isBegun = false;
+      const copied = (): void =>
+        void (isBegun ||= record()?.visits.some(({ to }) => to === undefined) === true);
+      const visit = copiers.visit("hall" as TerminalName, { user: ann, copied });
+      await passUntil("the visit", () => isBegun);
+      return visit;
+    },
+    /** Rows of the ledger once there are so many and no page waits: title, pages, login, charge, reason for a review. */
+    async booked(rows: number): Promise<readonly unknown[]> {
+      await passUntil(`${rows} rows`, () => jobs().length >= rows && record()?.unbooked.length === 0);
+      return jobs().map(({ title, impressions, login, charged, review }) => [
+        title,
+        impressions,
+        login,
+        charged,
+        review,
+      ]);
+    },
+  };
+}
+
+/** A maker's machine behind `snmpd`, which is the printer in the hall and is counted by the profile of its layout's name. */
+export async function servedMachine(
+  t: TestContext,
+  layout: keyof typeof layouts,
+  more: Partial<Copier> = {},
+) {
+  const machine = await startCopier(layout);
+  const copier = {
+    interface: "counters",
+    profile: layout,
+    printer: "hall" as PrinterName,
+    trial: goodTrial,
+    ...more,
+  } as const;
+  const place = await servedCopier(t, copier, machine.port).finally(() => t.after(() => machine.close()));
+  const status = async () => (await place.call("GET", "copiers")).json.copiers[0];
+  return { ...place, machine, status };
+}

@@ -1,0 +1,202 @@
+// Tests 200 visits at a copier: random pages, counters that lag, cables that are pulled, a box that is killed. What is booked was made by
+// that person, and everything else that came out is listed.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { CopierPoint, type CopierVisitHandle } from "../../../../daemon/features/copiers/copier-point.ts";
+import type { Counts } from "../../../../daemon/features/copiers/counts.ts";
+import type { CopierMeter } from "../../../../daemon/features/copiers/meters/contract.ts";
+import type { CopierFile, CopierRecord } from "../../../../daemon/features/copiers/record.ts";
+import type { Copier, CopierTerms } from "../../../../daemon/domain/copier.ts";
+import type { CopierName, UserId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import type { Command } from "../../../../daemon/state/commands.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { isSweep } from "../../../runner/sweeps.ts";
+
+const lateMs = 3_000;
+const quietLog = createLog({ level: "error" });
+const people = ["amelie", "bruno", "chloe", "david"] as UserId[];
+const price = money(500);
+const terms: CopierTerms = {
+  functions: ["copy", "copy-color", "scan", "fax"],
+  prices: { copy: price, "copy-color": price, scan: price, fax: price },
+};
+
+/** Numbers that are random, and the same in each run. */
+function numbers(seed: number): (most: number) => number {
+  let state = seed;
+  return (most) => {
+    state = (state * 1_103_515_245 + 12_345) % 2 ** 31;
+    return Math.floor((state / 2 ** 31) * most);
+  };
+}
+
+/** A copier whose counters show each page some time after it came out. */
+class LateCopier {
+  readonly #pages: { readonly shownAt: number; readonly color: boolean }[] = [];
+  isPulled = false;
+
+  make(shownAt: number, color: boolean): void {
+    this.#pages.push({ shownAt, color });
+  }
+
+  countsAt(now: number): Counts {
+    const shown = this.#pages.filter(({ shownAt }) => shownAt <= now);
+    const color = shown.filter((page) => page.color).length;
+    return { copy: 5_000 + shown.length - color, "copy-color": 700 + color, scan: 0, fax: 0 };
+  }
+}
+
+interface Booking {
+  readonly user?: UserId;
+  readonly pages: number;
+}
+
+/** Disk of the box: a change is on it, or is not, when the power goes before it was answered. */
+interface Disk {
+  record: CopierRecord;
+}
+
+/** Everything that one life of the box does ends with it, in the middle of whatever it was doing. */
+function life(parts: {
+  readonly disk: Disk;
+  readonly clock: ManualClock;
+  readonly copier: LateCopier;
+  readonly isLocked: boolean;
+  readonly books: Map<string, Booking>;
+  readonly chance: (most: number) => number;
+}) {
+  const { disk, clock, copier, isLocked, books, chance } = parts;
+  let isDead = false;
+  const never = new Promise<never>(() => undefined);
+  const unlessDead = async <T>(act: () => Promise<T> | T): Promise<T> => {
+    if (isDead) return never;
+    const answer = await act();
+    return isDead ? never : answer;
+  };
+  let record = disk.record;
+  const file = {
+    get record() {
+      return record;
+    },
+    change: (change: (before: CopierRecord) => CopierRecord) =>
+      unlessDead(async () => {
+        record = change(record);
+        const written = record;
+        await new Promise(setImmediate);
+        if (!isDead || chance(2) === 0) disk.record = written;
+      }),
+  } as CopierFile;
+  const meter: CopierMeter = {
+    lateMs,
+    lookMs: 500,
+    read: () =>
+      unlessDead(() => {
+        if (copier.isPulled) throw new Error("no answer");
+        return copier.countsAt(clock.now());
+      }),
+    ...(isLocked ? { open: () => unlessDead(() => undefined) } : {}),
+  };
+  const propose = (command: Command<"book-copies">) =>
+    unlessDead(() => {
+      // Its answer is lost now and then, whether it was booked or not.
+      const luck = chance(10);
+      if (luck === 0) throw new Error("no answer");
+      const pages = command.sides.reduce((sum, { count }) => sum + count, 0);
+      if (!books.has(command.job))
+        books.set(command.job, { ...(command.user ? { user: command.user } : {}), pages });
+      if (luck === 1) throw new Error("answer lost");
+      return { impressions: pages, charged: money(0) };
+    });
+  const library: Copier = {
+    name: "library" as CopierName,
+    address: "192.0.2.30",
+    interface: isLocked ? "coin-box" : "counters",
+    trial: { at: 0, made: 3, counted: 3, ...(isLocked ? { locked: true } : {}) },
+  };
+  let number = 0;
+  const point = new CopierPoint({
+    copier: library,
+    meter,
+    file,
+    clock,
+    random: systemRandom,
+    log: quietLog,
+    by: { kind: "box", name: "box" },
+    accounting: { ask: () => terms, propose } as never,
+    titleOf: () => "Copies",
+    nextNumber: async () => ++number,
+    isPrinting: () => false,
+  });
+  return { point, kill: () => void (isDead = true) };
+}
+
+async function play(seed: number, isLocked: boolean, visits: number) {
+  const disk: Disk = { record: { visits: [], unbooked: [] } };
+  const clock = new ManualClock();
+  const chance = numbers(seed);
+  const copier = new LateCopier();
+  const books = new Map<string, Booking>();
+  const made = new Map<UserId, number>();
+  let now = life({ disk, clock, copier, isLocked, books, chance });
+  const pass = async (ms: number): Promise<void> => {
+    for (let left = ms; left > 0; left -= 250) {
+      clock.advance(250);
+      for (let turn = 0; turn < 6; turn++) await new Promise(setImmediate);
+    }
+  };
+  await pass(2_000);
+  for (let visit = 0; visit < visits; visit++) {
+    const user = people[chance(people.length)] as UserId;
+    let isOpen = !isLocked;
+    let visited: CopierVisitHandle | undefined = now.point.visit({ user, copied: () => (isOpen = true) });
+    await pass(1_000 + 250 * chance(8));
+    for (let page = chance(12); page > 0; page--) {
+      if (isOpen) {
+        copier.make(clock.now() + chance(lateMs - 500), chance(4) === 0);
+        made.set(user, (made.get(user) ?? 0) + 1);
+      }
+      await pass(250 + 250 * chance(5));
+      if (chance(40) === 0) copier.isPulled = !copier.isPulled;
+    }
+    if (chance(12) === 0) {
+      now.kill();
+      await pass(1_000 * (1 + chance(90)));
+      now = life({ disk, clock, copier, isLocked, books, chance });
+      visited = undefined;
+    }
+    visited?.end();
+    copier.isPulled = copier.isPulled && chance(3) > 0;
+    // The next person waits behind this one, or comes much later.
+    await pass(chance(3) === 0 ? 250 : 250 * chance(60));
+  }
+  copier.isPulled = false;
+  await pass(120_000);
+  await now.point.close();
+  const of = (user: UserId | undefined): number =>
+    [...books.values()].filter((each) => each.user === user).reduce((sum, { pages }) => sum + pages, 0);
+  return { made, of, total: [...made.values()].reduce((sum, pages) => sum + pages, 0) };
+}
+
+/** Seeds of the lives that are played: `npm run sweeps -- sessions` plays more of them. */
+const seeds = isSweep ? Array.from({ length: 20 }, (_, i) => i + 1) : [11];
+
+for (const isLocked of [false, true])
+  test(`200 visits at a copier that is ${isLocked ? "locked" : "only counted"}: booked is made, or listed`, async (t) => {
+    for (const seed of seeds) {
+      const { made, of, total } = await play(seed, isLocked, 200);
+      const booked = people.map((user) => of(user));
+      for (const [i, user] of people.entries())
+        assert.ok(
+          (booked[i] ?? 0) <= (made.get(user) ?? 0),
+          `seed ${seed}: ${user} made ${made.get(user)} pages and pays ${booked[i]}`,
+        );
+      const paid = booked.reduce((sum, pages) => sum + pages, 0);
+      const listed = of(undefined);
+      t.diagnostic(`seed ${seed}: ${total} pages made, ${paid} booked for who made them, ${listed} listed`);
+      assert.equal(paid + listed, total, `seed ${seed}: every page is somewhere, once`);
+      assert.ok(listed < total / 2, `seed ${seed}: ${listed} of ${total} pages are nobody's`);
+    }
+  });

@@ -1,0 +1,131 @@
+// Tests copiers around a stop: none stays open while nobody counts, and pages that are being booked are booked once.
+import assert from "node:assert/strict";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { CopierPoint } from "../../../../daemon/features/copiers/copier-point.ts";
+import { Copiers, type CopiersParts } from "../../../../daemon/features/copiers/copiers.ts";
+import type { CopierRecord } from "../../../../daemon/features/copiers/record.ts";
+import type { Copier, CopierTerms } from "../../../../daemon/domain/copier.ts";
+import type { BoxId, CopierName, TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import type { Command } from "../../../../daemon/state/commands.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+
+const log = createLog({ level: "error" });
+const free = money(0);
+const terms: CopierTerms = {
+  functions: ["copy"],
+  prices: { copy: free, "copy-color": free, scan: free, fax: free },
+};
+const amelie = "amelie" as UserId;
+const box = "box" as BoxId;
+
+/** Lets time pass until it is so: files are written in between. */
+async function passUntil(clock: ManualClock, isSo: () => boolean): Promise<void> {
+  for (let turn = 0; !isSo(); turn++) {
+    assert.ok(turn < 400);
+    clock.advance(250);
+    await systemClock.sleep(5);
+  }
+}
+
+test("a copier that a killed box left open is closed at its next start, and by every stop", async () => {
+  const clock = new ManualClock();
+  let record: CopierRecord = { visits: [], unbooked: [] };
+  let isOpen = true;
+  const point = new CopierPoint({
+    copier: { name: "library" as CopierName, address: "192.0.2.30", interface: "coin-box" },
+    meter: {
+      lateMs: 500,
+      lookMs: 250,
+      read: async () => ({ copy: 1 }),
+      open: async (functions) => void (isOpen = functions.size > 0),
+    },
+    file: {
+      get record() {
+        return record;
+      },
+      change: async (change: (before: CopierRecord) => CopierRecord) => void (record = change(record)),
+    } as never,
+    clock,
+    random: systemRandom,
+    log,
+    by: { kind: "box", name: box },
+    accounting: { ask: () => terms } as never,
+    titleOf: () => "Copies",
+    nextNumber: async () => 1,
+    isPrinting: () => false,
+  });
+  await passUntil(clock, () => !isOpen);
+  point.visit({ user: amelie, copied: () => undefined });
+  await passUntil(clock, () => isOpen);
+  await point.close();
+  assert.equal(isOpen, false);
+  assert.deepEqual(
+    record.visits.filter(({ to }) => to === undefined),
+    [],
+  );
+});
+
+test("pages that are being booked while somebody changes the copier are booked once", async () => {
+  const data = await mkdtemp(join(tmpdir(), "quoin-copiers-"));
+  const clock = new ManualClock();
+  const name = "library" as CopierName;
+  let copier: Copier = {
+    name,
+    address: "simulated:1",
+    interface: "coin-box",
+    terminal: "hall" as TerminalName,
+    box,
+    trial: { at: 0, made: 3, counted: 3 },
+  };
+  let changed = (): void => undefined;
+  const booked = new Map<string, number>();
+  const number = Promise.withResolvers<number>();
+  let asked = 0;
+  const copiers = new Copiers({
+    data,
+    box,
+    clock,
+    random: systemRandom,
+    log,
+    simulated: true,
+    titleOf: () => "Copies",
+    nextNumber: () => {
+      asked += 1;
+      return number.promise;
+    },
+    accounting: {
+      ask: ({ name: query }: { name: string }) => (query === "copiers" ? [copier] : terms),
+      follow: (tell: (fact: object) => void) => {
+        changed = () => tell({ kind: "config" });
+        return () => undefined;
+      },
+      propose: async ({ job, sides }: Command<"book-copies">) => {
+        booked.set(
+          job,
+          sides.reduce((sum, { count }) => sum + count, 0),
+        );
+        return { impressions: 3, charged: free };
+      },
+    },
+  } as unknown as CopiersParts);
+  const visit = copiers.visit("hall" as TerminalName, { user: amelie, copied: () => undefined });
+  await passUntil(clock, () => copiers.panel("hall" as TerminalName)?.press("copy", 3) === undefined);
+  await passUntil(clock, () => asked === 1);
+  copier = { ...copier, title: "Library" };
+  changed();
+  let turns = 0;
+  await passUntil(clock, () => ++turns > 20);
+  number.resolve(7);
+  await passUntil(clock, () => ++turns > 80 && booked.size > 0);
+  visit?.end();
+  await copiers.close();
+  assert.deepEqual([...booked.values()], [3]);
+  await rm(data, { recursive: true });
+});

@@ -1,0 +1,209 @@
+// Tests books that were written wrongly: their rows are found and named, corrected once by entries of their own, and the archive verifies.
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
+import { type TestContext, test } from "node:test";
+import { archiveOf } from "../../../../daemon/features/tills/archive.ts";
+import { BookReview, type Books, openBooks } from "../../../../daemon/books/index.ts";
+import { correctionFor } from "../../../../daemon/domain/book-mistakes.ts";
+import type { Row } from "../../../../daemon/domain/ledger.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import { vatGivenBack, vatIn } from "../../../../daemon/domain/vat.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { quoinHere } from "../../cli/quoin.ts";
+import { operator as by } from "../../state/school.ts";
+import type { World } from "../../state/world.ts";
+import { ask, furnished } from "../../http/asking.ts";
+
+const at = Date.UTC(2025, 5, 10);
+const base = { at, by, box: "box-1" };
+const rule = (id: string, subject: string, detail: string) => ({
+  ...base,
+  id,
+  kind: "audit",
+  act: "VAT rule set",
+  subject,
+  detail,
+});
+
+function moved(id: string, euros: number, against: string, more: object): object {
+  const amount = euros * 10_000;
+  const legs = [
+    { account: "user.u-old", currency: "money", amount, n: 1, balance: 0 },
+    { account: against, currency: "money", amount: -amount },
+  ];
+  return {
+    ...base,
+    id,
+    kind: euros > 0 ? "top-up" : "adjustment",
+    user: "u-old",
+    login: "old",
+    legs,
+    ...more,
+  };
+}
+
+const onWeb = (payment: string, euros: number): object =>
+  moved(`payment.${payment}/0`, euros, "online", { means: "online", payment });
+const atDesk = (line: number, receipt: string, euros: number, more: object = {}): object =>
+  moved(`desk.${line}/0`, euros, "till.desk", {
+    kind: "top-up",
+    till: {
+      name: "desk",
+      line,
+      act: euros > 0 ? "paid" : "taken-back",
+      receipt,
+      forms: { cash: euros * 10_000 },
+    },
+    ...more,
+  });
+
+/** Rows as a box of feature level 2 wrote them. */
+const oldRows = [
+  onWeb("QN0", 7),
+  rule("rule.1/0", "payment", "20 %"),
+  onWeb("QN1", 12),
+  onWeb("QN2", 24),
+  atDesk(1, "desk-1", 6, { vat: vatIn(money(60_000), 200) }),
+  rule("rule.2/0", "payment", "10 %"),
+  moved("reversal.QN1.60000/0", -6, "online", { means: "reversal", payment: "QN1" }),
+  atDesk(2, "desk-2", -6, { corrects: "desk.1/0", vat: vatGivenBack(money(60_000), 100) }),
+  moved("out/0", -18, "payouts", { means: "pay-out" }),
+  atDesk(3, "desk-2", 11, { vat: vatIn(money(110_000), 100) }),
+  atDesk(4, "desk-5", 11, { vat: vatIn(money(110_000), 100) }),
+] as Row[];
+
+const write = (world: World, rows: readonly Row[]): void =>
+  world.apply(new Map(rows.map((row) => [keys.row(row.id), row])));
+
+test("wrong VAT and receipt numbers are findings until each row has its correcting entry, which it gets once", async () => {
+  await using it = await furnished();
+  write(it.box.world, oldRows);
+  const get = async (path: string) => (await ask(it.socket, "GET", `/api/v1/${path}`)).json;
+  const quoin = async (...args: string[]) => (await quoinHere([...args, "--data", it.data])).stdout;
+  assert.match(
+    await quoin("doctor"),
+    /5 entries have wrong VAT: €1\.5455 to add[\s\S]*does not verify.*desk-2, desk-5/,
+  );
+  assert.deepEqual(
+    (await get("ledger/mistakes")).mistakes.map(
+      ({ kind, row }: { kind: string; row: string }) => `${row} ${kind}`,
+    ),
+    [
+      "payment.QN1/0 vat-missing",
+      "payment.QN2/0 vat-missing",
+      "reversal.QN1.60000/0 vat-missing",
+      "desk.2/0 vat-rate",
+      "out/0 vat-missing",
+      "desk.3/0 receipt-doubled",
+      "desk.4/0 receipt-missing",
+    ],
+  );
+  assert.match(await quoin("ledger", "mistakes"), /Receipt desk-2 appears twice +old +desk\.3\/0/);
+  assert.match(await quoin("ledger", "correct", "out/0"), /^1 correcting entry added/);
+  const presses = await Promise.all(
+    [1, 2].map(() => ask(it.socket, "POST", "/api/v1/ledger/corrections", { body: {} })),
+  );
+  assert.equal(presses[0]?.json.corrected + presses[1]?.json.corrected, 6);
+  assert.deepEqual((await get("ledger/vat?year=2025")).months, [
+    { month: "2025-06", permille: 100, net: 200_000, amount: 20_000, receipts: 2 },
+    { month: "2025-06", permille: 200, net: 100_000, amount: 20_000, receipts: 3 },
+  ]);
+  assert.doesNotMatch(await quoin("doctor"), /wrong VAT|does not verify/);
+});
+
+function booksWith(t: TestContext, rows: readonly object[]): { books: Books; folder: string } {
+  const folder = mkdtempSync(join(tmpdir(), "quoin-mistakes-"));
+  const books = openBooks(join(folder, "books.sqlite"), { salts: true });
+  t.after(() => {
+    books.close();
+    rmSync(folder, { recursive: true });
+  });
+  books.file.append(rows as Row[], { incarnation: "i", revision: 1 });
+  return { books, folder };
+}
+
+const reviewOf = (books: Books, pause = async (): Promise<void> => {}): BookReview =>
+  new BookReview({ books, rateAt: () => 55, pause });
+const hasPython = spawnSync("python3", ["--version"]).status === 0;
+
+test("the archive of a year verifies once an entry of a later year explains its receipts", {
+  skip: !hasPython,
+}, async (t) => {
+  const { books, folder } = booksWith(t, oldRows);
+  const { deps, world } = fakeBox(new ManualClock());
+  const verify = async (): Promise<string> => {
+    const { body } = await archiveOf(
+      { ...deps, books: { ...deps.books, archive: books.archive, archiveRows: books.archiveRows } },
+      2025,
+    );
+    writeFileSync(join(folder, "archive.tar.gz"), await buffer(body as Readable));
+    execFileSync("tar", ["xzmf", "archive.tar.gz"], { cwd: folder });
+    const { stdout, stderr } = spawnSync("python3", [join(folder, "verify.py")], { encoding: "utf8" });
+    return stdout + stderr;
+  };
+  assert.match(await verify(), /^NOT VERIFIED, row 10: the receipt desk-2 stands twice/);
+  const review = reviewOf(books);
+  write(world, oldRows);
+  const written = world.rows.length;
+  world.now = Date.UTC(2026, 2, 1);
+  world.must({
+    name: "correct-books",
+    by,
+    corrections: (await review.mistakes()).flatMap((mistake) => correctionFor(mistake) ?? []),
+  });
+  books.file.append(world.rows.slice(written), { incarnation: "i", revision: 2 });
+  assert.match(
+    await verify(),
+    /^VERIFIED: [\s\S]*desk-2 stands twice, and a later entry says so[\s\S]*2 number\(s\) before the receipt desk-5/,
+  );
+  assert.deepEqual([await review.mistakes(), await reviewOf(books).mistakes()], [[], []]);
+});
+
+test("a rule whose words were deleted has the rate of the next payment at another door, else the one that still holds", async (t) => {
+  const taxed = atDesk(1, "desk-1", 6, { vat: vatIn(money(60_000), 200) });
+  const { books } = booksWith(t, [
+    rule("r.1/0", "", ""),
+    onWeb("QN1", 12),
+    taxed,
+    rule("r.2/0", "", ""),
+    onWeb("QN2", 12),
+  ]);
+  assert.deepEqual(
+    (await reviewOf(books).mistakes()).map(({ vat }) => vat?.[0]?.permille),
+    [200, 55],
+  );
+});
+
+test("a review lets other work run, reads no row twice, and names lines and closings that no entry can correct", async (t) => {
+  const closing = { span: "day", receipts: 2, taken: 1, back: 0 };
+  const closed = {
+    ...base,
+    id: "closing/0",
+    kind: "till",
+    login: "",
+    legs: [],
+    till: { name: "desk", line: 4, act: "closing", closing },
+  };
+  const others = Array.from({ length: 2_500 }, (_, n) => onWeb(`QN${n}`, 1));
+  const { books } = booksWith(t, [atDesk(1, "desk-1", 1), ...others, atDesk(3, "desk-2", 1), closed]);
+  let pauses = 0;
+  const review = reviewOf(books, async () => {
+    pauses += 1;
+  });
+  await review.mistakes();
+  assert.deepEqual(
+    (await review.mistakes()).map((mistake) => [mistake.kind, correctionFor(mistake)]),
+    [
+      ["line-missing", undefined],
+      ["closing-wrong", undefined],
+    ],
+  );
+  assert.equal(pauses, 2);
+});

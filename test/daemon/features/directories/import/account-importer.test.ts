@@ -1,0 +1,220 @@
+// Tests shared accounts of another product: what each becomes, with whom and how much, and that one step takes all of it back.
+import assert from "node:assert/strict";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import type { UserId } from "../../../../../daemon/domain/ids.ts";
+import type { Actor } from "../../../../../daemon/domain/ledger.ts";
+import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
+import { AccountImporter } from "../../../../../daemon/features/directories/import/account-importer.ts";
+import { ImportRecords } from "../../../../../daemon/features/directories/import/import-records.ts";
+import { PeopleImporter } from "../../../../../daemon/features/directories/import/importer.ts";
+import { accountListOf } from "../../../../../daemon/features/directories/import/shared-accounts.ts";
+import { readSheetRows } from "../../../../../daemon/runtime/sheets/sheet.ts";
+import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
+import { systemRandom as random } from "../../../../../daemon/runtime/random.ts";
+import { openPlace } from "../../../books/keeping.ts";
+
+const by: Actor = { kind: "operator", name: "test" };
+const list = (rows: readonly string[]) =>
+  (async function* () {
+    yield Buffer.from(rows.join("\n"));
+  })();
+const index = (number: string): string => `1.${number}`;
+const indexes = (number: string): readonly string[] => [index(number)];
+
+/** Name, part, enabled, code, credit, restricted, users, groups, invoice, comments, notes: PaperCut's own order, without heads. */
+const exported = [
+  "Physics\t\tY\t1001\t120.00\tY\tbob\tstaff\tUSER_CHOICE_OFF\tNO_COMMENT\tEvery lab",
+  "Physics\tLab 2\tY\t1002\t30.50\tY\tbob, ghost\t\t\t\t",
+  "Library\t\tY\t\t-12.00\tN\t\t[All Users]\t\t\t",
+  "Old, closed = gone\t\tN\t\t5.00\tY\tbob\t\t\t\t",
+  "\tNameless\tY\t\t1.00\tY\t\t\t\t\t",
+  "Chess\t\tY\t\tmuch\tY\t\t\t\t\t",
+  "physics\t\tY\t\t1.00\tY\t\t\t\t\t",
+];
+
+async function place(t: TestContext) {
+  const data = await mkdtemp(join(tmpdir(), "quoin-accounts-"));
+  const { accounting, close } = await openPlace(data);
+  t.after(async () => {
+    await close();
+    await rm(data, { recursive: true, force: true });
+  });
+  for (const [login, groups] of [
+    ["bob", []],
+    ["eve", ["Staff"]],
+  ] as const)
+    await accounting.propose({
+      name: "add-user",
+      by,
+      user: `u-${login}` as UserId,
+      login,
+      displayName: login,
+      limited: true,
+      groups,
+    });
+  const records = new ImportRecords(join(data, "imports"));
+  const secrets = { cardIndex: index, cardIndexes: indexes, codeIndex: index, codeIndexes: indexes };
+  const pins = { add: () => undefined, takeBack: async () => new Map() };
+  return {
+    accounting,
+    accounts: new AccountImporter({ accounting, clock, random, records, zone: "UTC", currency: "EUR" }),
+    people: new PeopleImporter({
+      currency: "EUR",
+      accounting,
+      secrets,
+      clock,
+      random,
+      pins,
+      records,
+      isBooked: () => false,
+      caughtUp: async () => undefined,
+    }),
+    of: (login: string) => accounting.ask({ name: "user-by-login", login }),
+    budgets: () =>
+      accounting
+        .ask({ name: "quotas" })
+        .map(({ owner, limits, span }) => [owner.kind, owner.name, limits.amount, span]),
+  };
+}
+
+const choices = { kind: "activity", span: "year" } as const;
+
+test("PaperCut's shared accounts become activities, with their rest as a budget and their people", async (t) => {
+  const { accounting, accounts, people, of, budgets } = await place(t);
+  const looked = await accounts.preview(list(exported), choices);
+  assert.ok(!isRefusal(looked));
+  const { added, members, unlimited, credit } = looked;
+  assert.deepEqual(
+    [added, members, unlimited, credit],
+    [4, 3, 1, { listed: 1_555_000, before: 0, after: 1_555_000 }],
+  );
+  assert.deepEqual(budgets(), [], "looking changes nothing");
+
+  const done = await accounts.run(list(exported), by, choices);
+  assert.ok(!isRefusal(done));
+  assert.deepEqual(
+    done.refused.map(({ row, why, what }) => [row, why, what]),
+    [
+      [2, "unknown-people", "ghost"],
+      [5, "no-name", ""],
+      [6, "bad-credit", "much"],
+      [7, "twice", "1"],
+    ],
+  );
+  assert.deepEqual(
+    ["ann", "bob", "eve"].map((login) => of(login)?.activities),
+    [["Library"], ["Physics", "Physics / Lab 2", "Library"], ["Physics", "Library"]],
+  );
+  assert.deepEqual(budgets(), [
+    ["activity", "Old closed gone", 50_000, "year"],
+    ["activity", "Physics", 1_200_000, "year"],
+    ["activity", "Physics / Lab 2", 305_000, "year"],
+  ]);
+  const units = accounting
+    .ask({ name: "units", kind: "activity" })
+    .map(({ unit: { name, title, comment, closed } }) => [name, title, comment, closed]);
+  assert.deepEqual(units, [
+    ["Library", undefined, undefined, undefined],
+    ["Old closed gone", "Old, closed = gone", undefined, true],
+    ["Physics", undefined, "Every lab", undefined],
+    ["Physics / Lab 2", undefined, undefined, undefined],
+  ]);
+
+  const again = await accounts.preview(list(exported), choices);
+  assert.ok(!isRefusal(again));
+  assert.deepEqual(
+    [again.added, again.changed, again.unchanged, again.members, again.credit.after],
+    [0, 0, 4, 0, 1_555_000],
+  );
+
+  assert.deepEqual(
+    (await people.past()).map(({ id, units: n }) => [id, n]),
+    [[done.id, 4]],
+  );
+  assert.deepEqual(await people.undo(done.id, by), { undone: 7, kept: 0 });
+  assert.deepEqual(
+    [budgets(), accounting.ask({ name: "units", kind: "activity" }), of("bob")?.activities],
+    [[], [], undefined],
+  );
+});
+
+test("a person has one department, and a budget of this site stays", async (t) => {
+  const { accounting, accounts, people, of, budgets } = await place(t);
+  const owner = { kind: "department", name: "Letters" } as const;
+  await accounting.propose({
+    name: "set-quota",
+    by,
+    quota: { owner, limits: { amount: 70_000, pages: 9 }, span: "month", zone: "UTC" },
+  });
+  await accounting.propose({
+    name: "change-user",
+    by,
+    user: "u-eve" as UserId,
+    change: { department: "Letters" },
+  });
+  const rows = ["Compte;Solde;Utilisateurs", "Letters;1 234,50;eve", "Sciences;10,00;bob, eve"];
+  const done = await accounts.run(list(rows), by, { kind: "department", span: "month" });
+  assert.ok(!isRefusal(done));
+  assert.deepEqual(
+    done.refused.map(({ row, why, what }) => [row, why, what]),
+    [
+      [2, "kept-budget", "Letters"],
+      [3, "other-department", "eve"],
+    ],
+  );
+  assert.deepEqual([of("bob")?.department, of("eve")?.department], ["Sciences", "Letters"]);
+  assert.deepEqual(budgets(), [
+    ["department", "Letters", 70_000, "month"],
+    ["department", "Sciences", 100_000, "month"],
+  ]);
+  await accounting.propose({
+    name: "change-user",
+    by,
+    user: "u-eve" as UserId,
+    change: { department: "Sciences" },
+  });
+  assert.deepEqual(await people.undo(done.id, by), { undone: 1, kept: 1 }, "Sciences has Eve by now");
+  assert.deepEqual([of("bob")?.department, of("eve")?.department], [undefined, "Sciences"]);
+});
+
+test("whatever stands in a cell, a name stays one line of text, or its row is told", async () => {
+  const rows = [
+    ["Account", "Balance", "Notes"],
+    ["<script>\u0007\nalert(1)</script>", "1,00", "n".repeat(10_000)],
+    ["x".repeat(10_000), "1,00"],
+    [`a${",".repeat(999)}`, "1,00"],
+  ];
+  const { accounts, refused } = accountListOf(
+    rows.map((cells, i) => ({ row: i + 1, cells })),
+    "EUR",
+  );
+  assert.deepEqual(
+    accounts.map(({ name, comment }) => [name, comment?.length]),
+    [["<script> alert(1)</script>", 1_000]],
+  );
+  assert.deepEqual(
+    refused.map(({ row, why }) => [row, why]),
+    [
+      [3, "long-name"],
+      [4, "long-name"],
+    ],
+  );
+});
+
+test("columns that a person chose count, whatever their heads are", async () => {
+  const rows = await readSheetRows(Buffer.from("Konto;Rest\nChor;12,00\n"));
+  assert.ok(typeof rows !== "string");
+  const { accounts, refused } = accountListOf(rows, "EUR", ["name", "credit"]);
+  assert.deepEqual(
+    accounts.map(({ name, credit }) => [name, credit]),
+    [["Chor", 120_000]],
+  );
+  assert.deepEqual(
+    refused.map(({ why }) => why),
+    ["bad-credit"],
+    "the unknown heads are a row like others",
+  );
+});

@@ -1,0 +1,268 @@
+// Tests reading a real OpenLDAP server: encrypted, page by page, with groups in groups, and what is said when something is wrong.
+import assert from "node:assert/strict";
+import { after, before, describe, test } from "node:test";
+import {
+  type DirectoryOptions,
+  directoryOptions,
+} from "../../../../../daemon/features/directories/sources/directory-options.ts";
+import {
+  readDirectory,
+  tryDirectory,
+} from "../../../../../daemon/features/directories/sources/directory-reader.ts";
+import {
+  checkPassword,
+  connect,
+  findPerson,
+} from "../../../../../daemon/features/directories/sources/ldap-connection.ts";
+import type {
+  CheckedPerson,
+  FoundPerson,
+} from "../../../../../daemon/features/directories/sources/source-person.ts";
+import {
+  isSourceProblem,
+  ownSignInProblem,
+  problemIn,
+} from "../../../../../daemon/features/directories/sources/source-problem.ts";
+import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
+import { controller, type Domain, guidOf, newestChange } from "../../../../fakes/active-directory.ts";
+import {
+  baseOf,
+  domainOf,
+  limitedReaderOf,
+  readerOf,
+  readerPassword as password,
+  type Slapd,
+  startSlapd,
+} from "../../../../fakes/slapd.ts";
+import { needs } from "../../../../setup/tools.ts";
+
+const realm = "sciences";
+const many = Array.from({ length: 1_200 }, (_, n) => ({ uid: `student${n}` }));
+const people = [
+  {
+    uid: "amelie",
+    name: "Amélie Martin",
+    mail: "amelie@school.example",
+    unit: "3B",
+    cards: ["{MIFARE}04A1B2C3"],
+  },
+  { uid: "renée", name: "Renée (dite *)", unit: "3A" },
+  { uid: "gone", expires: "20200101000000Z" },
+];
+const groups = [
+  { cn: "class", members: ["amelie"] },
+  { cn: "level", members: ["group:class", "group:school"] },
+  { cn: "school", members: ["group:level"] },
+];
+
+test("each answer of a directory to a person's own sign-in refuses them; without one it is away", () => {
+  const problem = (code: number | string): string => ownSignInProblem(problemIn({ code })).problem;
+  for (const code of [19, 49, 50, 53]) assert.equal(problem(code), "password-wrong", `${code}`);
+  assert.deepEqual(
+    [problem(52), problem("ECONNREFUSED"), problem("ETIMEDOUT")],
+    ["silent", "unreachable", "silent"],
+  );
+});
+
+describe("a directory", { skip: needs("slapd", "openssl") }, () => {
+  let server: Slapd;
+  let options: DirectoryOptions;
+  before(async () => {
+    server = await startSlapd({ [realm]: { people: [...people, ...many], groups } });
+    const { secure: address, certificate: authority } = server;
+    options = directoryOptions.parse({
+      address,
+      authority,
+      base: baseOf(realm),
+      account: readerOf(realm),
+      preset: "supann",
+    });
+  });
+  after(async () => server?.[Symbol.asyncDispose]());
+
+  const problemWith = async (changed: Partial<DirectoryOptions>, given = password): Promise<string> => {
+    const tried = await tryDirectory({ options: { ...options, ...changed }, password: given, clock });
+    return isSourceProblem(tried) ? tried.problem : `${tried.people.length} people`;
+  };
+
+  const everybody = async (changed: Partial<DirectoryOptions> = {}, since?: string) => {
+    const found: CheckedPerson[] = [];
+    const pages = readDirectory({ options: { ...options, ...changed }, password, clock, since });
+    for (;;) {
+      const { done, value } = await pages.next();
+      if (done)
+        return { end: value, found: found.flatMap(({ person }): FoundPerson[] => (person ? [person] : [])) };
+      found.push(...value);
+    }
+  };
+
+  test("gives everybody with their fields, cards and the groups that hold their groups", async () => {
+    const { end, found } = await everybody({ attributes: { groups: "member" } });
+    assert.ok(!isSourceProblem(end) && /^\d{14}Z$/.test(end.marker ?? ""), JSON.stringify(end));
+    assert.equal(found.length, people.length + many.length);
+    const [amelie] = found.filter(({ login }) => login === "amelie");
+    assert.deepEqual(amelie?.fields.groups, ["class", "level", "school"]);
+    assert.deepEqual([amelie?.fields.name, amelie?.cards], ["Amélie Martin", ["04A1B2C3"]]);
+    assert.match(amelie?.id ?? "", /^[0-9a-f-]{36}$/);
+    assert.equal(found.find(({ login }) => login === "gone")?.fields.endsAt, Date.UTC(2020, 0, 1));
+    const later = await everybody({}, "20990101000000Z");
+    assert.equal(later.found.length, 0, "nobody changed since then");
+  });
+
+  test("that gives an ordinary account ten people at most is never taken for a small school", async () => {
+    const { end } = await everybody({ account: limitedReaderOf(realm) });
+    assert.ok(isSourceProblem(end) && end.problem === "size-limit", JSON.stringify(end));
+    assert.equal(await problemWith({ account: limitedReaderOf(realm) }), "10 people");
+  });
+
+  test("says what is wrong with certificate, password, base and filter", async () => {
+    const { authority: _trusted, ...untrusting } = options;
+    const untrusted = await tryDirectory({ options: untrusting, password, clock });
+    assert.ok(
+      isSourceProblem(untrusted) && untrusted.problem === "certificate-unknown",
+      JSON.stringify(untrusted),
+    );
+    const { detail: fingerprint = "" } = untrusted;
+    const pinned = await tryDirectory({ options: { ...untrusting, fingerprint }, password, clock });
+    assert.ok(!isSourceProblem(pinned) && pinned.people.length === 10);
+    assert.equal(await problemWith({ fingerprint: fingerprint.replace(/^../, "00") }), "certificate-changed");
+    assert.equal(
+      await problemWith({ address: options.address.replace("localhost", "127.0.0.1") }),
+      "certificate-name",
+    );
+    assert.equal(await problemWith({ address: options.address.replace("ldaps", "ldap") }), "connection-lost");
+    assert.equal(await problemWith({}, "wrong"), "password-wrong");
+    assert.equal(await problemWith({}, ""), "password-wrong");
+    assert.equal(await problemWith({ base: "dc=elsewhere" }), "base-missing");
+    assert.equal(await problemWith({ filter: "(uid=" }), "filter-wrong");
+    assert.equal(await problemWith({ address: "ldaps://127.0.0.1:1" }), "unreachable");
+  });
+
+  test("encrypts a plain port before the password leaves", async () => {
+    const plain = { address: server.plain.replace("127.0.0.1", "localhost") };
+    assert.equal(await problemWith(plain), "10 people");
+    assert.equal(
+      await problemWith({ ...plain, fingerprint: "00:".repeat(31) + "00" }),
+      "certificate-changed",
+    );
+  });
+
+  test("knows people by their password, whatever signs their login has", async () => {
+    const check = async (login: string, typed: string): Promise<string> => {
+      const found = await checkPassword(options, { login, password: typed, readerPassword: password }, clock);
+      return isSourceProblem(found) ? found.problem : found.dn;
+    };
+    assert.match(await check("amelie", "amelie secret"), /^uid=amelie,ou=3B/);
+    assert.match(await check("renée", "renée secret"), /^uid=/);
+    for (const [login, typed] of [
+      ["amelie", "wrong"],
+      ["amelie", ""],
+      ["*", "amelie secret"],
+      ["amelie)(uid=*", "amelie secret"],
+      ["nobody", "x"],
+    ] as const)
+      assert.equal(await check(login, typed), "password-wrong", `${login}/${typed}`);
+    const connection = await connect(options, password, clock);
+    assert.ok(!isSourceProblem(connection));
+    const amelie = await findPerson(connection, options, { login: "amelie" });
+    assert.ok(amelie && !isSourceProblem(amelie));
+    const again = await findPerson(connection, options, { id: String(amelie["entryUUID"]) });
+    assert.equal(again && !isSourceProblem(again) && again.dn, amelie.dn);
+    connection.close();
+  });
+});
+
+const domain: Domain = {
+  users: [
+    { login: "amelie", name: "Martin, Amélie", unit: "Élèves", groups: ["GG-Color"], changedAt: 4_999 },
+    {
+      login: "paul",
+      name: "Paul Roux",
+      unit: "Élèves",
+      department: "Physique",
+      expires: "133485408000000000",
+    },
+    { login: "odile", name: "Odile Marchand", unit: "Personnel", isDisabled: true },
+    { login: "PC-12$", name: "PC-12", unit: "Personnel", isComputer: true },
+  ],
+  groups: { "GG-Color": ["GG-Print"], "GG-Print": ["GG-Color"] },
+};
+
+describe("an Active Directory", { skip: needs("slapd", "openssl") }, () => {
+  let server: Slapd;
+  let options: DirectoryOptions;
+  before(async () => {
+    server = await startSlapd({ [realm]: { people: [], domain } });
+    const { secure: address, certificate: authority } = server;
+    options = directoryOptions.parse({
+      address,
+      authority,
+      base: domainOf(realm),
+      account: readerOf(realm),
+      preset: "active-directory",
+    });
+  });
+  after(async () => server?.[Symbol.asyncDispose]());
+
+  const read = async (since?: string) => {
+    const found: FoundPerson[] = [];
+    const pages = readDirectory({ options, password, clock, since });
+    for (;;) {
+      const { done, value } = await pages.next();
+      if (done) return { end: value, found };
+      found.push(
+        ...value.flatMap(({ person, problems }) =>
+          problems.length > 0 ? assert.fail(JSON.stringify(problems)) : (person ?? []),
+        ),
+      );
+    }
+  };
+
+  test("gives people with their unit or department, all groups above theirs, their end, and who is switched off", async () => {
+    const { end, found } = await read();
+    assert.deepEqual(end, { marker: `${controller}:${newestChange}`, titles: new Map() });
+    const facts = found.map(({ login, disabled, fields: { name, department, groups, endsAt } }) => ({
+      login,
+      disabled,
+      name,
+      department,
+      groups,
+      endsAt,
+    }));
+    const nothing = { disabled: false, groups: [], endsAt: undefined };
+    assert.deepEqual(facts, [
+      {
+        ...nothing,
+        login: "amelie",
+        name: "Martin, Amélie",
+        department: "Élèves",
+        groups: ["GG-Color", "GG-Print"],
+      },
+      { ...nothing, login: "paul", name: "Paul Roux", department: "Physique", endsAt: Date.UTC(2024, 0, 1) },
+      { ...nothing, login: "odile", name: "Odile Marchand", department: "Personnel", disabled: true },
+    ]);
+    const [a, b, c, d, ...rest] = guidOf("amelie");
+    assert.ok(
+      found[0]?.id.startsWith(Buffer.from([d, c, b, a].map((byte) => byte ?? 0)).toString("hex")),
+      "as Windows writes it",
+    );
+    assert.ok(found[0]?.id.endsWith(Buffer.from(rest.slice(-6)).toString("hex")));
+  });
+
+  test("gives those who changed since its last count; another domain controller gives everybody", async () => {
+    const logins = async (since: string) => (await read(since)).found.map(({ login }) => login);
+    assert.deepEqual(await logins(`${controller}:4000`), ["amelie"]);
+    assert.equal((await logins("dc2.school.example:4000")).length, 3);
+  });
+
+  test("knows people by their password and their id of sixteen bytes", async () => {
+    const { found } = await read();
+    const signIn = async (id: string, typed: string): Promise<string> => {
+      const answer = await checkPassword(options, { readerPassword: password, password: typed, id }, clock);
+      return isSourceProblem(answer) ? answer.problem : answer.dn;
+    };
+    const id = found[0]?.id ?? "";
+    assert.match(await signIn(id, "amelie secret"), /Martin/);
+    assert.equal(await signIn(id, "paul secret"), "password-wrong");
+  });
+});

@@ -1,0 +1,118 @@
+// Tests a university: twelve directories with 20 000 people, one login in two of them, and a directory that answers empty one night.
+// `npm run sweeps` reads all of them; everywhere else each directory has just more people than may leave it unasked.
+import assert from "node:assert/strict";
+import { mkdir, mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import type { BoxId, CommandId, SourceName } from "../../../../../daemon/domain/ids.ts";
+import type { Actor } from "../../../../../daemon/domain/ledger.ts";
+import { money } from "../../../../../daemon/domain/money.ts";
+import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
+import type { SourceRun } from "../../../../../daemon/domain/source.ts";
+import { SourceRuns } from "../../../../../daemon/features/directories/sources/runs.ts";
+import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../../daemon/runtime/log.ts";
+import { baseOf, readerOf, readerPassword, type Realm, startSlapd } from "../../../../fakes/slapd.ts";
+import { isSweep } from "../../../../runner/sweeps.ts";
+import { needs } from "../../../../setup/tools.ts";
+import { openPlace } from "../../../books/keeping.ts";
+
+const by: Actor = { kind: "operator", name: "test" };
+const realms = Array.from({ length: 12 }, (_, n) => `realm${n}`);
+const each = isSweep ? 1_667 : 55;
+const index = (number: string): string => `1.${number}`;
+
+/** Paul is in the first two. */
+const realmOf = (realm: string): Realm => ({
+  people: [
+    ...(realms.indexOf(realm) < 2 ? [{ uid: "paul", name: `Paul of ${realm}` }] : []),
+    ...Array.from({ length: each }, (_, n) => ({ uid: `${realm}-${n}`, name: `Person ${n}` })),
+  ],
+});
+
+test("twelve directories fill one box, with a paul in two of them; one that answers empty closes nobody, and half a one waits for a yes", {
+  skip: needs("slapd", "openssl"),
+}, async (t) => {
+  const data = await mkdtemp(join(tmpdir(), "quoin-twelve-"));
+  const { accounting, close } = await openPlace(data);
+  await mkdir(join(data, "lists"));
+  const log = createLog({ level: "error", sink: { write: () => undefined } });
+  const runs = new SourceRuns({
+    currency: "EUR",
+    accounting,
+    clock,
+    log,
+    folder: join(data, "lists"),
+    box: "box" as BoxId,
+    zone: "UTC",
+    mayRead: true,
+    language: () => "en" as const,
+    pins: { add: () => undefined },
+    isBooked: () => false,
+    secrets: { cardIndex: index, codeIndex: index, unseal: (text) => text },
+  });
+  t.after(async () => {
+    await close();
+    await rm(data, { recursive: true, force: true });
+  });
+  const all = Object.fromEntries(realms.map((realm) => [realm, realmOf(realm)]));
+  await using server = await startSlapd(all);
+  const read = async (realm: string): Promise<SourceRun> => {
+    const source = realm as SourceName;
+    const begun = await runs.run(source, { by, full: true });
+    assert.ok(!isRefusal(begun), JSON.stringify(begun));
+    for (;;) {
+      const run = accounting.ask({ name: "run", source });
+      if (run?.run === begun.run && run.endedAt !== undefined) return run;
+      await clock.sleep(5);
+    }
+  };
+  for (const [order, realm] of realms.entries()) {
+    const account = { account: readerOf(realm), base: baseOf(realm), preset: "supann" };
+    const options = { address: server.secure, authority: server.certificate, ...account };
+    const source = {
+      name: realm as SourceName,
+      kind: "directory",
+      order,
+      options,
+      domains: [`${realm}.example`],
+      secret: readerPassword,
+    } as const;
+    await accounting.propose({ name: "set-source", by, source });
+    assert.equal((await read(realm)).problem, undefined);
+  }
+  const people = (): number => accounting.ask({ name: "user-count" });
+  const everybody = people();
+  assert.equal(everybody, realms.length * each + 3, "with Ann, and two people called paul");
+  const nameOf = (typed: string): string | undefined => accounting.ask({ name: "user-by-name", typed })?.name;
+  assert.deepEqual(["paul@realm0.example", "paul@realm1.example", "paul"].map(nameOf), [
+    "Paul of realm0",
+    "Paul of realm1",
+    undefined,
+  ]);
+
+  const creditOf = (typed: string): number | undefined => {
+    const user = accounting.ask({ name: "user-by-name", typed })?.id;
+    return user && accounting.ask({ name: "user-credit", user })?.balance;
+  };
+  const paul = accounting.ask({ name: "user-by-name", typed: "paul@realm0.example" });
+  assert.ok(paul);
+  await accounting.propose({
+    name: "top-up",
+    by,
+    id: "cash" as CommandId,
+    user: paul.id,
+    amount: money(20_000),
+    reason: "cash",
+  });
+
+  const half = { people: all["realm6"]?.people.slice(0, 2) ?? [] };
+  await server.replace({ ...all, realm5: { people: [] }, realm6: half });
+  assert.equal((await read("realm5")).problem, "nobody-found");
+  const { awaits, counts } = await read("realm6");
+  assert.deepEqual([awaits, counts?.left], [each - 2, 0], "an administrator is asked");
+  assert.equal(people(), everybody);
+  assert.deepEqual(["paul@realm0.example", "paul@realm1.example"].map(creditOf), [20_000, 0]);
+  assert.equal((await read("realm7")).counts?.changed, 0, "the others go on");
+});

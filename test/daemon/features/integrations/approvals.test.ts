@@ -1,0 +1,288 @@
+// Tests large acts: held back above the limits, carried out once when another administrator approves, dropped after a week.
+import assert from "node:assert/strict";
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import { carryOutDue } from "../../../../daemon/http/carry-out.ts";
+import { approvalMs } from "../../../../daemon/domain/approval.ts";
+import type { UserId } from "../../../../daemon/domain/ids.ts";
+import { until } from "../../../e2e/box-process.ts";
+import { ask, browser, furnished, type ServedBox } from "../../http/asking.ts";
+
+async function ruled() {
+  const it = await furnished();
+  Object.assign(it.box.deps, { data: it.data });
+  const boss = await browser(it, "boss", ["administrator"]);
+  const other = await browser(it, "other", ["administrator"]);
+  const set = await ask(boss, "PUT", "/api/v1/approvals", { body: { amount: 1_000_000, people: 2 } });
+  assert.deepEqual(set.json, { amount: 1_000_000, people: 2 });
+  const acts = async () => (await ask(boss, "GET", "/api/v1/approvals")).json.acts;
+  const judge = async (who: typeof boss, approved: boolean) =>
+    ask(
+      who,
+      "POST",
+      `/api/v1/approvals/${(await acts()).find(({ state }: { state: string }) => state === "waiting")?.id}`,
+      {
+        body: { approved },
+      },
+    );
+  return { it, boss, other, acts, judge };
+}
+
+const balance = async (it: ServedBox): Promise<number> =>
+  (await ask(it.web, "GET", "/api/v1/users/ann")).json.balance;
+const topUp = (amount: number, key: string) => ({
+  body: { amount, reason: "prize" },
+  headers: { "idempotency-key": `prize-${key}-1` },
+});
+
+test("money above the limit waits for another administrator, and is given once", async () => {
+  const { it, boss, other, acts, judge } = await ruled();
+  await using _it = it;
+  const before = await balance(it);
+  assert.equal(
+    (await ask(boss, "POST", "/api/v1/users/ann/top-ups", topUp(1_000_000, "small"))).status,
+    200,
+    "up to the limit at once",
+  );
+  const large = topUp(1_000_001, "large");
+  for (let i = 0; i < 2; i++)
+    assert.equal((await ask(boss, "POST", "/api/v1/users/ann/top-ups", large)).json.code, "approval-needed");
+  assert.equal((await acts()).length, 1, "sent twice, it is one request");
+  assert.equal((await acts())[0].name, "Ann Martin", "the other one sees whom it is for");
+  const found = (await ask(boss, "GET", "/api/v1/findings")).json.findings;
+  assert.ok(found.some(({ code }: { code: string }) => code === "approvals-wait"));
+  assert.equal((await judge(boss, true)).json.code, "approval-own");
+  assert.equal(
+    (await ask(it.web, "POST", `/api/v1/approvals/${(await acts())[0].id}`, { body: { approved: true } }))
+      .status,
+    403,
+  );
+  await carryOutDue(it.box.deps);
+  assert.equal(await balance(it), before + 1_000_000);
+  assert.equal((await judge(other, true)).status, 200);
+  for (let i = 0; i < 2; i++) await carryOutDue(it.box.deps);
+  assert.equal(await balance(it), before + 2_000_001);
+  assert.deepEqual([(await acts())[0].state, (await acts())[0].judge], ["done", "other"]);
+});
+
+test("a long list waits with its file; limits are not lifted alone", async () => {
+  const { it, boss, other, judge, acts } = await ruled();
+  await using _it = it;
+  const list = { raw: "login\nbob\neve\nzoe", headers: { "content-type": "application/octet-stream" } };
+  assert.equal((await ask(boss, "POST", "/api/v1/imports", list)).json.code, "approval-needed");
+  const login = async () => (await ask(it.web, "GET", "/api/v1/users/zoe")).status;
+  assert.equal(await login(), 404);
+  await judge(other, true);
+  await carryOutDue(it.box.deps);
+  assert.equal(await login(), 200);
+  assert.equal(
+    (await ask(boss, "PUT", "/api/v1/approvals", { body: { amount: 0, people: 0 } })).json.code,
+    "approval-needed",
+  );
+  const asked = (await acts()).find(({ kind }: { kind: string }) => kind === "rule");
+  assert.deepEqual(asked.rule, { amount: 0, people: 0 });
+  assert.equal((await judge(boss, false)).json.state, "refused", "whoever asked may take it back");
+  assert.equal(
+    (await ask(boss, "PUT", "/api/v1/approvals", { body: { amount: 500, people: 1 } })).status,
+    200,
+    "a lower one holds at once",
+  );
+  assert.equal((await acts()).length, 2);
+});
+
+test("an act that nobody approves within a week is over", async () => {
+  const { it, boss, other, acts, judge } = await ruled();
+  await using _it = it;
+  await ask(boss, "POST", "/api/v1/users/ann/top-ups", topUp(5_000_000, "late"));
+  it.box.world.now += approvalMs + 1;
+  assert.equal((await judge(other, true)).status, 404);
+  assert.equal((await acts()).length, 1);
+});
+
+test("another request under the same key is another act: nobody approves a sum that they did not see", async () => {
+  const { it, boss, other, acts, judge } = await ruled();
+  await using _it = it;
+  const before = await balance(it);
+  await ask(boss, "POST", "/api/v1/users/ann/top-ups", topUp(1_000_001, "same"));
+  await judge(other, true);
+  await ask(boss, "POST", "/api/v1/users/ann/top-ups", topUp(90_000_000, "same"));
+  await carryOutDue(it.box.deps);
+  assert.equal(await balance(it), before + 1_000_001);
+  assert.deepEqual(
+    (await acts()).map(({ amount }: { amount: number }) => amount).toSorted(),
+    [1_000_001, 90_000_000],
+  );
+});
+
+test("nobody approves what their own API key asked for", async () => {
+  const { it, boss, other, judge } = await ruled();
+  await using _it = it;
+  const { token } = (
+    await ask(boss, "POST", "/api/v1/api-keys", { body: { name: "mine", scopes: ["administrator"] } })
+  ).json;
+  const key = { url: it.api.addresses.http, token } as const;
+  assert.equal(
+    (await ask(key, "POST", "/api/v1/users/ann/top-ups", topUp(2_000_000, "key"))).json.code,
+    "approval-needed",
+  );
+  assert.equal((await judge(boss, true)).json.code, "approval-own");
+  assert.equal((await judge(other, true)).status, 200);
+});
+
+test("a cashier's sum above the limit waits, too, and so do vouchers", async () => {
+  const { it, boss, acts } = await ruled();
+  await using _it = it;
+  const cashier = await browser(it, "desk", ["cashier"]);
+  assert.equal(
+    (await ask(cashier, "POST", "/api/v1/users/ann/top-ups", topUp(2_000_000, "desk"))).json.code,
+    "approval-needed",
+  );
+  const vouchers = { body: { title: "Prize", amount: 600_000, count: 2 } };
+  assert.equal((await ask(boss, "POST", "/api/v1/vouchers", vouchers)).json.code, "approval-needed");
+  assert.equal((await acts()).length, 2);
+});
+
+test("a list that waits is sealed, stays while others are carried out, and is never taken in twice", async () => {
+  const { it, boss, other, acts, judge } = await ruled();
+  await using _it = it;
+  const { deps } = it.box;
+  const list = {
+    raw: "login;pin\nbob;73519\neve;73520\nzoe;73521",
+    headers: { "content-type": "application/octet-stream" },
+  };
+  const { propose } = deps.accounting;
+  // The upkeep comes just when the request is kept, and the state does not know it yet.
+  const asking = async (...asked: Parameters<typeof propose>) => {
+    if (asked[0].name === "ask-approval") await carryOutDue(deps);
+    return propose(...asked);
+  };
+  Object.assign(deps.accounting, { propose: asking });
+  assert.equal((await ask(boss, "POST", "/api/v1/imports", list)).json.code, "approval-needed");
+  const files = await readdir(join(it.data, "approvals"));
+  assert.equal(files.length, 1);
+  assert.doesNotMatch(
+    await readFile(join(it.data, "approvals", files[0] ?? ""), "utf8"),
+    /73519|NzM1MTk|zoe/,
+  );
+  await judge(other, true);
+  let runs = 0;
+  const importer = { ...deps.importer, run: () => Promise.reject(new Error(`stopped ${++runs}`)) };
+  for (let i = 0; i < 3; i++) await carryOutDue({ ...deps, importer });
+  assert.equal(runs, 1);
+  assert.equal((await acts())[0].state, "failed");
+});
+
+/** Three pupils: one more than the rule lets pass. */
+function pupilsOf({ box }: ServedBox, groups: readonly string[] = []): readonly string[] {
+  return ["bob", "eve", "zoe"].map((login) => {
+    const user = `u-${login}` as UserId;
+    box.world.must({
+      name: "add-user",
+      by: { kind: "operator", name: "test" },
+      user,
+      login,
+      displayName: login,
+      limited: true,
+      groups,
+    });
+    return user;
+  });
+}
+
+const actOn = (users: readonly string[], what: object, key: string) => ({
+  body: { users, what },
+  headers: { "idempotency-key": `many-${key}-1` },
+});
+const sizeOf = ({ kind, people, amount }: { kind: string; people: number; amount?: number }) => [
+  kind,
+  people,
+  amount,
+];
+
+test("credit for many people waits, and each is given it once; so does lifting their limits", async () => {
+  const { it, boss, other, acts, judge } = await ruled();
+  await using _it = it;
+  const users = pupilsOf(it);
+  const balances = () =>
+    Promise.all(
+      ["bob", "eve", "zoe"].map(
+        async (login) => (await ask(boss, "GET", `/api/v1/users/${login}`)).json.balance,
+      ),
+    );
+  const gift = actOn(users, { act: "top-up", amount: 10_000, reason: "gift" }, "gift");
+  assert.equal((await ask(boss, "POST", "/api/v1/users/acts", gift)).json.code, "approval-needed");
+  assert.deepEqual((await acts()).map(sizeOf), [["credit", 3, 30_000]]);
+  assert.deepEqual(await balances(), [0, 0, 0]);
+  await judge(other, true);
+  await carryOutDue(it.box.deps);
+  assert.equal((await ask(boss, "POST", "/api/v1/users/acts", gift)).status, 200);
+  assert.deepEqual(await balances(), [10_000, 10_000, 10_000]);
+  const limit = (limited: boolean) =>
+    ask(boss, "POST", "/api/v1/users/acts", actOn(users, { act: "limit", limited }, `limit-${limited}`));
+  assert.deepEqual([(await limit(false)).json.code, (await limit(true)).status], ["approval-needed", 200]);
+});
+
+test("a regular grant for a group waits with its sum for a year; a smaller one holds at once", async () => {
+  const { it, boss, other, acts, judge } = await ruled();
+  await using _it = it;
+  pupilsOf(it, ["Élèves"]);
+  const plan = (amount: number, span = "month") =>
+    ask(boss, "PUT", "/api/v1/grants/eleves", { body: { amount, span } });
+  const plans = async () =>
+    (await ask(boss, "GET", "/api/v1/grants")).json.plans.map(({ amount }: { amount: number }) => amount);
+  assert.equal((await plan(20_000)).json.code, "approval-needed");
+  assert.deepEqual([(await acts()).map(sizeOf), await plans()], [[["grant", 3, 720_000]], []]);
+  await judge(other, true);
+  await carryOutDue(it.box.deps);
+  assert.deepEqual(await plans(), [20_000]);
+  assert.equal((await plan(10_000)).status, 200);
+  assert.equal((await plan(10_000, "day")).json.code, "approval-needed");
+});
+
+test("many people do not join a group with a grant, and no guest is given a large sum, without approval", async () => {
+  const { it, boss, acts } = await ruled();
+  await using _it = it;
+  const users = pupilsOf(it);
+  assert.equal(
+    (await ask(boss, "PUT", "/api/v1/grants/club", { body: { amount: 10_000, span: "month" } })).status,
+    200,
+  );
+  const act = async (what: object, key: string) =>
+    (await ask(boss, "POST", "/api/v1/users/acts", actOn(users, what, key))).json.code;
+  assert.equal(await act({ act: "join", kind: "group", unit: "Club" }, "join"), "approval-needed");
+  assert.deepEqual((await acts()).map(sizeOf), [["grant", 3, 360_000]]);
+  assert.equal(await act({ act: "groups", groups: ["club"] }, "groups"), "approval-needed");
+  assert.equal(await act({ act: "join", kind: "group", unit: "choir" }, "choir"), undefined);
+  const guest = { endsAt: it.box.world.now + approvalMs, credit: 2_000_000 };
+  assert.equal((await ask(boss, "POST", "/api/v1/guests", { body: guest })).json.code, "approval-needed");
+});
+
+test("credit in a list that comes each night waits once", async () => {
+  const { it, boss, other, acts, judge } = await ruled();
+  await using _it = it;
+  const send = async (head: string) => {
+    const list = {
+      raw: `login;${head}\nbob;5\neve;5\nzoe;5`,
+      headers: { "content-type": "application/octet-stream" },
+    };
+    return (await ask(boss, "POST", "/api/v1/sources/paying/file", list)).json.code;
+  };
+  const ended = () =>
+    until("the run", async () => (await ask(boss, "GET", "/api/v1/sources/paying")).json.source.run?.endedAt);
+  assert.equal(await send("comment"), undefined);
+  await ended();
+  assert.equal(await send("credit"), "approval-needed");
+  assert.deepEqual((await acts()).map(sizeOf), [["import", 3, 150_000]]);
+  await judge(other, true);
+  const list = { file: "paying", columns: ["login", "credit"] };
+  assert.equal(
+    (await ask(boss, "PUT", "/api/v1/sources/paying", { body: { list } })).json.code,
+    "approval-needed",
+  );
+  await carryOutDue(it.box.deps);
+  await ended();
+  assert.equal((await ask(boss, "GET", "/api/v1/users/zoe")).json.balance, 50_000);
+  assert.equal(await send("credit"), undefined);
+  await ended();
+});

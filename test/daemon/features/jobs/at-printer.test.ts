@@ -1,0 +1,103 @@
+// A release at a printer whose QR code was read: from the site's network, or with the code that its screen shows now.
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { test } from "node:test";
+import { myJobHandlers } from "../../../../daemon/features/jobs/handlers/my-jobs.ts";
+import { isOnSite } from "../../../../daemon/http/on-site.ts";
+import { isShownNow, presenceCode } from "../../../../daemon/features/terminals/presence-code.ts";
+import { defined } from "../../../../daemon/domain/defined.ts";
+import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
+
+const own = [
+  { address: "::1", family: "IPv6", internal: true },
+  { address: "134.157.12.9", family: "IPv4" },
+  { address: "2001:660:3305:7::9", family: "IPv6" },
+];
+
+test("private addresses and the box's own public network are on site; the rest of the world is not", () => {
+  for (const address of [
+    "",
+    "127.0.0.1",
+    "10.4.0.9",
+    "192.168.1.20",
+    "172.20.0.1",
+    "fe80::1%eth0",
+    "fd00::5",
+    "134.157.200.3",
+    "2001:660:3305:99::1",
+  ])
+    assert.equal(isOnSite(address, own), true, address);
+  for (const address of ["90.12.33.4", "172.40.0.1", "134.158.0.1", "2a01:cb00::1"])
+    assert.equal(isOnSite(address, own), false, address);
+});
+
+test("from outside the site's network a document is printed with the code on the printer's screen, however the printer was chosen", async () => {
+  const { deps, world, hold } = fakeBox();
+  const by = { kind: "operator", name: "test" } as const;
+  const ann = "u-ann" as UserId;
+  const hall = "hall" as PrinterName;
+  world.must({
+    name: "set-price",
+    by,
+    profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} },
+  });
+  world.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper", title: "Hall, ground floor" });
+  world.must({
+    name: "set-queue",
+    by,
+    makeDefault: true,
+    queue: { name: "main" as never, mode: "pull", printers: [hall] },
+  });
+  const me = world.must({
+    name: "add-user",
+    by,
+    user: ann,
+    login: "ann",
+    displayName: "Ann",
+    limited: false,
+  });
+  const release = async (address: string, code?: string): Promise<unknown> => {
+    const { id } = hold("letter", ann);
+    const body = { printer: hall, shown: 1000, ...defined({ code }) };
+    const call = {
+      me,
+      params: { job: { id } },
+      body,
+      by: { kind: "user", name: "ann" },
+      id: `c-${id}`,
+      browser: { address },
+    };
+    const answer = await myJobHandlers["POST /api/v1/me/jobs/{job}/release"](deps, call as never);
+    return isRefusal(answer) ? answer : "printed";
+  };
+  const refused = refuse("not-at-printer", { name: "Hall, ground floor" });
+  assert.deepEqual(await release("90.12.33.4"), refused, "chosen from the list");
+  assert.deepEqual(await release("90.12.33.4", ""), refused, "chosen by a printed code");
+  assert.equal(await release("90.12.33.4", presenceCode(deps, hall)), "printed");
+  assert.equal(await release("192.168.1.20"), "printed");
+  const config = {
+    ...deps.settings.config,
+    people: { ...deps.settings.config.people, printFromAnywhere: true },
+  };
+  Object.assign(deps, { settings: { config } });
+  assert.equal(await release("90.12.33.4"), "printed");
+});
+
+test("a code is good for a quarter of an hour at most, and at its own printer", () => {
+  let now = Date.UTC(2026, 0, 1);
+  const parts = {
+    clock: { now: () => now },
+    secrets: { codeIndex: (text: string) => `1.${createHash("sha256").update(text).digest("base64url")}` },
+  } as unknown as Parameters<typeof presenceCode>[0];
+  const [hall, attic] = ["hall", "attic"] as PrinterName[] as [PrinterName, PrinterName];
+  const code = presenceCode(parts, hall);
+  now += 9 * 60_000;
+  assert.equal(isShownNow(parts, hall, code), true);
+  assert.equal(isShownNow(parts, hall, ""), false, "printed on paper");
+  assert.equal(isShownNow(parts, attic, code), false);
+  now += 6 * 60_000;
+  assert.equal(isShownNow(parts, hall, code), false);
+});

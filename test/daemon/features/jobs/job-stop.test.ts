@@ -1,0 +1,131 @@
+// Tests deletions that can be undone: what an administrator is told is true, and stays true.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Deps } from "../../../../daemon/deps.ts";
+import { deleteSoon, keepJob } from "../../../../daemon/features/jobs/job-stop.ts";
+import type { CommandId, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
+import { Deletions } from "../../../../daemon/printing/jobs/deletions.ts";
+import { Fault } from "../../../../daemon/runtime/faults.ts";
+import type { Command } from "../../../../daemon/state/commands.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { quiet } from "../../printing/spool-fixture.ts";
+
+const by = { kind: "operator", name: "desk" } as const;
+const asAnn = { kind: "user", name: "ann" } as const;
+const ann = "u-ann" as UserId;
+const hall = "hall" as PrinterName;
+const main = "main" as QueueName;
+
+function waiting() {
+  const clock = new ManualClock();
+  const fake = fakeBox(clock);
+  const { world } = fake;
+  world.must({
+    name: "set-price",
+    by,
+    profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} },
+  });
+  world.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper" });
+  world.must({
+    name: "set-queue",
+    by,
+    makeDefault: true,
+    queue: { name: main, mode: "pull", printers: [hall] },
+  });
+  world.must({ name: "add-user", by, user: ann, login: "ann", displayName: "Ann", limited: true });
+  world.must({
+    name: "top-up",
+    by,
+    id: "c-1" as CommandId,
+    user: ann,
+    amount: money(50_000),
+    reason: "cash",
+  });
+  const { id: job } = fake.hold("letter", ann);
+  const deps: Deps = { ...fake.deps, log: quiet };
+  const isThere = (): boolean => deps.accounting.ask({ name: "job", id: job }) !== undefined;
+  return { clock, fake, deps, job, isThere, deletion: { job, by, reason: "sent twice" } };
+}
+
+const settled = async (): Promise<void> => {
+  for (let turn = 0; turn < 20; turn++) await new Promise((resolve) => setImmediate(resolve));
+};
+
+test("a deletion is undone in time, and refused to be once the document is destroyed", async () => {
+  const { clock, deps, job, isThere, deletion } = waiting();
+  assert.deepEqual(await deleteSoon(deps, deletion, 10, "en"), { done: true, pending: true });
+  assert.deepEqual(await keepJob(deps, job, asAnn), refuse("job-not-possible"), "its owner cannot");
+  assert.ok(!isRefusal(await keepJob(deps, job, by)));
+  assert.ok(!isRefusal(await keepJob(deps, job, by)), "asked again after a lost answer");
+  await deleteSoon(deps, deletion, 10, "en");
+  clock.advance(10_000);
+  await settled();
+  assert.deepEqual([isThere(), await keepJob(deps, job, by)], [false, refuse("job-not-found")]);
+});
+
+/** Another box of the cluster: the same records, and nothing that this one remembers. */
+const elsewhere = (deps: Deps, clock: ManualClock): Deps => ({ ...deps, deletions: new Deletions(clock) });
+
+test("no other box releases a job while its deletion can be undone; undone there, it waits again", async () => {
+  const { clock, deps, job, isThere, deletion } = waiting();
+  const other = elsewhere(deps, clock);
+  const release = () => deps.release({ id: `c-${clock.now()}` as CommandId, job, printer: hall, by: asAnn });
+  await deleteSoon(deps, deletion, 10, "en");
+  assert.deepEqual(await release(), refuse("job-not-found"));
+  assert.deepEqual(await keepJob(other, job, asAnn), refuse("job-not-possible"), "its owner cannot");
+  assert.ok(!isRefusal(await keepJob(other, job, by)));
+  clock.advance(10_000);
+  await settled();
+  assert.deepEqual([isThere(), deps.deletions.has(job)], [true, false]);
+  assert.ok(!isRefusal(await release()));
+});
+
+test("a job that another box released meanwhile is stopped and deleted", async () => {
+  const { clock, fake, deps: linked, job, isThere, deletion } = waiting();
+  fake.cameOut = 0;
+  // Cut off, a box tells no other of its deletion.
+  const propose = (async (command: Command) =>
+    command.name === "delete-later"
+      ? refuse("box-cut-off")
+      : linked.accounting.propose(command)) as Deps["accounting"]["propose"];
+  const deps: Deps = { ...linked, accounting: { ...linked.accounting, propose } };
+  await deleteSoon(deps, deletion, 10, "en");
+  assert.ok(!isRefusal(await deps.release({ id: "c-2" as CommandId, job, printer: hall, by: asAnn })));
+  assert.deepEqual(await keepJob(elsewhere(deps, clock), job, by), refuse("job-not-possible"));
+  clock.advance(10_000);
+  await settled();
+  assert.equal(isThere(), false);
+});
+
+test("a document at a silent box is decided at once: a box that is cut off says so", async () => {
+  const { deps, job, isThere, deletion } = waiting();
+  const silent: Deps = { ...deps, away: () => ({ box: "south" }) };
+  const cutOff: Deps = {
+    ...silent,
+    accounting: { ...deps.accounting, propose: async () => refuse("box-cut-off") as never },
+  };
+  assert.deepEqual(await deleteSoon(cutOff, deletion, 10, "en"), refuse("box-cut-off"));
+  assert.deepEqual([isThere(), deps.deletions.has(job)], [true, false]);
+  assert.deepEqual(await deleteSoon(silent, deletion, 10, "en"), { done: true });
+  assert.equal(isThere(), false);
+});
+
+test("a store that does not answer when the time is over is asked again", async () => {
+  const { clock, deps, job, isThere, deletion } = waiting();
+  let asked = 0;
+  const propose = (async (command: Command) => {
+    if (command.name === "cancel-job" && asked++ === 0)
+      throw new Fault("store-unavailable", "no answer", { retry: "later" });
+    return deps.accounting.propose(command);
+  }) as Deps["accounting"]["propose"];
+  await deleteSoon({ ...deps, accounting: { ...deps.accounting, propose } }, deletion, 10, "en");
+  clock.advance(10_000);
+  await settled();
+  assert.deepEqual([isThere(), deps.deletions.has(job)], [true, true]);
+  clock.advance(10_000);
+  await settled();
+  assert.deepEqual([isThere(), deps.deletions.has(job), asked], [false, false, 2]);
+});

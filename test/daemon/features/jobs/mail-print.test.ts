@@ -1,0 +1,252 @@
+// Tests documents that come by mail, signed as a real domain signs them, over SMTP and from a mailbox.
+import assert from "node:assert/strict";
+import { generateKeyPairSync } from "node:crypto";
+import { test } from "node:test";
+import { createTransport } from "nodemailer";
+import type Mail from "nodemailer/lib/mailer/index.js";
+import type { Options as SMTPOptions } from "nodemailer/lib/smtp-transport/index.js";
+import { printMail } from "../../../../daemon/features/jobs/mail-print.ts";
+import type { Deps, Upload } from "../../../../daemon/deps.ts";
+import { issue, makeAuthority } from "../../../../daemon/features/network/certificates/authority.ts";
+import type { Tls } from "../../../../daemon/features/network/certificates/state.ts";
+import type { ScannerName, UserId } from "../../../../daemon/domain/ids.ts";
+import { refuse } from "../../../../daemon/domain/refusal.ts";
+import { noScanning } from "../../../../daemon/domain/scan.ts";
+import { fetchMail } from "../../../../daemon/runtime/mail/received/mailbox.ts";
+import type { MailResolver } from "../../../../daemon/runtime/mail/received/sender-proof.ts";
+import { startSmtpListener } from "../../../../daemon/runtime/mail/received/smtp-listener.ts";
+import { textOf } from "../../../../daemon/printing/jobs/remote-documents.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import { fakeBox, type FakeBox } from "../../../fakes/api-box.ts";
+import { noScans } from "../../../fakes/api-scans.ts";
+import { startDovecot } from "../../../fakes/dovecot.ts";
+import { mailSettings } from "../../../fakes/mail-settings.ts";
+import { startSmtpServer } from "../../../fakes/smtp-server.ts";
+import { needs } from "../../../setup/tools.ts";
+import { amelie, operator, pages, school } from "../../state/school.ts";
+
+const address = "documents@school.example";
+const { publicKey, privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
+const published = publicKey.export({ type: "spki", format: "der" }).toString("base64");
+const records: Readonly<Record<string, readonly string[]>> = {
+  "TXT quoin._domainkey.school.example": [`v=DKIM1; k=rsa; p=${published}`],
+  "TXT _dmarc.school.example": ["v=DMARC1; p=reject"],
+};
+const resolver: MailResolver = async (name, type) => {
+  const found = records[`${type} ${name}`];
+  if (!found) throw Object.assign(new Error("no such name"), { code: "ENOTFOUND" });
+  return found.map((text) => [text]);
+};
+
+const dkim = {
+  domainName: "school.example",
+  keySelector: "quoin",
+  privateKey: privateKey.export({ type: "pkcs8", format: "pem" }).toString(),
+};
+const letter: Mail.Options = {
+  from: "Amélie <amelie@school.example>",
+  to: address,
+  subject: "To print",
+  text: "Please",
+  attachments: [
+    { filename: "CV.pdf", content: "%PDF-1.7 one" },
+    { filename: "Letter.pdf", content: "%PDF-1.7 two" },
+    { filename: "Empty.pdf", content: "" },
+  ],
+};
+
+async function written(mail: Mail.Options, signed: boolean): Promise<Buffer> {
+  const { message } = await createTransport({ streamTransport: true, buffer: true }).sendMail({
+    ...mail,
+    ...(signed ? { dkim } : {}),
+  });
+  return message as Buffer;
+}
+
+function boxWithAmelie(port: number): FakeBox {
+  const fake = fakeBox();
+  fake.world.records.clear();
+  for (const [key, record] of school().records) fake.world.records.set(key, record);
+  const change = { email: "amelie@school.example", enteredEmail: "amelie@school.example", language: "en" };
+  fake.world.must({ name: "change-user", by: operator, user: amelie, change });
+  fake.config.mail = mailSettings(port, { sender: address });
+  // Jobs wait in the school's own queue, whose printer has prices.
+  const deps = { ...fake.deps, upload: (one: Upload) => uploadTo(fake, one) };
+  return { ...fake, deps };
+}
+
+async function uploadTo(fake: FakeBox, { document, title, user }: Upload) {
+  let bytes = 0;
+  for await (const chunk of document) bytes += chunk.length;
+  return bytes === 0 ? refuse("document-empty") : fake.hold(title, user.id, { queue: pages });
+}
+
+const taking = { address: () => address, onlyEncrypted: () => false, log: createLog({ level: "error" }) };
+
+const held = ({ deps }: FakeBox, user: UserId = amelie) =>
+  deps.accounting.ask({ name: "jobs", user }).map(({ title }) => title);
+
+test("a signed mail becomes a job for each document, once, and the answer says price, place and what was wrong", async (t) => {
+  await using answers = await startSmtpServer();
+  const fake = boxWithAmelie(answers.port);
+  const listener = await startSmtpListener(
+    { host: "127.0.0.1", port: 0 },
+    { ...taking, take: (raw, origin) => printMail(fake.deps, raw, origin, resolver) },
+  );
+  t.after(() => listener.close());
+  const transport = createTransport({ host: "127.0.0.1", port: listener.port, ignoreTLS: true, dkim });
+  const mail = { ...letter, messageId: "<one@school.example>", date: new Date(0) };
+  await transport.sendMail(mail);
+  await transport.sendMail(mail);
+  assert.deepEqual(held(fake).toSorted(), ["CV.pdf", "Letter.pdf"]);
+  const { to, text } = await answers.mail();
+  assert.deepEqual(to, ["amelie@school.example"]);
+  const plain = text.replaceAll(/=\n/g, "").replaceAll("=E2=82=AC", "€");
+  assert.match(plain, /CV\.pdf.*2 pages, €0\.10 at hall/);
+  assert.match(plain, /Empty\.pdf.*was not taken/);
+  assert.equal(answers.mails.length, 1);
+  await assert.rejects(
+    transport.sendMail({ ...letter, to: "office@school.example" }),
+    /nobody here has this address/,
+  );
+});
+
+test("a mail server hands documents over with TLS, also with a later certificate, and must where the settings ask for it", async (t) => {
+  const making = { clock: systemClock, random: systemRandom };
+  const authority = await makeAuthority("the school", making);
+  const names = { dns: ["quoin.school.example"], ip: [] };
+  const { key, chain: cert } = await issue(authority, names, making);
+  const renew: ((options: { key: string; cert: string }) => void)[] = [];
+  const tls: Tls = {
+    key,
+    cert,
+    follow: (server) => renew.push((options) => server.setSecureContext(options)),
+  };
+  const taken: string[] = [];
+  const take = async (raw: Buffer): Promise<"done"> => {
+    taken.push(raw.toString());
+    return "done";
+  };
+  const listener = await startSmtpListener(
+    { host: "127.0.0.1", port: 0 },
+    { ...taking, take, tls, onlyEncrypted: () => true },
+  );
+  t.after(() => listener.close());
+  const sent = (how: SMTPOptions) =>
+    createTransport({ host: "127.0.0.1", port: listener.port, ...how }).sendMail(letter);
+  await assert.rejects(sent({ ignoreTLS: true }), /must issue a STARTTLS command first/);
+  const trusting = { requireTLS: true, tls: { ca: authority.chain, servername: "quoin.school.example" } };
+  await sent(trusting);
+  const later = await issue(await makeAuthority("another", making), names, making);
+  for (const each of renew) each({ key: later.key, cert: later.chain });
+  await assert.rejects(sent(trusting), /certificate/);
+  assert.equal(taken.length, 1);
+});
+
+test("an unsigned mail, or one with a second author, waits for its owner's word, and an answering machine is left alone", async () => {
+  await using answers = await startSmtpServer();
+  const fake = boxWithAmelie(answers.port);
+  const strengths = (): string[] =>
+    fake.deps.accounting.ask({ name: "jobs", user: amelie }).map(({ sender }) => sender.strength);
+  const uploads: (string | undefined)[] = [];
+  const { upload } = fake.deps;
+  const watched: typeof upload = (one) => {
+    uploads.push(one.mailed);
+    return upload(one);
+  };
+  const deps = { ...fake.deps, upload: watched };
+  const one = { ...letter, attachments: [{ filename: "CV.pdf", content: "%PDF" }] };
+  assert.equal(await printMail(deps, await written(one, false), undefined, resolver), "done");
+  assert.deepEqual(uploads, ["named"]);
+  assert.equal(strengths().length, 1);
+  assert.match((await answers.mail()).text, /Confirm the documents/);
+  const twoAuthors = Buffer.concat([Buffer.from("From: boss@school.example\r\n"), await written(one, true)]);
+  await printMail(deps, twoAuthors, undefined, resolver);
+  await printMail(
+    deps,
+    await written({ ...one, headers: { "Auto-Submitted": "auto-replied" } }, true),
+    undefined,
+    resolver,
+  );
+  assert.deepEqual(uploads, ["named"]);
+  const silent: MailResolver = () =>
+    Promise.reject(Object.assign(new Error("timeout"), { code: "ETIMEOUT" }));
+  assert.equal(
+    await printMail(deps, await written({ ...one, subject: "later" }, true), undefined, silent),
+    "later",
+  );
+  assert.deepEqual(uploads, ["named"]);
+});
+
+test("two boxes that read one mailbox make one job of each document", {
+  skip: needs("dovecot", "root"),
+}, async () => {
+  await using answers = await startSmtpServer();
+  await using mailbox = await startDovecot();
+  const fake = boxWithAmelie(answers.port);
+  await mailbox.deliver(
+    await written({ ...letter, attachments: [{ filename: "CV.pdf", content: "%PDF" }] }, true),
+  );
+  const settings = {
+    server: "127.0.0.1",
+    port: mailbox.port,
+    encryption: "none",
+    user: mailbox.user,
+    password: mailbox.password,
+  } as const;
+  const look = (): Promise<number> =>
+    fetchMail(settings, (raw) => printMail(fake.deps, raw, undefined, resolver));
+  await Promise.all([look(), look()]);
+  assert.deepEqual(held(fake), ["CV.pdf"]);
+  await look();
+  assert.equal(await mailbox.unread(), 0);
+  assert.deepEqual(held(fake), ["CV.pdf"]);
+});
+
+test("a scanner's mails in a mailbox are scans, each taken once; a mail that only bears its address is dropped", {
+  skip: needs("dovecot", "root"),
+}, async () => {
+  await using answers = await startSmtpServer();
+  await using mailbox = await startDovecot();
+  const fake = boxWithAmelie(answers.port);
+  const scanner = { name: "copier" as ScannerName, mail: "Copier@school.example" };
+  fake.world.must({ name: "set-scanning", by: operator, scanning: { ...noScanning, scanners: [scanner] } });
+  const scans: string[] = [];
+  // The first time there is no room for it.
+  let isFull = true;
+  const take: Deps["scans"]["take"] = async ({ scanner: from, name, document }) => {
+    const text = await textOf(document);
+    if (isFull) return refuse("spool-full");
+    scans.push(`${from} ${name} ${text}`);
+    return { id: "s1" } as never;
+  };
+  const deps = { ...fake.deps, scans: { ...noScans, take } };
+  const scan = {
+    ...letter,
+    from: "copier@school.example",
+    attachments: [{ filename: "Scan001.pdf", content: "%PDF scanned" }],
+  };
+  await mailbox.deliver(await written({ ...scan, headers: { "Auto-Submitted": "auto-generated" } }, true));
+  await mailbox.deliver(
+    await written({ ...scan, attachments: [{ filename: "Forged.pdf", content: "%PDF forged" }] }, false),
+  );
+  const settings = {
+    server: "127.0.0.1",
+    port: mailbox.port,
+    encryption: "none",
+    user: mailbox.user,
+    password: mailbox.password,
+  } as const;
+  const look = (): Promise<number> => fetchMail(settings, (raw) => printMail(deps, raw, undefined, resolver));
+  await look();
+  assert.deepEqual([scans, await mailbox.unread()], [[], 1]);
+  isFull = false;
+  // Another box could be taking it until then.
+  fake.world.now += 10 * 60_000;
+  await look();
+  await look();
+  assert.deepEqual([scans, await mailbox.unread()], [["copier Scan001.pdf %PDF scanned"], 0]);
+  assert.deepEqual([held(fake), answers.mails.length], [[], 0]);
+});

@@ -1,0 +1,201 @@
+// Tests clients that change their mind: a canceled job stays canceled, also right after a hold was lifted, and while its printer is busy.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { plainTicket } from "../../../../daemon/domain/document.ts";
+import type { BoxId, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
+import type { Refusal } from "../../../../daemon/domain/refusal.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import {
+  createPrintService,
+  type PrintServiceParts,
+} from "../../../../daemon/features/jobs/listeners/print-service.ts";
+import { Arrivals } from "../../../../daemon/printing/jobs/accepted-jobs.ts";
+import type { RunningRelease } from "../../../../daemon/printing/jobs/release.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import type { SettlementAnswer } from "../../../../daemon/state/commands.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+
+const quiet = createLog({ level: "error", sink: { write: () => {} } });
+const by = { kind: "user", name: "somebody at 192.0.2.7" } as const;
+const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+function stage(
+  running: PrintServiceParts["releases"]["running"] = () => undefined,
+  refusal: Refusal = { refused: "job-not-possible" },
+  hashSecret = async (text: string) => text,
+) {
+  const clock = new ManualClock();
+  const { deps, hold } = fakeBox(clock);
+  const { accounting } = deps;
+  const arrivals = new Arrivals({
+    accounting,
+    spool: { read: () => assert.fail("nothing is looked into here"), keepPicture: async () => undefined },
+    inspect: () => assert.fail("nothing is looked into here"),
+    releases: { release: async () => refusal },
+    answers: () => true,
+    recorded: () => {},
+    clock,
+    log: quiet,
+    box: "box-1" as BoxId,
+  });
+  const service = createPrintService({
+    accounting,
+    reads: [],
+    present: { at: () => undefined },
+    box: "box-1" as BoxId,
+    arrivals,
+    pools: { release: () => assert.fail("no queue is a pool") },
+    intake: {
+      fresh: () => undefined,
+      freshJobs: () => [],
+      furtherDocuments: () => [],
+      whenSettled: async () => true,
+      submit: async () => refusal,
+    } as unknown as PrintServiceParts["intake"],
+    releases: { running, release: () => assert.fail("nothing is released here") },
+    stops: { isPrinting: () => false, stop: () => assert.fail("nothing is stopped elsewhere") },
+    delivery: { next: () => false },
+    reprints: () => false,
+    printed: () => undefined,
+    monitor: {
+      condition: (name) => ({ name, state: "idle", reasons: [] }),
+      follow: () => () => {},
+      probe: () => assert.fail("no printer is asked here"),
+    },
+    signIn: async () => ({ refused: "sign-in-failed" }),
+    tokenHash: (token) => token,
+    hashSecret,
+    giveWay: () => () => {},
+    identify: () => assert.fail("nobody looks for a printer here"),
+    clock,
+    log: quiet,
+  });
+  return { clock, arrivals, accounting, service, job: hold("letter") };
+}
+
+test("a job let go and canceled at once does not come back", async () => {
+  const { clock, arrivals, accounting, service, job } = stage();
+  await service.change(job.id, { heldByClient: true }, by);
+  await service.change(job.id, { heldByClient: false }, by);
+  assert.deepEqual(await service.cancel(job.id, by), { done: true });
+  for (let turns = 0; turns < 10; turns++) {
+    clock.advance(50);
+    await turn();
+  }
+  await arrivals.idle();
+  assert.equal(accounting.ask({ name: "job", id: job.id }), undefined);
+  assert.equal(accounting.ask({ name: "ended-job", id: job.id })?.state, "canceled");
+});
+
+test("a job canceled while it waits for a busy printer is gone, not held again", async () => {
+  const release = Promise.withResolvers<SettlementAnswer>();
+  const running = {
+    stop: () =>
+      release.resolve({
+        charged: money(0),
+        refunded: money(0),
+        impressions: 0,
+        verified: true,
+        heldAgain: true,
+      }),
+  };
+  let prints = true;
+  const { accounting, service, job } = stage(() =>
+    prints ? ({ ...running, done: release.promise } as unknown as RunningRelease) : undefined,
+  );
+  const canceling = service.cancel(job.id, by);
+  prints = false;
+  assert.deepEqual(await canceling, { done: true });
+  assert.equal(accounting.ask({ name: "ended-job", id: job.id })?.state, "canceled", "before it is answered");
+});
+
+test("a printer that takes long to stop keeps nobody who cancels waiting", async () => {
+  const running = { stop: () => undefined, done: new Promise<SettlementAnswer>(() => undefined) };
+  const { clock, accounting, service, job } = stage(() => running as unknown as RunningRelease);
+  const canceling = service.cancel(job.id, by);
+  await turn();
+  clock.advance(1_000);
+  assert.deepEqual(await canceling, { done: true });
+  assert.equal(accounting.ask({ name: "job", id: job.id })?.id, job.id);
+});
+
+test("whoever sent a job that is not taken, or not printed at once, is told why; nobody else, and nothing of a request in a wrong order", async () => {
+  const by = { kind: "operator", name: "test" } as const;
+  const ann = "user-ann" as UserId;
+  for (const [refusal, told] of [
+    [{ refused: "document-too-large", with: { limit: 1 } }, ["document-too-large", "account-limit-reached"]],
+    [{ refused: "job-not-possible" }, ["account-limit-reached"]],
+  ] as const) {
+    const { accounting, service, job } = stage(undefined, refusal);
+    await accounting.propose({
+      name: "set-notices",
+      by,
+      notices: { events: { refused: "info" }, lowCredit: money(0) },
+    });
+    await accounting.propose({
+      name: "add-user",
+      by,
+      user: ann,
+      login: "ann",
+      displayName: "Ann",
+      limited: true,
+    });
+    const queue = {
+      name: "main" as QueueName,
+      mode: "pull",
+      printers: [],
+      leastStrength: "named",
+      tell: "held",
+    } as const;
+    const submission = { queue, title: "Essay", ticket: job.ticket, heldByClient: false };
+    const sender = { strength: "named", named: "ann", address: "192.0.2.7" } as const;
+    await service.submit({ ...submission, sender: { ...sender, user: ann } }, "application/pdf", nothing());
+    await service.submit({ ...submission, sender }, "application/pdf", nothing());
+    service.notTaken(
+      { sender: { ...sender, user: ann }, title: "Essay" },
+      { refused: "account-limit-reached", with: { missing: 1 } },
+    );
+    await turn();
+    assert.deepEqual(
+      accounting.ask({ name: "messages", user: ann }).map(({ problem, title }) => [problem, title]),
+      told.map((problem) => [problem, "Essay"]),
+    );
+  }
+});
+
+async function* nothing(): AsyncGenerator<Uint8Array> {}
+
+test("however many jobs with PINs come at once, their hashes leave room for people who sign in", async () => {
+  let now = 0;
+  let most = 0;
+  const hashSecret = async (text: string): Promise<string> => {
+    most = Math.max(most, ++now);
+    await turn();
+    now -= 1;
+    return text;
+  };
+  const { service } = stage(undefined, { refused: "queue-closed" }, hashSecret);
+  const sender = { strength: "none", named: "", address: "192.0.2.7" } as const;
+  const queue = {
+    name: "main" as QueueName,
+    mode: "pull",
+    printers: [],
+    leastStrength: "none",
+    tell: "auto",
+  } as const;
+  const submission = {
+    queue,
+    sender,
+    title: "letter",
+    ticket: plainTicket,
+    heldByClient: false,
+    password: "2468",
+  };
+  await Promise.all(
+    Array.from({ length: 10 }, () =>
+      service.submit(submission, "application/pdf", (async function* () {})()),
+    ),
+  );
+  assert.equal(most, 1);
+});

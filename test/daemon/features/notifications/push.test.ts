@@ -1,0 +1,189 @@
+// Tests messages on people's devices: encrypted as the standard's own example, and read by a browser behind a push service on loopback.
+import assert from "node:assert/strict";
+import { createDecipheriv, createECDH, createPublicKey, hkdfSync, verify } from "node:crypto";
+import { once } from "node:events";
+import { createServer, type IncomingHttpHeaders } from "node:http";
+import type { AddressInfo } from "node:net";
+import { test, type TestContext } from "node:test";
+import { sendOrdered } from "../../../../daemon/features/notifications/mail-orders.ts";
+import type { PushMessage, PushSender } from "../../../../daemon/features/notifications/handlers/push.ts";
+import type { NoticeDefaults } from "../../../../daemon/domain/message.ts";
+import { isPushService } from "../../../../daemon/domain/push-address.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { encrypted } from "../../../../daemon/features/notifications/push/encryption.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
+import {
+  amelie,
+  arrive,
+  asAmelie,
+  byBox,
+  facts,
+  hall,
+  jobOf,
+  operator,
+  printed,
+  school,
+} from "../../state/school.ts";
+import { box } from "../../state/world.ts";
+
+const bytes = (text: string): Buffer => Buffer.from(text, "base64url");
+
+test("a message is encrypted as in the example of RFC 8291, to the byte", () => {
+  const to = {
+    endpoint: "https://push.example/",
+    key: "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4",
+    auth: "BTBZMqHH6r4Tts7J_aSIgg",
+  };
+  const given = {
+    secret: bytes("yfWPiYE-n46HLnH0KqZOF1fJJU3MYrct3AELtAQ-oRw"),
+    salt: bytes("DGv6ra1nlYgDCS1FRnbzlw"),
+  };
+  assert.equal(
+    encrypted("When I grow up, I want to be a watermelon", to, given).toString("base64url"),
+    "DGv6ra1nlYgDCS1FRnbzlwAAEABBBP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27mlmlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl7A_yl95bQpu6cVPTpK4Mqgkf1CXztLVBSt2Ks3oZwbuwXPXLWyouBWLVWGNWQexSgSxsj_Qulcy4a-fN",
+  );
+});
+
+test("a box sends to the push services of browsers alone", () => {
+  assert.ok(isPushService("https://fcm.googleapis.com/fcm/send/abc"));
+  assert.ok(isPushService("https://jmt17.google.com/fcm/send/abc"));
+  assert.ok(isPushService("https://updates.push.services.mozilla.com/wpush/v2/abc"));
+  for (const other of [
+    "http://fcm.googleapis.com/x",
+    "https://192.0.2.1/x",
+    "https://fcm.googleapis.com.example/x",
+    "https://x@192.0.2.1/fcm.googleapis.com/",
+  ])
+    assert.equal(isPushService(other), false, other);
+});
+
+interface PushRequest {
+  readonly path: string;
+  readonly headers: IncomingHttpHeaders;
+  readonly body: Buffer;
+}
+
+/** Push service of its own: keeps what comes, and says that one browser is gone. */
+async function pushService(t: TestContext) {
+  const received: PushRequest[] = [];
+  const server = createServer((request, response) => {
+    const chunks: Buffer[] = [];
+    request.on("data", (chunk: Buffer) => chunks.push(chunk));
+    request.on("end", () => {
+      received.push({ path: request.url ?? "", headers: request.headers, body: Buffer.concat(chunks) });
+      response.writeHead(request.url === "/gone" ? 410 : 201).end();
+    });
+  }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  t.after(() => server.close());
+  const { port } = server.address() as AddressInfo;
+  const send: PushSender = async (endpoint, headers, body) =>
+    (
+      await fetch(`http://127.0.0.1:${port}${new URL(endpoint).pathname}`, {
+        method: "POST",
+        headers,
+        body: Buffer.from(body),
+      })
+    ).status;
+  return { received, send };
+}
+
+/** Reads a message as its browser does. */
+function read(body: Buffer, browser: ReturnType<typeof createECDH>, auth: Buffer): string {
+  const salt = body.subarray(0, 16);
+  const sender = body.subarray(21, 86);
+  const sealed = body.subarray(86);
+  const derived = (from: Uint8Array, salted: Uint8Array, info: Uint8Array | string, length: number): Buffer =>
+    Buffer.from(hkdfSync("sha256", from, salted, info, length));
+  const info = Buffer.concat([Buffer.from("WebPush: info\0"), browser.getPublicKey(), sender]);
+  const shared = derived(browser.computeSecret(sender), auth, info, 32);
+  const decipher = createDecipheriv(
+    "aes-128-gcm",
+    derived(shared, salt, "Content-Encoding: aes128gcm\0", 16),
+    derived(shared, salt, "Content-Encoding: nonce\0", 12),
+  );
+  decipher.setAuthTag(sealed.subarray(-16));
+  return Buffer.concat([decipher.update(sealed.subarray(0, -16)), decipher.final()])
+    .toString()
+    .replace(/\u0002$/, "");
+}
+
+/** Amélie prints two pages for 0.10, with these notices, a phone and a browser that is gone. */
+async function printedWith(t: TestContext, notices: NoticeDefaults) {
+  const { received, send } = await pushService(t);
+  const { deps, world } = fakeBox();
+  world.records.clear();
+  for (const [key, record] of school(money(50_000)).records) world.records.set(key, record);
+  world.must({ name: "change-user", by: operator, user: amelie, change: { language: "en" } });
+  world.must({ name: "set-notices", by: byBox, notices });
+  const phone = createECDH("prime256v1");
+  phone.generateKeys();
+  const auth = Buffer.alloc(16, 7);
+  const keys = { key: phone.getPublicKey().toString("base64url"), auth: auth.toString("base64url") };
+  for (const path of ["phone", "gone"])
+    world.must({
+      name: "add-push",
+      by: asAmelie,
+      user: amelie,
+      push: { endpoint: `https://fcm.googleapis.com/${path}`, ...keys },
+    });
+  arrive(world, jobOf("j1", facts(2)));
+  const reserved = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as never,
+    printer: hall,
+    settler: box,
+  });
+  assert.ok(!isRefusal(reserved));
+  world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printed(2) });
+  await sendOrdered(deps, send);
+  await sendOrdered(deps, send);
+  const messageIn = (body: Buffer) => JSON.parse(read(body, phone, auth)) as PushMessage;
+  return { deps, received, messageIn };
+}
+
+test("low credit reaches the phone with the page where credit is added", async (t) => {
+  const { received, messageIn } = await printedWith(t, {
+    events: { "credit-low": "info" },
+    lowCredit: money(49_500),
+  });
+  const messages = received.filter(({ path }) => path === "/phone").map(({ body }) => messageIn(body));
+  assert.deepEqual(
+    messages.map(({ title, page }) => [title, page]),
+    [["Low credit", "/my/account"]],
+  );
+});
+
+test("after a print the price reaches the person's phone, and a browser that is gone is forgotten", async (t) => {
+  const { deps, received, messageIn } = await printedWith(t, {
+    events: { printed: "info" },
+    lowCredit: money(0),
+  });
+  assert.deepEqual(received.map(({ path }) => path).toSorted(), ["/gone", "/phone"]);
+  const [{ headers, body } = assert.fail()] = received.filter(({ path }) => path === "/phone");
+  const message = messageIn(body);
+  assert.match(message.text, /was printed at hall: 2 pages, €0\.10\.$/);
+  assert.equal(message.page, "/");
+  const [, signed = "", signature = "", key = ""] =
+    /^vapid t=(\S+)\.([^.,]+), k=(\S+)$/.exec(headers.authorization ?? "") ?? [];
+  const point = bytes(key);
+  const jwk = {
+    kty: "EC",
+    crv: "P-256",
+    x: point.subarray(1, 33).toString("base64url"),
+    y: point.subarray(33).toString("base64url"),
+  };
+  const isSigned = verify(
+    "sha256",
+    Buffer.from(signed),
+    { key: createPublicKey({ key: jwk, format: "jwk" }), dsaEncoding: "ieee-p1363" },
+    bytes(signature),
+  );
+  assert.ok(isSigned, "the push service knows the box by its key");
+  assert.deepEqual(
+    deps.accounting.ask({ name: "push-addresses", user: amelie }).map(({ endpoint }) => endpoint),
+    ["https://fcm.googleapis.com/phone"],
+  );
+});

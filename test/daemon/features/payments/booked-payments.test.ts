@@ -1,0 +1,225 @@
+// Tests payments that the store has forgotten, with a real store and ledger: they are found, reversed once, and trimmed only when that is safe.
+import assert from "node:assert/strict";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import { Keeper } from "../../../../daemon/books/index.ts";
+import { reversalRound } from "../../../../daemon/domain/booked-payment.ts";
+import {
+  type BoxId,
+  type ContractName,
+  creditOf,
+  type PaymentId,
+  paymentPrefixAt,
+  reversalOf,
+} from "../../../../daemon/domain/ids.ts";
+import { type Actor, isMoneyRow } from "../../../../daemon/domain/ledger.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { PaymentRecords } from "../../../../daemon/features/payments/payment-records.ts";
+import type { Log } from "../../../../daemon/runtime/log.ts";
+import { trimStore } from "../../../../daemon/trimming.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { ann, incarnation, openPlace } from "../../books/keeping.ts";
+
+const operator: Actor = { kind: "operator", name: "test" };
+const byBox: Actor = { kind: "box", name: "box" };
+const contract = "cards" as ContractName;
+const log: Log = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {}, child: () => log };
+const start = 1_750_000_000_000;
+const yearMs = 365 * 24 * 60 * 60_000;
+const idOf = (n: number): PaymentId => `${paymentPrefixAt(start + n)}70008000000000` as PaymentId;
+const first = idOf(0);
+
+/** Ann has paid 12.00, with 20 % of VAT, `count` times. */
+async function openSite(t: TestContext, count = 1) {
+  const folder = await mkdtemp(join(tmpdir(), "quoin-booked-"));
+  const place = await openPlace(folder);
+  t.after(() => place.close().then(() => rm(folder, { recursive: true })));
+  const { accounting, books } = place;
+  await accounting.propose({ name: "set-vat", by: operator, vat: { due: "payment", permille: 200 } });
+  await accounting.propose({
+    name: "set-payment-contract",
+    by: operator,
+    contract: { name: contract, provider: "stripe", mode: "live" },
+  });
+  for (let n = 0; n < count; n++) {
+    const paid = { user: ann, amount: money(120_000) };
+    const payment = {
+      ...paid,
+      id: idOf(n),
+      contract,
+      box: "box" as BoxId,
+      at: start + n,
+      until: start,
+      reference: `cs_${n}`,
+    };
+    await accounting.propose({
+      name: "begin-payment",
+      by: byBox,
+      payment: { ...payment, mode: "live", state: "open" },
+    });
+    await accounting.propose({
+      name: "credit-payment",
+      by: byBox,
+      id: creditOf(idOf(n)),
+      payment: idOf(n),
+      ...paid,
+      reason: "Stripe",
+    });
+  }
+  const records = new PaymentRecords(place);
+  const trim = () => trimStore({ ...place, clock: { now: () => start + yearMs, sleep: async () => {} } });
+  return {
+    ...place,
+    records,
+    trim,
+    stored: () => accounting.ask({ name: "payments" }).length,
+    balance: () => accounting.ask({ name: "user-credit", user: ann })?.balance,
+    forget: async () => {
+      const keeper = new Keeper({
+        books: books.file,
+        outbox: accounting,
+        incarnation,
+        clock: new ManualClock(),
+        log,
+      });
+      await keeper.settled();
+      await keeper.close();
+      await trim();
+    },
+    reverse: (sum: number, by = byBox, round = reversalRound(records.find(first, ann) ?? {}, sum)) => {
+      const total = money(sum);
+      return accounting.propose({
+        name: "reverse-payment",
+        by,
+        id: reversalOf(first, total, round),
+        payment: first,
+        user: ann,
+        total,
+        reason: "bank",
+      });
+    },
+  };
+}
+
+test("forgotten payments are found by either id, by person and by time, and listed page by page", async (t) => {
+  const { records, forget, stored } = await openSite(t, 3);
+  await forget();
+  assert.equal(stored(), 0);
+  assert.partialDeepStrictEqual(records.search("cs_1"), {
+    id: idOf(1),
+    contract,
+    user: ann,
+    amount: 120_000,
+    state: "paid",
+    at: start + 1,
+  });
+  assert.equal(records.search(idOf(2).toLowerCase())?.reference, "cs_2");
+  assert.equal(records.search("cs_3"), undefined);
+  const ids = (payments: readonly { id: PaymentId }[]): PaymentId[] => payments.map(({ id }) => id);
+  const page = records.list({ limit: 2 });
+  assert.deepEqual([ids(page.payments), page.total], [[idOf(2), idOf(1)], 3]);
+  assert.deepEqual(ids(records.list({ limit: 2, before: idOf(1) }).payments), [first]);
+  assert.deepEqual(ids(records.listOf(ann, 1)), [idOf(2)]);
+  assert.deepEqual(
+    ids([...records.credited(paymentPrefixAt(start + 1), paymentPrefixAt(start + 2))].flat()),
+    [idOf(1)],
+  );
+});
+
+test("reversals of a forgotten payment book only the difference, up and down, at the VAT of its row", async (t) => {
+  const { accounting, books, forget, reverse, balance, stored } = await openSite(t);
+  await accounting.propose({ name: "set-vat", by: operator, vat: { due: "payment", permille: 55 } });
+  for (const [total, round, left] of [
+    [60_000, 0, 60_000],
+    [60_000, 0, 60_000],
+    [30_000, 0, 60_000],
+    [120_000, 0, 0],
+    [0, 1, 120_000],
+    [120_000, 0, 120_000],
+    [120_000, 1, 0],
+  ] as const) {
+    await forget();
+    assert.equal(stored(), 0);
+    assert.ok(!isRefusal(await reverse(total, byBox, round)));
+    assert.equal(balance(), left, `${total} in round ${round}`);
+  }
+  await forget();
+  const rows = [...books.rowsAfter(0)].filter(isMoneyRow);
+  assert.deepEqual(
+    rows.map(({ legs, vat, payment }) => [legs[0]?.amount, vat?.permille, payment]),
+    [120_000, -60_000, -60_000, 120_000, -120_000].map((amount) => [amount, 200, first]),
+  );
+  assert.equal(books.verify().ok, true);
+});
+
+test("the store keeps a payment for as long as the ledger lacks one of its rows", async (t) => {
+  const { trim, forget, reverse, stored } = await openSite(t);
+  await trim();
+  assert.equal(stored(), 1);
+  await forget();
+  await reverse(60_000);
+  await trim();
+  assert.equal(stored(), 1);
+});
+
+test("no report undoes a reversal by hand; an administrator can, by settling the finding", async (t) => {
+  const { accounting, forget, reverse, balance } = await openSite(t);
+  await reverse(120_000, operator);
+  await forget();
+  assert.partialDeepStrictEqual(await reverse(0), { refused: "changed-meanwhile" });
+  const finding = {
+    id: `${first}.reinstated`,
+    kind: "reinstated",
+    contract,
+    payment: first,
+    reversed: money(20_000),
+  } as const;
+  await accounting.propose({ name: "record-payment-finding", by: byBox, finding });
+  await accounting.propose({
+    name: "settle-payment-finding",
+    by: operator,
+    finding: finding.id,
+    user: ann,
+    reason: "dispute won",
+  });
+  assert.equal(balance(), 100_000);
+});
+
+test("a box whose copy lags cannot call a credited payment unknown, and no finding credits it again", async (t) => {
+  const { accounting, forget, balance } = await openSite(t);
+  const finding = { id: "digest.unverified", kind: "unverified", contract, payment: first } as const;
+  const unknown = await accounting.propose({
+    name: "record-payment-finding",
+    by: byBox,
+    finding: { ...finding, kind: "unknown" },
+  });
+  assert.partialDeepStrictEqual(unknown, { refused: "changed-meanwhile" });
+  await accounting.propose({ name: "record-payment-finding", by: byBox, finding });
+  await forget();
+  const credit = {
+    name: "settle-payment-finding",
+    by: operator,
+    finding: finding.id,
+    user: ann,
+    amount: money(120_000),
+    reason: "seen",
+  } as const;
+  assert.partialDeepStrictEqual(await accounting.propose(credit), { refused: "payment-credited" });
+  assert.equal(balance(), 120_000);
+});
+
+test("a reversal that arrives after a later notification was found right is refused", async (t) => {
+  const { accounting, balance } = await openSite(t);
+  const reversal = { name: "reverse-payment", by: byBox, payment: first, user: ann, reason: "bank" } as const;
+  const disputed = { ...reversal, id: reversalOf(first, money(120_000), 0), total: money(120_000) };
+  await accounting.propose({ ...reversal, total: money(0) });
+  assert.partialDeepStrictEqual(await accounting.propose({ ...disputed, after: 0 }), {
+    refused: "changed-meanwhile",
+  });
+  assert.equal(balance(), 120_000);
+  await accounting.propose({ ...disputed, after: 1 });
+  assert.equal(balance(), 0);
+});

@@ -1,0 +1,330 @@
+// Tests that an acknowledged notification is booked once or is a finding: late, unknown, after a restore, and at a box that does not vote.
+import assert from "node:assert/strict";
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import type { Accounting } from "../../../../daemon/accounting.ts";
+import type { ProviderPayment, SentNotification } from "../../../../daemon/demo/payments/provider-server.ts";
+import { type StripeServer, startStripe } from "../../../../daemon/demo/payments/stripe-server.ts";
+import type { PaymentId } from "../../../../daemon/domain/ids.ts";
+import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
+import type { User } from "../../../../daemon/domain/user.ts";
+import { NotificationInbox } from "../../../../daemon/features/payments/notification-inbox.ts";
+import type { OnlinePayments } from "../../../../daemon/features/payments/online-payments.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { until } from "../../../cluster/until.ts";
+import { amelie, by, contract, received, type Stage, stripeStage } from "./stage.ts";
+
+const dayMs = 24 * 60 * 60_000;
+
+interface Shop extends Stage {
+  readonly stripe: StripeServer;
+  /** Begins a payment and pays it at the provider; no box hears of it. */
+  pay(cents: number): Promise<ProviderPayment>;
+  event(payment: ProviderPayment, type?: string): SentNotification;
+  /** Delivers an event to the first box, and waits until it is worked off. */
+  notify(payment: ProviderPayment, type?: string): Promise<void>;
+  /** Deletes what trimming deletes. */
+  forget(): void;
+  findings(): readonly (readonly unknown[])[];
+}
+
+async function openShop(t: TestContext): Promise<Shop> {
+  const stripe = await startStripe();
+  t.after(() => stripe[Symbol.asyncDispose]());
+  const stage = await stripeStage(t, stripe);
+  const { world, deps } = stage.box;
+  const event: Shop["event"] = (payment, type) =>
+    stripe.event(payment, { at: stage.now(), ...(type ? { type } : {}) });
+  return {
+    ...stage,
+    stripe,
+    event,
+    pay: async (cents) => {
+      await stage.begin(cents);
+      return Object.assign(stripe.payments.at(-1) ?? assert.fail("nobody pays"), { end: "paid" } as const);
+    },
+    notify: async (payment, type) => {
+      assert.equal(await stage.boxes[0].receive(contract, received(event(payment, type))), "heard");
+      await stage.workedOff();
+    },
+    forget: () => {
+      for (const key of [...world.records.keys()])
+        if (/^\/(q\/paid|q\/payment|k\/receipt|k\/row)\//.test(key)) world.records.delete(key);
+    },
+    findings: () =>
+      deps.accounting
+        .ask({ name: "payment-findings" })
+        .map(({ kind, amount, reversed }) => [kind, amount, reversed]),
+  };
+}
+
+function settleOnly({ box: { deps, world } }: Shop, credit: { user?: typeof amelie } = {}): void {
+  const finding = deps.accounting.ask({ name: "payment-findings" })[0]?.id ?? "";
+  world.must({ name: "settle-payment-finding", by, finding, reason: "checked", ...credit });
+}
+
+function eraseAmelie({ box: { world } }: Shop): void {
+  const erased: User = { ...(world.get(keys.user(amelie)) as User), closed: true, erasedAt: world.now };
+  world.apply(new Map([[keys.user(amelie), erased]]));
+}
+
+test("a dispute a year later is taken back once, given back when it is won, and old events change nothing", async (t) => {
+  const shop = await openShop(t);
+  const payment = await shop.pay(2_000);
+  await shop.notify(payment);
+  shop.wait(365 * dayMs);
+  payment.disputes = [{ cents: 2_000, status: "needs_response" }];
+  const withdrawn = { ...payment, disputes: [{ cents: 2_000, status: "needs_response" }] };
+  for (const type of [
+    "charge.dispute.funds_withdrawn",
+    "charge.dispute.funds_withdrawn",
+    "checkout.session.completed",
+  ]) {
+    shop.forget();
+    await shop.notify(payment, type);
+    assert.equal(shop.balance(), 0, type);
+  }
+  payment.disputes = [{ cents: 2_000, status: "won" }];
+  await shop.notify(payment, "charge.dispute.funds_reinstated");
+  shop.forget();
+  await shop.notify(withdrawn, "charge.dispute.funds_withdrawn");
+  assert.equal(shop.balance(), 200_000);
+  payment.refunded = 2_000;
+  await shop.notify(payment, "charge.refunded");
+  assert.deepEqual([shop.balance(), shop.findings()], [0, []], "the same total again is another reversal");
+});
+
+test("a notification waits at a box whose old copy of the state shows its total as booked", async (t) => {
+  const shop = await openShop(t);
+  const { accounting } = shop.box.deps;
+  const payment = await shop.pay(2_000);
+  payment.disputes = [{ cents: 2_000, status: "needs_response" }];
+  await shop.notify(payment, "charge.dispute.funds_withdrawn");
+  let old = accounting.ask({ name: "payment", id: payment.order as PaymentId, user: amelie });
+  const ask: Accounting["ask"] = (query) =>
+    query.name === "payment" && old ? (old as never) : accounting.ask(query);
+  const answers: unknown[] = [];
+  const propose: Accounting["propose"] = async (command) => {
+    const outcome = await accounting.propose(command);
+    answers.push(outcome);
+    return outcome;
+  };
+  const lagging = shop.open("box-3", { accounting: { ask, propose } });
+  payment.disputes = [{ cents: 2_000, status: "won" }];
+  await shop.notify(payment, "charge.dispute.funds_reinstated");
+
+  payment.refunded = 2_000;
+  assert.equal(await lagging.receive(contract, received(shop.event(payment, "charge.refunded"))), "heard");
+  await until("the voters' answer", () => answers.length > 0);
+  assert.deepEqual(
+    [answers, shop.balance()],
+    [[{ refused: "changed-meanwhile", with: { kind: "payment", name: payment.order } }], 200_000],
+  );
+  old = undefined;
+  await until("the booked refund", async () => {
+    shop.wait(60_000);
+    await lagging.workOff();
+    return shop.balance() === 0;
+  });
+});
+
+test("without any notification, a dispute on day 110 is found, also for a row without a reference and a box that was off", async (t) => {
+  const shop = await openShop(t);
+  const payment = await shop.pay(2_000);
+  await shop.notify(payment);
+  await shop.boxes[0].review();
+  shop.forget();
+  Reflect.deleteProperty(
+    shop.box.world.rows.findLast(({ kind }) => kind === "top-up") as MoneyRow,
+    "provider",
+  );
+  payment.disputes = [{ cents: 2_000, status: "lost" }];
+  shop.wait(110 * dayMs);
+  const restarted = shop.open("box-1");
+  await restarted.review();
+  assert.equal(shop.balance(), 0);
+  const requests = shop.stripe.requests.length;
+  await restarted.review();
+  assert.equal(shop.stripe.requests.length, requests, "its next turn has not come");
+});
+
+test("an unknown payment is one finding; credited by an administrator, it is known and can be taken back", async (t) => {
+  const shop = await openShop(t);
+  const payment = await shop.pay(2_000);
+  shop.forget();
+  await Promise.all(shop.boxes.map((box) => box.receive(contract, received(shop.event(payment)))));
+  payment.refunded = 500;
+  await shop.notify(payment, "charge.refunded");
+  await shop.notify(payment);
+  assert.deepEqual(shop.findings(), [["unknown", 200_000, 50_000]]);
+  settleOnly(shop, { user: amelie });
+  shop.forget();
+  await shop.notify(payment);
+  assert.deepEqual([shop.balance(), shop.findings()], [150_000, []]);
+  payment.refunded = 2_000;
+  await shop.notify(payment, "charge.refunded");
+  assert.equal(shop.balance(), 0);
+});
+
+test("an erased payer's payment and reversal are findings, which stay settled when the events come again", async (t) => {
+  const shop = await openShop(t);
+  const early = await shop.pay(1_000);
+  await shop.notify(early);
+  const late = await shop.pay(2_000);
+  eraseAmelie(shop);
+  early.refunded = 1_000;
+  for (const [payment, type, finding] of [
+    [late, "checkout.session.completed", ["account", 200_000, undefined]],
+    [early, "charge.refunded", ["reversal", 100_000, 100_000]],
+  ] as const) {
+    await shop.notify(payment, type);
+    assert.deepEqual(shop.findings(), [finding]);
+    settleOnly(shop);
+    await shop.notify(payment, type);
+    await shop.boxes[0].review();
+    assert.deepEqual([shop.findings(), shop.balance()], [[], 100_000]);
+  }
+});
+
+test("a refund whose provider is away is a finding until it answers, and stays one when the contract is removed", async (t) => {
+  const shop = await openShop(t);
+  const payment = await shop.pay(2_000);
+  await shop.notify(payment);
+  const refundWhileAway = async (cents: number): Promise<void> => {
+    payment.refunded = cents;
+    shop.stripe.away = true;
+    await shop.boxes[0].receive(contract, received(shop.event(payment, "charge.refunded")));
+    await until("a finding", () => shop.findings()[0]?.[0] === "unconfirmed");
+  };
+  await refundWhileAway(500);
+  shop.stripe.away = false;
+  await until("the next try", async () => {
+    shop.wait(60_000);
+    await shop.boxes[0].workOff();
+    return shop.findings().length === 0;
+  });
+  assert.equal(shop.balance(), 150_000);
+  await refundWhileAway(900);
+  shop.box.world.must({ name: "remove-payment-contract", by, contract });
+  await shop.open("box-1").workOff();
+  await shop.workedOff();
+  assert.deepEqual([shop.findings().length, shop.balance()], [1, 150_000]);
+});
+
+test("an open payment whose provider fails for a month becomes a finding, which its credit ends", async (t) => {
+  const shop = await openShop(t);
+  const { order } = await shop.pay(2_000);
+  shop.stripe.away = true;
+  shop.wait(31 * dayMs);
+  await shop.boxes[0].askDue();
+  assert.deepEqual(
+    [shop.findings()[0]?.[0], shop.boxes[0].records.find(order as PaymentId)?.state],
+    ["unconfirmed", "expired"],
+  );
+  shop.stripe.away = false;
+  await shop.boxes[0].act("ask", { payment: order as PaymentId, user: amelie });
+  assert.deepEqual([shop.findings(), shop.balance()], [[], 200_000]);
+});
+
+test("after a restore, payments and a refund that the backup lacks are booked again, once", async (t) => {
+  const shop = await openShop(t);
+  const { world } = shop.box;
+  const begunBefore = await shop.pay(1_000);
+  const backup = { records: structuredClone(world.records), rows: world.rows.length };
+  const begunAfter = await shop.pay(2_000);
+  await shop.notify(begunBefore);
+  await shop.notify(begunAfter);
+  begunAfter.refunded = 500;
+  await shop.notify(begunAfter, "charge.refunded");
+  await shop.boxes[0].workOff();
+  world.records.clear();
+  for (const [key, record] of backup.records) world.records.set(key, record);
+  world.rows.length = backup.rows;
+  assert.equal(shop.balance(), 0);
+  for (const incarnation of ["restored", "recovered"]) {
+    world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), incarnation }]]));
+    const restarted = shop.open("box-1");
+    await restarted.workOff();
+    await restarted.workOff();
+    await shop.workedOff();
+    assert.deepEqual([shop.balance(), shop.findings()], [250_000, []], incarnation);
+  }
+});
+
+/** Starts a box that does not vote, and whose copy of the contract is that of now. Until `link` is called it is cut off. */
+function openObserver(shop: Shop, skewMs = 0): { readonly observer: OnlinePayments; link(): Promise<void> } {
+  const { accounting } = shop.box.deps;
+  const answers: Readonly<Record<string, unknown>> = {
+    box: { role: "observer" },
+    "payment-contract": accounting.ask({ name: "payment-contract", contract }),
+  };
+  const ask = ((query: { name: string }) =>
+    answers[query.name] ?? accounting.ask(query as never)) as Accounting["ask"];
+  const parts = { accounting: { ask, propose: () => assert.fail("only voters decide") }, skewMs };
+  return {
+    observer: shop.open("observer", parts),
+    link: async () => {
+      const restarted = shop.open("observer", parts);
+      await restarted.start((act, given) => shop.boxes[0].actHere(act, given)).stop();
+      await restarted.workOff();
+      assert.deepEqual(await readdir(join(shop.folder, "observer", "payments")), []);
+    },
+  };
+}
+
+test("an observer with a wrong clock keeps notifications sealed for weeks and over a restart; forged ones come to nothing", async (t) => {
+  const shop = await openShop(t);
+  const payment = await shop.pay(2_000);
+  shop.forget();
+  const { observer, link } = openObserver(shop, 3 * 60 * 60_000);
+  const forged = shop.stripe.event(payment, {
+    at: shop.now(),
+    cents: 9_900,
+    secret: "whsec_guessed0by0somebody",
+  });
+  for (const event of [shop.event(payment), forged])
+    assert.equal(await observer.receive(contract, received(event)), "heard");
+  const inbox = join(shop.folder, "observer", "payments");
+  for (const name of await readdir(inbox))
+    assert.doesNotMatch(await readFile(join(inbox, name), "utf8"), /checkout\.session/);
+  shop.wait(20 * dayMs);
+  await observer.workOff();
+  assert.deepEqual(observer.backlog(), { overdue: 2, isFull: false });
+  await link();
+  assert.deepEqual(
+    shop.findings(),
+    [["unknown", 200_000, undefined]],
+    "the signature was fresh when it arrived",
+  );
+});
+
+test("when the secret changes while an observer is cut off, a known payment is asked for and the rest is a finding", async (t) => {
+  const shop = await openShop(t);
+  const lost = await shop.pay(1_000);
+  shop.forget();
+  const known = await shop.pay(2_000);
+  const { observer, link } = openObserver(shop);
+  for (const payment of [lost, known]) await observer.receive(contract, received(shop.event(payment)));
+  const secrets = { endpoint: shop.box.deps.secrets.seal("whsec_another0secret") };
+  shop.box.world.must({
+    name: "set-payment-contract",
+    by,
+    contract: { name: contract, provider: "stripe" },
+    secrets,
+  });
+  await link();
+  assert.deepEqual([shop.balance(), shop.findings()], [200_000, [["unverified", undefined, undefined]]]);
+});
+
+test("a full inbox acknowledges nothing, and unsigned notifications leave room for signed ones", async (t) => {
+  const { box, folder } = await openShop(t);
+  const inbox = new NotificationInbox(
+    { ...box.deps, directory: join(folder, "small") },
+    { count: 2, bytes: 10_000 },
+  );
+  const kept: boolean[] = [];
+  for (const share of [0.5, 0.5, 1, 1])
+    kept.push(await inbox.keep({ contract }, { query: "", body: "{}", signature: "" }, share));
+  assert.deepEqual([kept, inbox.backlog().isFull], [[true, false, true, false], true]);
+});

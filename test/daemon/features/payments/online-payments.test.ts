@@ -1,0 +1,265 @@
+// Tests payments from the button to the credit, with simulated providers that sign, repeat, reorder, lie, or say nothing.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { PaymentId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { Fault } from "../../../../daemon/runtime/faults.ts";
+import { until } from "../../../cluster/until.ts";
+import { payfipClient, startPayfip } from "../../../fakes/payments/payfip-server.ts";
+import { payzenPassword, payzenShop, startPayzen } from "../../../fakes/payments/payzen-server.ts";
+import type { SentNotification } from "../../../../daemon/demo/payments/provider-server.ts";
+import { startStripe, stripeEndpoint } from "../../../../daemon/demo/payments/stripe-server.ts";
+import { amelie, contract, onlyPayment, received, stage, stripeStage } from "./stage.ts";
+
+const minuteMs = 60_000;
+
+test("a notification five times, two of them at once at two boxes, and one forged with 100.00: exactly 10.00", async (t) => {
+  await using stripe = await startStripe();
+  const it = await stripeStage(t, stripe);
+  const page = await it.begin(1_000);
+  const payment = onlyPayment(stripe);
+  assert.equal(page, `${stripe.address}/pay/${payment.reference}`);
+  payment.end = "paid";
+  const [one, two] = it.boxes;
+  const forged = stripe.event(payment, { cents: 10_000, secret: "whsec_guessed0by0somebody" });
+  assert.equal(await one.receive(contract, received(forged)), "forged");
+  const event = received(stripe.event(payment));
+  assert.deepEqual(await Promise.all([one.receive(contract, event), two.receive(contract, event)]), [
+    "heard",
+    "heard",
+  ]);
+  for (const again of [one, two, one]) assert.equal(await again.receive(contract, event), "heard");
+  await it.workedOff();
+  assert.equal(it.balance(), 100_000);
+  assert.equal(it.box.world.rows.filter((row) => row.kind === "top-up").length, 1);
+});
+
+test("a signed notification with another amount gives nothing, and is listed; the end that comes before the payment changes nothing", async (t) => {
+  await using stripe = await startStripe();
+  const it = await stripeStage(t, stripe);
+  await it.begin(1_000);
+  const payment = onlyPayment(stripe);
+  const hear = async (sent: SentNotification): Promise<void> => {
+    assert.equal(await it.boxes[0].receive(contract, received(sent)), "heard");
+    await it.workedOff();
+  };
+  await hear(stripe.event({ ...payment, end: "canceled" }, { type: "checkout.session.expired" }));
+  payment.end = "paid";
+  await hear(stripe.event(payment, { cents: 10_000 }));
+  const [listed] = it.box.deps.accounting.ask({ name: "payments" });
+  assert.deepEqual(
+    [listed?.state, listed?.doubt, listed?.reported, it.balance()],
+    ["doubt", "amount", 1_000_000, 0],
+  );
+  await hear(stripe.event(payment));
+  assert.equal(it.balance(), 100_000, "the right amount counts, however late");
+});
+
+test("a payment is credited after an cutOff: its notification was written down and answered", async (t) => {
+  await using stripe = await startStripe();
+  const it = await stripeStage(t, stripe);
+  await it.begin(500);
+  const payment = onlyPayment(stripe);
+  payment.end = "paid";
+  it.box.failNext = new Fault("store-unavailable", "nobody decides", { retry: "later" });
+  assert.equal(await it.boxes[0].receive(contract, received(stripe.event(payment))), "heard");
+  await until("the credit", async () => {
+    await it.boxes[0].workOff();
+    return it.balance() === 50_000;
+  });
+  assert.equal(it.box.failNext, undefined, "the first try failed");
+});
+
+test("a provider that says nothing is asked: every three seconds for who came back, and until the page has ended", async (t) => {
+  await using stripe = await startStripe();
+  const it = await stripeStage(t, stripe);
+  await it.begin(1_000);
+  const payment = onlyPayment(stripe);
+  const asked = (): number => stripe.requests.filter(({ path }) => path.endsWith(payment.reference)).length;
+  await it.boxes[0].askDue();
+  assert.equal(asked(), 0, "nobody has had the time to pay");
+  it.wait(4_000);
+  await it.boxes[0].act("await", { user: amelie });
+  payment.end = "paid";
+  await it.boxes[0].askDue();
+  assert.deepEqual([asked(), it.balance()], [1, 100_000]);
+  await it.boxes[0].askDue();
+  assert.equal(asked(), 1, "a credited payment is not asked for");
+  stripe.payments.length = 0;
+  await it.begin(700);
+  it.wait(5 * minuteMs);
+  await it.boxes[1].askDue();
+  it.wait(3 * 60 * minuteMs);
+  await it.boxes[0].askDue();
+  const [last] = it.box.deps.accounting.ask({ name: "payments" });
+  assert.equal(last?.state, "expired");
+});
+
+test("money that Stripe gives back later is taken from the credit", async (t) => {
+  await using stripe = await startStripe();
+  const it = await stripeStage(t, stripe);
+  await it.begin(1_000);
+  const payment = onlyPayment(stripe);
+  payment.end = "paid";
+  it.wait(31_000);
+  await it.boxes[0].askDue();
+  payment.refunded = 400;
+  it.wait(26 * 60 * minuteMs);
+  await it.boxes[0].review();
+  assert.equal(it.balance(), 60_000);
+});
+
+test("whoever presses twice gets the same page, and pays once; too small an amount is refused before the provider is asked", async (t) => {
+  await using stripe = await startStripe();
+  const it = await stripeStage(t, stripe);
+  assert.equal(await it.begin(1_000), await it.begin(1_000));
+  assert.equal(stripe.payments.length, 1);
+  const start = {
+    user: amelie,
+    contract,
+    amount: money(4_900),
+    origin: "http://b",
+    notified: "http://b",
+    purpose: "credit",
+    language: "fr",
+  } as const;
+  assert.deepEqual(await it.boxes[0].act("begin", start), {
+    refused: "payment-least",
+    with: { total: 5_000 },
+  });
+});
+
+test("a provider's words about a wrong key do not repeat the key", async (t) => {
+  await using stripe = await startStripe();
+  const wrong = "sk_live_wrong0key0that0nobody0may0read";
+  stripe.alter = (answer) => ({ ...answer, body: answer.body.replace("sk_live_****read", wrong) });
+  const it = await stage(t, "stripe", { address: stripe.address }, { key: wrong, endpoint: stripeEndpoint });
+  const outcome = await it.boxes[0].act("test", { contract });
+  assert.ok(isRefusal(outcome) && outcome.refused === "payment-refused");
+  assert.match(String(outcome.with?.["told"]), /Invalid API Key/);
+  assert.ok(!JSON.stringify([outcome, it.boxes[0].failure(contract)]).includes(wrong));
+});
+
+test("PayZen: a link to pay, a signed notification, and the order itself when it is asked for", async (t) => {
+  await using payzen = await startPayzen();
+  const it = await stage(
+    t,
+    "payzen",
+    { shop: payzenShop, address: payzen.address },
+    { password: payzenPassword },
+  );
+  await it.begin(1_000);
+  const payment = onlyPayment(payzen);
+  it.wait(31_000);
+  await it.boxes[0].askDue();
+  assert.equal(it.balance(), 0, "no transaction yet");
+  payment.end = "paid";
+  assert.equal(
+    await it.boxes[0].receive(
+      contract,
+      received(payzen.notification(payment, { password: "testpassword_guess" })),
+    ),
+    "forged",
+  );
+  assert.equal(await it.boxes[0].receive(contract, received(payzen.notification(payment))), "heard");
+  await it.workedOff();
+  assert.equal(it.balance(), 100_000);
+  payzen.payments.length = 0;
+  await it.begin(500);
+  onlyPayment(payzen).end = "paid";
+  it.wait(31_000);
+  await it.boxes[0].askDue();
+  assert.equal(it.balance(), 150_000, "without any notification");
+});
+
+test("PayZen: a notification in vads fields is only believed once asked for, and a debit canceled before its capture is taken back", async (t) => {
+  await using payzen = await startPayzen();
+  const it = await stage(
+    t,
+    "payzen",
+    { shop: payzenShop, address: payzen.address },
+    { password: payzenPassword },
+  );
+  await it.begin(1_000);
+  const payment = onlyPayment(payzen);
+  const balanceAfter = async (sent: SentNotification): Promise<number> => {
+    assert.equal(await it.boxes[0].receive(contract, received(sent)), "heard");
+    await it.workedOff();
+    return it.balance();
+  };
+  const paid = payzen.formNotification({ ...payment, end: "paid" });
+  assert.equal(await balanceAfter(paid), 0, "PayZen knows no transaction");
+  payment.end = "paid";
+  assert.equal(await balanceAfter(paid), 100_000);
+  const old = payzen.notification(payment);
+  payzen.changeDebit(payment, { detailedStatus: "CANCELLED" });
+  assert.equal(await balanceAfter(payzen.notification(payment)), 0);
+  assert.equal(await balanceAfter(old), 0, "the first notification, sent again");
+});
+
+test("Stripe: a dispute takes the credit, and gives it back when it is won", async (t) => {
+  await using stripe = await startStripe();
+  const it = await stripeStage(t, stripe);
+  await it.begin(1_000);
+  const payment = Object.assign(onlyPayment(stripe), { end: "paid" });
+  for (const [status, balance] of [
+    ["warning_needs_response", 100_000],
+    ["needs_response", 0],
+    ["won", 100_000],
+  ] as const) {
+    payment.disputes = [{ cents: 1_000, status }];
+    await it.boxes[0].receive(contract, received(stripe.event(payment, { type: "charge.dispute.updated" })));
+    await it.workedOff();
+    assert.equal(it.balance(), balance, status);
+  }
+});
+
+test("PayFiP: anybody may name a payment, and only the service says that it is paid; a test never pays", async (t) => {
+  await using payfip = await startPayfip();
+  const it = await stage(t, "payfip", {
+    numcli: payfipClient,
+    saisie: "W",
+    mel: "regie@school.example",
+    address: payfip.address,
+  });
+  const page = await it.begin(1_000);
+  const payment = onlyPayment(payfip);
+  assert.equal(page, `${payfip.address}/tpa/paiementws.web?idop=${payment.reference}`);
+  assert.equal(payment.notification, `https://print.school.example/payments/${contract}/notification`);
+  const named = async (): Promise<void> => {
+    assert.equal(await it.boxes[1].receive(contract, received(payfip.notification(payment))), "heard");
+    await it.workedOff();
+  };
+  await named();
+  assert.equal(it.balance(), 0, "not paid yet");
+  payment.mode = "test";
+  payment.end = "paid";
+  await named();
+  assert.equal(it.balance(), 0);
+  delete payment.mode;
+  await named();
+  assert.equal(it.balance(), 100_000);
+});
+
+test("a payment of somebody whose provider is away stays open, and is credited when it answers", async (t) => {
+  await using payfip = await startPayfip();
+  const it = await stage(t, "payfip", {
+    numcli: payfipClient,
+    saisie: "W",
+    mel: "regie@school.example",
+    address: payfip.address,
+  });
+  await it.begin(1_000);
+  onlyPayment(payfip).end = "paid";
+  payfip.away = true;
+  it.wait(31_000);
+  await it.boxes[0].askDue();
+  const [open] = it.box.deps.accounting.ask({ name: "payments" });
+  assert.equal(open?.state, "open");
+  payfip.away = false;
+  assert.deepEqual(await it.boxes[0].act("ask", { payment: open?.id as PaymentId, user: amelie }), {
+    done: true,
+  });
+  assert.equal(it.balance(), 100_000);
+});

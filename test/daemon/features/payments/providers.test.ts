@@ -1,0 +1,114 @@
+// Tests the protocols of payment providers against signatures that others made, and against bad input.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { judgePayment, type PaymentReport } from "../../../../daemon/domain/payment.ts";
+import type { PaymentId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import type { NotificationResult } from "../../../../daemon/features/payments/provider.ts";
+import { paymentProviders } from "../../../../daemon/features/payments/registry.ts";
+import { payfip } from "../../../../daemon/features/payments/providers/payfip.ts";
+import { payzen } from "../../../../daemon/features/payments/providers/payzen.ts";
+import { stripe } from "../../../../daemon/features/payments/providers/stripe.ts";
+
+const payment = "QN0123456789ABCDEF0123456789" as PaymentId;
+const report: PaymentReport = {
+  payment,
+  state: "paid",
+  amount: money(100_000),
+  currency: "EUR",
+  mode: "live",
+};
+const reportIn = (heard: NotificationResult): PaymentReport | undefined =>
+  typeof heard === "object" && "report" in heard ? heard.report : undefined;
+
+test("Stripe: an event signed by its own library is believed for five minutes, and not with a changed letter", () => {
+  // generateTestHeaderString of the npm package stripe 23.4.0.
+  const signature = "t=1700000000,v1=4c04fbe9faccd64f4f2457b9955585f5378b76f560774565ab4b08b88d94a81e";
+  const body = `{"id":"evt_1","object":"event","type":"checkout.session.completed","data":{"object":{"id":"cs_1","amount_total":1000,"client_reference_id":"${payment}","currency":"eur","livemode":true,"payment_status":"paid","status":"complete"}}}`;
+  const hear = (
+    change: { body?: string; signature?: string; endpoint?: string; at?: number } = {},
+  ): NotificationResult => {
+    const { at = 1_700_000_100_000, endpoint = "whsec_vector_of_the_library", ...sent } = change;
+    return stripe.hear({ now: () => at }, { endpoint }, { query: "", body, signature, ...sent });
+  };
+  assert.deepEqual(reportIn(hear()), report);
+  assert.deepEqual(
+    reportIn(hear({ signature: `${signature.replace("v1=", "v1=00,v1=")},v0=1` })),
+    report,
+    "one of several signatures",
+  );
+  assert.equal(hear({ body: body.replace("1000", "9000") }), "forged");
+  assert.equal(hear({ at: 1_700_000_301_000 }), "forged", "an old one, sent again");
+  assert.equal(hear({ endpoint: "" }), "forged", "without a secret nothing is believed");
+  assert.equal(hear({ signature: "" }), "forged");
+});
+
+test("PayZen: a notification is signed with the REST password, whatever key it names", () => {
+  const answer = `{"orderStatus":"PAID","orderDetails":{"orderTotalAmount":1000,"orderCurrency":"EUR","mode":"PRODUCTION","orderId":"${payment}","_type":"V4/OrderDetails"},"_type":"V4/Payment"}`;
+  // Made by openssl dgst -sha256 -hmac.
+  const hash = "1be96e0435803df80782cd08b14536e36cd84aa65abc03eeac6a7d766761c6eb";
+  const hear = (text: string, given = hash): NotificationResult => {
+    const body = String(
+      new URLSearchParams({ "kr-hash": given, "kr-hash-key": "sha256_hmac", "kr-answer": text }),
+    );
+    return payzen.hear(
+      { now: () => 0 },
+      { password: "prodpassword_of0the0example" },
+      { query: "", body, signature: "" },
+    );
+  };
+  assert.deepEqual(reportIn(hear(answer)), report);
+  assert.deepEqual(
+    reportIn(hear(answer.replaceAll("/", "\\/"))),
+    report,
+    "slashes that were escaped on the way",
+  );
+  assert.equal(hear(answer.replace("1000", "9000")), "forged");
+  assert.equal(hear(answer, ""), "forged");
+});
+
+test("PayFiP: a notification only names a payment, in any spelling", () => {
+  const hear = (query: string, body = ""): NotificationResult =>
+    payfip.hear({ now: () => 0 }, {}, { query, body, signature: "" });
+  const reference = "8c28ab3f-8f2a-4b3a-a6a1-000000000001";
+  for (const heard of [hear(`idop=${reference}`), hear(`IDOP=${reference}`), hear("", `idOp=${reference}`)])
+    assert.deepEqual(heard, { reference });
+  assert.equal(hear("idop=%3Cscript%3E"), "nothing");
+});
+
+test("a report of another amount, currency, mode or payment is a doubt, and no credit", () => {
+  const asked = { id: payment, amount: money(100_000), mode: "live" } as const;
+  assert.deepEqual(judgePayment(asked, report, "EUR"), { state: "paid" });
+  for (const [wrong, doubt] of [
+    [{ amount: money(1_000_000) }, "amount"],
+    [{ currency: "CHF" }, "currency"],
+    [{ mode: "test" }, "mode"],
+    [{ payment: "QN1" }, "payment"],
+  ] as const)
+    assert.equal(judgePayment(asked, { ...report, ...wrong }, "EUR").doubt, doubt);
+});
+
+test("whatever is sent to a provider's address is refused or ignored, and nothing is thrown", () => {
+  const texts = [
+    "",
+    "{",
+    "[]",
+    "null",
+    '{"type":1}',
+    "<a>",
+    "kr-answer=%FF&kr-hash=zz",
+    "idop=",
+    "\0".repeat(100),
+    "a=".repeat(10_000),
+  ];
+  for (const provider of Object.values(paymentProviders))
+    for (const body of texts)
+      for (const signature of ["", "t=1,v1=", "t=,v1=zz", `t=1,v1=${"0".repeat(64)}`]) {
+        const heard = provider.hear(
+          { now: () => 1_000 },
+          { password: "p", endpoint: "e" },
+          { query: body, body, signature },
+        );
+        assert.ok(heard === "forged" || heard === "nothing", `${provider.title}: ${body.slice(0, 20)}`);
+      }
+});

@@ -1,0 +1,124 @@
+// Boxes that share one state and one contract with a simulated provider, for tests of payments on the web.
+import assert from "node:assert/strict";
+import { mkdtemp, readdir, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { TestContext } from "node:test";
+import type { Accounting } from "../../../../daemon/accounting.ts";
+import type { ProviderServer, SentNotification } from "../../../../daemon/demo/payments/provider-server.ts";
+import { stripeEndpoint, stripeKey } from "../../../../daemon/demo/payments/stripe-server.ts";
+import type { BoxId, ContractName, UserId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { OnlinePayments } from "../../../../daemon/features/payments/online-payments.ts";
+import type { Notification } from "../../../../daemon/features/payments/provider.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { until } from "../../../cluster/until.ts";
+import { fakePaymentBooks, rowsOfAct } from "../../../fakes/api-books.ts";
+import { type FakeBox, fakeBox } from "../../../fakes/api-box.ts";
+import { testHttpClient } from "../../../fakes/http-client.ts";
+
+export const by = { kind: "operator", name: "test" } as const;
+export const amelie = "u-amelie" as UserId;
+export const contract = "cards" as ContractName;
+
+export interface Stage {
+  readonly box: FakeBox;
+  /** Voters that share one state. */
+  readonly boxes: readonly [OnlinePayments, OnlinePayments];
+  /** Holds the data directory of each box, by its name. */
+  readonly folder: string;
+  /** Starts a box on its data directory, also a second time. */
+  open(
+    name: string,
+    parts?: { readonly accounting?: Pick<Accounting, "ask" | "propose">; readonly skewMs?: number },
+  ): OnlinePayments;
+  now(): number;
+  balance(): number;
+  begin(cents: number): Promise<string>;
+  /** Waits until no notification is left at any box. */
+  workedOff(): Promise<void>;
+  /** Moves the clock of all boxes. */
+  wait(ms: number): void;
+}
+
+export async function stage(
+  t: TestContext,
+  provider: string,
+  fields: Record<string, string>,
+  secrets: Record<string, string> = {},
+): Promise<Stage> {
+  let now = Date.now();
+  const clock = { ...systemClock, now: () => now };
+  const box = fakeBox(clock);
+  const { accounting, secrets: keys, random, log } = box.deps;
+  const folder = await mkdtemp(join(tmpdir(), "quoin-payments-"));
+  t.after(() => rm(folder, { recursive: true, force: true }));
+  box.world.must({
+    name: "add-user",
+    by,
+    user: amelie,
+    login: "amelie",
+    displayName: "Amélie",
+    limited: true,
+  });
+  const sealed = Object.fromEntries(Object.entries(secrets).map(([name, text]) => [name, keys.seal(text)]));
+  const offered = { name: contract, provider, fields, mode: "live", offered: true } as const;
+  box.world.must({ name: "set-payment-contract", by, contract: offered, secrets: sealed });
+  box.world.past = (act) => rowsOfAct(box.world.rows, act);
+  const open: Stage["open"] = (name, { accounting: own = accounting, skewMs = 0 } = {}) =>
+    new OnlinePayments({
+      books: fakePaymentBooks(box.world),
+      accounting: own,
+      secrets: keys,
+      clock: { ...clock, now: () => now + skewMs },
+      random,
+      log,
+      box: name as BoxId,
+      data: join(folder, name),
+      config: { currency: "EUR" },
+      http: testHttpClient(),
+    });
+  const boxes = [open("box-1"), open("box-2")] as const;
+  return {
+    box,
+    boxes,
+    folder,
+    open,
+    now: () => now,
+    balance: () => accounting.ask({ name: "user-credit", user: amelie })?.balance ?? 0,
+    begin: async (cents) => {
+      const start = {
+        user: amelie,
+        contract,
+        amount: money(cents * 100),
+        origin: "http://quoin.local",
+        notified: "https://print.school.example",
+      };
+      const begun = await boxes[0].act("begin", { ...start, purpose: "Crédit d'impression", language: "fr" });
+      assert.ok(!isRefusal(begun), JSON.stringify(begun));
+      return begun.page;
+    },
+    workedOff: () =>
+      until("all notifications to be worked off", async () => {
+        const names = ["box-1", "box-2"].map((name) =>
+          readdir(join(folder, name, "payments")).catch(() => []),
+        );
+        return (await Promise.all(names)).flat().length === 0;
+      }),
+    wait: (ms) => {
+      now += ms;
+    },
+  };
+}
+
+export const stripeStage = (t: TestContext, { address }: ProviderServer): Promise<Stage> =>
+  stage(t, "stripe", { address }, { key: stripeKey, endpoint: stripeEndpoint });
+
+export const received = ({ query = "", headers, body = "" }: SentNotification): Notification => ({
+  query,
+  body,
+  signature: headers["stripe-signature"] ?? "",
+});
+
+export const onlyPayment = ({ payments }: ProviderServer) => payments[0] ?? assert.fail("nobody pays");

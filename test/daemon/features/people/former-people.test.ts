@@ -1,0 +1,55 @@
+// Tests people who were removed since they left: the ledger still finds their money, and they can be erased from it.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { ask, furnished } from "../../http/asking.ts";
+
+test("somebody who was removed has a statement, their data and an erasure by their login, until another has it", async () => {
+  await using it = await furnished();
+  const { world, deps } = it.box;
+  const by = { kind: "operator", name: "test" } as const;
+  const user = deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id as UserId;
+  const { balance = 0 } = deps.accounting.ask({ name: "user-credit", user }) ?? {};
+  world.must({ name: "adjust", by, id: "in" as CommandId, user, amount: money(500), reason: "cash" });
+  world.must({
+    name: "adjust",
+    by,
+    id: "out" as CommandId,
+    user,
+    amount: money(-500 - balance),
+    reason: "paid out",
+  });
+  world.must({ name: "close-user", by, user, jobs: [], reason: "left" });
+  world.now += 366 * 24 * 60 * 60_000;
+  assert.deepEqual(world.must({ name: "remove-user", by: { kind: "box", name: "test" }, user, linked: [] }), {
+    removed: true,
+  });
+  assert.deepEqual(world.breaches(), []);
+  assert.equal(world.get(keys.user(user)), undefined);
+
+  const statement = await ask(it.web, "GET", "/api/v1/ledger/statements/ann");
+  assert.deepEqual(
+    [statement.status, statement.json.login, statement.json.rows[0]?.reason],
+    [200, "ann", "paid out"],
+    statement.text,
+  );
+  const report = await ask(it.web, "GET", "/api/v1/reports/statement?user=ann&from=1970-01-02");
+  assert.equal(report.status, 200, report.text);
+  assert.match(`${report.json.title} ${report.json.rows[0]?.name}`, /ann .*paid out/);
+  assert.equal((await ask(it.web, "GET", "/api/v1/reports/statement?user=nobody")).status, 404);
+  assert.equal((await ask(it.web, "GET", "/api/v1/users/ann/data")).status, 200);
+  assert.equal((await ask(it.web, "GET", "/api/v1/users/ann")).status, 404);
+  const erased = await ask(it.web, "DELETE", "/api/v1/users/ann/data");
+  assert.equal(erased.status, 200, erased.text);
+  assert.ok(world.get(keys.erased(user)));
+  assert.equal((await ask(it.web, "DELETE", "/api/v1/users/nobody/data")).status, 404);
+
+  await ask(it.web, "POST", "/api/v1/users", { body: { login: "ann", name: "Another", limited: true } });
+  assert.deepEqual(
+    (await ask(it.web, "GET", "/api/v1/ledger/statements/ann")).json.rows,
+    [],
+    "another person's",
+  );
+});

@@ -1,0 +1,55 @@
+// Tests what the sender of a print log is told, and that a log that grows counts each page once.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ask, type ServedBox, served } from "../../http/asking.ts";
+
+const dayMs = 86_400_000;
+
+function lineOf(number: number, at: number, pages: string): string {
+  const [, day, month, year, time] = new Date(at).toUTCString().split(" ");
+  return `bureau Jean Dupont ${number} [${day}/${month}/${year}:${time} +0000] ${pages} - localhost Cours - -`;
+}
+
+async function send({ socket }: ServedBox, lines: readonly string[]) {
+  const headers = { "content-type": "application/octet-stream", "accept-language": "en" };
+  return (await ask(socket, "POST", "/api/v1/print-logs", { raw: lines.join("\n"), headers })).json;
+}
+
+test("lines that are not counted are named with their reason; a clock that is a little ahead loses nothing", async () => {
+  await using it = await served();
+  const now = it.box.deps.clock.now();
+  const old = lineOf(1, now - 401 * dayMs, "total 1");
+  const future = lineOf(3, now + 2 * dayMs, "total 1");
+  const answer = await send(it, [
+    old,
+    lineOf(2, now + 3_600_000, "total 4"),
+    future,
+    ...Array.from({ length: 30 }, () => "nonsense"),
+  ]);
+  assert.deepEqual([answer.counted, answer.impressions], [1, 4]);
+  const bookedAt = it.box.world.rows.find(({ kind }) => kind === "job")?.at ?? 0;
+  assert.ok(bookedAt >= now && bookedAt <= it.box.deps.clock.now());
+  const [unread, ...dated] = answer.skipped;
+  assert.deepEqual(
+    [unread.sentence, unread.lines.length, unread.lines[0]],
+    ["30 lines were not understood. Check the format of the log.", 20, { line: 4, text: "nonsense" }],
+  );
+  assert.deepEqual(
+    dated.map(({ reason, lines }: { reason: string; lines: unknown }) => [reason, lines]),
+    [
+      ["too-old", [{ line: 1, text: old }]],
+      ["in-the-future", [{ line: 3, text: future }]],
+    ],
+  );
+});
+
+test("a job that went on after its log was sent counts only its new pages", async () => {
+  await using it = await served();
+  const now = it.box.deps.clock.now();
+  const tries = ["total 3", "total 6", "total 6", "total 9"].map((pages, i) =>
+    lineOf(1, now - 60_000 + i * 1000, pages),
+  );
+  const counted = [];
+  for (const lines of [1, 2, 3, 4, 4]) counted.push((await send(it, tries.slice(0, lines))).impressions);
+  assert.deepEqual(counted, [3, 3, 0, 3, 0]);
+});

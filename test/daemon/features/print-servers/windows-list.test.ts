@@ -1,0 +1,100 @@
+// Tests lists of Windows print servers as people save them, and the scripts that are made of them.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { readSheetRows } from "../../../../daemon/runtime/sheets/sheet.ts";
+import {
+  rowsOfJson,
+  rowsOfSheet,
+  windowsQueues,
+} from "../../../../daemon/features/print-servers/windows-list.ts";
+import {
+  countingScript,
+  redirectScript,
+  undoScript,
+} from "../../../../daemon/features/print-servers/windows-scripts.ts";
+import { decodeText } from "../../../../daemon/runtime/text.ts";
+
+const utf16 = (text: string): Uint8Array => Buffer.from(`\ufeff${text}`, "utf16le");
+
+async function queuesIn(bytes: Uint8Array) {
+  const json = rowsOfJson(decodeText(bytes));
+  if (json) return windowsQueues(json);
+  const rows = await readSheetRows(bytes);
+  assert.ok(typeof rows !== "string", String(rows));
+  return windowsQueues(rowsOfSheet(rows));
+}
+
+const short = ({ name, uri, why }: { readonly name: string; readonly uri?: string; readonly why?: string }) =>
+  `${name}: ${uri ?? why}`;
+
+test("two exports after each other, with semicolons and #TYPE, in UTF-16", async () => {
+  const list = [
+    "#TYPE Microsoft.Management.Infrastructure.CimInstance#root/standardcimv2/MSFT_Printer",
+    '"Name";"ComputerName";"Type";"DriverName";"PortName";"Shared";"Location"',
+    '"Salle des élèves";;"Local";"HP Universal Printing PCL 6";"IP_10.0.0.5";"True";"Bât. A"',
+    '"Compta";;"Local";"Generic PS";"compta-port";"True";""',
+    '"Bureau";;"Local";"HP DeskJet";"USB001";"False";""',
+    '"Microsoft Print to PDF";;"Local";"Microsoft Print To PDF";"PORTPROMPT:";"False";""',
+    '"Brother";;"Local";"Brother HL";"WSD-1234";"True";""',
+    "#TYPE Microsoft.Management.Infrastructure.CimInstance#root/standardcimv2/MSFT_TcpIpPrinterPort",
+    '"Name";"Description";"PrinterHostAddress";"PortNumber";"Protocol";"LprQueueName"',
+    '"IP_10.0.0.5";"Standard TCP/IP Port";"10.0.0.5";"9100";"1";""',
+    '"compta-port";"Standard TCP/IP Port";"compta.lycee.fr";"515";"2";"PASS"',
+    '"USB001";"Virtual printer port for USB";"";"";"";""',
+  ].join("\r\n");
+  const queues = await queuesIn(utf16(list));
+  assert.deepEqual(queues.map(short), [
+    "Salle des élèves: socket://10.0.0.5?takes=PCLXL",
+    "Compta: lpd://compta.lycee.fr/PASS",
+    "Bureau: cable",
+    "Microsoft Print to PDF: file",
+    "Brother: announced",
+  ]);
+  assert.deepEqual([queues[0]?.location, queues[0]?.port], ["Bât. A", "IP_10.0.0.5"]);
+});
+
+test("one table with the addresses, and JSON with both lists", async () => {
+  const csv =
+    '"Name","DriverName","PortName","Location","PrinterHostAddress"\n"Hall","Kyocera","Port 1","","10.0.0.7"\n';
+  assert.deepEqual((await queuesIn(Buffer.from(csv))).map(short), ["Hall: socket://10.0.0.7"]);
+  const json = {
+    Printers: [
+      { Name: "Hall", DriverName: "Ricoh PCL5e", PortName: "p", CimClass: { CimClassName: "MSFT_Printer" } },
+    ],
+    Ports: [{ Name: "p", PrinterHostAddress: "fe80::1", PortNumber: 9101 }],
+  };
+  assert.deepEqual((await queuesIn(utf16(JSON.stringify(json)))).map(short), [
+    "Hall: socket://[fe80::1]:9101?takes=PCL",
+  ]);
+});
+
+test("an LPR port keeps its queue and its driver's language, and never becomes a raw one", () => {
+  const port = { drivername: "Ricoh PCL6", portname: "p", printerhostaddress: "10.0.0.7", protocol: "LPR" };
+  const queues = windowsQueues([
+    { ...port, name: "Hall", lprqueuename: "lp" },
+    { ...port, name: "Odd", lprqueuename: "a b" },
+  ]);
+  assert.deepEqual(queues.map(short), ["Hall: lpd://10.0.0.7/lp?takes=PCLXL", "Odd: server"]);
+});
+
+test("a list of something else has no queues", async () => {
+  assert.deepEqual(await queuesIn(Buffer.from("Nom;Classe\nAmélie;2 A\n")), []);
+  assert.equal(rowsOfJson("{"), undefined);
+});
+
+test("names of printers stay text in PowerShell", () => {
+  const printers = [{ name: "L'atelier ’; Remove-Item C:\\", port: "IP_10.0.0.5", queue: "atelier" }];
+  const script = redirectScript(printers, { host: "10.0.0.2", port: 515 });
+  assert.match(script, /^\ufeff# Quoin/);
+  assert.ok(
+    script.includes("Name = 'L''atelier ’’; Remove-Item C:\\'; Port = 'IP_10.0.0.5'; New = 'Quoin_atelier'"),
+    script,
+  );
+  assert.ok(script.includes("HostAddress = '10.0.0.2'; Protocol = [uint32]2; PortNumber = [uint32]515"));
+  assert.match(undoScript(printers), /Set-Printer -Name \$printer\.Name -PortName \$printer\.Port\r\n/);
+  assert.match(countingScript("http://box:8080"), /\[string\]\$Box = 'http:\/\/box:8080'/);
+  assert.match(
+    countingScript("https://box:8443", Buffer.from("authority")),
+    /FromBase64String\('YXV0aG9yaXR5'\)\r\n.*\$store\.Add.*Invoke-RestMethod/s,
+  );
+});

@@ -1,0 +1,62 @@
+// Tests print options by command: prices of finishes and paper, and a queue's defaults.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { PrinterName } from "../../../../daemon/domain/ids.ts";
+import { neverAsked } from "../../../../daemon/domain/printing.ts";
+import { furnished } from "../../http/asking.ts";
+import { quoinHere } from "../../cli/quoin.ts";
+
+test("finishes and paper types get prices, which stay until their list is replaced", async () => {
+  await using it = await furnished();
+  const setPrice = (...options: readonly string[]) =>
+    quoinHere(["price", "set", "default", ...options, "--data", it.data]);
+  const { stdout } = await setPrice(
+    "--finishes",
+    "staple=0.02, fold=0.03",
+    "--paper-types",
+    "cardstock=0.10",
+  );
+  assert.match(
+    stdout,
+    /Per finished copy: staple €0\.02, fold €0\.03\.\nExtra per sheet: cardstock €0\.10\./,
+  );
+  const { json } = await setPrice("--finishes", "", "--json");
+  assert.deepEqual([json.finishes, json.paperTypes], [{}, { cardstock: 1000 }]);
+  assert.match(
+    (await setPrice("--finishes", "fold")).stderr,
+    /“fold” isn't a name and a value, such as fold=0\.01/,
+  );
+  assert.match((await setPrice("--finishes", "glitter=1")).stderr, /glitter/);
+  assert.match(
+    (await setPrice("--paper-types", "stationery=0.01")).stderr,
+    /plain paper costs the price of a sheet/,
+  );
+});
+
+test("a queue's defaults are set, kept, refused with the valid values, and removed", async () => {
+  await using it = await furnished();
+  const capabilities = { ...neverAsked, trays: ["tray-1", "tray-2"] };
+  it.box.world.must({
+    name: "report-printer",
+    by: { kind: "box", name: "test" },
+    printer: "hall" as PrinterName,
+    capabilities,
+  });
+  const addQueue = (...options: readonly string[]) =>
+    quoinHere(["queue", "add", "letters", "--pull", "hall", ...options, "--data", it.data]);
+  assert.match(
+    (await addQueue("--options", "color=monochrome, tray=tray-2")).stdout,
+    /start from: color=monochrome, tray=tray-2\./,
+  );
+  assert.match((await addQueue("--options", "tray=tray-9")).stderr, /one of auto, tray-1, tray-2/);
+  assert.match((await addQueue("--options", "glitter=gold")).stderr, /glitter/);
+  assert.deepEqual((await addQueue("--json")).json.defaults, {
+    color: "monochrome",
+    options: { tray: "tray-2" },
+  });
+  assert.deepEqual((await addQueue("--options", "", "--json")).json.defaults, {});
+  assert.match(
+    (await quoinHere(["printer", "show", "hall", "--data", it.data])).stdout,
+    /tray +tray-1, tray-2/i,
+  );
+});

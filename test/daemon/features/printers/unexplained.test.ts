@@ -1,0 +1,93 @@
+// Tests pages sent past the box: reported by day, with their price; those of jobs are not.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { money } from "../../../../daemon/domain/money.ts";
+import { ask, served } from "../../http/asking.ts";
+
+const by = { kind: "operator", name: "test" } as const;
+const dayMs = 24 * 60 * 60_000;
+
+test("twenty pages past the box are told as twenty, four of them in colour, beside the job that is explained", async () => {
+  await using it = await served((box) => {
+    const { world, deps } = box;
+    const profile = { name: "default" as never, mono: money(500), color: money(2_000), sizes: {} };
+    world.must({ name: "set-price", by, profile });
+    world.must({ name: "set-printer", by, printer: "hall" as never, uri: "ipp://Hall.example/ipp/print" });
+    world.must({ name: "set-printer", by, printer: "mute" as never, uri: "ipp://mute.example/ipp/print" });
+    const now = deps.clock.now();
+    const row = {
+      kind: "job",
+      at: now - dayMs + 10,
+      printer: "hall",
+      impressions: 3,
+      impressionsColor: 1,
+      sheets: 3,
+    };
+    world.rows.push(row as never);
+    const stretches = [{ since: now - dayMs, until: now - dayMs + 60_000, pages: 23, color: 5 }];
+    box.counted.set("hall.example", { stretches });
+  });
+  const { json } = await ask(it.socket, "GET", "/api/v1/printers/hall/unexplained");
+  assert.equal(json.counted, true);
+  assert.deepEqual(
+    json.days.map(({ pages, amount }: { pages: number; amount: number }) => [pages, amount]),
+    [[20, 16 * 500 + 4 * 2_000]],
+  );
+  const { findings } = (
+    await ask(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": "en" } })
+  ).json;
+  const told = findings.find(({ code }: { code: string }) => code === "unexplained");
+  assert.deepEqual(
+    [told.subject, told.sentence],
+    ["hall", "20 pages printed without Quoin in seven days (hall): at least €1.60."],
+  );
+  assert.deepEqual((await ask(it.socket, "GET", "/api/v1/printers/mute/unexplained")).json, {
+    counted: false,
+    days: [],
+  });
+});
+
+test("consoles that ask again and again have the books read once", async () => {
+  let read = 0;
+  await using it = await served(({ world, deps, counted }) => {
+    world.must({ name: "set-printer", by, printer: "hall" as never, uri: "ipp://hall.example/ipp/print" });
+    const now = deps.clock.now();
+    counted.set("hall.example", {
+      stretches: [{ since: now - dayMs, until: now - dayMs + 60_000, pages: 20, color: 0 }],
+    });
+    const { printed } = deps.books;
+    const counting: typeof printed = (...given) => {
+      read++;
+      return printed(...given);
+    };
+    Object.assign(deps.books, { printed: counting });
+  });
+  const told = async () =>
+    (await ask(it.socket, "GET", "/api/v1/findings")).json.findings.map(({ code }: { code: string }) => code);
+  assert.ok((await told()).includes("unexplained"));
+  assert.ok((await told()).includes("unexplained"));
+  assert.equal(read, 1);
+});
+
+test("copies of a copier at the printer's address explain its pages, although it is tied to no printer", async () => {
+  await using it = await served(({ world, deps, counted }) => {
+    world.must({ name: "set-printer", by, printer: "hall" as never, uri: "ipp://hall.example/ipp/print" });
+    world.must({
+      name: "set-copier",
+      by,
+      copier: { name: "glass" as never, address: "Hall.example", interface: "counters" },
+    });
+    const at = deps.clock.now() - dayMs;
+    world.rows.push({
+      kind: "job",
+      at: at + 90_000,
+      printer: "glass",
+      service: "copy",
+      impressions: 7,
+      impressionsColor: 0,
+      sheets: 7,
+    } as never);
+    counted.set("hall.example", { stretches: [{ since: at, until: at + 60_000, pages: 27, color: 0 }] });
+  });
+  assert.equal((await ask(it.socket, "GET", "/api/v1/printers/hall/unexplained")).json.days[0].pages, 20);
+});

@@ -1,0 +1,47 @@
+// Tests reports by command: shown, narrowed, and mailed.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startSmtpServer } from "../../../fakes/smtp-server.ts";
+import { served } from "../../http/asking.ts";
+import { quoinHere } from "../../cli/quoin.ts";
+
+test("a report is shown, and a mail with it set up, listed, sent and stopped, all by command", async () => {
+  await using server = await startSmtpServer();
+  await using it = await served();
+  const quoin = async (...command: readonly string[]) => {
+    const { code, stdout, json } = await quoinHere([...command, "--data", it.data]);
+    return { code, said: stdout, json };
+  };
+  assert.match((await quoin("report", "comparison", "--by", "user")).said, /Person +All pages +Pages before/);
+  assert.equal((await quoin("report", "departments", "--by", "user")).code, 1, "its lines are departments");
+  assert.equal((await quoin("report", "statement")).code, 1, "a statement needs a person");
+  assert.match((await quoin("report", "environment")).said, /8,333 sheets \(Conservatree\)/);
+  const made = await quoin(
+    "report",
+    "mail",
+    "departments",
+    "--to",
+    "a@school.example, b@school.example",
+    "--every",
+    "week",
+    "--json",
+  );
+  assert.deepEqual(
+    [made.json.to, made.json.span, made.json.as],
+    [["a@school.example", "b@school.example"], "week", "xlsx"],
+  );
+  assert.match(
+    (await quoin("report", "mails")).said,
+    /Volume by department +Every week +Excel +a@school\.example, b@school\.example/,
+  );
+  Object.assign(it.box.config.mail, {
+    server: "127.0.0.1",
+    port: server.port,
+    encryption: "none",
+    sender: "print@school.example",
+  });
+  assert.match((await quoin("report", "send", made.json.id)).said, /2 mails are on their way/);
+  assert.match((await server.mail()).text, /departments-.*\.xlsx/);
+  assert.equal((await quoin("report", "stop", made.json.id)).code, 0);
+  assert.deepEqual((await quoin("report", "mails", "--json")).json.mails, []);
+});

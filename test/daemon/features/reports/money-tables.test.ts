@@ -1,0 +1,37 @@
+// Tests the names of movements: people read where credit came from, and never the ledger's own account.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  adjustments,
+  cash,
+  grants,
+  online,
+  payouts,
+  transfers,
+  vouchers,
+  writeOffs,
+} from "../../../../daemon/domain/ids.ts";
+import { transactionsTable } from "../../../../daemon/features/reports/money-tables.ts";
+
+test("each way of credit has a name of its own in both languages", () => {
+  const ways = [
+    ...[cash, "till.hall", online, vouchers].map((against) => `top-up ${against}`),
+    ...[adjustments, grants, payouts, transfers, writeOffs].map((against) => `adjustment ${against}`),
+  ];
+  const lines = ways.map((key) => ({ key, jobs: 1, charged: 100 }));
+  for (const language of ["fr", "en"] as const) {
+    const parts = {
+      name: "transactions",
+      language,
+      currency: "EUR",
+      period: { from: "2026-01-01", to: "2026-01-31" },
+    };
+    const { rows } = transactionsTable(
+      parts as never,
+      { lines, total: { jobs: 8, charged: 800 }, upTo: 1 } as never,
+    );
+    const names = rows.map(({ name }) => name);
+    assert.equal(new Set(names).size, ways.length, names.join(", "));
+    for (const name of names) assert.doesNotMatch(name, /till\.|payouts|adjustment/);
+  }
+});

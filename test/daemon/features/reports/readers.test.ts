@@ -1,0 +1,120 @@
+// Tests every report about jobs as a file: LibreOffice adds its columns up, and poppler reads its words.
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { promisify } from "node:util";
+import { jobReports, noSums, type ReportLine } from "../../../../daemon/domain/report.ts";
+import { reports } from "../../../../daemon/features/reports/definitions.ts";
+import { reportFile } from "../../../../daemon/features/reports/files.ts";
+import { pdfOf } from "../../../../daemon/features/reports/pdf.ts";
+import { type ReportTable, tableOf } from "../../../../daemon/features/reports/table.ts";
+import { xlsxOf } from "../../../../daemon/features/reports/xlsx.ts";
+import { needs } from "../../../setup/tools.ts";
+
+const run = promisify(execFile);
+const paper = { sheetsPerTree: 8_333, source: "Conservatree" };
+const dayMs = 24 * 60 * 60_000;
+
+const line = (key: string, n: number): ReportLine => ({
+  ...noSums,
+  key,
+  jobs: n,
+  mono: 11 * n,
+  color: 3 * n,
+  a4: 12 * n,
+  twoSided: 4 * n,
+  sheets: 12 * n,
+  charged: 12_345 * n,
+  unprinted: n,
+  savedBlack: 700 * n,
+  savedSheets: 2 * n,
+  last: 20_000 * dayMs,
+});
+const lines = [line("one", 1), line("=SUM(A1)", 2), line("trois", 4)];
+
+const tables: readonly ReportTable[] = jobReports.map((name) => {
+  const definition = reports[name];
+  const { key: _key, last: _last, ...total } = line("", 7);
+  const result = { lines, total, unknown: noSums, upTo: 9 };
+  return tableOf({
+    name,
+    definition,
+    by: definition.by,
+    result,
+    before: result,
+    complete: lines,
+    paper,
+    dayOf: (at) => at,
+    nameOf: (key) => key,
+    language: "en",
+    currency: "EUR",
+    period: { from: "2026-01-01", to: "2026-12-31" },
+  });
+});
+
+/** The first file comes from a thread, as a box makes it. The others are made here: a thread reads its modules anew for each file. */
+async function fileOf(table: ReportTable, as: "xlsx" | "pdf"): Promise<Uint8Array> {
+  if (table === tables[0]) return reportFile({ table, as, language: "en", site: "School" });
+  return as === "pdf" ? pdfOf(table, "en", "School") : xlsxOf(table);
+}
+
+const isAdded = (kind: string): boolean => kind === "count" || kind === "money" || kind === "decimal";
+
+test("LibreOffice adds up each column of each report to its last line", {
+  skip: needs("soffice", "localc"),
+}, async (t) => {
+  const directory = await mkdtemp(join(tmpdir(), "quoin-xlsx-"));
+  t.after(() => rm(directory, { recursive: true, force: true }));
+  const files = await Promise.all(
+    tables.map(async (table, i) => {
+      const file = join(directory, `${i}.xlsx`);
+      await writeFile(file, await fileOf(table, "xlsx"));
+      return file;
+    }),
+  );
+  const profile = `-env:UserInstallation=file://${directory}/profile`;
+  await run("soffice", [
+    profile,
+    "--headless",
+    "--convert-to",
+    "csv:Text - txt - csv (StarCalc):59,34,76,1,,0,false,false",
+    "--outdir",
+    directory,
+    ...files,
+  ]);
+  for (const [i, { columns, rows, title }] of tables.entries()) {
+    const read = (await readFile(join(directory, `${i}.csv`), "utf8"))
+      .split("\n")
+      .map((text) => text.split(";"));
+    for (const [at, { kind, head }] of columns.entries()) {
+      if (!isAdded(kind)) continue;
+      const numbers = read.slice(1, rows.length + 2).map((cells) => Number(cells[at]));
+      const sum = numbers.slice(0, -1).reduce((a, b) => a + b, 0);
+      assert.ok(
+        Math.abs(sum - (numbers.at(-1) ?? Number.NaN)) < 0.02,
+        `${title}, ${head}: ${numbers.join(" ")}`,
+      );
+    }
+    assert.ok(
+      read.some(([name]) => name === "=SUM(A1)"),
+      `${title}: a name stays text`,
+    );
+  }
+});
+
+test("poppler reads the title, the columns and the names of each report", {
+  skip: needs("pdftoppm"),
+}, async (t) => {
+  const directory = await mkdtemp(join(tmpdir(), "quoin-pdf-"));
+  t.after(() => rm(directory, { recursive: true, force: true }));
+  for (const [i, table] of tables.entries()) {
+    const file = join(directory, `${i}.pdf`);
+    await writeFile(file, await fileOf(table, "pdf"));
+    const { stdout } = await run("pdftotext", ["-layout", file, "-"]);
+    for (const text of ["School", table.title, "trois", ...table.notes.map((note) => note.slice(0, 20))])
+      assert.ok(stdout.includes(text), `${table.title}: ${text} in ${stdout.slice(0, 400)}`);
+  }
+});

@@ -1,0 +1,187 @@
+// Tests reports by mail: once for each month that ends, to addresses and to the heads of departments.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { mailDue } from "../../../../daemon/features/reports/handlers/report-mails.ts";
+import type { UserId } from "../../../../daemon/domain/ids.ts";
+import type { ReportMail } from "../../../../daemon/domain/report-mail.ts";
+import { noSums } from "../../../../daemon/domain/report.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { mailSettings } from "../../../fakes/mail-settings.ts";
+import { startSmtpServer } from "../../../fakes/smtp-server.ts";
+import { ask, served } from "../../http/asking.ts";
+
+const by = { kind: "operator", name: "cli" } as const;
+const monthly = {
+  report: "departments",
+  span: "month",
+  as: "csv",
+  heads: true,
+  to: ["head@school.example"],
+} as const;
+
+test("the report of a month goes out once when it is over, and a department's head gets theirs", async () => {
+  await using server = await startSmtpServer();
+  const clock = new ManualClock(Date.UTC(2026, 10, 20, 12));
+  const { deps, world, config } = fakeBox(clock);
+  config.mail = mailSettings(server.port);
+  const head = "u-marie" as UserId;
+  const email = "marie@school.example";
+  world.must({
+    name: "add-user",
+    by,
+    user: head,
+    login: "marie",
+    displayName: "Marie",
+    limited: true,
+    email,
+  });
+  world.must({ name: "set-unit", by, unit: { kind: "department", name: "Physique", manager: head } });
+  world.must({ name: "set-report-mail", by, mail: { ...monthly, id: "m1", language: "fr", zone: "UTC" } });
+  await mailDue(deps);
+  assert.equal(server.mails.length, 0, "October was over when it was set up");
+  clock.advance(12 * 24 * 60 * 60_000);
+  await mailDue(deps);
+  await mailDue(deps);
+  const first = await server.mail(({ to }) => to.includes("head@school.example"));
+  const second = await server.mail(({ to }) => to.includes(email));
+  assert.equal(server.mails.length, 2);
+  for (const { text } of [first, second]) assert.match(text, /departments-2026-11-01-2026-11-30\.csv/);
+});
+
+test("a report is sent at once by a button, and an address that is none is refused", async () => {
+  await using server = await startSmtpServer();
+  await using it = await served();
+  const post = (path: string, body: object = {}) =>
+    ask(it.socket, "POST", `/api/v1/report-mails${path}`, { body });
+  assert.equal((await post("", { ...monthly, to: ["a@b.example\r\nBcc: c@d.example"] })).status, 400);
+  const made = await post("", { ...monthly, as: "xlsx" });
+  assert.equal(made.status, 200, made.text);
+  assert.equal((await post(`/${made.json.id}/send`)).json.code, "mail-failed");
+  it.box.config.mail = mailSettings(server.port);
+  assert.deepEqual((await post(`/${made.json.id}/send`)).json, { mails: 1 });
+  assert.match((await server.mail()).text, /\.xlsx/);
+  assert.equal((await ask(it.socket, "DELETE", `/api/v1/report-mails/${made.json.id}`)).status, 200);
+  assert.deepEqual((await ask(it.socket, "GET", "/api/v1/report-mails")).json.mails, []);
+});
+
+const dayMs = 24 * 60 * 60_000;
+const minuteMs = 60_000;
+
+async function monthlyMail(settings: Partial<ReportMail> = {}) {
+  const server = await startSmtpServer();
+  const clock = new ManualClock(Date.UTC(2026, 10, 20, 12));
+  const box = fakeBox(clock);
+  box.config.mail = mailSettings(server.port);
+  box.world.must({
+    name: "set-report-mail",
+    by,
+    mail: { ...monthly, heads: false, ...settings, id: "m1", language: "fr", zone: "UTC" },
+  });
+  const pass = (ms: number): void => {
+    clock.advance(ms);
+    box.world.now = clock.now();
+  };
+  return { server, pass, ...box };
+}
+
+test("people with a role get the report in their language, and those whose role is for one department get that one", async () => {
+  const { server, pass, deps, world } = await monthlyMail({ to: [], roles: ["auditor"] });
+  await using _ = server;
+  for (const [login, language, scope] of [
+    ["ann", "en", undefined],
+    ["luc", "fr", { departments: ["Physique"] }],
+    ["eve", "fr", { sites: ["lyon"] }],
+  ] as const) {
+    const user = `u-${login}` as UserId;
+    world.must({
+      name: "add-user",
+      by,
+      user,
+      login,
+      displayName: login,
+      limited: true,
+      email: `${login}@school.example`,
+    });
+    world.must({
+      name: "change-user",
+      by,
+      user,
+      change: { language, roles: ["auditor"], ...(scope ? { scope } : {}) },
+    });
+  }
+  const narrowed: (string | undefined)[] = [];
+  const report: typeof deps.books.report = (asked) => {
+    narrowed.push(asked.only?.department);
+    return deps.books.report(asked);
+  };
+  pass(12 * dayMs);
+  await mailDue({ ...deps, books: { ...deps.books, report } });
+  const ann = await server.mail(({ to }) => to.includes("ann@school.example"));
+  const luc = await server.mail(({ to }) => to.includes("luc@school.example"));
+  assert.match(ann.text, /Volume by department/);
+  assert.match(luc.text, /Content-Language: fr/i);
+  assert.deepEqual([narrowed, server.mails.length], [[undefined, "Physique"], 2]);
+});
+
+test("a report whose box was lost before its mails were safe is sent by another one, after a while and once", async () => {
+  const { server, pass, deps, world } = await monthlyMail();
+  await using _ = server;
+  pass(12 * dayMs);
+  const lost = {
+    name: "claim-report-mail",
+    by: { kind: "box", name: "lost" },
+    mail: "m1",
+    first: "2026-11-01",
+  } as const;
+  assert.equal(world.must(lost).mine, true);
+  await mailDue(deps);
+  assert.equal(world.must(lost).mine, false);
+  pass(10 * minuteMs);
+  await mailDue(deps);
+  await server.mail();
+  pass(30 * minuteMs);
+  await mailDue(deps);
+  assert.equal(server.mails.length, 1);
+});
+
+test("what a box told late about a month that was mailed stands in the next mail, as a line of its own", async () => {
+  const { server, pass, deps } = await monthlyMail();
+  await using _ = server;
+  let upTo = 9;
+  const asked: unknown[] = [];
+  const books: typeof deps.books = {
+    ...deps.books,
+    report: async () => ({ lines: [], total: noSums, unknown: noSums, upTo }),
+    lateJobs: async (late) => {
+      asked.push(late);
+      return { ...noSums, jobs: 1, mono: 7, charged: 3_500 };
+    },
+  };
+  pass(12 * dayMs);
+  await mailDue({ ...deps, books });
+  await server.mail();
+  assert.deepEqual(asked, [], "the first mail is late with nothing");
+  upTo = 20;
+  pass(31 * dayMs);
+  await mailDue({ ...deps, books });
+  const { text } = await server.mail(({ text: one }) => one.includes("2026-12-31"));
+  // Midnight in Paris.
+  assert.deepEqual(asked, [{ before: Date.UTC(2026, 10, 30, 23), after: 9, upTo: 20 }]);
+  assert.match(text.replaceAll("=\n", ""), /re=C3=A7u en retard/);
+});
+
+test("a report says which box was not heard since, and not where it is of the rows up to one", async () => {
+  await using it = await served();
+  const view = it.box.deps.cluster.view;
+  Object.assign(it.box.deps.cluster, {
+    view: async (language: "en") => ({
+      ...(await view(language)),
+      boxes: [{ name: "branch", state: "silent", seenAt: 1_000 }],
+    }),
+  });
+  const notes = async (query: string): Promise<string[]> =>
+    (await ask(it.socket, "GET", `/api/v1/reports/departments${query}`)).json.notes;
+  assert.match((await notes(""))[0] ?? "", /branch/);
+  assert.deepEqual(await notes("?upTo=1"), []);
+});

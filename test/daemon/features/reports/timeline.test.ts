@@ -1,0 +1,59 @@
+// Tests the act that a timeline offers beside a refusal: the setting that stood in the way, or more credit, and nothing once the job is over.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { TimelineEntry } from "../../../../daemon/features/reports/routes/timeline.ts";
+import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
+import { type Refusal, refuse } from "../../../../daemon/domain/refusal.ts";
+import { ask, furnished } from "../../http/asking.ts";
+
+const by = { kind: "operator", name: "test" } as const;
+
+test("a document that was never fetched is told as expired, with the pages that it saved", async () => {
+  await using it = await furnished();
+  const ann = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id as UserId;
+  const { id: job } = it.box.hold("letter", ann);
+  await it.box.deps.accounting.propose({
+    name: "cancel-job",
+    by: { kind: "box", name: "test" },
+    job,
+    reason: "retention",
+  });
+  const { json } = await ask(it.socket, "GET", "/api/v1/users/ann/timeline");
+  const entry = (json.entries as TimelineEntry[]).find((each) => each.job === job);
+  assert.deepEqual([entry?.state, entry?.by, entry?.remedy], ["expired", undefined, undefined]);
+  assert.match(entry?.sentence ?? "", /\d+ pages? saved$/);
+});
+
+test("each refusal leads to what mends it, as long as the document waits", async () => {
+  await using it = await furnished();
+  const { world } = it.box;
+  const ann = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id as UserId;
+  const { id: job } = it.box.hold("letter", ann);
+  const expected: readonly (readonly [Refusal, string | undefined])[] = [
+    [refuse("quota-reached", { owner: "user", unit: "pages", pages: 0, span: "month" }), "quota"],
+    [refuse("right-missing", { function: "print-color", name: "hall", group: "pupils" }), "right"],
+    [refuse("rule-refuses", { message: "No posters." }), "rule"],
+    [refuse("printer-closed", { name: "hall", opens: "08:00" }), "hours"],
+    [refuse("queue-paused", { name: "main" }), "queue"],
+  ];
+  for (const [refusal] of expected) {
+    world.must({ name: "record-refusal", by, job, printer: "hall" as PrinterName, refusal });
+    world.now += 1;
+  }
+  const remedies = async (): Promise<unknown[]> => {
+    const { json } = await ask(it.socket, "GET", "/api/v1/users/ann/timeline");
+    const refused = (json.entries as { state: string; remedy?: string }[]).filter(
+      ({ state }) => state === "refused",
+    );
+    return refused.map(({ remedy }) => remedy).toReversed();
+  };
+  assert.deepEqual(
+    await remedies(),
+    expected.map(([, remedy]) => remedy),
+  );
+  assert.equal((await ask(it.socket, "DELETE", `/api/v1/jobs/${job}?reason=double`)).status, 200);
+  assert.deepEqual(
+    await remedies(),
+    expected.map(() => undefined),
+  );
+});

@@ -1,0 +1,131 @@
+// Tests scans that break off, are stopped or cannot be booked yet: nothing stays open, and nothing is forgotten.
+import assert from "node:assert/strict";
+import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
+import { BlockList } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import type { ScannerName, UserId } from "../../../../daemon/domain/ids.ts";
+import { refuse } from "../../../../daemon/domain/refusal.ts";
+import { noScanning } from "../../../../daemon/domain/scan.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import { EsclScanner } from "../../../../daemon/features/scans/escl-client.ts";
+import { ScanBookings, type ScanBookingsParts } from "../../../../daemon/features/scans/scan-bookings.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import { type Scan, ScanStore } from "../../../../daemon/features/scans/scan-store.ts";
+import { Scans, type ScansParts } from "../../../../daemon/features/scans/scans.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { until } from "../../../e2e/box-process.ts";
+import { startEsclScanner } from "../../../fakes/escl-scanner.ts";
+
+const log = createLog({ level: "error", sink: { write: () => undefined } });
+const scanner = "copier" as ScannerName;
+
+test("a scan is stopped between two pages, too", async () => {
+  await using device = await startEsclScanner(() => Buffer.from("page"));
+  device.sheets = 5;
+  const client = new EsclScanner(device.address, {
+    clock: systemClock,
+    closed: () => new BlockList(),
+    accept: async () => true,
+  });
+  const stop = new AbortController();
+  const pages = await client.scan({ color: "grey", duplex: false }, stop.signal);
+  assert.ok(!("refused" in pages));
+  let came = 0;
+  await assert.rejects(async () => {
+    for await (const _ of pages) {
+      came++;
+      stop.abort();
+    }
+  });
+  assert.deepEqual([came, device.canceled], [1, 1]);
+});
+
+test("a document that the disk refuses at its end gives its room back", async () => {
+  let dropped = 0;
+  const arriving = {
+    write: async () => undefined,
+    end: async () => {
+      throw new Error("no space left on device");
+    },
+    abort: async () => void dropped++,
+  };
+  const scans = new Scans({
+    log,
+    clock: new ManualClock(),
+    zone: "UTC",
+    language: () => "en",
+    keepDays: () => 14,
+    store: { begin: async () => arriving, list: () => [] },
+    visits: { lately: () => [], follow: () => () => undefined },
+    accounting: { ask: ({ name }: { name: string }) => (name === "scanning" ? noScanning : []) },
+  } as unknown as ScansParts);
+  const document = async function* (): AsyncGenerator<Uint8Array> {
+    yield Buffer.from("%PDF-1.4\n%%EOF");
+  };
+  await assert.rejects(scans.take({ scanner, document: document() }), /no space/);
+  assert.equal(dropped, 1);
+  await scans.close();
+});
+
+test("a scan that the state cannot book now is booked later, also when its owner has deleted it meanwhile", async () => {
+  const directory = await mkdtemp(join(tmpdir(), "quoin-scans-"));
+  const limits = { documentBytes: 1e6, totalBytes: 2e6, keepFreeBytes: 0 };
+  const opened = () =>
+    ScanStore.open({
+      directory,
+      boxKey: new Uint8Array(32),
+      limits,
+      clock: systemClock,
+      random: systemRandom,
+      log,
+    });
+  let store = await opened();
+  const take = async (name: string): Promise<Scan> => {
+    const arriving = await store.begin();
+    await arriving.write(Buffer.from("%PDF-1.4"));
+    return arriving.end("application/pdf", { scanner, name, owner: "u-ann" as UserId, pages: 2 });
+  };
+  const kept = await take("kept.pdf");
+  const deleted = await take("deleted.pdf");
+  await store.remove(deleted.id);
+  // The box was switched off before the document was gone, and starts again before it reaches the others.
+  await writeFile(join(directory, `${deleted.id}.scan`), "sealed");
+  store = await opened();
+  assert.ok(!(await readdir(directory)).includes(`${deleted.id}.scan`));
+  assert.deepEqual(
+    [store.list().map(({ id }) => id), store.get(deleted.id), await store.change(deleted.id, {})],
+    [[kept.id], undefined, undefined],
+  );
+  const clock = new ManualClock();
+  const booked: string[] = [];
+  const bookings = new ScanBookings({
+    clock,
+    log,
+    store,
+    box: "box",
+    nextNumber: async () => 1,
+    title: () => "Scan",
+    scans: { follow: () => () => undefined },
+    accounting: {
+      ask: () => [],
+      propose: async ({ job }: { job: string }) => {
+        booked.push(job);
+        return booked.length <= 2 ? refuse("upgrade-under-way") : { impressions: 2, charged: 0 };
+      },
+    },
+  } as unknown as ScanBookingsParts);
+  for (const waiting of [2, 0, 0]) {
+    clock.advance(30_000);
+    await until(
+      "the bookings",
+      async () => (booked.length >= 4 - waiting && store.unbooked().length === waiting) || undefined,
+    );
+  }
+  assert.deepEqual(booked.toSorted(), [kept.id, deleted.id, kept.id, deleted.id].toSorted());
+  assert.deepEqual(await readdir(directory), [`${kept.id}.about`, `${kept.id}.scan`]);
+  await bookings.close();
+  await rm(directory, { recursive: true });
+});

@@ -1,0 +1,76 @@
+// Tests delivery into folders against Samba's own server.
+import assert from "node:assert/strict";
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import { folderOf } from "../../../../daemon/domain/scan.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import {
+  deliverToFolder,
+  fileName,
+  type FolderOutcome,
+} from "../../../../daemon/features/scans/folder-delivery.ts";
+import { type FileServer, startFileServer } from "../../../fakes/smbd.ts";
+import { needs } from "../../../setup/tools.ts";
+
+const skip = needs("smbd", "smbclient", "root");
+const document = Buffer.alloc(1_500_000, "scan");
+
+function deliver(
+  { share, user }: FileServer,
+  folder: string,
+  { name = "Scan.pdf", password = "secret" } = {},
+): Promise<FolderOutcome> {
+  const place = folderOf({ path: `${share}${folder}` }, "amelie");
+  assert(place);
+  const open = async function* () {
+    for (let at = 0; at < document.length; at += 65_536) yield document.subarray(at, at + 65_536);
+  };
+  return deliverToFolder(
+    { ...place, user, password },
+    { name: fileName(name), id: "0001", bytes: document.length, open },
+    systemClock,
+  );
+}
+
+const problemOf = (outcome: FolderOutcome): string =>
+  "problem" in outcome ? outcome.problem : `saved as ${outcome.name}`;
+
+test("a scan is saved in the person's folder, and never replaces a file of its name", { skip }, async () => {
+  await using server = await startFileServer({ password: "secret" });
+  const folder = join(server.folder, "amelie");
+  await mkdir(folder);
+  await writeFile(join(folder, 'Été; "1".pdf'.replaceAll(/[;"]/g, "-")), "");
+  await writeFile(join(folder, "Scan.pdf"), "older");
+  assert.deepEqual(await deliver(server, "/{login}"), { name: "Scan (2).pdf" });
+  assert.deepEqual(await deliver(server, "/{login}"), { name: "Scan (3).pdf" });
+  assert.equal(await readFile(join(folder, "Scan.pdf"), "utf8"), "older");
+  assert.deepEqual(await readFile(join(folder, "Scan (2).pdf")), document);
+  assert.deepEqual(
+    (await readdir(folder)).filter((name) => name.startsWith(".quoin")),
+    [],
+  );
+});
+
+test("names that would be commands or paths become plain ones", () => {
+  assert.equal(fileName('a";rm x;"../b.pdf'), "a-rm x-..-b.pdf");
+  assert.equal(fileName("..\\..\\"), "scan");
+  assert.equal(fileName("Été 2.pdf"), "Été 2.pdf");
+});
+
+test("each failure of the server has its own problem", { skip }, async () => {
+  await using server = await startFileServer({ password: "secret" });
+  await mkdir(join(server.folder, "amelie"));
+  assert.equal(problemOf(await deliver(server, "/{login}", { password: "wrong" })), "folder-password");
+  assert.equal(problemOf(await deliver(server, "/nowhere")), "folder-missing");
+  await server.stop();
+  assert.equal(problemOf(await deliver(server, "/{login}")), "folder-away");
+  await server.start();
+  assert.equal(problemOf(await deliver(server, "/{login}")), "saved as Scan.pdf");
+});
+
+test("a server without room keeps no half of a scan", { skip }, async () => {
+  await using server = await startFileServer({ password: "secret", mostKiB: 1_000 });
+  assert.equal(problemOf(await deliver(server, "")), "folder-full");
+  assert.deepEqual(await readdir(server.folder), []);
+});

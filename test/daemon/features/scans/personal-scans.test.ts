@@ -1,0 +1,92 @@
+// Tests a person's scans on other boxes: an observer reads those of people whose browsers it shows, and of nobody else.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { BoxId, ScanId, UserId } from "../../../../daemon/domain/ids.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { tokenHash } from "../../../../daemon/runtime/secrets.ts";
+import { type DocumentPeers, textOf } from "../../../../daemon/printing/jobs/remote-documents.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import { PersonalScans, type PersonalScansParts } from "../../../../daemon/features/scans/personal-scans.ts";
+import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+
+const office = "office" as BoxId;
+const branch = "branch" as BoxId;
+const ann = "u-ann" as UserId;
+const letter = { id: "s-1" as ScanId, at: 1, name: "Letter.pdf", owner: ann } as Scan;
+const clock = new ManualClock();
+
+async function* bytes(text: string): AsyncGenerator<Uint8Array> {
+  yield Buffer.from(text);
+}
+
+/** Two boxes that reach each other: a voter with a scan of Ann's, and an observer. */
+function site(session: object) {
+  const served = new Map<string, Parameters<DocumentPeers["serve"]>[1]>();
+  const ask = ({ name, id }: { name: string; id?: string }): unknown => {
+    if (name === "boxes") return [{ id: office }, { id: branch, role: "observer" }];
+    if (name === "box") return { id, ...(id === branch ? { role: "observer" } : {}) };
+    if (name === "session")
+      return id === tokenHash("token")
+        ? { user: ann, createdAt: clock.now(), seenAt: clock.now(), ...session }
+        : undefined;
+    return name === "user" && id === ann ? { id: ann, closed: false } : undefined;
+  };
+  const open = (box: BoxId): PersonalScans => {
+    const own = box === office ? [letter] : [];
+    const peers: DocumentPeers = {
+      serve: (path, handler) => void served.set(`${box} ${path}`, handler),
+      call: async (to, path, { query = {}, body = {} }) => {
+        const call = {
+          node: box,
+          query: new URLSearchParams(query),
+          body: bytes(JSON.stringify(body)),
+          signal: new AbortController().signal,
+        };
+        const answer = await served.get(`${to} ${path}`)?.(call);
+        if (!answer || answer.status === 404) throw new Error("no");
+        const { body: given = {} } = answer;
+        return {
+          body:
+            Symbol.asyncIterator in given
+              ? (given as AsyncIterable<Uint8Array>)
+              : bytes(JSON.stringify(given)),
+        };
+      },
+    };
+    const scans = {
+      of: (user: UserId) => own.filter(({ owner }) => owner === user),
+      claimable: () => [],
+      removeSoon: async () => void own.pop(),
+      read: () => bytes("the letter"),
+    };
+    const others = { peers, neighbours: { of: () => undefined } };
+    return new PersonalScans({
+      scans,
+      box,
+      accounting: { ask },
+      others,
+      clock,
+      log: createLog({ level: "error" }),
+    } as unknown as PersonalScansParts);
+  };
+  const [, there] = [open(office), open(branch)];
+  return there;
+}
+
+test("an observer has a person's scans from other boxes with their browser alone", async () => {
+  const there = site({});
+  assert.equal((await there.list(ann, "token")).scans.length, 1);
+  const read = await there.read(ann, letter.id, "token");
+  assert.equal(!isRefusal(read) && (await textOf(read.document)), "the letter");
+  for (const shown of [undefined, "another"]) {
+    assert.equal((await there.list(ann, shown)).scans.length, 0);
+    assert.ok(isRefusal(await there.read(ann, letter.id, shown)));
+    assert.ok(isRefusal(await there.act(ann, letter.id, { act: "remove" }, shown)));
+  }
+  assert.equal(
+    (await site({ onlyAt: branch }).list(ann, "token")).scans.length,
+    0,
+    "a session that it opened itself proves nothing",
+  );
+});

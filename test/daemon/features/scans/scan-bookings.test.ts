@@ -1,0 +1,75 @@
+// Tests that a scan is charged once: by the copier's own counters where they count scans, else when it is taken in.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Copier } from "../../../../daemon/domain/copier.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import { ScanBookings, type ScanBookingsParts } from "../../../../daemon/features/scans/scan-bookings.ts";
+import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
+import type { Command } from "../../../../daemon/state/commands.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+
+/** Commands that are proposed for one scan from the scanner of this copier. */
+async function proposedFor(
+  copier: Partial<Copier>,
+  scan: Partial<Scan> = {},
+): Promise<readonly Command<"book-copies">[]> {
+  const proposed: Command<"book-copies">[] = [];
+  const done: string[] = [];
+  const clock = new ManualClock();
+  const bookings = new ScanBookings({
+    clock,
+    log: createLog({ level: "error" }),
+    box: "box",
+    nextNumber: async () => 1,
+    title: () => "Scan",
+    store: {
+      unbooked: () => [{ id: "scan", scanner: "library", owner: "u-ann", pages: 5, ...scan }],
+      booked: async (id: string) => void done.push(id),
+    },
+    scans: { follow: () => () => undefined },
+    accounting: {
+      ask: () => [{ name: "library", address: "192.0.2.30", ...copier }],
+      propose: async (command: Command<"book-copies">) => {
+        proposed.push(command);
+        return { impressions: 5, charged: 0 };
+      },
+    },
+  } as unknown as ScanBookingsParts);
+  clock.advance(30_000);
+  await bookings.close();
+  assert.deepEqual(done, ["scan"]);
+  return proposed;
+}
+
+test("a scan that the copier's counters or codes count is not booked a second time", async () => {
+  assert.deepEqual(await proposedFor({ interface: "counters", profile: "kyocera" }), []);
+  assert.deepEqual(await proposedFor({ interface: "codes", profile: "ricoh" }), []);
+});
+
+test("a scan that a terminal started at a copier with codes is booked: the copier knows no code for it", async () => {
+  assert.equal(
+    (await proposedFor({ interface: "codes", profile: "ricoh" }, { isFromTerminal: true })).length,
+    1,
+  );
+  assert.deepEqual(
+    await proposedFor({ interface: "counters", profile: "kyocera" }, { isFromTerminal: true }),
+    [],
+  );
+});
+
+test("where the copier counts no scans, their pages are booked when they are taken in", async () => {
+  for (const copier of [
+    { interface: "counters", profile: "standard" },
+    { interface: "coin-box" },
+    { interface: "none" },
+  ] as const)
+    assert.deepEqual(
+      (await proposedFor(copier)).map(({ service, sides, review }) => [service, sides[0]?.count, review]),
+      [["scan", 5, undefined]],
+    );
+});
+
+test("a scan that may go nowhere is booked and listed", async () => {
+  const [booked] = await proposedFor({ interface: "none" }, { problem: "right-missing" });
+  assert.equal(booked?.review, "copied-without-right");
+});

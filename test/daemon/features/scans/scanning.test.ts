@@ -1,0 +1,38 @@
+// Tests where scans go, as it is set up: the password of a file server is for that server alone. And mailed scans, which come once.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { takeMailedScans } from "../../../../daemon/features/scans/mail-scans.ts";
+import type { Deps } from "../../../../daemon/deps.ts";
+import type { Scanner } from "../../../../daemon/domain/scan.ts";
+import { refuse } from "../../../../daemon/domain/refusal.ts";
+import { ask, furnished } from "../../http/asking.ts";
+
+test("a kept password goes to no other file server", async () => {
+  await using it = await furnished();
+  const put = (folder: object) => ask(it.web, "PUT", "/api/v1/scanning", { body: { folder } });
+  assert.equal((await put({ path: "//files/scans/{login}", user: "scan", password: "secret" })).status, 200);
+  assert.equal((await put({ path: "//files/other/{login}" })).json.folder.password, true);
+  assert.equal((await put({ path: "//elsewhere/scans" })).status, 400);
+  assert.equal((await put({ path: "//files:1445/scans" })).status, 400);
+  assert.equal((await put({ path: "//elsewhere/scans", password: "another" })).status, 200);
+});
+
+test("a mail of which one scan does not fit leaves none: it comes once more", async () => {
+  const there = new Set<string>();
+  let isFull = true;
+  const scans = {
+    take: async ({ name }: { name: string }) => {
+      if (isFull && name === "b") return refuse("spool-full");
+      there.add(name);
+      return { id: name };
+    },
+    remove: async (id: string) => void there.delete(id),
+  };
+  const deps = { scans, log: { warn: () => undefined } } as unknown as Deps;
+  const mail = { documents: ["a", "b"].map((title) => ({ title, content: Buffer.from(title) })) } as never;
+  assert.equal(await takeMailedScans(deps, mail, { name: "copier" } as Scanner), "later");
+  assert.deepEqual([...there], []);
+  isFull = false;
+  assert.equal(await takeMailedScans(deps, mail, { name: "copier" } as Scanner), "done");
+  assert.deepEqual([...there], ["a", "b"]);
+});

@@ -1,0 +1,281 @@
+// Tests whose a scan is, where it goes, and that nobody reads it on the disk meanwhile.
+import assert from "node:assert/strict";
+import { mkdir, readdir, readFile } from "node:fs/promises";
+import { BlockList } from "node:net";
+import { join } from "node:path";
+import { test } from "node:test";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { textOf } from "../../../../daemon/printing/jobs/remote-documents.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
+import type { Scans } from "../../../../daemon/features/scans/scans.ts";
+import { TerminalScans } from "../../../../daemon/features/scans/terminal-scans.ts";
+import { startEsclScanner } from "../../../fakes/escl-scanner.ts";
+import { scannedPage } from "../../../fakes/scanned-page.ts";
+import { type FileServer, startFileServer } from "../../../fakes/smbd.ts";
+import { needs } from "../../../setup/tools.ts";
+import { amelie, hall, hugo, marker, pdf, people, scanner, site, until } from "./site.ts";
+
+async function* pieces(...all: readonly Uint8Array[]): AsyncGenerator<Uint8Array> {
+  yield* all;
+}
+
+async function take(scans: Scans, document = pdf): Promise<Scan> {
+  const scan = await scans.take({ scanner, name: "Scan.pdf", document: pieces(document) });
+  assert(!isRefusal(scan), JSON.stringify(scan));
+  return scan;
+}
+
+async function liesSealed(directory: string): Promise<void> {
+  for (const name of await readdir(directory)) {
+    // Records are replaced meanwhile.
+    const bytes = await readFile(join(directory, name)).catch(() => Buffer.alloc(0));
+    assert(!bytes.includes(marker), name);
+  }
+}
+
+const documentOf = async (scans: Scans, { id }: Scan): Promise<string> => textOf(scans.read(id));
+
+test("a scan belongs to the person who is signed in beside its scanner, also after a restart, and lies sealed", async (t) => {
+  const { scans, visits, directory, again } = await site(t);
+  visits.begin(hall, amelie);
+  const scan = await take(scans);
+  assert.equal(scan.owner, amelie);
+  await until(() => scans.of(amelie)[0]?.pages === 1);
+  await liesSealed(directory);
+  const after = await again();
+  assert.equal(await documentOf(after, scan), pdf.toString());
+  await after.remove(scan.id);
+  // Its record waits for the booking.
+  assert.deepEqual(await readdir(directory), [`${scan.id}.about`]);
+});
+
+test("a scan whose pages were being counted when the box stopped is counted, sent and up for booking after the start", async (t) => {
+  const made = await site(t);
+  made.scanning = { ...made.scanning, to: "mail" };
+  made.visits.begin(hall, amelie);
+  made.isCountStuck = true;
+  const scan = await take(made.scans);
+  await made.scans.close();
+  assert.deepEqual(made.store.list(), [scan], "as a kill leaves it");
+  made.isCountStuck = false;
+  const after = await made.again();
+  await until(() => after.of(amelie)[0]?.arrived);
+  assert.deepEqual([made.mails.length, made.store.unbooked().map(({ pages }) => pages)], [1, [1]]);
+});
+
+test("a scan at the terminal is held until its owner sends or discards it; leaving, the next scan and a restart send it", async (t) => {
+  await using device = await startEsclScanner((number) => scannedPage(number));
+  const made = await site(t);
+  const { scans, visits, mails } = made;
+  const terminal = new TerminalScans({
+    scans,
+    visits,
+    clock: systemClock,
+    log: createLog({ level: "error" }),
+    closed: () => new BlockList(),
+    accept: async () => true,
+    stay: () => undefined,
+  });
+  const start = (sheets: number): void => {
+    device.sheets = sheets;
+    terminal.start(hall, {
+      user: amelie,
+      scanner: { name: scanner, escl: device.address },
+      to: "mail",
+      color: "grey",
+      duplex: false,
+    });
+  };
+  const ready = async (sheets: number): Promise<void> => {
+    start(sheets);
+    await until(() => terminal.of(hall, amelie)?.state === "ready");
+  };
+  const sent = (count: number) =>
+    until(() => made.store.list().filter(({ arrived }) => arrived).length === count);
+
+  let leave = visits.begin(hall, amelie);
+  await ready(1);
+  await terminal.answer(hall, hugo, "send");
+  assert.deepEqual(
+    [scans.all().map(({ nextAt }) => nextAt), scans.of(amelie), made.store.unbooked()],
+    [[undefined], [], []],
+  );
+  await terminal.answer(hall, amelie, "discard");
+  assert.deepEqual(await readdir(made.directory), []);
+
+  await ready(2);
+  await terminal.answer(hall, amelie, "send");
+  await terminal.answer(hall, amelie, "discard");
+  await sent(1);
+  await ready(3);
+  await ready(4);
+  await sent(2);
+  leave();
+  await sent(3);
+  // She leaves while the pages are still coming.
+  leave = visits.begin(hall, amelie);
+  start(5);
+  leave();
+  await sent(4);
+
+  visits.begin(hall, amelie);
+  await ready(6);
+  terminal.close();
+  await scans.close();
+  await made.again();
+  await sent(5);
+  assert.equal(mails.length, 5);
+  assert.deepEqual(
+    made.store
+      .unbooked()
+      .map(({ pages }) => pages)
+      .toSorted(),
+    [2, 3, 4, 5, 6],
+  );
+});
+
+test("scans of an erased person are deleted, with their names", async (t) => {
+  const { scans, visits, directory, again } = await site(t);
+  visits.begin(hall, hugo);
+  await take(scans);
+  await until(() => scans.of(hugo)[0]?.pages === 1);
+  const before = people.get(hugo) as NonNullable<ReturnType<typeof people.get>>;
+  people.set(hugo, { ...before, erasedAt: 1 } as typeof before);
+  t.after(() => people.set(hugo, before));
+  const after = await again();
+  await until(() => after.all().length === 0);
+  await after.close();
+  assert.deepEqual(await readdir(directory), []);
+});
+
+test("a scan that two people could have made is nobody's, until one of them claims it", async (t) => {
+  const { scans, visits } = await site(t);
+  visits.begin(hall, amelie)();
+  visits.begin(hall, hugo);
+  const scan = await take(scans);
+  assert.equal(scan.owner, undefined);
+  assert.deepEqual([scans.claimable(amelie).length, scans.claimable(hugo).length], [1, 1]);
+  await scans.assign(scan.id, hugo);
+  assert.deepEqual([scans.claimable(amelie).length, scans.of(hugo).length], [0, 1]);
+  assert(isRefusal(await scans.assign(scan.id, amelie)));
+});
+
+test("where nobody was signed in, the next person there may claim it", async (t) => {
+  const { scans, visits } = await site(t);
+  const scan = await take(scans);
+  assert.deepEqual(scans.claimable(amelie), []);
+  visits.begin(hall, amelie);
+  await until(() => scans.claimable(amelie)[0]?.id === scan.id);
+});
+
+test("a scan is mailed; one that is too large stays on its owner's page, and says so", async (t) => {
+  const made = await site(t);
+  made.visits.begin(hall, amelie);
+  made.scanning = { ...made.scanning, to: "mail", mailBytes: 100 };
+  const scan = await take(made.scans);
+  await until(() => made.scans.of(amelie)[0]?.arrived);
+  assert.equal(Buffer.from(made.mails[0]?.attachments?.[0]?.data ?? "", "base64").toString(), pdf.toString());
+  await assert.rejects(documentOf(made.scans, scan));
+  assert.equal(made.scans.of(amelie)[0]?.nextAt, undefined, "no further try is planned");
+  const large = await take(made.scans, Buffer.concat([pdf, Buffer.alloc(100, 32), Buffer.from("%%EOF")]));
+  await until(() =>
+    made.scans.of(amelie).find(({ id, problem }) => id === large.id && problem === "mail-large"),
+  );
+  assert.equal((await documentOf(made.scans, large)).length, large.bytes);
+});
+
+test("rights decide where a scan goes; without any, its owner reads why", async (t) => {
+  const made = await site(t);
+  made.rights = { guests: { all: { "scan-mail": false, "scan-efile": false, "scan-file": false } } };
+  made.visits.begin(hall, hugo);
+  await take(made.scans);
+  await until(() => made.scans.of(hugo)[0]?.problem === "right-missing");
+  assert.deepEqual([made.scans.targets(hugo), made.scans.targets(amelie)], [[], ["portal", "mail"]]);
+});
+
+test("a scan that was cut off is kept with a warning, and goes nowhere by itself", async (t) => {
+  const made = await site(t);
+  made.visits.begin(hall, amelie);
+  made.scanning = { ...made.scanning, to: "mail" };
+  const scan = await take(made.scans, pdf.subarray(0, 20));
+  assert.equal(scan.isCut, true);
+  await until(() => made.scans.of(amelie)[0]?.to === "mail");
+  assert.equal(made.scans.of(amelie)[0]?.nextAt, undefined);
+  assert.deepEqual(made.store.unbooked(), []);
+  // Its owner has it mailed all the same.
+  await made.scans.send(scan.id, "mail");
+  const mail = await until(() => made.mails[0]);
+  assert.deepEqual(
+    [mail.subject, mail.attachments?.[0]?.name],
+    ["Scan (incomplete).pdf", "Scan (incomplete).pdf"],
+  );
+  assert.match(mail.text, /Only part of this scan arrived/);
+});
+
+test("a scan at the terminal that outgrows the limit keeps the pages that fit, and says so", async (t) => {
+  const page = scannedPage(1);
+  await using device = await startEsclScanner(() => page);
+  const { scans, visits } = await site(t, systemClock, page.length * 3.5);
+  const log = createLog({ level: "error" });
+  const closed = () => new BlockList();
+  const terminal = new TerminalScans({
+    scans,
+    visits,
+    clock: systemClock,
+    log,
+    closed,
+    accept: async () => true,
+    stay: () => undefined,
+  });
+  t.after(() => terminal.close());
+  visits.begin(hall, amelie);
+  device.sheets = 6;
+  terminal.start(hall, {
+    user: amelie,
+    scanner: { name: scanner, escl: device.address },
+    to: "portal",
+    color: "grey",
+    duplex: false,
+  });
+  await until(() => terminal.of(hall, amelie)?.state !== "scanning");
+  const { state, pages, cutReason } = terminal.of(hall, amelie) ?? {};
+  assert.deepEqual([state, pages, cutReason, device.canceled], ["ready", 3, "limit", 1]);
+  assert.deepEqual([scans.all()[0]?.isCut, scans.all()[0]?.pages], [true, 3]);
+});
+
+test("more than there is room for is refused, and leaves nothing", async (t) => {
+  const { scans, directory } = await site(t);
+  const refused = await scans.take({ scanner, document: pieces(Buffer.alloc(2e6)) });
+  assert(isRefusal(refused) && refused.refused === "document-too-large");
+  assert.deepEqual(await readdir(directory), []);
+});
+
+test("while the file server is away scans wait sealed; each arrives once when it is back", {
+  skip: needs("smbd", "smbclient", "root"),
+}, async (t) => {
+  await using server: FileServer = await startFileServer({ password: "secret" });
+  await mkdir(join(server.folder, "amelie"));
+  const made = await site(t);
+  made.scanning = {
+    ...made.scanning,
+    to: "folder",
+    folder: { path: `${server.share}/{login}`, user: server.user, secret: "secret" },
+  };
+  made.visits.begin(hall, amelie);
+  await server.stop();
+  await take(made.scans);
+  await take(made.scans);
+  await until(() => made.scans.of(amelie).every(({ problem }) => problem === "folder-away"));
+  await liesSealed(made.directory);
+  await server.start();
+  await until(() => made.scans.of(amelie).every(({ arrived }) => arrived));
+  assert.deepEqual((await readdir(join(server.folder, "amelie"))).sort(), ["Scan (2).pdf", "Scan.pdf"]);
+  assert.equal(await readFile(join(server.folder, "amelie", "Scan.pdf"), "utf8"), pdf.toString());
+  // Its documents are destroyed here.
+  assert.deepEqual(
+    (await readdir(made.directory)).filter((name) => name.endsWith(".scan")),
+    [],
+  );
+});

@@ -1,0 +1,155 @@
+// Tests passwords that a directory knows: checked there, remembered for a week at this box, and never for people with a role.
+import assert from "node:assert/strict";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { type AddressInfo, createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import type { BoxId } from "../../../../daemon/domain/ids.ts";
+import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
+import type { User } from "../../../../daemon/domain/user.ts";
+import { DirectoryPasswords, rememberedMs } from "../../../../daemon/features/sign-in/directory-passwords.ts";
+import { createSignIn, type SignIn } from "../../../../daemon/features/sign-in/sign-in.ts";
+import { sourceDirectories } from "../../../../daemon/features/sign-in/source-directories.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { AccountingDouble } from "../people/accounting-double.ts";
+
+const hashOf = (text: string): string => `hash of ${[...text].reverse().join("")}`;
+const secrets = {
+  hashSecret: async (text: string) => hashOf(text),
+  verifySecret: async (text: string, hash: string | undefined) => hash === hashOf(text),
+  tokenHash: hashOf,
+  cardIndexes: () => [],
+  codeIndexes: () => [],
+  bucket: () => "00",
+};
+
+interface Stage {
+  readonly clock: ManualClock;
+  readonly state: AccountingDouble;
+  readonly directory: { password: string; isAway: boolean; asked: string[] };
+  readonly data: string;
+  readonly start: () => Promise<{ readonly signIn: SignIn; readonly passwords: DirectoryPasswords }>;
+}
+
+async function stage(t: TestContext): Promise<Stage> {
+  const data = await mkdtemp(join(tmpdir(), "quoin-passwords-"));
+  const written: DirectoryPasswords[] = [];
+  t.after(async () => {
+    for (const passwords of written) await passwords.written;
+    await rm(data, { recursive: true, force: true });
+  });
+  const clock = new ManualClock();
+  const state = new AccountingDouble(clock);
+  const directory = { password: "right horse", isAway: false, asked: [] as string[] };
+  const directories = {
+    check: async ({ login }: User, password: string) => {
+      directory.asked.push(login);
+      return directory.isAway ? "away" : password === directory.password ? "right" : "wrong";
+    },
+  } as const;
+  const start = async () => {
+    const passwords = await DirectoryPasswords.open({
+      directories,
+      secrets,
+      clock,
+      random: systemRandom,
+      data,
+    });
+    written.push(passwords);
+    const signIn = createSignIn({
+      accounting: state.accounting,
+      secrets,
+      clock,
+      box: "box-1" as BoxId,
+      directories: passwords,
+    });
+    return { signIn, passwords };
+  };
+  return { clock, state, directory, data, start };
+}
+
+const outcome = (found: User | Refusal): string => (isRefusal(found) ? found.refused : found.login);
+
+test("a password of the directory signs in, at pages and at printers; the box's own comes first", async (t) => {
+  const { state, directory, start } = await stage(t);
+  state.add({ login: "amelie", pin: hashOf("2580") });
+  state.add({ login: "guest", password: hashOf("own password") });
+  const { signIn } = await start();
+  assert.equal(outcome(await signIn.byPassword("amelie", "right horse", "desk")), "amelie");
+  assert.equal(outcome(await signIn.byPasswordOrPin("amelie", "right horse", "hall")), "amelie");
+  assert.equal(outcome(await signIn.byPassword("amelie", "wrong", "desk")), "sign-in-failed");
+  assert.equal(outcome(await signIn.byPassword("guest", "own password", "desk")), "guest");
+  assert.equal(outcome(await signIn.byPassword("guest", "right horse", "desk")), "sign-in-failed");
+  directory.asked = [];
+  assert.equal(outcome(await signIn.byPasswordOrPin("amelie", "2580", "hall")), "amelie");
+  assert.equal(outcome(await signIn.byPasswordOrPin("amelie", "2581", "hall")), "sign-in-failed");
+  assert.deepEqual(directory.asked, [], "a PIN is not shown to a directory, nor a mistyped one");
+});
+
+test("while the directory is away the last right password counts for a week, also after a restart, and a wrong one is not a wrong try", async (t) => {
+  const { clock, state, directory, start, data } = await stage(t);
+  state.add({ login: "amelie" });
+  state.add({ login: "bruno" });
+  const first = await start();
+  await first.signIn.byPassword("amelie", "right horse", "desk");
+  await first.passwords.written;
+  assert.ok(!(await readFile(join(data, "remembered-passwords.json"), "utf8")).includes("right horse"));
+  directory.isAway = true;
+  const { signIn } = await start();
+  assert.equal(outcome(await signIn.byPassword("amelie", "right horse", "desk")), "amelie");
+  for (let tries = 0; tries < 6; tries++)
+    assert.equal(outcome(await signIn.byPassword("bruno", "right horse", "desk")), "directory-away");
+  clock.advance(rememberedMs);
+  assert.equal(outcome(await signIn.byPassword("amelie", "right horse", "desk")), "directory-away");
+});
+
+test("a password that the directory has refused since is forgotten, and none of somebody with a role is kept", async (t) => {
+  const { state, directory, start } = await stage(t);
+  state.add({ login: "amelie" });
+  state.add({ login: "ann", roles: ["administrator"] });
+  const { signIn } = await start();
+  await signIn.byPassword("amelie", "right horse", "desk");
+  directory.password = "new horse";
+  assert.equal(outcome(await signIn.byPassword("amelie", "right horse", "desk")), "sign-in-failed");
+  assert.equal(outcome(await signIn.byPassword("ann", "new horse", "desk")), "ann");
+  directory.isAway = true;
+  assert.equal(outcome(await signIn.byPassword("amelie", "right horse", "desk")), "directory-away");
+  assert.equal(outcome(await signIn.byPassword("ann", "new horse", "desk")), "directory-away");
+});
+
+test("a directory that does not answer is not asked again for half a minute", async (t) => {
+  const clock = new ManualClock();
+  let connections = 0;
+  const server = createServer(() => {
+    connections += 1;
+    // The box's own patience is over: it waits for nothing else.
+    setImmediate(() => clock.advance(10_000));
+  });
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  t.after(() => server.close());
+  const { port } = server.address() as AddressInfo;
+  const options = {
+    address: `ldaps://127.0.0.1:${port}`,
+    base: "dc=school",
+    account: "cn=reader",
+    preset: "supann",
+  };
+  const directories = sourceDirectories({
+    clock,
+    log: createLog({ level: "error" }),
+    secrets: { unseal: (text) => text },
+    accounting: { ask: () => ({ kind: "directory", options }) } as unknown as Parameters<
+      typeof sourceDirectories
+    >[0]["accounting"],
+  });
+  const user = { sources: [{ name: "school", id: "7", fields: [], digest: "" }] } as unknown as User;
+  assert.equal(await directories.check(user, "right horse"), "away");
+  assert.equal(await directories.check(user, "right horse"), "away");
+  assert.equal(connections, 1);
+  clock.advance(30_000);
+  await directories.check(user, "right horse");
+  assert.equal(connections, 2);
+});

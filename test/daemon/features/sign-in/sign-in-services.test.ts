@@ -1,0 +1,516 @@
+// Tests signing in at services outside the box, which are spoken to over HTTP: each protocol from the button to the session, and every answer that
+// must not be believed.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { ProviderName, SourceName, UserId } from "../../../../daemon/domain/ids.ts";
+import { signInMs } from "../../../../daemon/domain/identity-provider.ts";
+import type { User } from "../../../../daemon/domain/user.ts";
+import { writeState } from "../../../../daemon/features/sign-in/providers/state.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { macOf } from "../../../fakes/api-box.ts";
+import { startCasServer } from "../../../fakes/cas-server.ts";
+import { noCertificates } from "../../../fakes/certificates.ts";
+import { startOidcProvider } from "../../../fakes/oidc-provider.ts";
+import { startSamlProvider } from "../../../fakes/saml-provider.ts";
+import { type ApiAnswer, ask, browser, type ServedBox, served } from "../../http/asking.ts";
+
+/** Browser with its cookies, which follows no redirect by itself. */
+class Visitor {
+  readonly #cookies = new Map<string, string>();
+  readonly origin: string;
+  /** Proof that it brought a service's answer. */
+  proof = "none";
+
+  constructor(origin: string) {
+    this.origin = origin;
+  }
+
+  async ask(
+    method: string,
+    path: string,
+    options: { body?: unknown; raw?: string; headers?: Record<string, string> } = {},
+  ): Promise<ApiAnswer> {
+    const cookie = [...this.#cookies].map(([name, value]) => `${name}=${value}`).join("; ");
+    const heard = await ask({ url: this.origin }, method, path, {
+      ...options,
+      headers: { ...options.headers, cookie },
+    });
+    for (const set of [heard.headers["set-cookie"] ?? []].flat()) {
+      const [, name = "", value = ""] = /^([^=]+)=([^;]*)/.exec(set) ?? [];
+      if (value === "") this.#cookies.delete(name);
+      else this.#cookies.set(name, value);
+    }
+    return heard;
+  }
+
+  /** Comes back from a service: the outcome that stands behind the page's address. */
+  async back(answer: URL, form?: Readonly<Record<string, string>>): Promise<string> {
+    const path = answer.pathname + answer.search;
+    const headers = { "content-type": "application/x-www-form-urlencoded", origin: "http://localhost:1" };
+    const heard = form
+      ? await this.ask("POST", path, { raw: String(new URLSearchParams(form)), headers })
+      : await this.ask("GET", path);
+    assert.equal(heard.status, 303, heard.text);
+    const address = String(heard.headers["location"]);
+    const [, outcome = address, proof = this.proof] =
+      /#sign-in=([\w-]+)(?:&proof=([\w-]+))?$/.exec(address) ?? [];
+    this.proof = proof;
+    return outcome;
+  }
+
+  /** The page that the service shows, with all it was told. */
+  async leave(service: string, purpose = "portal"): Promise<URL> {
+    const heard = await this.ask("GET", `/sign-in/${service}?for=${purpose}`);
+    return new URL(String(heard.headers["location"]), this.origin);
+  }
+}
+
+/** A person who logs in at a CAS server or an OpenID provider: the address to which they are sent back. */
+async function logIn(page: URL, field: string, user: string): Promise<URL> {
+  const { headers, status } = await fetch(page, {
+    method: "POST",
+    body: new URLSearchParams({ [field]: user }),
+    redirect: "manual",
+  });
+  assert.equal(status, 302);
+  return new URL(headers.get("location") ?? "");
+}
+
+interface Stage extends AsyncDisposable {
+  readonly it: ServedBox;
+  readonly visitor: () => Visitor;
+  /** Sets a service that is offered. */
+  readonly offer: (name: string, settings: object) => Promise<void>;
+}
+
+async function stage(): Promise<Stage> {
+  const it = await served((box) =>
+    Object.assign(box.deps, { certificates: { ...noCertificates(), publicName: "localhost" } }),
+  );
+  const origin = it.api.addresses.http.replace("127.0.0.1", "localhost");
+  it.box.status = { http: origin };
+  for (const login of ["amelie", "bruno"])
+    await ask(it.socket, "POST", "/api/v1/users", { body: { login, name: login } });
+  return {
+    it,
+    visitor: () => new Visitor(origin),
+    offer: async (name, settings) => {
+      const heard = await ask(it.socket, "PUT", `/api/v1/sign-in-services/${name}`, {
+        body: { ...settings, offered: true },
+      });
+      assert.equal(heard.status, 200, heard.text);
+      assert.equal(heard.json.register.answer, `${origin}/sign-in/${name}/answer`);
+    },
+    [Symbol.asyncDispose]: () => it[Symbol.asyncDispose](),
+  };
+}
+
+const enter = (visitor: Visitor): Promise<ApiAnswer> =>
+  visitor.ask("POST", "/api/v1/session/entry", { body: { proof: visitor.proof } });
+
+test("CAS: a ticket signs its person in, once; the server's log-out ends the session", async (t) => {
+  await using here = await stage();
+  const cas = await startCasServer({ amelie: { mail: "amelie@school.example" } });
+  t.after(() => cas.close());
+  await here.offer("cas", { kind: "cas", address: cas.address, title: "School" });
+  const visitor = here.visitor();
+  assert.deepEqual((await visitor.ask("GET", "/api/v1/session/services")).json.services, [
+    { name: "cas", title: "School" },
+  ]);
+  const answer = await logIn(await visitor.leave("cas"), "username", "amelie");
+  assert.equal(await visitor.back(answer), "done");
+  assert.equal(await here.visitor().back(answer), "sign-in-over", "the same answer again");
+  const stranger = await enter(here.visitor());
+  assert.equal(stranger.json.code, "sign-in-over", "another browser has no part in it");
+  const session = await enter(visitor);
+  assert.equal(session.json.login, "amelie", session.text);
+  assert.equal((await enter(visitor)).json.code, "sign-in-over", "it opens one session");
+  assert.equal((await visitor.ask("GET", "/api/v1/me")).status, 200);
+  assert.deepEqual(await cas.endSession("amelie"), [200]);
+  assert.equal((await visitor.ask("GET", "/api/v1/me")).status, 401);
+});
+
+test("whoever sends the service's page to somebody else gets no session of theirs", async (t) => {
+  await using here = await stage();
+  const cas = await startCasServer({ amelie: {} });
+  t.after(() => cas.close());
+  await here.offer("cas", { kind: "cas", address: cas.address });
+  const sender = here.visitor();
+  const amelie = here.visitor();
+  assert.equal(await amelie.back(await logIn(await sender.leave("cas"), "username", "amelie")), "done");
+  assert.equal((await enter(sender)).json.code, "sign-in-over");
+  assert.equal((await enter(amelie)).json.code, "sign-in-over", "she had not asked");
+  assert.equal((await sender.ask("GET", "/api/v1/me")).status, 401);
+});
+
+test("CAS: signing out of the box leads to the server's own log-out", async (t) => {
+  await using here = await stage();
+  const cas = await startCasServer({ amelie: {} });
+  t.after(() => cas.close());
+  await here.offer("cas", { kind: "cas", address: cas.address });
+  const visitor = here.visitor();
+  await visitor.back(await logIn(await visitor.leave("cas"), "username", "amelie"));
+  const { json } = await enter(visitor);
+  const out = await visitor.ask("DELETE", "/api/v1/session", { headers: { "quoin-csrf": json.csrf } });
+  assert.equal(out.json.next, `${cas.address}/logout?service=${encodeURIComponent(`${visitor.origin}/`)}`);
+});
+
+test("CAS: a made-up ticket, a late answer, another's state and a service that is off are refused", async (t) => {
+  await using here = await stage();
+  const cas = await startCasServer({ amelie: {} });
+  t.after(() => cas.close());
+  await here.offer("cas", { kind: "cas", address: cas.address });
+  const visitor = here.visitor();
+  const answer = await logIn(await visitor.leave("cas"), "username", "amelie");
+  const state = answer.searchParams.get("state") ?? "";
+  const withState = (changed: string): URL => {
+    const other = new URL(answer);
+    other.searchParams.set("state", changed);
+    return other;
+  };
+  const madeUp = new URL(answer);
+  madeUp.searchParams.set("ticket", "ST-1-made-up");
+  assert.equal(await visitor.back(madeUp), "provider-refused");
+  assert.equal(
+    await visitor.back(withState(state.replace(/.$/, (last) => (last === "A" ? "B" : "A")))),
+    "sign-in-over",
+  );
+  const late = { id: "a".repeat(43), purpose: "portal", at: Date.now() - signInMs - 1000 } as const;
+  assert.equal(
+    await visitor.back(withState(writeState({ mac: macOf }, "cas" as ProviderName, late))),
+    "sign-in-over",
+  );
+  assert.equal(
+    await visitor.back(
+      withState(writeState({ mac: macOf }, "other" as ProviderName, { ...late, at: Date.now() })),
+    ),
+    "sign-in-over",
+  );
+  await ask(here.it.socket, "PUT", "/api/v1/sign-in-services/cas", { body: { offered: false } });
+  assert.equal(await visitor.back(answer), "provider-off");
+  assert.equal((await visitor.leave("cas")).hash, "#sign-in=provider-off");
+});
+
+test("somebody whom the service knows and the box does not is told so, or gets an account where the service may add people", async (t) => {
+  await using here = await stage();
+  const cas = await startCasServer({ chloe: { displayName: "Chloé Petit", mail: "chloe@school.example" } });
+  t.after(() => cas.close());
+  await here.offer("cas", { kind: "cas", address: cas.address });
+  const visitor = here.visitor();
+  await visitor.back(await logIn(await visitor.leave("cas"), "username", "chloe"));
+  const refused = await enter(visitor);
+  assert.deepEqual([refused.status, refused.json.code], [403, "provider-unknown-person"]);
+  assert.match(refused.json.detail, /“chloe” doesn't have an account here/);
+  await here.offer("cas", { addsPeople: true });
+  await visitor.back(await logIn(await visitor.leave("cas"), "username", "chloe"));
+  assert.equal((await enter(visitor)).json.name, "Chloé Petit");
+});
+
+test("a login that several people have, a former one and that of a closed person sign nobody in", async (t) => {
+  await using here = await stage();
+  const cas = await startCasServer({ amelie: {}, bruno: {}, chloe: {} });
+  t.after(() => cas.close());
+  await here.offer("cas", { kind: "cas", address: cas.address, addsPeople: true });
+  const { world, deps } = here.it.box;
+  const outcome = async (login: string): Promise<string> => {
+    const visitor = here.visitor();
+    await visitor.back(await logIn(await visitor.leave("cas"), "username", login));
+    const { json } = await enter(visitor);
+    return json.login ?? json.code;
+  };
+  const userOf = (login: string) => deps.accounting.ask({ name: "user-by-login", login }) as User;
+  assert.deepEqual(
+    [await outcome("amelie"), await outcome("bruno"), await outcome("chloe")],
+    ["amelie", "bruno", "chloe"],
+  );
+  const bruno = userOf("bruno");
+  const sources = [{ name: "school" as SourceName, id: "7", fields: [], digest: "" }];
+  world.apply(
+    new Map<string, unknown>([
+      [keys.namesakes("amelie"), [userOf("amelie").id, "u-other"]],
+      [keys.user(bruno.id), { ...bruno, login: "bruno.petit", logins: ["bruno"], sources }],
+    ]),
+  );
+  world.must({
+    name: "close-user",
+    by: { kind: "operator", name: "test" },
+    user: userOf("chloe").id,
+    jobs: [],
+    reason: "left",
+  });
+  for (const login of ["amelie", "bruno", "chloe"])
+    assert.equal(await outcome(login), "provider-unknown-person", login);
+});
+
+test("a service that is removed ends its sessions, and its answers open none", async (t) => {
+  await using here = await stage();
+  const cas = await startCasServer({ amelie: {}, bruno: {} });
+  t.after(() => cas.close());
+  await here.offer("cas", { kind: "cas", address: cas.address });
+  const amelie = here.visitor();
+  const bruno = here.visitor();
+  await amelie.back(await logIn(await amelie.leave("cas"), "username", "amelie"));
+  assert.equal((await enter(amelie)).status, 200);
+  await bruno.back(await logIn(await bruno.leave("cas"), "username", "bruno"));
+  assert.equal((await ask(here.it.socket, "DELETE", "/api/v1/sign-in-services/cas")).status, 200);
+  assert.equal((await amelie.ask("GET", "/api/v1/me")).status, 401);
+  assert.equal((await enter(bruno)).json.code, "provider-off");
+});
+
+test("OpenID Connect: a mail address counts only where the provider says that it is proven", async (t) => {
+  await using here = await stage();
+  const email = "amelie@school.example";
+  const oidc = await startOidcProvider({ "1": { email }, "2": { email, email_verified: "true" } });
+  t.after(() => oidc.close());
+  await ask(here.it.socket, "PATCH", "/api/v1/users/amelie", { body: { email } });
+  const settings = {
+    kind: "oidc",
+    address: oidc.issuer,
+    client: oidc.client,
+    secret: oidc.secret,
+    finds: "email",
+    attribute: "email",
+  };
+  await here.offer("sso", settings);
+  const visitor = here.visitor();
+  await visitor.back(await logIn(await visitor.leave("sso"), "user", "1"));
+  assert.equal((await enter(visitor)).json.code, "provider-unknown-person");
+  await visitor.back(await logIn(await visitor.leave("sso"), "user", "2"));
+  assert.equal((await enter(visitor)).json.login, "amelie");
+});
+
+test("OpenID Connect: a code signs its person in; forged, foreign and replayed tokens do not", async (t) => {
+  await using here = await stage();
+  const oidc = await startOidcProvider({
+    "1": { preferred_username: "amelie", email: "amelie@school.example" },
+  });
+  t.after(() => oidc.close());
+  await here.offer("sso", { kind: "oidc", address: oidc.issuer, client: oidc.client, secret: oidc.secret });
+  const visitor = here.visitor();
+  const answer = await logIn(await visitor.leave("sso"), "user", "1");
+  assert.equal(await visitor.back(answer), "done");
+  assert.equal(await visitor.back(answer), "sign-in-over");
+  assert.equal((await enter(visitor)).json.login, "amelie");
+  await here.visitor().ask("GET", `/sign-in/sso/sign-out?iss=${oidc.issuer}&sid=session-1`);
+  assert.equal((await visitor.ask("GET", "/api/v1/me")).status, 401, "signed out at the provider");
+  const again = async (): Promise<string> =>
+    visitor.back(await logIn(await visitor.leave("sso"), "user", "1"));
+  oidc.forge = true;
+  assert.equal(await again(), "provider-refused", "signed by somebody else");
+  oidc.forge = false;
+  for (const change of [
+    { aud: "another client" },
+    { nonce: "of another sign-in" },
+    { exp: 1 },
+    { iss: "http://localhost:1" },
+  ]) {
+    oidc.tamper = (claims) => ({ ...claims, ...change });
+    assert.equal(await again(), "provider-refused", JSON.stringify(change));
+  }
+  oidc.tamper = undefined;
+  assert.equal(await again(), "done");
+  await oidc.close();
+  assert.equal(await visitor.back(new URL(`${answer}`)), "sign-in-over");
+});
+
+test("SAML: a signed answer signs its person in; unsigned, changed, late and foreign ones do not", async (t) => {
+  await using here = await stage();
+  const saml = await startSamlProvider({ amelie: { mail: "amelie@school.example" } });
+  t.after(() => saml.close());
+  await here.offer("idp", { kind: "saml", metadata: saml.metadata });
+  const visitor = here.visitor();
+  const { action, form } = saml.answer(await visitor.leave("idp"), "amelie");
+  assert.equal(await visitor.back(new URL(action), form), "done");
+  assert.equal(await visitor.back(new URL(action), form), "sign-in-over", "the same answer again");
+  assert.equal((await enter(visitor)).json.login, "amelie");
+  const hour = 60 * 60_000;
+  for (const flaws of [
+    { renamed: "bruno" },
+    { unsigned: true },
+    { age: hour },
+    { audience: "https://elsewhere.example" },
+    { inResponseTo: "_x" },
+  ]) {
+    saml.flaws = flaws;
+    const flawed = saml.answer(await visitor.leave("idp"), "amelie");
+    assert.equal(
+      await visitor.back(new URL(flawed.action), flawed.form),
+      "provider-refused",
+      JSON.stringify(flaws),
+    );
+  }
+  saml.flaws = {};
+  const first = saml.answer(await visitor.leave("idp"), "amelie");
+  const second = saml.answer(await visitor.leave("idp"), "bruno");
+  assert.equal(
+    await visitor.back(new URL(action), { ...first.form, RelayState: second.form.RelayState }),
+    "provider-refused",
+    "to another request",
+  );
+  const described = await visitor.ask("GET", "/sign-in/idp/metadata");
+  assert.match(described.text, /AssertionConsumerService/);
+});
+
+test("a trial shows an administrator what came back, and signs nobody in", async (t) => {
+  await using here = await stage();
+  const cas = await startCasServer({ bruno: { employeeType: "staff" } });
+  t.after(() => cas.close());
+  const put = await ask(here.it.socket, "PUT", "/api/v1/sign-in-services/cas", {
+    body: { kind: "cas", address: cas.address },
+  });
+  assert.equal(put.json.offered, false);
+  const visitor = here.visitor();
+  assert.equal((await visitor.leave("cas", "trial")).hash, "#sign-in=sign-in-over", "nobody is signed in");
+  const door = await browser(here.it, "ann", ["administrator"]);
+  const { cookie = "", ...headers } = "headers" in door ? (door.headers ?? {}) : {};
+  const begun = await ask({ url: visitor.origin }, "GET", "/sign-in/cas?for=trial", { headers: { cookie } });
+  const kept = `${cookie}; ${String(begun.headers["set-cookie"]).split(";")[0]}`;
+  const answer = await logIn(new URL(String(begun.headers["location"])), "username", "bruno");
+  await here.visitor().back(answer);
+  const trial = await ask({ url: visitor.origin }, "GET", "/api/v1/sign-in-services/cas/trial", {
+    headers: { ...headers, cookie: kept },
+  });
+  assert.deepEqual(trial.json, {
+    named: "bruno",
+    facts: [
+      { name: "user", values: ["bruno"] },
+      { name: "employeeType", values: ["staff"] },
+    ],
+    user: { login: "bruno", name: "bruno" },
+  });
+  const entry = await ask({ url: visitor.origin }, "POST", "/api/v1/session/entry", {
+    body: { proof: "none" },
+    headers: { cookie: kept },
+  });
+  assert.equal(entry.json.code, "sign-in-over");
+});
+
+test("settings with which nobody could sign in are refused; without a public name no service is offered", async () => {
+  await using it = await served();
+  const put = (body: object): Promise<ApiAnswer> =>
+    ask(it.socket, "PUT", "/api/v1/sign-in-services/x", { body });
+  const field = async (body: object): Promise<string> => (await put(body)).json.with?.field;
+  assert.equal(await field({ address: "https://cas.example" }), "kind");
+  assert.equal(await field({ kind: "cas", address: "http://cas.example" }), "address");
+  assert.equal(await field({ kind: "cas", address: "https://user:password@cas.example" }), "address");
+  assert.equal(await field({ kind: "oidc", address: "https://sso.example" }), "client");
+  assert.equal(await field({ kind: "saml", address: "https://idp.example" }), "certificate");
+  assert.equal(await field({ kind: "saml", metadata: "<EntityDescriptor>" }), "metadata");
+  assert.equal(
+    (await put({ kind: "cas", address: "https://cas.example", offered: true })).json.code,
+    "public-name-needed",
+  );
+  const set = await put({ kind: "oidc", address: "https://sso.example", client: "quoin", secret: "hush" });
+  assert.deepEqual([set.json.secret, set.text.includes("hush")], [true, false]);
+  assert.equal((await ask(it.socket, "DELETE", "/api/v1/sign-in-services/x")).status, 200);
+  assert.deepEqual((await ask(it.socket, "GET", "/api/v1/sign-in-services")).json.services, []);
+});
+
+test("people are found by the mail address that a directory gives, and never by one that somebody chose for themselves", async (t) => {
+  await using here = await stage();
+  const cas = await startCasServer({
+    zoe: { mail: "zoe@school.example" },
+    leo: { mail: "leo@school.example" },
+  });
+  t.after(() => cas.close());
+  await here.offer("cas", { kind: "cas", address: cas.address, finds: "email", attribute: "mail" });
+  const { world, deps } = here.it.box;
+  const by = { kind: "operator", name: "test" } as const;
+  const source = "school" as SourceName;
+  world.must({ name: "set-source", by, source: { name: source, kind: "directory" } });
+  world.must({ name: "begin-run", by, source, run: 1, box: deps.box, full: true });
+  const person = {
+    user: "u-zoe" as UserId,
+    personId: "1",
+    returning: "u-back" as UserId,
+    digest: "d",
+    login: "z.lang",
+    adopts: false,
+  } as const;
+  world.must({ name: "sync-person", by, source, run: 1, ...person, fields: { email: "zoe@school.example" } });
+  const amelie = deps.accounting.ask({ name: "user-by-login", login: "amelie" });
+  world.must({
+    name: "change-user",
+    by,
+    user: amelie?.id as UserId,
+    change: { email: "leo@school.example" },
+  });
+  const visitor = here.visitor();
+  await visitor.back(await logIn(await visitor.leave("cas"), "username", "zoe"));
+  assert.equal((await enter(visitor)).json.login, "z.lang");
+  await visitor.back(await logIn(await visitor.leave("cas"), "username", "leo"));
+  assert.equal((await enter(visitor)).json.code, "provider-unknown-person");
+});
+
+test("OpenID Connect: the provider ends a session from server to server, by a token that only it can sign", async (t) => {
+  await using here = await stage();
+  const oidc = await startOidcProvider({ "7": { preferred_username: "amelie" } });
+  t.after(() => oidc.close());
+  const { issuer: address, client, secret } = oidc;
+  await here.offer("sso", { kind: "oidc", address, client, secret });
+  const visitor = here.visitor();
+  assert.equal(await visitor.back(await logIn(await visitor.leave("sso"), "user", "7")), "done");
+  assert.equal((await enter(visitor)).json.login, "amelie");
+  const tell = async (token: string): Promise<number> => {
+    const body = new URLSearchParams({ logout_token: token });
+    return (await fetch(`${visitor.origin}/sign-in/sso/sign-out`, { method: "POST", body })).status;
+  };
+  const isIn = async (): Promise<boolean> => (await visitor.ask("GET", "/api/v1/me")).status === 200;
+  const old = Math.floor(Date.now() / 1000) - 3600;
+  for (const changed of [
+    { aud: "other" },
+    { nonce: "n" },
+    { events: {} },
+    { iat: old, exp: old + 60 },
+    { iss: "http://localhost:1" },
+  ])
+    assert.deepEqual(
+      [await tell(oidc.logoutToken("7", changed)), await isIn()],
+      [400, true],
+      JSON.stringify(changed),
+    );
+  oidc.forge = true;
+  assert.deepEqual([await tell(oidc.logoutToken("7")), await isIn()], [400, true]);
+  oidc.forge = false;
+  assert.deepEqual(
+    [await tell(oidc.logoutToken("8")), await isIn()],
+    [200, true],
+    "somebody else signed out",
+  );
+  assert.deepEqual([await tell(oidc.logoutToken("7")), await isIn()], [200, false]);
+});
+
+test("SAML: a signed request ends the session, from server to server and by a form", async (t) => {
+  await using here = await stage();
+  const saml = await startSamlProvider({ amelie: {} });
+  t.after(() => saml.close());
+  await here.offer("idp", { kind: "saml", metadata: saml.metadata, signOut: `${saml.address}/out` });
+  const visitor = here.visitor();
+  const signedIn = async (): Promise<void> => {
+    const { action, form } = saml.answer(await visitor.leave("idp"), "amelie");
+    assert.equal(await visitor.back(new URL(action), form), "done");
+    assert.equal((await enter(visitor)).json.login, "amelie");
+  };
+  const isIn = async (): Promise<boolean> => (await visitor.ask("GET", "/api/v1/me")).status === 200;
+  const send = (body: string | URLSearchParams, headers = {}): Promise<Response> =>
+    fetch(`${visitor.origin}/sign-in/idp/sign-out`, { method: "POST", body, headers, redirect: "manual" });
+  const envelope = (request: string): string =>
+    `<soap:Envelope xmlns:soap="http://schemas.xmlsoap.org/soap/envelope/"><soap:Body>${request}</soap:Body></soap:Envelope>`;
+  await signedIn();
+  const xml = { "content-type": "text/xml" };
+  const forged = await send(envelope(saml.logoutRequest("bruno").replaceAll("bruno", "amelie")), xml);
+  assert.deepEqual([forged.status, await isIn()], [400, true]);
+  const told = await send(envelope(saml.logoutRequest("amelie")), xml);
+  assert.match(await told.text(), /LogoutResponse.*status:Success/);
+  assert.equal(await isIn(), false);
+  await signedIn();
+  const form = new URLSearchParams({
+    SAMLRequest: Buffer.from(saml.logoutRequest("amelie")).toString("base64"),
+    RelayState: "r",
+  });
+  const { status, headers } = await send(form);
+  const back = new URL(headers.get("location") ?? "");
+  assert.deepEqual([status, back.pathname, back.searchParams.get("RelayState")], [303, "/sso/out", "r"]);
+  assert.ok(back.searchParams.has("SAMLResponse"));
+  assert.equal(await isIn(), false);
+});

@@ -1,0 +1,59 @@
+// Tests findings about damage that would otherwise show only when users are refused: keys, documents, and boxes with an older copy.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { FindingView } from "../../../../daemon/features/system/routes/box.ts";
+import type { BoxStatus } from "../../../../daemon/deps.ts";
+import type { Halt } from "../../../../daemon/domain/cut-off.ts";
+import { ask, served } from "../../http/asking.ts";
+
+interface Damage {
+  readonly status?: Partial<BoxStatus>;
+  readonly own?: Halt;
+  readonly others?: readonly { readonly name: string; readonly halt: Halt }[];
+}
+
+async function found({ status = {}, own, others = [] }: Damage, language = "en"): Promise<readonly string[]> {
+  await using it = await served((box) => {
+    box.status = status;
+    Object.assign(box.deps, {
+      cutOff: { ...box.deps.cutOff, halt: () => own },
+      cluster: { ...box.deps.cluster, halted: () => others },
+    });
+  });
+  const { json } = await ask(it.socket, "GET", "/api/v1/findings", {
+    headers: { "accept-language": language },
+  });
+  const damage = (json.findings as FindingView[]).filter(({ code }) => /damaged|unreadable|^box-/.test(code));
+  for (const { level } of damage) assert.equal(level, "needs");
+  return damage.map(({ sentence, remedy }) => `${sentence} ${remedy}`);
+}
+
+test("a whole box has none of them", async () => assert.deepEqual(await found({}), []));
+
+test("a damaged key is named, with the way to get it back", async () => {
+  const status = { damagedKeys: ["secrets/pepper.key"] };
+  assert.match(
+    (await found({ status })).join(),
+    /^Cards, .* don't work: .*\(secrets\/pepper\.key\)\. Put the file back/,
+  );
+  assert.match(
+    (await found({ status }, "fr")).join(),
+    /fichier de clés abîmé \(secrets\/pepper\.key\)\. Remettez/,
+  );
+});
+
+test("documents that cannot be decrypted are counted", async () => {
+  assert.match((await found({ status: { unreadable: 3 } })).join(), /^3 waiting documents can't be read/);
+});
+
+test("a box with an older copy is found there and at the others", async () => {
+  assert.match(
+    (await found({ own: "copy" })).join(),
+    /has stopped printing: its data is an old copy\. .* resume printing in the console of /,
+  );
+  const others = [{ name: "attic", halt: "damaged" }] as const;
+  assert.match(
+    (await found({ others })).join(),
+    /^attic has stopped printing: its offline log .* Resume printing in the console of attic/,
+  );
+});

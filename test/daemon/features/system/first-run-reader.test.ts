@@ -1,0 +1,28 @@
+// Tests the first run with a reader that was just plugged in: it serves the first printer, without a restart and without a question.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ask, furnished } from "../../http/asking.ts";
+
+test("a reader that a driver knows gets a terminal beside the first printer; something that only seems to be one does not", async () => {
+  await using it = await furnished();
+  const { deps } = it.box;
+  const plugged: Awaited<ReturnType<typeof deps.terminals.unused>>[number][] = [
+    { driver: "keyboard-wedge", kind: "reader", vendorId: "046d", productId: "c31c" },
+  ];
+  deps.terminals.unused = async () => plugged;
+  const given: unknown[] = [];
+  deps.settings.change = async ({ values }) => void given.push(JSON.parse(values["terminals"] ?? ""));
+  const printer = deps.accounting.ask({ name: "printers" })[0]?.name;
+  const use = () => ask(it.socket, "POST", "/api/v1/first-run/terminal", { body: { printer } });
+  assert.deepEqual((await use()).json, { restarts: false });
+  plugged.push({
+    driver: "keyboard-wedge",
+    kind: "reader",
+    vendorId: "09d8",
+    productId: "0410",
+    known: true,
+  });
+  assert.deepEqual((await use()).json, { terminal: printer, restarts: false });
+  const device = { driver: "keyboard-wedge", vendorId: "09d8", productId: "0410" };
+  assert.deepEqual(given, [[{ name: printer, printers: [printer], devices: [device] }]]);
+});

@@ -1,0 +1,43 @@
+// Tests settings that all boxes share, as a box shows them that may not change them.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { SettingsView } from "../../../../daemon/features/system/routes/settings.ts";
+import { settingsHandlers } from "../../../../daemon/features/system/handlers/settings.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
+import { box } from "../../state/world.ts";
+
+const by = { kind: "operator", name: "test" } as const;
+
+test("notifications are shown as they are in force, and a box that does not vote refuses to change them", async () => {
+  const { deps, world } = fakeBox();
+  const shown = async () => {
+    const { settings } = (await settingsHandlers["GET /api/v1/settings"](deps, {
+      language: "en",
+    } as never)) as SettingsView;
+    const of = (name: string) => settings.find((setting) => setting.name === name);
+    return [of("messages.printed"), of("messages.lowCreditHundredths")].map((setting) => [
+      setting?.value,
+      setting?.source,
+    ]);
+  };
+  world.must({
+    name: "set-notices",
+    by,
+    notices: { events: { printed: "confirm" }, lowCredit: money(20_000) },
+  });
+  assert.deepEqual(await shown(), [
+    ["confirm", "box"],
+    ["200", "box"],
+  ]);
+  world.must({ name: "report-box", by, box, role: "observer" });
+  assert.deepEqual(await shown(), [
+    ["confirm", "cluster"],
+    ["200", "cluster"],
+  ]);
+  const call = { body: { values: { "messages.printed": "none" } }, by, language: "en" };
+  const refused = await settingsHandlers["PATCH /api/v1/settings"](deps, call as never);
+  assert.deepEqual("errors" in refused && refused.errors, [
+    { field: "messages.printed", detail: "Change this on a main box." },
+  ]);
+});

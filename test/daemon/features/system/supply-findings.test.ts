@@ -1,0 +1,71 @@
+// Tests findings about toner: in time, in both languages; other supplies are shown as the printer reports them.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { PrinterCondition } from "../../../../daemon/printing/printers/printer-monitor.ts";
+import type { PlayedCondition } from "../../../fakes/api-box.ts";
+import { ask, served } from "../../http/asking.ts";
+
+const idle = { name: "hall", state: "idle", reasons: [] } as const;
+
+async function told(condition: PlayedCondition, language = "en") {
+  await using it = await served((box) => {
+    box.world.must({
+      name: "set-printer",
+      by: { kind: "operator", name: "test" },
+      printer: "hall" as never,
+      uri: "folder:/paper",
+    });
+    box.status = { printers: [condition as PrinterCondition] };
+  });
+  const { json } = await ask(it.socket, "GET", "/api/v1/findings", {
+    headers: { "accept-language": language },
+  });
+  const view = await ask(it.socket, "GET", "/api/v1/printers/hall");
+  const [found, stopped] = ["printer-supply", "printer-stopped"].map((code) =>
+    json.findings.find((finding: { code: string }) => finding.code === code),
+  );
+  return { found, stopped, supplies: view.json.supplies };
+}
+
+test("low toner is advice, none is a need, and both name what to buy", async () => {
+  const supplies = [
+    { name: "Black", level: 64, colors: ["#000000"] },
+    { name: "Yellow", level: 7, low: true, colors: ["#ffff00"] },
+    { name: "Waste", level: 95, low: true, waste: true, colors: [] },
+  ] as const;
+  const low = await told({ ...idle, supplies });
+  assert.deepEqual([low.found.level, low.found.subject], ["advice", "hall"]);
+  assert.match(low.found.sentence, /hall: replace soon, Yellow \(7% left\), Waste \(95% full\)\.$/);
+  assert.deepEqual(low.supplies, supplies);
+  const empty = await told({ ...idle, supplies: [{ name: "Noir", level: 0, low: true, colors: [] }] }, "fr");
+  assert.equal(empty.found.level, "needs");
+  assert.match(empty.found.sentence, /à remplacer bientôt, Noir \(reste 0\s%\)\.$/);
+});
+
+test("a printer that tells no level is believed when it says that its toner is low; one that tells nothing is left alone", async () => {
+  const low = await told({ ...idle, reasons: ["toner-low-report"] });
+  assert.match(low.found.sentence, /replace soon, the toner is low\.$/);
+  assert.equal((await told({ ...idle, supplies: [{ name: "Black", colors: [] }] })).found, undefined);
+  assert.equal(
+    (await told({ ...idle, state: "stopped", reasons: ["toner-empty-error"] })).found,
+    undefined,
+    "that is why it stopped, and told so",
+  );
+});
+
+test("why it stopped is told in words, without the keywords a printer adds for programs", async () => {
+  const jam = await told(
+    { ...idle, state: "stopped", reasons: ["media-jam-error", "printer-stopped", "resources-are-not-ready"] },
+    "fr",
+  );
+  assert.match(jam.stopped.sentence, /hall est arrêtée\s: bourrage de papier\./);
+  const odd = await told({ ...idle, state: "stopped", reasons: ["fuser-over-temp"] });
+  assert.match(odd.stopped.sentence, /fuser-over-temp/, "better than nothing");
+});
+
+test("a name out of a printer is words, whatever it looks like", async () => {
+  const name = "<img src=x onerror=alert(1)> {name}";
+  const { found, supplies } = await told({ ...idle, supplies: [{ name, level: 1, low: true, colors: [] }] });
+  assert.ok(found.sentence.includes(name));
+  assert.equal(supplies[0].name, name);
+});

@@ -1,0 +1,74 @@
+// Tests the self-test of a system on trial, with the real inspectors and converters and with broken ones.
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import { findMachine } from "../../../../../daemon/printing/documents/convert/engines.ts";
+import {
+  createInspection,
+  type Inspection,
+} from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import { selfTest } from "../../../../../daemon/printing/documents/self-test.ts";
+import { systemClock } from "../../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../../daemon/runtime/log.ts";
+import type { UpdateState } from "../../../../../daemon/features/system/updates/orders.ts";
+import { selfTestOnTrial } from "../../../../../daemon/features/system/updates/trial-self-test.ts";
+import { until } from "../../../../e2e/box-process.ts";
+import { needs } from "../../../../setup/tools.ts";
+import { conversionFor } from "../../../printing/documents/convert/made.ts";
+
+const log = createLog({ level: "error" });
+const updateIs = (state: UpdateState["state"]) => ({ state: async () => ({ state, at: 1 }) });
+
+function inspectionFor(
+  t: TestContext,
+  more: Partial<Parameters<typeof createInspection>[0]> = {},
+): Inspection {
+  const inspection = createInspection({ clock: systemClock, log, ...more });
+  t.after(() => inspection.close());
+  return inspection;
+}
+
+function verdictOn(run: () => Promise<void>): Promise<string> {
+  const look = selfTestOnTrial({ updates: updateIs("trying"), selfTest: run, log });
+  return until("the end of the self-test", async () => {
+    const state = await look();
+    return state === "running" ? undefined : state;
+  });
+}
+
+test("a working system passes, also with a full disk; one with a broken converter or inspector fails", {
+  skip: needs("gs"),
+}, async (t) => {
+  const inspection = inspectionFor(t);
+  const conversion = await conversionFor(t);
+  const machine = await findMachine();
+  assert.equal(await verdictOn(() => selfTest(inspection, conversion)), "passed");
+  const full = await conversionFor(t, { keepFreeBytes: Number.MAX_SAFE_INTEGER });
+  assert.equal(await verdictOn(() => selfTest(inspection, full)), "passed");
+  for (const gs of [undefined, "/usr/bin/false", "/usr/bin/true"])
+    await assert.rejects(
+      selfTest(inspection, await conversionFor(t, { machine: { ...machine, gs } })),
+      Error,
+      String(gs),
+    );
+  const unconfinable = inspectionFor(t, { sandbox: { ...machine.sandbox, prlimit: "/usr/bin/false" } });
+  await assert.rejects(selfTest(unconfinable, conversion), /application\/pdf was refused/);
+});
+
+test("the self-test begins unasked on trial only, and is repeated until it passes", async () => {
+  let runs = 0;
+  let isBroken = true;
+  const run = async (): Promise<void> => {
+    runs++;
+    if (isBroken) throw new Error("broken");
+  };
+  assert.equal(await selfTestOnTrial({ updates: updateIs("installed"), selfTest: run, log })(), undefined);
+  assert.equal(runs, 0);
+  const look = selfTestOnTrial({ updates: updateIs("trying"), selfTest: run, log });
+  await until("the first run", async () => (runs === 1 ? true : undefined));
+  assert.equal(await look(), "failed");
+  isBroken = false;
+  await until("a run that passes", async () => ((await look()) === "passed" ? true : undefined));
+  const before = runs;
+  await look();
+  assert.equal(runs, before);
+});

@@ -1,0 +1,247 @@
+// Tests the sale of a card: what becomes of the money and the card wherever the box is killed, and wherever no card comes.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { CardSales, cardMs } from "../../../../../daemon/features/tills/devices/card-sale.ts";
+import type { CashRecord } from "../../../../../daemon/features/tills/devices/cash-record.ts";
+import type { CommandId, UserId } from "../../../../../daemon/domain/ids.ts";
+import { type Money, money } from "../../../../../daemon/domain/money.ts";
+import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
+import type { User } from "../../../../../daemon/domain/user.ts";
+import { Visits } from "../../../../../daemon/features/people/visits.ts";
+import { systemRandom } from "../../../../../daemon/runtime/random.ts";
+import { fakeBox } from "../../../../fakes/api-box.ts";
+import { ManualClock } from "../../../../fakes/clock.ts";
+
+const paid = money(20_000);
+const price = money(15_000);
+const by = { kind: "box", name: "box-1" } as never;
+
+const goOn = async (): Promise<void> => {
+  for (let turn = 0; turn < 20; turn++) await new Promise((resolve) => setImmediate(resolve));
+};
+
+/** A terminal whose disk, state and dispenser outlive its processes. */
+class Corner {
+  readonly clock = new ManualClock();
+  readonly box = fakeBox(this.clock);
+  disk: CashRecord = { id: "file", next: 1, waiting: [] };
+  cards = ["CARD-1", "CARD-2"];
+  given = 0;
+  /** A card that came out can be read. */
+  reads = true;
+  /** Steps until the process is killed. */
+  left = Number.POSITIVE_INFINITY;
+  /** A process that is killed does nothing more. */
+  #life = 0;
+
+  start(): CardSales {
+    const life = ++this.#life;
+    const step = async (): Promise<void> => {
+      if (life !== this.#life || this.left-- <= 0) await new Promise(() => undefined);
+    };
+    const around = async <T>(act: () => T | Promise<T>): Promise<T> => {
+      await step();
+      const done = await act();
+      await step();
+      return done;
+    };
+    const { accounting, secrets: seals, log } = this.box.deps;
+    const { config } = this.box;
+    const secrets = { ...seals, codeIndexes: (code: string) => [seals.codeIndex(code)] };
+    const shared = {
+      accounting: {
+        ask: accounting.ask.bind(accounting),
+        propose: (command: never) => around(() => accounting.propose(command)),
+      } as never,
+      secrets,
+      clock: this.clock,
+      random: systemRandom,
+    };
+    const visits = new Visits({ ...shared, config, box: "box-1" as never });
+    const corner = this;
+    const sales = new CardSales({
+      ...shared,
+      file: {
+        get record() {
+          return corner.disk;
+        },
+        change: (change) => around(() => void (corner.disk = structuredClone(change(corner.disk)))),
+      },
+      by,
+      title: "Card",
+      nameOf: (number) => `Card ${number}`,
+      beginVisit: () => visits.beginAtTerminal("en"),
+      log: log as never,
+      changed: () => undefined,
+    });
+    sales.reports.ready({
+      cents: price / 100,
+      given: async () => this.given,
+      give: () =>
+        around(() => {
+          const card = this.cards.shift();
+          if (card !== undefined) {
+            this.given++;
+            this.#read(sales, card);
+          }
+          return undefined;
+        }),
+    });
+    sales.reports.stocked(true);
+    return sales;
+  }
+
+  #read(sales: CardSales, card: string): void {
+    if (this.reads) setImmediate(() => sales.read("reader", card));
+  }
+
+  async pass(): Promise<void> {
+    for (let s = 0; s < 2 * (cardMs / 1_000); s++) {
+      this.clock.advance(1_000);
+      await goOn();
+    }
+  }
+
+  pay(user: UserId, amount: Money = paid): void {
+    this.box.world.must({
+      name: "top-up",
+      by: { kind: "operator", name: "cli" },
+      id: `coin-${user}` as CommandId,
+      user,
+      amount,
+      reason: "coins",
+    });
+  }
+
+  /** The card belongs to somebody already. */
+  giveAway(card: string): void {
+    const by = { kind: "operator", name: "cli" } as const;
+    const user = "u-zoe" as UserId;
+    this.box.world.must({ name: "add-user", by, user, login: "zoe", displayName: "Zoé", limited: true });
+    this.box.world.must({ name: "add-card", by, user, index: this.box.deps.secrets.cardIndex(card) });
+  }
+
+  creditOf(user: UserId): number {
+    return this.box.deps.accounting.ask({ name: "user-credit", user })?.spendable ?? 0;
+  }
+
+  users(): readonly User[] {
+    return [...this.box.world.scan("/q/user/")].filter(
+      (user) => user.cards.length > 0 || user.visit !== undefined,
+    );
+  }
+}
+
+async function begun(sales: CardSales): Promise<UserId> {
+  const sale = await sales.begin();
+  assert.ok(!isRefusal(sale));
+  return sale.user.id;
+}
+
+test("a card costs its price, opens its own account, and the rest is its credit", async () => {
+  const corner = new Corner();
+  const sales = corner.start();
+  assert.equal(sales.price, price);
+  const user = await begun(sales);
+  corner.pay(user);
+  const sold = await sales.sell(user);
+  assert.ok(!isRefusal(sold));
+  assert.match(sold.login, /^card-\d{6}$/);
+  assert.equal(sold.credit, paid - price);
+  const found = corner.box.deps.accounting.ask({
+    name: "user-by-card",
+    indexes: [corner.box.deps.secrets.cardIndex("CARD-1")],
+  });
+  assert.deepEqual(
+    [found?.id, found?.limited, found?.visit, found?.endsAt],
+    [user, true, undefined, undefined],
+  );
+  assert.equal(sales.read("reader", "CARD-1"), true, "it still lies in the slot");
+  assert.equal(sales.read("reader", "C0FFEE"), false);
+  assert.notEqual(await begun(sales), user);
+  assert.deepEqual(corner.box.world.breaches(), []);
+});
+
+for (const [what, refused, prepare] of [
+  ["no card comes", "card-not-given", (corner: Corner) => void (corner.cards = [])],
+  ["a card cannot be read", "card-unread", (corner: Corner) => void (corner.reads = false)],
+  ["its card is somebody's", "card-taken", (corner: Corner) => corner.giveAway("CARD-1")],
+] as const)
+  test(`where ${what}, the price comes back, and the console tells`, async () => {
+    const corner = new Corner();
+    prepare(corner);
+    const sales = corner.start();
+    const user = await begun(sales);
+    corner.pay(user);
+    const selling = sales.sell(user);
+    await corner.pass();
+    const sold = await selling;
+    assert.equal(isRefusal(sold) && sold.refused, refused);
+    assert.equal(corner.creditOf(user), paid);
+    assert.equal(sales.trouble, "card-lost");
+    assert.deepEqual(corner.box.world.breaches(), []);
+  });
+
+test("a card that was read as the box was cut off is its buyer's once the box is back", async () => {
+  const corner = new Corner();
+  const sales = corner.start();
+  const user = await begun(sales);
+  corner.pay(user);
+  const { accounting } = corner.box.deps;
+  const { propose } = accounting;
+  let isCut = true;
+  const propose2: typeof propose = async (...asked) => {
+    if (isCut && asked[0].name === "sell-card") throw new Error("cut off");
+    return propose(...asked);
+  };
+  Object.assign(accounting, { propose: propose2 });
+  await assert.rejects(sales.sell(user), /cut off/);
+  isCut = false;
+  await corner.pass();
+  const found = accounting.ask({
+    name: "user-by-card",
+    indexes: [corner.box.deps.secrets.cardIndex("CARD-1")],
+  });
+  assert.deepEqual([found?.id, corner.creditOf(user)], [user, paid - price]);
+});
+
+test("wherever the box is killed, there is one account at most, and no coin is lost", async (t) => {
+  let kills = 0;
+  let accounts = 0;
+  for (const reads of [true, false])
+    for (let steps = 0; ; steps++) {
+      const corner = new Corner();
+      const first = corner.start();
+      const user = await begun(first);
+      corner.pay(user);
+      corner.left = steps;
+      let ended = false;
+      void first.sell(user).then(() => void (ended = true));
+      await goOn();
+      if (ended) break;
+      kills++;
+      corner.left = Number.POSITIVE_INFINITY;
+      const second = corner.start();
+      // The reader starts anew, too, and finds what lies in the slot.
+      await goOn();
+      if (reads && corner.given > 0) second.read("reader", "CARD-1");
+      await corner.pass();
+      const where = `killed after ${steps} steps, ${reads ? "read" : "not read"} again`;
+      const [account, ...others] = corner.users();
+      assert.deepEqual([account?.id, others.length], [user, 0], where);
+      const isSold = account?.visit === undefined;
+      if (isSold) accounts++;
+      assert.equal(corner.creditOf(user), isSold ? paid - price : paid, where);
+      assert.equal(second.price, price, `${where}: cards are sold again`);
+      const next = await second.begin();
+      assert.ok(!isRefusal(next));
+      assert.deepEqual(
+        [next.user.id === user, next.paid],
+        isSold ? [false, 0] : [true, paid],
+        `${where}: who goes on has their money`,
+      );
+      assert.deepEqual(corner.box.world.breaches(), [], where);
+    }
+  assert.ok(accounts > 0 && accounts < kills);
+  t.diagnostic(`killed ${kills} times: ${accounts} accounts, and the money of the others is there`);
+});

@@ -1,0 +1,213 @@
+// Tests cards that pay for a print, with the real driver and each simulated reader: denials, requests that are given up, errors of the
+// adapter, and a box that is killed at each step. In the end the card has paid what was credited or printed.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  type CardPayment,
+  CardTerminal,
+} from "../../../../../daemon/features/tills/devices/card-terminal.ts";
+import { money } from "../../../../../daemon/domain/money.ts";
+import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
+import { mdbCardTerminal } from "../../../../../devices/payments/mdb/card-terminal.ts";
+import { CardOnReader, type ReaderProfile, readers } from "../../../../fakes/mdb-adapter.ts";
+import { PaymentHall, user } from "./payment-hall.ts";
+
+class Hall extends PaymentHall {
+  readonly reader: CardOnReader;
+  terminal!: CardTerminal;
+  /** Result of the last request; undefined while it is under way. */
+  result: CardPayment | "refused" | undefined;
+
+  constructor(profile?: ReaderProfile) {
+    const reader = new CardOnReader(1_000, profile);
+    super(reader);
+    this.reader = reader;
+  }
+
+  async start(ms = 500): Promise<this> {
+    this.terminal = new CardTerminal(this.restart());
+    await this.open(mdbCardTerminal, this.terminal.reports, ms);
+    return this;
+  }
+
+  /** Asks for 30 cents. */
+  async request(): Promise<void> {
+    this.result = undefined;
+    this.terminal.pay(user, money(3_000)).then(
+      (paid) => (this.result = isRefusal(paid) ? "refused" : paid),
+      () => (this.result = "refused"),
+    );
+    await this.pass(100);
+  }
+
+  async pay(): Promise<boolean> {
+    await this.request();
+    this.reader.hold();
+    await this.pass(200);
+    return typeof this.result === "object";
+  }
+
+  async endPrint(): Promise<void> {
+    if (typeof this.result === "object") void this.result.done();
+    await this.pass(200);
+  }
+
+  /** The card's balance, the credit, and what is listed. */
+  get money(): readonly unknown[] {
+    return [this.reader.balance, this.credit, this.listed];
+  }
+}
+
+for (const [name, profile] of Object.entries(readers)) {
+  test(`${name} pays for a print once, gets an unused payment back, and goes on after a denial or another amount`, async () => {
+    const hall = await new Hall(profile).start();
+    hall.reader.balance = 10;
+    assert.equal(await hall.pay(), false);
+    Object.assign(hall.reader, { balance: 1_000, reports: 99_900 });
+    assert.equal(await hall.pay(), false);
+    hall.reader.reports = undefined;
+    assert.ok(await hall.pay());
+    await hall.endPrint();
+    assert.deepEqual(hall.money, [1_000, 0, []]);
+    assert.ok(await hall.pay());
+    hall.adjust(-30);
+    await hall.endPrint();
+    assert.deepEqual([hall.money, hall.reader.state, hall.disk.cards], [[970, 0, []], "IDLE", []]);
+  });
+
+  test(`${name} charges no card after a request was cancelled or ran out`, async () => {
+    const hall = await new Hall(profile).start();
+    await hall.request();
+    hall.terminal.cancel();
+    await hall.pass(200);
+    assert.deepEqual([hall.result, hall.reader.state], ["refused", "IDLE"]);
+    await hall.request();
+    await hall.pass(62_000);
+    hall.reader.hold();
+    assert.deepEqual([hall.result, hall.money], ["refused", [1_000, 0, []]]);
+  });
+
+  test(`wherever the box is killed, ${name} is ready again and the card has paid what was printed`, async () => {
+    let kills = 0;
+    for (const prints of [true, false])
+      for (let steps = 0; ; steps++) {
+        const hall = await new Hall(profile).start();
+        hall.stepsLeft = steps;
+        const isPrinted = (await hall.pay()) && prints;
+        if (isPrinted) hall.adjust(-30);
+        await hall.endPrint();
+        if (!hall.isKilled) break;
+        kills++;
+        await hall.start();
+        const where = `killed after ${steps} steps`;
+        assert.deepEqual(
+          [hall.reader.balance, hall.credit, hall.disk.cards ?? []],
+          [isPrinted ? 970 : 1_000, 0, []],
+          where,
+        );
+        assert.ok(await hall.pay(), where);
+        assert.deepEqual(hall.box.world.breaches(), [], where);
+      }
+    assert.ok(kills > 15);
+  });
+}
+
+test("an approval that crosses the withdrawal of its request goes back onto the card", async () => {
+  const hall = await new Hall().start();
+  await hall.request();
+  hall.reader.beforeLine = (line) => line === "D,REQ,-1" && hall.reader.hold();
+  hall.terminal.cancel();
+  await hall.pass(300);
+  assert.deepEqual(
+    [hall.result, hall.money, hall.reader.heard.includes("D,END,-1")],
+    ["refused", [1_000, 0, []], true],
+  );
+});
+
+test("a request is withdrawn when the box stops, and when it starts after a kill", async () => {
+  for (const stop of ["close", "kill"]) {
+    const hall = await new Hall().start();
+    await hall.request();
+    if (stop === "close") void hall.device?.close();
+    await hall.pass(200);
+    await hall.start();
+    hall.reader.hold();
+    assert.deepEqual([hall.money, hall.terminal.isReady], [[1_000, 0, []], true], stop);
+  }
+});
+
+test("a card that was presented first pays, but not for the next person", async () => {
+  const hall = await new Hall(readers["a private purse"]).start();
+  for (const leave of [() => hall.terminal.cancel(), () => hall.pass(70_000), () => hall.start()]) {
+    hall.reader.hold();
+    await hall.pass(100);
+    await leave();
+    await hall.pass(200);
+    assert.equal(hall.reader.state, "IDLE");
+  }
+  hall.reader.hold();
+  await hall.request();
+  assert.deepEqual(hall.money, [970, 30, []]);
+});
+
+test("an approval that is lost with the line goes back onto the card when the line is back", async () => {
+  const hall = await new Hall().start();
+  await hall.request();
+  hall.isHeard = false;
+  hall.reader.hold();
+  await hall.pass(70_000);
+  assert.deepEqual([hall.result, hall.faults, hall.terminal.isReady], ["refused", ["mdb-silent"], false]);
+  hall.isHeard = true;
+  await hall.open(mdbCardTerminal, hall.terminal.reports, 500);
+  assert.deepEqual([hall.money, hall.terminal.isReady], [[1_000, 0, []], true]);
+});
+
+test("a cable that is plugged in again during a print leaves the payment open", async () => {
+  const hall = await new Hall().start();
+  assert.ok(await hall.pay());
+  await hall.device?.close();
+  await hall.open(mdbCardTerminal, hall.terminal.reports, 7_000);
+  assert.deepEqual([hall.reader.state, hall.credit], ["RESULT", 30]);
+  hall.adjust(-30);
+  await hall.endPrint();
+  assert.deepEqual(hall.money, [970, 0, []]);
+});
+
+test("a payment that the adapter forgot with its power stays credit, and is listed", async () => {
+  const hall = await new Hall().start();
+  assert.ok(await hall.pay());
+  hall.reader.reboot();
+  await hall.start();
+  assert.deepEqual([hall.money, hall.terminal.isReady], [[970, 30, [30]], true]);
+});
+
+test("a payment that cannot be booked goes back onto the card once the box is linked again", async () => {
+  const hall = await new Hall().start();
+  hall.isCutOff = true;
+  assert.equal(await hall.pay(), false);
+  hall.isCutOff = false;
+  await hall.pass(7_000);
+  assert.deepEqual([hall.money, hall.disk.cards], [[1_000, 0, []], []]);
+});
+
+test("a reader that is missing, set to francs or in error is not offered, and comes back by itself", async () => {
+  const hall = new Hall();
+  const condition = () => [hall.terminal.isReady, hall.terminal.trouble?.code];
+  hall.reader.connect(false);
+  await hall.start(3_000);
+  assert.deepEqual(condition(), [false, "mdb-no-reader"]);
+  hall.reader.currency = 1756;
+  hall.reader.connect(true);
+  await hall.pass(6_000);
+  assert.deepEqual([condition(), await hall.pay()], [[false, "mdb-currency"], false]);
+  hall.reader.currency = 1978;
+  await hall.pass(6_000);
+  await hall.request();
+  hall.reader.say('d,ERR,"-7"');
+  await hall.pass(200);
+  assert.deepEqual([hall.result, condition(), hall.reader.state], ["refused", [false, "mdb-error"], "IDLE"]);
+  await hall.pass(6_000);
+  hall.reader.reboot();
+  await hall.pass(7_000);
+  assert.deepEqual([condition(), await hall.pay()], [[true, undefined], true]);
+});

@@ -1,0 +1,39 @@
+// Tests change from a hopper that fails: the credit follows the coins that came out, and later coins are not held up.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { CashPoint } from "../../../../../daemon/features/tills/devices/cash-point.ts";
+import { money } from "../../../../../daemon/domain/money.ts";
+import type { Hopper } from "../../../../../devices/index.ts";
+import { PaymentHall, user } from "./payment-hall.ts";
+
+test("a hopper that falls silent amid a payout is no longer offered, and what it kept is credited when it is back", async () => {
+  const hall = new PaymentHall();
+  const point = new CashPoint({ ...hall.restart(), box: hall.box.deps.box });
+  let given = 0;
+  const hopper: Hopper = {
+    name: "hopper 3",
+    cents: 50,
+    canGive: true,
+    given: async () => given,
+    give: async () => {
+      given = 1;
+      controls.hoppers = [];
+      throw new Error("silent");
+    },
+  };
+  const controls = { admit: async () => undefined, takesMoney: true, trouble: undefined, hoppers: [hopper] };
+  point.reports.ready(controls);
+  const visit = point.visit({ user, heard: () => undefined, backAsked: () => undefined });
+  const insert = async (cents: number): Promise<void> => {
+    await hall.pass(50);
+    await point.reports.taken({ position: {}, amounts: [cents] });
+    await hall.pass(50);
+  };
+  await insert(200);
+  await assert.rejects(visit.giveBack(money(20_000)), /silent/);
+  await insert(20);
+  assert.deepEqual([hall.credit, visit.givesBack], [20, false]);
+  controls.hoppers = [{ ...hopper, canGive: false }];
+  await hall.pass(6_000);
+  assert.deepEqual([hall.credit, visit.givesBack, hall.disk.waiting], [170, false, []]);
+});

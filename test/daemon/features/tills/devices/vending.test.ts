@@ -1,0 +1,151 @@
+// Tests a vending machine that takes from a person's credit, with the real driver and a simulated adapter: each end of a sale, and a box that
+// is killed at each step.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { VendingPoint } from "../../../../../daemon/features/tills/devices/vending.ts";
+import { mdbVending } from "../../../../../devices/payments/mdb/vending.ts";
+import { VendingMachine } from "../../../../fakes/mdb-adapter.ts";
+import { PaymentHall, user } from "./payment-hall.ts";
+
+class Hall extends PaymentHall {
+  readonly machine: VendingMachine;
+  point!: VendingPoint;
+
+  constructor() {
+    const machine = new VendingMachine();
+    super(machine);
+    this.machine = machine;
+    this.adjust(500);
+  }
+
+  async start(ms = 200): Promise<this> {
+    this.point = new VendingPoint(this.restart());
+    await this.open(mdbVending, this.point.reports, ms);
+    return this;
+  }
+
+  /** Signs in, and chooses something for 80 cents. */
+  async buy(): Promise<void> {
+    this.point.visit(user);
+    await this.pass(100);
+    this.machine.choose(80, 5);
+    await this.pass(200);
+  }
+}
+
+for (const [outcome, credit, listed] of [
+  ["success", 420, []],
+  ["failure", 500, []],
+  ["cancel", 500, []],
+  ["reset", 500, [80]],
+] as const)
+  test(`a sale that ends in ${outcome} leaves ${credit} cents, which the machine shows, also where the box restarted amid it`, async () => {
+    const hall = await new Hall().start();
+    hall.machine.outcome = outcome;
+    await hall.buy();
+    assert.deepEqual([hall.credit, hall.machine.credit, hall.listed], [credit, credit, listed]);
+
+    const other = await new Hall().start();
+    other.machine.outcome = undefined;
+    await other.buy();
+    await other.device?.close();
+    await other.start();
+    other.machine.finish(outcome);
+    await other.pass(300);
+    assert.deepEqual(
+      [other.credit, other.listed, other.machine.state, other.disk.sale],
+      [credit, listed, "ENABLED", undefined],
+    );
+  });
+
+for (const error of ['c,ERR,"VEND -2"', 'c,ERR,"VEND -3"', "c,ERR,-3"])
+  test(`an approval that is answered with ${error} is paid back`, async () => {
+    const hall = await new Hall().start();
+    hall.machine.outcome = undefined;
+    await hall.buy();
+    hall.machine.say(error);
+    await hall.pass(200);
+    assert.deepEqual([hall.credit, hall.disk.sale], [500, undefined]);
+  });
+
+test("a request that the machine gives up while it is booked is not approved", async () => {
+  const hall = await new Hall().start();
+  hall.point.visit(user);
+  await hall.pass(100);
+  const { asked } = hall.point.reports;
+  const slow = async (cents: number, item: string): Promise<boolean> => {
+    hall.machine.finish("cancel");
+    await hall.clock.sleep(50);
+    return asked(cents, item);
+  };
+  await hall.device?.close();
+  await hall.open(mdbVending, { ...hall.point.reports, asked: slow });
+  hall.machine.choose(80, 5);
+  await hall.pass(300);
+  assert.deepEqual([hall.credit, hall.machine.heard.some((line) => line.startsWith("C,VEND"))], [500, false]);
+});
+
+test("a sale whose end was told while the box was down stays paid and is listed, and the next one works", async () => {
+  const hall = await new Hall().start();
+  hall.machine.outcome = undefined;
+  await hall.buy();
+  hall.kill();
+  hall.machine.finish("success");
+  await hall.start(22_000);
+  hall.machine.outcome = "success";
+  await hall.buy();
+  assert.deepEqual([hall.credit, hall.machine.sold, hall.listed], [340, 2, [80]]);
+});
+
+test("wherever the box is killed, the person has paid for what came out or the sale is listed, and no credit stays on the machine", async () => {
+  let kills = 0;
+  for (let steps = 0; ; steps++) {
+    const hall = await new Hall().start();
+    hall.stepsLeft = steps;
+    await hall.buy();
+    if (!hall.isKilled) break;
+    kills++;
+    await hall.start(22_000);
+    const paid = 500 - hall.credit;
+    const where = `killed after ${steps} steps`;
+    assert.ok(paid === hall.machine.sold * 80 || (paid === 80 && String(hall.listed) === "80"), where);
+    assert.deepEqual(
+      [hall.machine.state, hall.machine.credit, hall.disk.sale, hall.point.trouble],
+      ["ENABLED", 0, undefined, undefined],
+      where,
+    );
+  }
+  assert.ok(kills > 5);
+});
+
+test("a refund that cannot be booked is made once the box is linked again, and signing out does not stop a sale", async () => {
+  const hall = await new Hall().start();
+  hall.machine.outcome = undefined;
+  await hall.buy();
+  hall.point.visit(undefined);
+  await hall.pass(6_000);
+  assert.deepEqual([hall.credit, hall.machine.heard.at(-1)], [420, "C,VEND,0.80"]);
+  hall.isCutOff = true;
+  hall.machine.finish("failure");
+  await hall.pass(200);
+  hall.isCutOff = false;
+  await hall.pass(6_000);
+  assert.equal(hall.credit, 500);
+});
+
+test("a machine out of service, an unknown error and a silent adapter are faults", async () => {
+  const hall = new Hall();
+  hall.machine.setInService(false);
+  await hall.start(3_000);
+  hall.point.visit(user);
+  assert.equal(hall.point.trouble?.code, "mdb-machine-disabled");
+  hall.machine.setInService(true);
+  hall.machine.say('c,UNKNOWN," C"');
+  await hall.pass(100);
+  assert.deepEqual([hall.point.trouble?.code, hall.point.trouble?.detail], ["mdb-error", "UNKNOWN C"]);
+  await hall.pass(6_000);
+  assert.deepEqual([hall.point.trouble, hall.machine.credit], [undefined, 500]);
+  hall.isHeard = false;
+  await hall.pass(10_000);
+  assert.deepEqual(hall.faults, ["mdb-silent"]);
+});

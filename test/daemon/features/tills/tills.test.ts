@@ -1,0 +1,208 @@
+// Tests the cash desk over the API and the command line: a cashier's queue, receipts, a count, vouchers, and an archive that verifies.
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
+import type { Readable } from "node:stream";
+import { test } from "node:test";
+import { archiveOf } from "../../../../daemon/features/tills/archive.ts";
+import { closeDue } from "../../../../daemon/features/tills/handlers/tills.ts";
+import { openBooks } from "../../../../daemon/books/index.ts";
+import type { Row } from "../../../../daemon/domain/ledger.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { mailSettings } from "../../../fakes/mail-settings.ts";
+import { startSmtpServer } from "../../../fakes/smtp-server.ts";
+import { quoinHere } from "../../cli/quoin.ts";
+import { ask, type ApiAnswer, browser, type Endpoint, furnished, served } from "../../http/asking.ts";
+
+let key = 0;
+const post = (door: Endpoint, path: string, body: object): Promise<ApiAnswer> =>
+  ask(door, "POST", `/api/v1/${path}`, { body, headers: { "idempotency-key": `till-test-${++key}` } });
+
+test("a cashier finds people by card and name, takes money, hands out receipts, undoes one and counts", async () => {
+  await using server = await startSmtpServer();
+  await using it = await furnished();
+  it.box.config.mail = mailSettings(server.port, { sender: "desk@school.example" });
+  await post(it.socket, "users/ann/cards", { number: "04A1B2C3" });
+  await ask(it.socket, "PATCH", "/api/v1/users/ann", { body: { email: "ann@school.example" } });
+  const made = await ask(it.socket, "PUT", "/api/v1/tills/library", {
+    body: { title: "Library", mostHeld: 550_000 },
+  });
+  assert.equal(made.status, 200, made.text);
+  const carl = await browser(it, "carl", ["cashier"]);
+  const people = async (search: string) =>
+    (await ask(carl, "GET", `/api/v1/tills/library/people?search=${search}`)).json.people;
+  assert.deepEqual(await people("04a1b2c3"), [
+    { login: "ann", name: "Ann Martin", spendable: 50_000, own: 50_000 },
+  ]);
+  assert.deepEqual(await people("mart"), await people("04A1B2C3"));
+  assert.equal(
+    (await post(carl, "tills/library/payments", { login: "ann", amount: 50_000 })).json.code,
+    "till-closed",
+  );
+  assert.equal((await post(carl, "tills/library/opening", { float: 500_000 })).json.open.by, "carl");
+  const paid = await post(carl, "tills/library/payments", { login: "ann", amount: 100_000 });
+  assert.deepEqual(paid.json, { receipt: "library-1", balance: 150_000 });
+  const till = async () => (await ask(carl, "GET", "/api/v1/tills")).json.tills[0];
+  const { receipts, beyond } = await till();
+  assert.deepEqual(
+    [beyond, receipts[0].receipt, receipts[0].undo, receipts[0].handed],
+    [50_000, "library-1", true, false],
+  );
+  const handOut = (mail: boolean) => post(carl, "tills/library/receipts", { payment: receipts[0].id, mail });
+  assert.equal((await handOut(false)).json.duplicate, false);
+  assert.equal((await handOut(true)).json.duplicate, true);
+  assert.match(
+    (await server.mail(({ to }) => to.includes("ann@school.example"))).text,
+    /library-1 \(duplicate\)/,
+  );
+  const back = await post(carl, "tills/library/reversals", { payment: receipts[0].id });
+  assert.deepEqual(back.json, { receipt: "library-2", balance: 50_000 });
+  const closed = await post(carl, "tills/library/count", { cash: 499_900, left: 499_900 });
+  assert.deepEqual([closed.json.open, closed.json.held.cash], [undefined, 499_900]);
+  const { lines } = (await ask(carl, "GET", "/api/v1/tills/library/lines")).json;
+  assert.deepEqual(
+    lines.map(({ line, act }: { line: number; act: string }) => `${line} ${act}`),
+    ["5 counted", "4 difference", "3 taken-back", "2 paid", "1 opened"],
+  );
+});
+
+test("a receipt that is no longer among the last ones is found by its number, and says that it was taken back", async () => {
+  await using it = await furnished();
+  await ask(it.socket, "PUT", "/api/v1/tills/desk", { body: {} });
+  await post(it.socket, "tills/desk/opening", { float: 0 });
+  for (let n = 0; n < 41; n++)
+    await post(it.socket, "tills/desk/payments", { login: "ann", amount: 10_000, form: "cheque" });
+  const find = (receipt: string) => ask(it.socket, "GET", `/api/v1/tills/desk/receipts?receipt=${receipt}`);
+  const [first] = (await find("desk-1")).json.receipts;
+  assert.deepEqual([first.login, first.form, first.back], ["ann", "cheque", false]);
+  await post(it.socket, "tills/desk/reversals", { payment: first.id });
+  assert.equal((await find("desk-1")).json.receipts[0].back, true);
+  assert.equal((await find("desk-99")).status, 404);
+});
+
+test("vouchers are made, printed on sheets, redeemed once, and taken over from another program's list", async () => {
+  await using it = await furnished();
+  const made = await post(it.socket, "vouchers", { title: "Prize", amount: 50_000, count: 20 });
+  assert.equal(made.status, 200, made.text);
+  const [first, second] = made.json.codes as string[];
+  assert.match(first ?? "", /^[2-9A-Z]{4}-[2-9A-Z]{4}-[2-9A-Z]{4}$/);
+  const ann = await browser(it, "ann");
+  assert.deepEqual(
+    (await post(ann, "me/vouchers", { code: first?.toLowerCase().replaceAll("-", " ") })).json,
+    {
+      balance: 100_000,
+      amount: 50_000,
+    },
+  );
+  assert.equal((await post(ann, "me/vouchers", { code: first })).json.code, "voucher-used");
+  const both = await Promise.all([1, 2].map(() => post(it.socket, "users/ann/vouchers", { code: second })));
+  assert.deepEqual(both.map(({ status }) => status).sort(), [200, 409], "credited once");
+  const sheets = await ask(it.socket, "GET", `/api/v1/vouchers/${made.json.batch.id}/sheets`);
+  assert.match(sheets.text, /^%PDF-/);
+  const list =
+    "Card Number,Value,Expires\nP0409-1945-4833-5750-4452,5.00,2099-12-31\nP0409-1945-4833-5750-4453,10.00,2099-12-31\n";
+  const file = await ask(it.socket, "POST", "/api/v1/vouchers/file", {
+    raw: list,
+    headers: { "content-type": "application/octet-stream" },
+  });
+  assert.deepEqual(
+    [file.json.batch?.count, file.json.batch?.open, file.json.refused],
+    [2, 150_000, []],
+    file.text,
+  );
+  assert.equal((await post(ann, "me/vouchers", { code: "P0409-1945-4833-5750-4452" })).json.amount, 50_000);
+});
+
+test("a till and a voucher by commands alone", async () => {
+  await using it = await served();
+  const quoin = async (
+    ...args: string[]
+  ): Promise<ReturnType<typeof quoinHere> extends Promise<infer R> ? R : never> => {
+    const ran = await quoinHere([...args, "--data", it.data]);
+    assert.equal(ran.code, 0, `${args.join(" ")}\n${ran.stdout}${ran.stderr}`);
+    return ran;
+  };
+  await quoin("user", "add", "ann", "--limited");
+  await quoin("till", "add", "desk", "--most", "500.00");
+  await quoin("till", "open", "desk", "--float", "50.00");
+  assert.match((await quoin("till", "pay", "desk", "ann", "5.00")).stdout, /Receipt desk-1: €5\.00 for ann/);
+  assert.match((await quoin("till", "count", "desk")).stdout, /€55\.00 in cash/);
+  await quoin("till", "undo", "desk", "desk-1");
+  assert.match(
+    (await quoin("till", "close", "desk", "--cash", "50.00", "--left", "20")).stdout,
+    /€20\.00 stays/,
+  );
+  await quoin("till", "open", "desk", "--float", "50.00", "--topped", "30.00");
+  assert.doesNotMatch((await quoin("till", "lines", "desk")).stdout, /Difference/);
+  assert.match((await quoin("till", "lines", "desk")).stdout, /Taken back +desk-2/);
+  const [code = ""] = (await quoin("voucher", "make", "2", "--amount", "5.00", "--json")).json.codes;
+  assert.equal((await quoin("voucher", "redeem", code, "--user", "ann", "--json")).json.balance, 50_000);
+  assert.match((await quoin("voucher", "list")).stdout, /1 \/ 2/);
+});
+
+const hasPython = spawnSync("python3", ["--version"]).status === 0;
+
+test("the archive of a year verifies without Quoin, and not once a row was changed", {
+  skip: !hasPython,
+}, async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "quoin-archive-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const clock = new ManualClock(Date.UTC(2026, 10, 30, 12));
+  const { deps, world } = fakeBox(clock);
+  const by = { kind: "operator", name: "marie" } as const;
+  const ann = world.must({
+    name: "add-user",
+    by,
+    user: "u-ann" as never,
+    login: "ann",
+    displayName: "Ann",
+    limited: true,
+  });
+  world.must({
+    name: "set-till",
+    by,
+    till: { name: "desk" as never, box: deps.box, mostADay: 10_000_000 as never, zone: "Europe/Paris" },
+  });
+  world.must({ name: "open-till", by, id: "o" as never, till: "desk" as never, float: 0 as never });
+  for (let day = 0; day < 40; day++) {
+    world.now = clock.now();
+    const till = { name: "desk", form: day % 3 ? "cash" : "cheque" } as never;
+    world.must({
+      name: "top-up",
+      by,
+      id: `p${day}` as never,
+      user: ann.id,
+      amount: 50_000 as never,
+      reason: "Desk",
+      till,
+    });
+    clock.advance(24 * 60 * 60_000);
+    world.now = clock.now();
+    await closeDue(deps);
+  }
+  const books = openBooks(join(folder, "books.sqlite"), { salts: true });
+  t.after(() => books.close());
+  const rows = world.rows.map(({ ...row }) => {
+    delete (row as { index?: number }).index;
+    return row as Row;
+  });
+  books.file.append(rows, { incarnation: "i", revision: 1 });
+  const { body } = await archiveOf(
+    { ...deps, books: { ...deps.books, archive: books.archive, archiveRows: books.archiveRows } },
+    2026,
+  );
+  const file = join(folder, "archive.tar.gz");
+  writeFileSync(file, await buffer(body as Readable));
+  execFileSync("tar", ["xzmf", file, "-C", folder]);
+  const verify = () => spawnSync("python3", [join(folder, "verify.py")], { encoding: "utf8" });
+  assert.match(verify().stdout, /^VERIFIED: \d+ rows, 3[2-9] closings, 1 tills/, verify().stderr);
+  const text = execFileSync("tar", ["xzOf", file, "ledger.jsonl"], { encoding: "utf8" });
+  assert.doesNotMatch(text, /Ann|"ann/, "people are hashes");
+  assert.match(text, /"marie"/, "cashiers are named");
+  writeFileSync(join(folder, "ledger.jsonl"), text.replace('\\"amount\\":50000', '\\"amount\\":60000'));
+  assert.match(verify().stderr, /^NOT VERIFIED, row \d+: it was changed/);
+});

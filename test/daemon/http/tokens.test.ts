@@ -1,0 +1,75 @@
+// Tests the operator's token: what it opens, what it does not, and the limit of guesses.
+import assert from "node:assert/strict";
+import { chmod, readFile, stat } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import { loadToken, TokenVerifier, wrongTokens } from "../../../daemon/http/principal.ts";
+import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { systemRandom } from "../../../daemon/runtime/random.ts";
+import { ask, served } from "./asking.ts";
+
+test("a token of another length, of another box, or twice over opens nothing", async () => {
+  await using it = await served();
+  const wrong = [
+    `Bearer ${it.token}x`,
+    `Bearer ${it.token.slice(1)}`,
+    `bearer`,
+    `Basic ${it.token}`,
+    `Bearer ${it.token} ${it.token}`,
+    "",
+  ];
+  for (const authorization of wrong)
+    assert.equal(
+      (await ask({ url: it.api.addresses.http }, "GET", "/api/v1/status", { headers: { authorization } }))
+        .status,
+      401,
+      authorization,
+    );
+  assert.equal((await ask(it.web, "GET", "/api/v1/status")).status, 200);
+});
+
+test("wrong tokens are counted: the address that guesses waits, even with the right one", () => {
+  const clock = { ...systemClock, now: () => now };
+  let now = 1_000_000_000_000;
+  const door = new TokenVerifier("right", clock);
+  for (let i = 0; i < wrongTokens.most; i++)
+    assert.deepEqual(door.enter("Bearer wrong", "192.0.2.1"), { kind: "anonymous" });
+  assert.deepEqual(door.enter("Bearer right", "192.0.2.1"), { until: now + wrongTokens.withinMs });
+  assert.deepEqual(
+    door.enter("Bearer right", "192.0.2.2"),
+    { kind: "operator" },
+    "others are not locked out",
+  );
+  now += wrongTokens.withinMs;
+  assert.deepEqual(door.enter("Bearer right", "192.0.2.1"), { kind: "operator" });
+});
+
+test("over HTTP the twenty-first wrong token is told to wait", async () => {
+  await using it = await served();
+  const guess = { headers: { authorization: "Bearer guess" } };
+  for (let i = 0; i < wrongTokens.most; i++)
+    assert.equal((await ask({ url: it.api.addresses.http }, "GET", "/api/v1/status", guess)).status, 401);
+  const locked = await ask(it.web, "GET", "/api/v1/status");
+  assert.equal(locked.status, 429);
+  assert.ok(Number(locked.headers["retry-after"]) > 800);
+  assert.equal(
+    (await ask(it.socket, "GET", "/api/v1/status")).status,
+    200,
+    "the socket has no tokens to guess",
+  );
+  assert.equal((await ask({ url: it.api.addresses.http }, "GET", "/healthz")).status, 200);
+});
+
+test("the socket and the token are their owner's alone, and the token outlives a restart", async () => {
+  await using it = await served();
+  const mode = async (...path: string[]): Promise<number> =>
+    (await stat(join(it.data, ...path))).mode & 0o777;
+  assert.equal(await mode("quoin.sock"), 0o600);
+  assert.equal(await mode("secrets"), 0o700);
+  assert.equal(await mode("secrets", "api-token"), 0o600);
+  assert.ok(it.token.length >= 43, "256 bits");
+  await chmod(join(it.data, "secrets", "api-token"), 0o644);
+  assert.equal(await loadToken(it.data, systemRandom), it.token);
+  assert.equal(await mode("secrets", "api-token"), 0o600, "opened by accident, shut at the next start");
+  assert.equal((await readFile(join(it.data, "secrets", "api-token"), "utf8")).trim(), it.token);
+});

@@ -1,0 +1,199 @@
+// Tests mail against a mail server: delivered once, tried again, listed where it cannot be delivered, and kept over a restart.
+import assert from "node:assert/strict";
+import { createSecretKey, randomBytes } from "node:crypto";
+import { mkdtemp, readdir, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import { setDefaultCACertificates, getCACertificates } from "node:tls";
+import { type Config, defaults } from "../../../config/index.ts";
+import { issue, makeAuthority } from "../../../daemon/features/network/certificates/authority.ts";
+import { Mailer } from "../../../daemon/runtime/mail/mailer.ts";
+import type { Mail } from "../../../daemon/runtime/mail/smtp.ts";
+import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../daemon/runtime/log.ts";
+import { systemRandom } from "../../../daemon/runtime/random.ts";
+import { sealingUnder } from "../../../daemon/runtime/sealing.ts";
+import { ManualClock } from "../../fakes/clock.ts";
+import { mailSettings } from "../../fakes/mail-settings.ts";
+import { startSmtpServer } from "../../fakes/smtp-server.ts";
+
+const letter: Mail = {
+  to: "amelie@school.example",
+  subject: "Reçu n° 7 — été",
+  text: "Voici.\n.\nFin.",
+  language: "fr",
+};
+const secrets = sealingUnder(createSecretKey(randomBytes(32)), systemRandom);
+const quiet = createLog({ level: "error", sink: { write: () => undefined } });
+
+async function mailing(t: TestContext, mail: Config["mail"], clock = new ManualClock()) {
+  const directory = await mkdtemp(join(tmpdir(), "quoin-mail-"));
+  const config = { mail };
+  const open = (): Mailer =>
+    new Mailer({ directory, config, secrets, clock, random: systemRandom, log: quiet });
+  t.after(() => rm(directory, { recursive: true, force: true }));
+  return { directory, config, clock, open };
+}
+
+/** Waits for the disk and the mail server, which know no manual clock. */
+async function until(isSo: () => boolean | Promise<boolean>): Promise<void> {
+  while (!(await isSo())) await systemClock.sleep(5);
+}
+
+test("a mail arrives as it was written, with its attachment, and leaves the disk", async (t) => {
+  await using server = await startSmtpServer();
+  const { directory, open } = await mailing(t, mailSettings(server.port));
+  const mailer = open();
+  const attachments = [
+    { name: "rapport.csv", type: "text/csv", data: Buffer.from("a;b").toString("base64") },
+  ];
+  assert.equal(await mailer.send({ ...letter, html: "<p>Voici.</p>", attachments }), true);
+  const { from, to, text } = await server.mail();
+  assert.deepEqual([from, to], ["print@school.example", ["amelie@school.example"]]);
+  assert.match(text, /^Subject: =\?UTF-8\?/m);
+  assert.match(text, /^Content-Language: fr$/im);
+  assert.match(text, /filename=rapport\.csv/);
+  await until(async () => mailer.pending().length === 0 && (await readdir(directory)).length === 0);
+  await mailer.close();
+});
+
+test("what the mail server cannot take now is tried again, also by the next life of the box", async (t) => {
+  await using server = await startSmtpServer();
+  server.refusesRecipients = "451 4.3.0 later";
+  const { clock, open } = await mailing(t, mailSettings(server.port));
+  const first = open();
+  await first.send(letter);
+  await until(() => first.pending()[0]?.failure !== undefined);
+  assert.deepEqual(
+    [first.pending()[0]?.failure?.problem, first.pending()[0]?.failedAt],
+    ["rejected", undefined],
+  );
+  await first.close();
+  server.refusesRecipients = "";
+  const second = open();
+  await until(() => second.pending().length === 1);
+  assert.equal(server.mails.length, 0);
+  clock.advance(60_000);
+  await until(() => second.pending().length === 0);
+  assert.equal(server.mails.length, 1);
+  await second.close();
+});
+
+test("an address that the mail server refuses for good is listed, and tried again when asked", async (t) => {
+  await using server = await startSmtpServer();
+  server.refusesRecipients = "550 5.1.1 no such mailbox";
+  const { open } = await mailing(t, mailSettings(server.port));
+  const mailer = open();
+  await mailer.send(letter);
+  await until(() => mailer.pending()[0]?.failedAt !== undefined);
+  const { problem, told } = mailer.pending()[0]?.failure ?? {};
+  assert.deepEqual([problem, told], ["address", "550 5.1.1 no such mailbox"]);
+  server.refusesRecipients = "";
+  await mailer.retry();
+  assert.equal((await server.mail()).to[0], letter.to);
+  await until(() => mailer.pending().length === 0);
+  await mailer.close();
+});
+
+test("each trouble of the settings has its name: server, account, encryption, certificate", async (t) => {
+  const making = { clock: systemClock, random: systemRandom };
+  const authority = await makeAuthority("a stranger", making);
+  const { key, chain } = await issue(authority, { dns: ["localhost"], ip: ["127.0.0.1"] }, making);
+  await using server = await startSmtpServer({ account: "print:secret", tls: { key, chain } });
+  await using bare = await startSmtpServer();
+  const right = mailSettings(server.port, { user: "print", password: "secret" });
+  const { config, open } = await mailing(t, right);
+  const mailer = open();
+  const tried = async (mail: Partial<Config["mail"]>): Promise<string> => {
+    config.mail = { ...right, ...mail };
+    return (await mailer.attempt(letter))?.problem ?? "sent";
+  };
+  assert.equal(await tried({}), "sent");
+  assert.equal(server.mails[0]?.user, "print");
+  assert.equal(await tried({ password: "other" }), "sign-in");
+  assert.equal(await tried({ encryption: "starttls" }), "certificate");
+  assert.equal(await tried({ port: bare.port, user: "", encryption: "starttls" }), "no-tls");
+  assert.equal(await tried({ port: 1 }), "unreachable");
+  assert.equal(await tried({ server: undefined } as never), "not-set-up");
+  await mailer.close();
+});
+
+test("one mail server after the other is tried, each with its own TLS and account", async (t) => {
+  const making = { clock: systemClock, random: systemRandom };
+  const authority = await makeAuthority("the school", making);
+  const { key, chain } = await issue(authority, { dns: ["localhost"], ip: ["127.0.0.1"] }, making);
+  const before = getCACertificates("default");
+  setDefaultCACertificates([...before, authority.chain]);
+  t.after(() => setDefaultCACertificates(before));
+  await using first = await startSmtpServer();
+  await using second = await startSmtpServer({ account: "print:secret", tls: { key, chain } });
+  await using third = await startSmtpServer({
+    account: "quoin:other",
+    tls: { key, chain },
+    isEncrypted: true,
+  });
+  const { sender: _, ...local } = defaults.mail.second;
+  const { config, clock, open } = await mailing(t, {
+    ...mailSettings(first.port),
+    second: { ...local, server: "127.0.0.1", port: second.port, user: "print", password: "secret" },
+    third: {
+      server: "127.0.0.1",
+      port: third.port,
+      encryption: "tls",
+      user: "quoin",
+      password: "other",
+      sender: "quoin@provider.example",
+    },
+  });
+  const mailer = open();
+  const sent = async (): Promise<void> => {
+    await mailer.send(letter);
+    await until(() => mailer.pending().length === 0);
+  };
+  const counts = (): number[] => [first, second, third].map(({ mails }) => mails.length);
+  await sent();
+  assert.deepEqual(counts(), [1, 0, 0]);
+  // The first has the mail, and its answer is lost: the second gets the same one, so that mail programs show it once.
+  first.dropsAnswers = true;
+  await sent();
+  assert.deepEqual(counts(), [2, 1, 0]);
+  const idOf = ({ text = "" } = {}): string | undefined => /^Message-ID: (.*)$/im.exec(text)?.[1];
+  assert.equal(idOf(second.mails[0]), idOf(first.mails[1]));
+  assert.deepEqual([second.mails[0]?.encrypted, second.mails[0]?.user], [true, "print"]);
+  assert.deepEqual(
+    mailer.servers().map(({ number, failure }) => [number, failure?.problem]),
+    [
+      [1, "unreachable"],
+      [2, undefined],
+      [3, undefined],
+    ],
+  );
+  // One that refuses an address for good does not keep the next from taking it.
+  second.refusesRecipients = "550 5.7.1 relaying denied";
+  first.refusesRecipients = "451 4.3.0 later";
+  await sent();
+  assert.deepEqual(counts(), [2, 1, 1]);
+  assert.deepEqual([third.mails[0]?.encrypted, third.mails[0]?.from], [true, "quoin@provider.example"]);
+  // The first has its turn again after a while.
+  first.dropsAnswers = false;
+  first.refusesRecipients = "";
+  clock.advance(5 * 60_000);
+  await sent();
+  assert.deepEqual(counts(), [3, 1, 1]);
+  config.mail = { ...config.mail, third: { ...config.mail.third, password: "wrong" } };
+  assert.equal((await mailer.attempt(letter, 3))?.problem, "sign-in");
+  assert.equal(await mailer.attempt(letter, 1), undefined);
+  await mailer.close();
+});
+
+test("a mail server that is slow gets each mail once", async (t) => {
+  await using server = await startSmtpServer();
+  server.delayMs = 100;
+  const { open } = await mailing(t, mailSettings(server.port));
+  const mailer = open();
+  await Promise.all([mailer.send(letter), mailer.send(letter)]);
+  await until(() => mailer.pending().length === 0);
+  assert.equal(server.mails.length, 2);
+  await mailer.close();
+});

@@ -1,0 +1,240 @@
+// Backups that the box makes every night: their plan, and how the last one went.
+import {
+  Alert,
+  Button,
+  Code,
+  Group,
+  NumberInput,
+  PasswordInput,
+  SimpleGrid,
+  Stack,
+  Text,
+  TextInput,
+} from "@mantine/core";
+import { IconAlertTriangle, IconKey } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import type { NightlyBackupView } from "../../../daemon/features/backup/routes/nightly-backup.ts";
+import { formatBytes } from "../../../daemon/words/format.ts";
+import { useAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { State, ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Failed } from "../parts/failed.tsx";
+import { Section } from "../parts/section.tsx";
+
+/** Refresh interval while a backup is made. */
+const refreshMs = 3_000;
+
+export function NightlyBackup() {
+  const { say } = useWords();
+  const { data, error, refetch } = useQuery({
+    queryKey: ["nightly-backup"],
+    queryFn: () => ask("GET /api/v1/nightly-backup"),
+    refetchInterval: ({ state }) => (state.data?.running || isNew(state.data) ? refreshMs : false),
+  });
+  const [key, setKey] = useState<string>();
+  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  return (
+    <Section title={say("backup.nightly")} id="nightly">
+      {data && <Progress backup={data} />}
+      {key !== undefined && (
+        <Alert color="yellow" icon={<IconKey aria-hidden />}>
+          <Text fw={600}>{say("backup.nightly.key")}</Text>
+          <Code fz="md" block>
+            {key}
+          </Code>
+          {say("backup.nightly.key.why")}
+        </Alert>
+      )}
+      {data && <Plan key={data.version} backup={data} drawn={setKey} />}
+    </Section>
+  );
+}
+
+/** The first backup begins a moment after the plan was saved. */
+const isNew = (backup: NightlyBackupView | undefined): boolean =>
+  backup?.plan !== undefined &&
+  !backup.plan.paused &&
+  backup.last === undefined &&
+  backup.failure === undefined;
+
+function Progress({ backup: { plan, running, last, failure } }: { readonly backup: NightlyBackupView }) {
+  const { say, when, language } = useWords();
+  if (!plan) return null;
+  const { folder, paused, sameDisk } = plan;
+  return (
+    <Stack gap="xs" role="status">
+      {running && <State tone="waiting">{say("backup.nightly.running")}</State>}
+      {failure && !running && (
+        <Alert color="red" icon={<IconAlertTriangle aria-hidden />} title={failure.sentence}>
+          {failure.remedy}
+        </Alert>
+      )}
+      {last ? (
+        <div>
+          <State tone={failure ? "waiting" : "ready"}>
+            {say("backup.nightly.last", { at: when(last.at) })}
+          </State>
+          <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
+            {say("backup.nightly.last.file", {
+              name: last.name,
+              size: formatBytes(language, last.bytes),
+              n: last.files,
+              folder,
+            })}
+          </Text>
+        </div>
+      ) : (
+        !running && !failure && <Text>{say("backup.nightly.none")}</Text>
+      )}
+      {paused && <Alert color="yellow">{say("backup.nightly.paused")}</Alert>}
+      {sameDisk && <Alert color="yellow">{say("backup.nightly.same-disk")}</Alert>}
+    </Stack>
+  );
+}
+
+interface PlanProps {
+  readonly backup: NightlyBackupView;
+  readonly drawn: (key: string | undefined) => void;
+}
+
+function Plan({ backup: { plan, version, running }, drawn }: PlanProps) {
+  const { say } = useWords();
+  const [at, setAt] = useState(plan?.at ?? "02:00");
+  const [folder, setFolder] = useState(plan?.folder ?? "");
+  const [user, setUser] = useState(plan?.user ?? "");
+  const [password, setPassword] = useState("");
+  const [passphrase, setPassphrase] = useState("");
+  const [keep, setKeep] = useState<number | string>(plan?.keep ?? 14);
+  const isShared = /^\s*[/\\]{2}/.test(folder);
+  const account = isShared
+    ? { ...(user.trim() === "" ? {} : { user }), ...(password === "" ? {} : { password }) }
+    : {};
+  const body = {
+    at,
+    folder,
+    keep: Number(keep),
+    version,
+    ...account,
+    ...(passphrase.trim() === "" ? {} : { passphrase }),
+  };
+  const save = useAct(
+    () => ask("PUT /api/v1/nightly-backup", { body }),
+    ({ key }) => drawn(key),
+  );
+  return (
+    <Stack
+      component="form"
+      gap="sm"
+      onSubmit={(event) => {
+        event.preventDefault();
+        save.mutate();
+      }}
+    >
+      <TextInput
+        label={say("backup.nightly.folder")}
+        description={say("backup.nightly.folder.hint")}
+        value={folder}
+        onChange={(event) => setFolder(event.currentTarget.value)}
+        autoComplete="off"
+        required
+      />
+      {isShared && (
+        <Account
+          user={user}
+          setUser={setUser}
+          password={password}
+          setPassword={setPassword}
+          isKept={plan?.user !== undefined}
+        />
+      )}
+      <SimpleGrid cols={2} style={{ alignItems: "end" }}>
+        <TextInput
+          type="time"
+          label={say("backup.nightly.at")}
+          value={at}
+          onChange={(event) => setAt(event.currentTarget.value)}
+          required
+        />
+        <NumberInput
+          label={say("backup.nightly.keep")}
+          value={keep}
+          onChange={setKeep}
+          min={1}
+          max={366}
+          required
+        />
+      </SimpleGrid>
+      <PasswordInput
+        label={say("backup.nightly.passphrase")}
+        description={say(plan ? "backup.nightly.kept" : "backup.nightly.passphrase.hint")}
+        value={passphrase}
+        onChange={(event) => setPassphrase(event.currentTarget.value)}
+        autoComplete="new-password"
+      />
+      <Text size="sm">{say("backup.nightly.apart")}</Text>
+      <Group>
+        <Button type="submit" loading={save.isPending} disabled={folder.trim() === ""}>
+          {say(plan ? "backup.nightly.save" : "backup.nightly.set")}
+        </Button>
+        {plan && <PlanActs isRunning={running} isPaused={plan.paused} stopped={() => drawn(undefined)} />}
+      </Group>
+      <ProblemNotice error={save.error} />
+    </Stack>
+  );
+}
+
+interface AccountProps {
+  readonly user: string;
+  readonly setUser: (user: string) => void;
+  readonly password: string;
+  readonly setPassword: (password: string) => void;
+  readonly isKept: boolean;
+}
+
+function Account({ user, setUser, password, setPassword, isKept }: AccountProps) {
+  const { say } = useWords();
+  return (
+    <SimpleGrid cols={{ base: 1, xs: 2 }} style={{ alignItems: "end" }}>
+      <TextInput
+        label={say("backup.nightly.user")}
+        value={user}
+        onChange={(event) => setUser(event.currentTarget.value)}
+        autoComplete="off"
+      />
+      <PasswordInput
+        label={say("backup.nightly.password")}
+        {...(isKept ? { placeholder: say("backup.nightly.kept") } : {})}
+        value={password}
+        onChange={(event) => setPassword(event.currentTarget.value)}
+        autoComplete="new-password"
+      />
+    </SimpleGrid>
+  );
+}
+
+interface ActProps {
+  readonly isRunning: boolean;
+  readonly isPaused: boolean;
+  readonly stopped: () => void;
+}
+
+function PlanActs({ isRunning, isPaused, stopped }: ActProps) {
+  const { say } = useWords();
+  const run = useAct(() => ask("POST /api/v1/nightly-backup/run"));
+  const stop = useAct(() => ask("DELETE /api/v1/nightly-backup"), stopped);
+  return (
+    <>
+      {!isPaused && (
+        <Button variant="default" loading={run.isPending} disabled={isRunning} onClick={() => run.mutate()}>
+          {say("backup.nightly.run")}
+        </Button>
+      )}
+      <Button variant="subtle" color="red" loading={stop.isPending} onClick={() => stop.mutate()}>
+        {say("backup.nightly.stop")}
+      </Button>
+      <ProblemNotice error={run.error ?? stop.error} />
+    </>
+  );
+}

@@ -1,0 +1,54 @@
+// Summary in one sentence: what works here now, what waits, and how many boxes may fail.
+import { Card, Group, Text } from "@mantine/core";
+import type { ClusterView } from "../../../daemon/features/cluster/routes/cluster.ts";
+import { toneIcons } from "../../shared/states.tsx";
+import { type Tone, toneColor } from "../../shared/theme.ts";
+import { useWords } from "../../shared/words.tsx";
+import { isMember, votersOf } from "./words.ts";
+
+const toneOf = ({ cutOffSince, boxes }: ClusterView): Tone =>
+  cutOffSince !== undefined || boxes.some(({ halt }) => halt !== undefined)
+    ? "cutoff"
+    : boxes.some((box) => box.state === "silent" || (box.undrained ?? 0) > 0)
+      ? "waiting"
+      : "ready";
+
+export function Now({ cluster }: { readonly cluster: ClusterView }) {
+  const { say, money } = useWords();
+  const { boxes, mayFail, sentence, upgrade, level, exposure } = cluster;
+  const tone = toneOf(cluster);
+  const Icon = toneIcons[tone];
+  const numbers = [
+    say("boxes.count", { n: boxes.filter(isMember).length }),
+    say("boxes.count.main", { n: votersOf(cluster) }),
+    mayFail === 0 ? say("boxes.may-fail.none") : say("boxes.may-fail", { n: mayFail }),
+    say("boxes.level", { level: String(level) }),
+  ];
+  return (
+    <Card bg="var(--quoin-card)" shadow="sm" p="md" component="section" role="status">
+      <Group wrap="nowrap" align="flex-start" gap="sm">
+        <Icon
+          size={28}
+          color={`var(--mantine-color-${toneColor[tone]}-text)`}
+          style={{ flex: "none" }}
+          aria-hidden
+        />
+        <div>
+          <Text fw={600}>{sentence}</Text>
+          {exposure.setAside + exposure.overdraft > 0 && (
+            <Text>
+              {say("boxes.exposure", {
+                setAside: money(exposure.setAside),
+                overdraft: money(exposure.overdraft),
+              })}
+            </Text>
+          )}
+          {upgrade !== undefined && <Text>{upgrade}</Text>}
+          <Text size="sm" c="dimmed" className="figures">
+            {numbers.join(" · ")}
+          </Text>
+        </div>
+      </Group>
+    </Card>
+  );
+}

@@ -1,0 +1,32 @@
+// Shows what a copier's counters tell apart, what proves each, and what is unknown.
+import { Stack, Text } from "@mantine/core";
+import type { CopierView } from "../../../daemon/features/copiers/routes/copiers.ts";
+import { useWords } from "../../shared/words.tsx";
+import { Facts } from "../parts/facts.tsx";
+
+type Feature = keyof CopierView["counters"];
+
+const features: readonly Feature[] = ["copies", "color", "sizes", "scans", "faxesSent", "faxesReceived"];
+
+export function CopierCounters({
+  copier: { counters, countersFound, interface: way },
+}: {
+  readonly copier: CopierView;
+}) {
+  const { say } = useWords();
+  const describe = (feature: Feature): string => {
+    const proof = counters[feature];
+    if (proof !== "unknown")
+      return say("admin.copier.counters.counted", { proof: say(`copier.proof.${proof}`) });
+    const changesPrice =
+      feature === "color" || feature === "sizes" || (feature === "copies" && way === "counters");
+    return say(changesPrice ? `admin.copier.counters.unknown.${feature}` : "admin.copier.counters.unknown");
+  };
+  return (
+    <Stack gap="xs" mb="lg">
+      <Text fw={550}>{say("admin.copier.counters")}</Text>
+      {!countersFound && way !== "coin-box" && <Text size="sm">{say("admin.copier.counters.expected")}</Text>}
+      <Facts facts={features.map((feature) => [say(`copier.feature.${feature}`), describe(feature)])} />
+    </Stack>
+  );
+}

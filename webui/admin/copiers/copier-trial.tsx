@@ -1,0 +1,86 @@
+// Trial of a copier: the operator makes black copies, a colour copy, a scan and an A3 copy, and sees what was counted; then the lock.
+import { Alert, Button, Group, Stack, Text } from "@mantine/core";
+import { IconCopy, IconLock } from "@tabler/icons-react";
+import type { CopierView } from "../../../daemon/features/copiers/routes/copiers.ts";
+import { type ComparedPart, comparedParts, describeTrial } from "../../../daemon/words/copier-trial.ts";
+import { useAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { Needs, ProblemNotice, State } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+
+type Part = ComparedPart | "stopped";
+
+const pagesOf: Readonly<Record<Part, number>> = { counted: 3, stopped: 10, color: 1, scan: 1, a3: 1 };
+const featureOf = { color: "color", scan: "scans", a3: "sizes" } as const;
+
+/** Runs the parts of a copier's trial, and shows their results and its alarm. */
+export function CopierTrial({ copier }: { readonly copier: CopierView }) {
+  const { say } = useWords();
+  const params = { copier: copier.name };
+  const run = useAct((part: Part) =>
+    ask("POST /api/v1/copiers/{copier}/trial", { params, body: { part, made: pagesOf[part] } }),
+  );
+  const running = run.isPending ? run.variables : undefined;
+  const { trial, alarm, counters, control } = copier;
+  const isCounted = trial !== undefined && describeTrial(say, "counted", trial).isRight;
+  const further = (["color", "scan", "a3"] as const).filter(
+    (part) => isCounted && (trial[part] || counters[featureOf[part]] !== "unknown"),
+  );
+  const button = (part: Part, label: string, isDone: boolean) => (
+    <Button
+      key={part}
+      variant={isDone ? "default" : "filled"}
+      leftSection={
+        part === "stopped" ? <IconLock size={18} aria-hidden /> : <IconCopy size={18} aria-hidden />
+      }
+      loading={running === part}
+      disabled={running !== undefined && running !== part}
+      onClick={() => run.mutate(part)}
+    >
+      {label}
+    </Button>
+  );
+  return (
+    <Stack gap="sm" mb="lg">
+      {alarm && <Alert color="red">{say(`admin.copier.alarm.${alarm.why}`)}</Alert>}
+      <Text fw={550}>{say("admin.copier.trial")}</Text>
+      {!isCounted && <Text size="sm">{say("admin.copier.trial.hint")}</Text>}
+      {control === "none" && <Text size="sm">{say("admin.copier.uncharged")}</Text>}
+      {comparedParts.map((part) => running !== part && <PartResult key={part} part={part} trial={trial} />)}
+      {trial?.locked && running !== "stopped" && (
+        <State tone="ready">{say("admin.copier.lock.right", { n: trial.runsOn ?? 0 })}</State>
+      )}
+      {run.isSuccess && run.variables === "stopped" && !run.data.trial?.locked && (
+        <Needs>{say("admin.copier.lock.wrong")}</Needs>
+      )}
+      <Group gap="xs">
+        {button("counted", say("admin.copier.trial.start"), isCounted)}
+        {further.map((part) => button(part, say(`copier.trial.start.${part}`), trial?.[part] !== undefined))}
+        {isCounted &&
+          copier.interface === "coin-box" &&
+          button("stopped", say("admin.copier.lock"), trial.locked === true)}
+      </Group>
+      {running && (
+        <Text role="status">
+          {say(running === "stopped" ? "admin.copier.lock.now" : `copier.trial.now.${running}`)}
+        </Text>
+      )}
+      <ProblemNotice error={run.error} />
+    </Stack>
+  );
+}
+
+function PartResult({ part, trial }: { readonly part: ComparedPart; readonly trial: CopierView["trial"] }) {
+  const { say } = useWords();
+  const result = part === "counted" ? trial : trial?.[part];
+  if (!result) return null;
+  const { isRight, text } = describeTrial(say, part, result);
+  if (isRight) return <State tone="ready">{text}</State>;
+  return (
+    <Needs>
+      <b>{say(`copier.price.${priceOf[part]}`)}</b> — {text}
+    </Needs>
+  );
+}
+
+const priceOf = { counted: "copy", color: "copy-color", scan: "scan", a3: "a3" } as const;

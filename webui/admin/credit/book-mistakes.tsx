@@ -1,0 +1,98 @@
+// Rows of the ledger that were written wrongly, and the button that appends their correcting entries.
+import { Alert, Button, Group, Text } from "@mantine/core";
+import { IconCircleCheck } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { useMemo } from "react";
+import type { MistakeView } from "../../../daemon/features/credit/routes/book-mistakes.ts";
+import { useAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { type Column, DataTable } from "../../shared/table.tsx";
+import { useWords, type Words } from "../../shared/words.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { Section } from "../parts/section.tsx";
+
+const pageSize = 1_000;
+const readPage = (skip: number) => ask("GET /api/v1/ledger/mistakes", { query: { skip, limit: pageSize } });
+
+async function readAll(): Promise<MistakeView[]> {
+  const all: MistakeView[] = [];
+  for (;;) {
+    const { mistakes } = await readPage(all.length);
+    all.push(...mistakes);
+    if (mistakes.length < pageSize) return all;
+  }
+}
+
+export function BookMistakes() {
+  const words = useWords();
+  const { say, money } = words;
+  const { data } = useQuery({ queryKey: ["ledger", "mistakes"], queryFn: () => readPage(0) });
+  const correct = useAct(() => ask("POST /api/v1/ledger/corrections", { body: {} }));
+  const columns = useMemo(() => columnsIn(words), [words]);
+  if (!data?.total)
+    return correct.data ? (
+      <Alert color="green" role="status" icon={<IconCircleCheck aria-hidden />}>
+        {say("mistakes.corrected", { n: correct.data.corrected })}
+      </Alert>
+    ) : null;
+  return (
+    <Section title={say("mistakes.title")}>
+      <Text>{say("mistakes.hint")}</Text>
+      {data.vat !== 0 && <Text>{say("mistakes.vat.sum", { amount: money(data.vat) })}</Text>}
+      <ProblemNotice error={correct.error} />
+      {data.correctable > 0 && (
+        <Allowed to="settings.change">
+          <Group>
+            <Button loading={correct.isPending} onClick={() => correct.mutate()}>
+              {say("mistakes.correct", { n: data.correctable })}
+            </Button>
+          </Group>
+        </Allowed>
+      )}
+      <DataTable
+        name={say("mistakes.title")}
+        columns={columns}
+        rows={data.mistakes}
+        keyOf={({ row, kind }) => `${row} ${kind}`}
+        empty={{ title: say("mistakes.none"), hint: "" }}
+        {...(data.total > pageSize ? { partial: { all: readAll, total: data.total } } : {})}
+      />
+    </Section>
+  );
+}
+
+const vatOf = ({ vat }: MistakeView): number | undefined => vat?.reduce((sum, { amount }) => sum + amount, 0);
+
+function columnsIn({ say, money, moment }: Words): Column<MistakeView>[] {
+  const amountColumn = (
+    key: string,
+    head: string,
+    of: (mistake: MistakeView) => number | undefined,
+  ): Column<MistakeView> => ({
+    key,
+    head,
+    figures: true,
+    text: (mistake) => (of(mistake) === undefined ? "" : money(of(mistake) ?? 0)),
+    sort: (mistake) => of(mistake) ?? 0,
+    cell: (mistake) => (of(mistake) === undefined ? "" : (of(mistake) ?? 0) / 10_000),
+  });
+  return [
+    {
+      key: "what",
+      head: say("mistakes.what"),
+      text: ({ kind, receipt = "", till = "" }) => say(`mistakes.${kind}`, { receipt, till }),
+    },
+    { key: "at", head: say("portal.receipt.at"), text: ({ at }) => moment(at), sort: ({ at }) => at },
+    { key: "login", head: say("admin.job.user"), text: ({ login = "" }) => login },
+    {
+      key: "row",
+      head: say("mistakes.row"),
+      figures: true,
+      text: ({ number }) => String(number),
+      sort: ({ number }) => number,
+    },
+    amountColumn("amount", say("portal.receipt.total"), ({ amount }) => amount),
+    amountColumn("vat", say("mistakes.vat"), vatOf),
+  ];
+}

@@ -1,0 +1,71 @@
+// Gives one person free credit, with its last day; and sets the debt that they may have.
+import { Button, Group, Stack, TextInput } from "@mantine/core";
+import { useState } from "react";
+import type { UserView } from "../../../daemon/features/people/routes/users.ts";
+import { useMoneyAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { MoneyInput } from "../../shared/money-input.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { ReasonInput } from "../parts/reason-input.tsx";
+
+interface Props {
+  readonly user: UserView;
+  readonly done: (sentence: string) => void;
+}
+
+export function GrantForm({ user, done }: Props) {
+  const { say, money } = useWords();
+  const [amount, setAmount] = useState<number>();
+  const [until, setUntil] = useState("");
+  const [reason, setReason] = useState("");
+  const { mutate, error, isPending } = useMoneyAct(
+    (body: { amount: number; until: string; reason: string }, key) =>
+      ask("POST /api/v1/users/{login}/grants", { params: { login: user.login }, body, key }),
+    ({ balance }, given) =>
+      done(
+        say("admin.credit.grant.done", {
+          name: user.name,
+          amount: money(given.amount),
+          balance: money(balance),
+        }),
+      ),
+  );
+  const ready = amount !== undefined && amount > 0 && until !== "" && reason.trim() !== "";
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (ready) mutate({ amount, until, reason });
+      }}
+    >
+      <Stack gap="sm">
+        <Group align="flex-start" gap="sm" preventGrowOverflow={false}>
+          <MoneyInput
+            id="grant"
+            w={160}
+            label={say("admin.credit.amount")}
+            description={say("admin.credit.grant.amount")}
+            onAmount={setAmount}
+            disabled={isPending}
+          />
+          <TextInput
+            type="date"
+            w={160}
+            label={say("admin.credit.grant.until")}
+            value={until}
+            onChange={(event) => setUntil(event.currentTarget.value)}
+            disabled={isPending}
+          />
+          <ReasonInput flex="1 1 200px" value={reason} change={setReason} disabled={isPending} />
+        </Group>
+        <ProblemNotice error={error} />
+        <Group>
+          <Button type="submit" loading={isPending} disabled={!ready}>
+            {ready ? say("admin.credit.grant.act", { amount: money(amount) }) : say("admin.credit.grant")}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}

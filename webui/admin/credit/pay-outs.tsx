@@ -1,0 +1,104 @@
+// Page of the credit of people who left: a list for the accountant, who records what was paid back with its reference.
+import { Alert, Button, Group, Stack, TextInput } from "@mantine/core";
+import { IconCircleCheck } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { useMemo, useState } from "react";
+import type { LeaverView } from "../../../daemon/features/credit/routes/given-back.ts";
+import { useMoneyAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { Needs, ProblemNotice } from "../../shared/states.tsx";
+import { type Column, DataTable } from "../../shared/table.tsx";
+import { useWords, type Words } from "../../shared/words.tsx";
+import { Failed } from "../parts/failed.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+
+export function PayOuts() {
+  const words = useWords();
+  const { say, money } = words;
+  const { data, error, refetch } = useQuery({
+    queryKey: ["pay-outs"],
+    queryFn: () => ask("GET /api/v1/pay-outs"),
+  });
+  const [selected, select] = useState<ReadonlySet<string>>(new Set());
+  const [reference, setReference] = useState("");
+  const columns = useMemo(() => columnsIn(words), [words]);
+  const chosen = (data?.people ?? []).filter(({ id }) => selected.has(id));
+  const total = chosen.reduce((sum, { amount }) => sum + amount, 0);
+  const pay = useMoneyAct(
+    (people: { id: string; amount: number }[], key) =>
+      ask("POST /api/v1/pay-outs", { body: { people, reference }, key }),
+    () => {
+      select(new Set());
+      setReference("");
+    },
+  );
+  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  return (
+    <>
+      <PageHead title={say("admin.page.pay-outs")} hint={say("payouts.hint")} />
+      <Stack>
+        {chosen.length > 0 && (
+          <Group
+            component="form"
+            align="flex-end"
+            onSubmit={(event: { preventDefault(): void }) => {
+              event.preventDefault();
+              if (reference.trim() !== "") pay.mutate(chosen.map(({ id, amount }) => ({ id, amount })));
+            }}
+          >
+            <TextInput
+              flex="1 1 220px"
+              label={say("payouts.reference")}
+              value={reference}
+              onChange={(event) => setReference(event.currentTarget.value)}
+              maxLength={200}
+            />
+            <Button
+              type="submit"
+              className="figures"
+              loading={pay.isPending}
+              disabled={reference.trim() === ""}
+            >
+              {say("payouts.act", { amount: money(total) })}
+            </Button>
+          </Group>
+        )}
+        <ProblemNotice error={pay.error} />
+        {pay.data && pay.data.paid > 0 && (
+          <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
+            {say("payouts.done", { n: pay.data.paid, amount: money(pay.data.amount) })}
+          </Alert>
+        )}
+        {pay.data?.failed.map((each) => (
+          <Needs key={each.name}>{say("payouts.failed", each)}</Needs>
+        ))}
+        <DataTable
+          name={say("admin.page.pay-outs")}
+          columns={columns}
+          rows={data?.people}
+          keyOf={({ id }) => id}
+          selection={{
+            selected,
+            select,
+            label: (id) => data?.people.find((leaver) => leaver.id === id)?.name ?? id,
+          }}
+          empty={{ title: say("payouts.none"), hint: say("payouts.none.hint") }}
+        />
+      </Stack>
+    </>
+  );
+}
+
+const columnsIn = ({ say, money }: Words): Column<LeaverView>[] => [
+  { key: "name", head: say("payments.person"), text: ({ name }) => name },
+  { key: "login", head: say("sign-in.login"), text: ({ login }) => login },
+  { key: "department", head: say("admin.account.department"), text: ({ department = "" }) => department },
+  {
+    key: "amount",
+    head: say("payments.amount"),
+    text: ({ amount }) => money(amount),
+    sort: ({ amount }) => amount,
+    cell: ({ amount }) => amount / 10_000,
+    figures: true,
+  },
+];

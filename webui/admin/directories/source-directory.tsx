@@ -1,0 +1,355 @@
+// Fields of a directory, with ten real people beside them as they would arrive.
+import {
+  Alert,
+  Autocomplete,
+  Button,
+  Group,
+  PasswordInput,
+  Select,
+  SimpleGrid,
+  Stack,
+  Switch,
+  Text,
+  Textarea,
+  TextInput,
+} from "@mantine/core";
+import { IconUsers } from "@tabler/icons-react";
+import { useMutation, useQuery } from "@tanstack/react-query";
+import type { ReactNode } from "react";
+import type { Contract } from "../../../daemon/contract.ts";
+import type { ClientAnswer } from "../../../daemon/http/route.ts";
+import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
+import { ask } from "../../shared/api.ts";
+import { defined } from "../../shared/defined.ts";
+import { Needs, ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Advanced } from "../parts/advanced.tsx";
+import { presetsAsked } from "../parts/asking.ts";
+
+export type Directory = NonNullable<SourceView["directory"]>;
+type Trial = ClientAnswer<Contract["POST /api/v1/sources/trial"]>;
+
+const presets = ["active-directory", "openldap", "supann"] as const;
+const fields = [
+  "login",
+  "name",
+  "email",
+  "department",
+  "groups",
+  "cards",
+  "activities",
+  "site",
+  "homeFolder",
+  "comment",
+  "endsAt",
+  "disabled",
+  "id",
+] as const;
+
+export const newDirectory: Directory = {
+  address: "",
+  startTls: true,
+  base: "",
+  preset: "active-directory",
+  attributes: {},
+  schedule: { at: "02:00", everyHours: 1 },
+};
+
+interface Props {
+  readonly directory: Directory;
+  readonly change: (directory: Directory) => void;
+  readonly password: string;
+  readonly setPassword: (password: string) => void;
+  readonly hasPassword: boolean;
+  /** Its stored password is used where none is typed. */
+  readonly source: string | undefined;
+  readonly domains: ReactNode;
+}
+
+/** Form part for a directory: how it is reached, a trial, its schedule and the mapping of attributes. */
+export function DirectoryFields({
+  directory,
+  change,
+  password,
+  setPassword,
+  hasPassword,
+  source,
+  domains,
+}: Props) {
+  const { say } = useWords();
+  const { address, base, schedule } = directory;
+  const trial = useMutation({
+    mutationFn: (tried: Directory) =>
+      ask("POST /api/v1/sources/trial", {
+        body: { directory: tried, ...(password === "" ? {} : { password }), ...defined({ source }) },
+      }),
+  });
+  const trust = (fingerprint: string): void => {
+    const trusting = { ...directory, fingerprint };
+    change(trusting);
+    trial.mutate(trusting);
+  };
+  return (
+    <>
+      <Reached
+        directory={directory}
+        change={change}
+        password={password}
+        setPassword={setPassword}
+        hasPassword={hasPassword}
+      />
+      <Group>
+        <Button
+          variant="default"
+          leftSection={<IconUsers size={18} aria-hidden />}
+          disabled={address === "" || base === ""}
+          loading={trial.isPending}
+          onClick={() => trial.mutate(directory)}
+        >
+          {say("source.try")}
+        </Button>
+      </Group>
+      <ProblemNotice error={trial.error} />
+      {trial.data && <TriedPeople trial={trial.data} trust={trust} />}
+      <Times schedule={schedule} change={(times) => change({ ...directory, schedule: times })} />
+      <Advanced>
+        <Mapping directory={directory} change={change} attributes={trial.data?.attributes ?? []} />
+        {domains}
+      </Advanced>
+    </>
+  );
+}
+
+/** Address, account and place in the directory. */
+function Reached({
+  directory,
+  change,
+  password,
+  setPassword,
+  hasPassword,
+}: Omit<Props, "source" | "domains">) {
+  const { say } = useWords();
+  const { address, startTls, preset, account = "", base } = directory;
+  return (
+    <>
+      <Select
+        label={say("source.preset")}
+        value={preset}
+        onChange={(value) =>
+          change({ ...directory, attributes: {}, preset: presets.find((each) => each === value) ?? preset })
+        }
+        data={presets.map((value) => ({ value, label: say(`source.preset.${value}`) }))}
+        allowDeselect={false}
+      />
+      <TextInput
+        label={say("source.address")}
+        description={say("source.address.hint")}
+        value={address}
+        onChange={(event) => change({ ...directory, address: event.currentTarget.value })}
+        onBlur={() =>
+          address !== "" &&
+          !address.includes("://") &&
+          change({ ...directory, address: `ldaps://${address.trim()}` })
+        }
+        maxLength={300}
+        {...plainText}
+        required
+        withAsterisk={false}
+      />
+      {address.startsWith("ldap://") && (
+        <Switch
+          label={say("source.start-tls")}
+          checked={startTls}
+          onChange={(event) => change({ ...directory, startTls: event.currentTarget.checked })}
+        />
+      )}
+      <SimpleGrid cols={{ base: 1, xs: 2 }}>
+        <TextInput
+          label={say("source.account")}
+          value={account}
+          onChange={(event) => change({ ...directory, account: event.currentTarget.value })}
+          maxLength={1000}
+          {...plainText}
+        />
+        <PasswordInput
+          label={say("source.password")}
+          placeholder={hasPassword ? say("source.password.kept") : ""}
+          value={password}
+          onChange={(event) => setPassword(event.currentTarget.value)}
+          autoComplete="new-password"
+        />
+      </SimpleGrid>
+      <TextInput
+        label={say("source.base")}
+        description={say("source.base.hint")}
+        value={base}
+        onChange={(event) => change({ ...directory, base: event.currentTarget.value })}
+        maxLength={1000}
+        {...plainText}
+        required
+        withAsterisk={false}
+      />
+    </>
+  );
+}
+
+const plainText = { autoComplete: "off", autoCapitalize: "none", spellCheck: false } as const;
+
+/** Ten people as the mapping makes them, or why there are none. */
+function TriedPeople({
+  trial: { problem, people },
+  trust,
+}: {
+  readonly trial: Trial;
+  readonly trust: (fingerprint: string) => void;
+}) {
+  const { say } = useWords();
+  if (problem?.fingerprint !== undefined) {
+    const { fingerprint } = problem;
+    return (
+      <Alert color="red" title={problem.sentence} styles={{ title: { color: "var(--mantine-color-text)" } }}>
+        <Stack gap="xs" align="flex-start">
+          <Text size="sm" style={{ overflowWrap: "anywhere" }}>
+            {say("source.trust.hint", { fingerprint })}
+          </Text>
+          <Button variant="default" onClick={() => trust(fingerprint)}>
+            {say("source.trust")}
+          </Button>
+        </Stack>
+      </Alert>
+    );
+  }
+  if (problem) return <Needs role="alert">{problem.sentence}</Needs>;
+  if (people.length === 0) return <Needs role="alert">{say("source.try.none")}</Needs>;
+  return (
+    <Stack gap="xs" role="status">
+      <Text fw={550}>{say("source.try.found", { n: people.length })}</Text>
+      {people.map((person) => (
+        <TriedPerson key={`${person.id} ${person.login}`} person={person} />
+      ))}
+    </Stack>
+  );
+}
+
+function TriedPerson({ person }: { readonly person: Trial["people"][number] }) {
+  const { say } = useWords();
+  const { login, name, email, department, site, groups, activities, cards, disabled, problems } = person;
+  const facts = [email, department, site, groups.join(", "), activities.join(", "), cards.join(", ")].filter(
+    (fact) => fact,
+  );
+  return (
+    <div style={{ overflowWrap: "anywhere" }}>
+      <Text size="sm">
+        <b>{name || login}</b> · {login}
+        {disabled && ` · ${say("source.try.disabled")}`}
+      </Text>
+      <Text size="sm" c="dimmed">
+        {facts.join(" · ")}
+      </Text>
+      {problems.map((problem) => (
+        <Text key={problem} size="sm" c="var(--quoin-danger)">
+          {problem}
+        </Text>
+      ))}
+    </div>
+  );
+}
+
+const everyHours = [1, 2, 4, 6, 12];
+
+function Times({
+  schedule,
+  change,
+}: {
+  readonly schedule: Directory["schedule"];
+  readonly change: (times: Directory["schedule"]) => void;
+}) {
+  const { say } = useWords();
+  const { at, everyHours: every } = schedule;
+  const times = (given: {
+    readonly at?: string | undefined;
+    readonly everyHours?: number | undefined;
+  }): Directory["schedule"] => ({
+    ...(given.at ? { at: given.at } : {}),
+    ...(given.everyHours ? { everyHours: given.everyHours } : {}),
+  });
+  return (
+    <SimpleGrid cols={{ base: 1, xs: 2 }}>
+      <TextInput
+        type="time"
+        label={say("source.at")}
+        value={at ?? ""}
+        onChange={(event) => change(times({ at: event.currentTarget.value, everyHours: every }))}
+      />
+      <Select
+        label={say("source.every")}
+        value={String(every ?? "")}
+        onChange={(value) => change(times({ at, everyHours: Number(value) }))}
+        data={[
+          { value: "", label: say("source.every.never") },
+          ...everyHours.map((n) => ({ value: String(n), label: say("source.every.hours", { n }) })),
+        ]}
+        allowDeselect={false}
+      />
+    </SimpleGrid>
+  );
+}
+
+interface MappingProps {
+  readonly directory: Directory;
+  readonly change: (directory: Directory) => void;
+  /** Attributes of the people that were tried. */
+  readonly attributes: Trial["attributes"];
+}
+
+function Mapping({ directory, change, attributes }: MappingProps) {
+  const { say } = useWords();
+  const { data: known } = useQuery(presetsAsked);
+  const preset = known?.find(({ name }) => name === directory.preset);
+  const set = (field: "filter" | "groupNames" | "authority", value: string): void => {
+    const { [field]: _before, ...rest } = directory;
+    change(value === "" ? rest : { ...rest, [field]: value });
+  };
+  return (
+    <>
+      <TextInput
+        label={say("source.filter")}
+        value={directory.filter ?? preset?.filter ?? ""}
+        onChange={(event) => set("filter", event.currentTarget.value)}
+        maxLength={4000}
+        {...plainText}
+      />
+      <Text size="sm">{say("source.mapping.hint")}</Text>
+      <SimpleGrid cols={{ base: 1, xs: 2 }}>
+        {fields.map((field) => (
+          <Autocomplete
+            key={field}
+            label={say(`source.field.${field}`)}
+            value={directory.attributes[field] ?? preset?.attributes[field] ?? ""}
+            onChange={(value) =>
+              change({ ...directory, attributes: { ...directory.attributes, [field]: value } })
+            }
+            data={attributes.map(({ name }) => name)}
+            limit={20}
+            {...plainText}
+          />
+        ))}
+      </SimpleGrid>
+      <TextInput
+        label={say("source.group-names")}
+        description={say("source.group-names.hint")}
+        value={directory.groupNames ?? ""}
+        onChange={(event) => set("groupNames", event.currentTarget.value)}
+        maxLength={1000}
+      />
+      <Textarea
+        label={say("source.authority")}
+        value={directory.authority ?? ""}
+        onChange={(event) => set("authority", event.currentTarget.value)}
+        autosize
+        maxRows={6}
+        {...plainText}
+      />
+    </>
+  );
+}

@@ -1,0 +1,135 @@
+// API keys: one for each program, shown once.
+import { Alert, Button, Group, MultiSelect, SimpleGrid, Stack, TextInput } from "@mantine/core";
+import { IconKey } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { useMemo, useState } from "react";
+import type { ApiKeyView } from "../../../daemon/features/integrations/routes/api-keys.ts";
+import { useAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { Copied } from "../../shared/copied.tsx";
+import { defined } from "../../shared/defined.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { type Column, DataTable } from "../../shared/table.tsx";
+import { When } from "../../shared/when.tsx";
+import { useWords, type Words } from "../../shared/words.tsx";
+import { EndInput } from "../parts/end-input.tsx";
+import { Failed } from "../parts/failed.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import { Section } from "../parts/section.tsx";
+
+type Scope = ApiKeyView["scopes"][number];
+const resources = ["read", "people", "jobs", "money", "counting"] as const;
+const roles = ["administrator", "operator", "cashier", "technician", "auditor"] as const;
+
+const scopeName = ({ say }: Pick<Words, "say">, scope: Scope): string => {
+  const resource = resources.find((each) => each === scope);
+  const role = roles.find((each) => each === scope) ?? "operator";
+  return resource ? say(`key.scope.${resource}`) : say("key.scope.role", { role: say(`roles.${role}`) });
+};
+
+export function ApiKeys() {
+  const words = useWords();
+  const { say } = words;
+  const { data, error, refetch } = useQuery({
+    queryKey: ["api-keys"],
+    queryFn: () => ask("GET /api/v1/api-keys"),
+  });
+  const end = useAct((key: string) => ask("DELETE /api/v1/api-keys/{key}", { params: { key } }));
+  const { mutate } = end;
+  const columns = useMemo(() => columnsIn(words, mutate), [words, mutate]);
+  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  return (
+    <>
+      <PageHead title={say("admin.page.api-keys")} hint={say("key.hint")} />
+      <Stack>
+        <NewKey />
+        <ProblemNotice error={end.error} />
+        <DataTable
+          name={say("admin.page.api-keys")}
+          columns={columns}
+          rows={data?.keys}
+          keyOf={({ name }) => name}
+          empty={{ title: say("key.none"), hint: say("key.none.hint") }}
+        />
+      </Stack>
+    </>
+  );
+}
+
+function columnsIn(words: Words, end: (key: string) => void): Column<ApiKeyView>[] {
+  const { say, date } = words;
+  return [
+    { key: "name", head: say("key.name"), text: ({ name }) => name },
+    {
+      key: "scopes",
+      head: say("key.scopes"),
+      text: ({ scopes }) => scopes.map((scope) => scopeName(words, scope)).join(", "),
+    },
+    {
+      key: "seen",
+      head: say("key.seen"),
+      text: ({ seenAt }) => (seenAt === undefined ? say("key.never") : date(seenAt)),
+      show: ({ seenAt }) => (seenAt === undefined ? say("key.never") : <When at={seenAt} />),
+      sort: ({ seenAt = 0 }) => seenAt,
+    },
+    { key: "end", head: say("key.end"), text: ({ endsAt }) => (endsAt === undefined ? "" : date(endsAt)) },
+    {
+      key: "remove",
+      head: say("key.remove"),
+      text: () => "",
+      act: true,
+      show: ({ name }) => (
+        <Button size="xs" variant="default" c="var(--quoin-danger)" onClick={() => end(name)}>
+          {say("key.remove")}
+        </Button>
+      ),
+    },
+  ];
+}
+
+function NewKey() {
+  const words = useWords();
+  const { say } = words;
+  const [name, setName] = useState("");
+  const [scopes, setScopes] = useState<Scope[]>(["read"]);
+  const [endsAt, setEnd] = useState<number>();
+  const add = useAct(
+    () => ask("POST /api/v1/api-keys", { body: { name, scopes, ...defined({ endsAt }) } }),
+    () => setName(""),
+  );
+  return (
+    <Section title={say("key.new")}>
+      <SimpleGrid cols={{ base: 1, sm: 3 }} style={{ alignItems: "end" }}>
+        <TextInput
+          label={say("key.name")}
+          description={say("key.name.hint")}
+          value={name}
+          maxLength={63}
+          onChange={(event) => setName(event.currentTarget.value)}
+        />
+        <MultiSelect
+          label={say("key.scopes")}
+          data={[...resources, ...roles].map((scope) => ({ value: scope, label: scopeName(words, scope) }))}
+          value={scopes}
+          onChange={(chosen) => setScopes(chosen as Scope[])}
+        />
+        <EndInput label={say("key.end")} description={say("key.end.hint")} change={setEnd} />
+      </SimpleGrid>
+      <Group>
+        <Button
+          loading={add.isPending}
+          disabled={name.trim() === "" || scopes.length === 0}
+          onClick={() => add.mutate()}
+        >
+          {say("key.add")}
+        </Button>
+      </Group>
+      {add.data && (
+        <Alert color="teal" icon={<IconKey aria-hidden />} title={say("key.made")} role="status">
+          <Copied label={say("key.made.hint")} value={add.data.token} />
+        </Alert>
+      )}
+      <ProblemNotice error={add.error} />
+    </Section>
+  );
+}

@@ -1,0 +1,117 @@
+// Large acts that wait for a second administrator, and the limits above which they do.
+import { Button, Group, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import type { LargeActView } from "../../../daemon/features/integrations/routes/approvals.ts";
+import { useAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { MoneyInput } from "../../shared/money-input.tsx";
+import { useSession } from "../../shared/session.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { When } from "../../shared/when.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Failed } from "../parts/failed.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import { Section } from "../parts/section.tsx";
+
+export function Approvals() {
+  const { say } = useWords();
+  const { data, error, refetch } = useQuery({
+    queryKey: ["approvals"],
+    queryFn: () => ask("GET /api/v1/approvals"),
+    refetchInterval: 5_000,
+  });
+  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  return (
+    <>
+      <PageHead title={say("admin.page.approvals")} hint={say("approval.hint")} />
+      <Stack>
+        {data?.acts.length === 0 && <Text c="dimmed">{say("approval.none")}</Text>}
+        {data?.acts.map((act) => (
+          <Act key={act.id} act={act} />
+        ))}
+        {data && <Rule key={`${data.rule.amount} ${data.rule.people}`} {...data.rule} />}
+      </Stack>
+    </>
+  );
+}
+
+function Act({ act }: { readonly act: LargeActView }) {
+  const { say, money, moment } = useWords();
+  const { login } = useSession();
+  const isOwn = act.by === login;
+  const judge = useAct((approved: boolean) =>
+    ask("POST /api/v1/approvals/{act}", { params: { act: act.id }, body: { approved } }),
+  );
+  const size = [
+    ...(act.people > 0 ? [act.name ?? say("approval.people.n", { n: act.people })] : []),
+    ...(act.amount === undefined || act.amount === 0 ? [] : [money(act.amount)]),
+  ];
+  return (
+    <Section title={say(`approval.kind.${act.kind}`)}>
+      <Text fw={550}>{act.rule ? <Limits {...act.rule} /> : size.join(" · ")}</Text>
+      <Group gap={6}>
+        <Text>{act.by} ·</Text>
+        <When at={act.at} />
+      </Group>
+      <Text size="sm" c="dimmed" role="status">
+        {act.state === "waiting" && isOwn
+          ? say("approval.own", { at: moment(act.until) })
+          : say(`approval.state.${act.state}`, { at: moment(act.until), judge: act.judge ?? "" })}
+      </Text>
+      {act.state === "waiting" && (
+        <Group>
+          {!isOwn && (
+            <Button loading={judge.isPending} onClick={() => judge.mutate(true)}>
+              {say("approval.approve")}
+            </Button>
+          )}
+          <Button variant="default" loading={judge.isPending} onClick={() => judge.mutate(false)}>
+            {say(isOwn ? "approval.withdraw" : "approval.refuse")}
+          </Button>
+        </Group>
+      )}
+      <ProblemNotice error={judge.error} />
+    </Section>
+  );
+}
+
+/** Shows the limits that an administrator asks for; 0: none. */
+function Limits({ amount, people }: { readonly amount: number; readonly people: number }) {
+  const { say, money, count } = useWords();
+  const none = say("approval.no-limit");
+  return `${say("approval.amount")} ${amount > 0 ? money(amount) : none} · ${say("approval.people")} ${people > 0 ? count(people) : none}`;
+}
+
+function Rule(before: { readonly amount: number; readonly people: number }) {
+  const { say } = useWords();
+  const [amount, setAmount] = useState<number | undefined>(before.amount);
+  const [people, setPeople] = useState<number | string>(before.people);
+  const save = useAct(() =>
+    ask("PUT /api/v1/approvals", { body: { amount: amount ?? 0, people: Number(people) || 0 } }),
+  );
+  return (
+    <Section title={say("approval.rule")}>
+      <SimpleGrid cols={{ base: 1, sm: 2 }}>
+        <MoneyInput label={say("approval.amount")} first={before.amount} onAmount={setAmount} />
+        <NumberInput
+          label={say("approval.people")}
+          value={people}
+          min={0}
+          allowDecimal={false}
+          hideControls
+          onChange={setPeople}
+        />
+      </SimpleGrid>
+      <Text size="sm" c="dimmed">
+        {say("approval.rule.hint")}
+      </Text>
+      <Group>
+        <Button loading={save.isPending} disabled={amount === undefined} onClick={() => save.mutate()}>
+          {say("approval.save")}
+        </Button>
+      </Group>
+      <ProblemNotice error={save.error} />
+    </Section>
+  );
+}

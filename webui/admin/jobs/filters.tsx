@@ -1,0 +1,114 @@
+// Filters of what happened, by state, printer and day, for a person's timeline and the history of jobs. They are kept in the address.
+import { Group, Select, TextInput } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useSearchParams } from "wouter";
+import type { TimelineEntry } from "../../../daemon/features/reports/routes/timeline.ts";
+import { defined } from "../../shared/defined.ts";
+import { useWords } from "../../shared/words.tsx";
+import { printersAsked } from "../parts/asking.ts";
+
+type State = TimelineEntry["state"];
+
+/** End of a job. */
+export type JobEnd = Extract<State, "printed" | "partly-printed" | "not-printed" | "deleted" | "expired">;
+export const jobEnds: readonly JobEnd[] = ["printed", "partly-printed", "not-printed", "deleted", "expired"];
+
+export interface FilterChoices<S extends State> {
+  readonly states: readonly S[];
+  readonly state: S | undefined;
+  readonly printer: string | undefined;
+  /** Value of a date field, as `2026-01-31`. */
+  readonly day: string | undefined;
+  readonly set: (name: "state" | "printer" | "day", value: string | undefined) => void;
+  /** Query of the API. */
+  readonly query: {
+    readonly state?: S;
+    readonly printer?: string;
+    readonly from?: number;
+    readonly to?: number;
+  };
+}
+
+/** Reads state, printer and day from the address; returns them with their setter and the query for the API. */
+export function useFilters<S extends State>(states: readonly S[]): FilterChoices<S> {
+  const [search, setSearch] = useSearchParams();
+  const state = states.find((each) => each === search.get("state"));
+  const printer = search.get("printer") ?? undefined;
+  const day = /^\d{4}-\d\d-\d\d$/.test(search.get("day") ?? "")
+    ? (search.get("day") ?? undefined)
+    : undefined;
+  return {
+    states,
+    state,
+    printer,
+    day,
+    set: (name, value) =>
+      setSearch(
+        (before) => {
+          const after = new URLSearchParams(before);
+          if (value) after.set(name, value);
+          else after.delete(name);
+          return after;
+        },
+        { replace: true },
+      ),
+    query: {
+      ...defined({ state, printer }),
+      ...(day === undefined ? {} : dayOf(day)),
+    },
+  };
+}
+
+/** Start and end of a day in the reader's time zone. */
+function dayOf(day: string): { from: number; to: number } {
+  const next = new Date(`${day}T00:00`);
+  const from = next.getTime();
+  next.setDate(next.getDate() + 1);
+  return { from, to: next.getTime() };
+}
+
+/** Fields for the three filters: state, day and printer. */
+export function Filters<S extends State>({ filters }: { readonly filters: FilterChoices<S> }) {
+  const { say, printerName } = useWords();
+  const { data: printers = [] } = useQuery(printersAsked);
+  const { states, state, printer, day, set } = filters;
+  const isKnown = printer === undefined || printers.some(({ name }) => name === printer);
+  return (
+    <Group gap="xs" align="flex-end">
+      <Select
+        w={150}
+        aria-label={say("timeline.state")}
+        placeholder={say("timeline.state.all")}
+        clearable
+        clearButtonProps={{ "aria-label": say("timeline.state.all") }}
+        value={state ?? null}
+        onChange={(value) => set("state", value ?? undefined)}
+        data={states.map((value: State) => ({ value, label: say(`timeline.state.${value}`) }))}
+      />
+      <TextInput
+        w={146}
+        type="date"
+        aria-label={say("timeline.day")}
+        value={day ?? ""}
+        onChange={(event) => set("day", event.currentTarget.value || undefined)}
+      />
+      <Select
+        w={200}
+        aria-label={say("timeline.printer")}
+        placeholder={say("timeline.printer.all")}
+        clearable
+        clearButtonProps={{ "aria-label": say("timeline.printer.all") }}
+        searchable
+        value={printer ?? null}
+        onChange={(value) => set("printer", value ?? undefined)}
+        data={[
+          ...printers.map(({ name }) => name),
+          ...(isKnown || printer === undefined ? [] : [printer]),
+        ].map((name) => ({
+          value: name,
+          label: printerName(name),
+        }))}
+      />
+    </Group>
+  );
+}

@@ -1,0 +1,127 @@
+// Extra fields on jobs: what people fill in before they print.
+import { Button, Checkbox, Group, SimpleGrid, Stack, TagsInput, Text, TextInput } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import type { JobFieldView } from "../../../daemon/features/jobs/routes/job-fields.ts";
+import { useAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Failed } from "../parts/failed.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import { Section } from "../parts/section.tsx";
+
+const mostFields = 5;
+
+export function JobFieldsPage() {
+  const { say } = useWords();
+  const { data, error, refetch } = useQuery({
+    queryKey: ["job-fields"],
+    queryFn: () => ask("GET /api/v1/job-fields"),
+  });
+  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  return (
+    <>
+      <PageHead title={say("admin.page.job-fields")} hint={say("field.hint")} />
+      {data && <Fields key={JSON.stringify(data.fields)} before={data.fields} />}
+    </>
+  );
+}
+
+/** Name in files, made of the question until the administrator types another. */
+const nameOf = (title: string): string =>
+  title
+    .normalize("NFKD")
+    .replace(/\p{M}+/gu, "")
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, "-")
+    .replace(/^-|-$/g, "")
+    .slice(0, 32);
+
+function Fields({ before }: { readonly before: readonly JobFieldView[] }) {
+  const { say } = useWords();
+  const [fields, setFields] = useState(before);
+  /** Number of saved fields. They come first: their names are in the ledger. */
+  const [kept, setKept] = useState(before.length);
+  const isNew = (i: number): boolean => i >= kept;
+  const remove = (i: number): void => {
+    setFields(fields.filter((_, at) => at !== i));
+    if (!isNew(i)) setKept(kept - 1);
+  };
+  const change = (at: number, part: Partial<JobFieldView>): void =>
+    setFields(fields.map((field, i) => (i === at ? { ...field, ...part } : field)));
+  const save = useAct(() => ask("PUT /api/v1/job-fields", { body: { fields: [...fields] } }));
+  return (
+    <Stack>
+      {fields.map((field, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a field is its place while it is typed
+        <Section key={i} title={field.title || say("field.add")}>
+          <SimpleGrid cols={{ base: 1, sm: 3 }} style={{ alignItems: "end" }}>
+            <TextInput
+              label={say("field.title")}
+              value={field.title}
+              maxLength={100}
+              onChange={({ currentTarget: { value } }) =>
+                change(i, { title: value, ...(isNew(i) ? { name: nameOf(value) } : {}) })
+              }
+            />
+            <TextInput
+              label={say("field.key")}
+              value={field.name}
+              maxLength={32}
+              disabled={!isNew(i)}
+              onChange={(event) => change(i, { name: event.currentTarget.value })}
+            />
+            <TagsInput
+              label={say("field.choices")}
+              description={say("field.choices.hint")}
+              value={field.choices ?? []}
+              onChange={(choices) => {
+                const { choices: _former, ...rest } = field;
+                setFields(
+                  fields.map((each, at) =>
+                    at === i ? (choices.length > 0 ? { ...rest, choices } : rest) : each,
+                  ),
+                );
+              }}
+            />
+          </SimpleGrid>
+          <Group justify="space-between">
+            <Checkbox
+              label={say("field.required")}
+              checked={field.required}
+              onChange={(event) => change(i, { required: event.currentTarget.checked })}
+            />
+            <Button size="xs" variant="default" onClick={() => remove(i)}>
+              {say("field.remove")}
+            </Button>
+          </Group>
+        </Section>
+      ))}
+      <Text size="sm" c="dimmed">
+        {say("field.private")}
+      </Text>
+      <Group>
+        {fields.length < mostFields && (
+          <Button
+            variant="default"
+            onClick={() => setFields([...fields, { name: "", title: "", required: false }])}
+          >
+            {say("field.add")}
+          </Button>
+        )}
+        <Button
+          loading={save.isPending}
+          disabled={
+            JSON.stringify(fields) === JSON.stringify(before) ||
+            fields.some(({ name, title }) => name === "" || title.trim() === "")
+          }
+          onClick={() => save.mutate()}
+        >
+          {say("field.save")}
+        </Button>
+      </Group>
+      <ProblemNotice error={save.error} />
+    </Stack>
+  );
+}

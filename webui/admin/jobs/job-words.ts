@@ -1,0 +1,52 @@
+// Word and colour for a job's state.
+import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
+import { reviewSentence, stoppedSentence } from "../../../daemon/words/reasons.ts";
+import type { Tone } from "../../shared/theme.ts";
+import type { Words } from "../../shared/words.tsx";
+
+export interface JobStateLabel {
+  readonly tone: Tone;
+  readonly word: string;
+}
+
+/** Returns the word and the tone of a job's state, as lists show it. */
+export function stateLabelOf({ say, away }: Pick<Words, "say" | "away">, job: JobView): JobStateLabel {
+  const { held, state, problem, impressions = 0, review } = job;
+  if (held) {
+    if (job.login === undefined) return { tone: "waiting", word: say("job.unclaimed") };
+    if (problem !== undefined) return { tone: "needs", word: say("admin.job.cannot") };
+    if (job.away) return { tone: "unknown", word: away(job.away) };
+    return job.impressions === undefined
+      ? { tone: "unknown", word: say("job.checking") }
+      : { tone: "held", word: say("job.waiting") };
+  }
+  if (job.away && job.endedAt === undefined) return { tone: "unknown", word: away(job.away) };
+  if (review !== undefined) return { tone: "needs", word: say("admin.job.review") };
+  if (state === "completed")
+    return { tone: "ready", word: say(job.service ? `copier.made.${job.service}` : "job.printed") };
+  if (state === "canceled")
+    return { tone: "unknown", word: say(impressions > 0 ? "job.partly-printed" : "job.deleted") };
+  if (state === "aborted")
+    return { tone: "unknown", word: say(impressions > 0 ? "job.partly-printed" : "job.not-printed") };
+  if (state === "processing-stopped") return { tone: "needs", word: say("job.stopped") };
+  return { tone: "ready", word: say("job.printing") };
+}
+
+/** Reason why it waits, or ended, where there is a text for it. */
+export function whyOf({ say, language }: Pick<Words, "say" | "language">, job: JobView): string | undefined {
+  if (job.login !== undefined && job.sentence !== undefined) return job.sentence;
+  if (job.away) return say("job.away.why", { box: job.away.box });
+  if (job.review !== undefined) return reviewSentence(language, job.review);
+  return stoppedSentence(language, job.reason) || undefined;
+}
+
+/** Number as it is typed to mean this job: each box counts its own. */
+export const numberOf = ({ number, box }: JobView): string =>
+  box === undefined ? String(number) : `${number}@${box}`;
+
+/** Title of a job. Hidden without an owner; lost when it was deleted. */
+export function titleOf({ say }: Pick<Words, "say">, { title, login, held, state }: JobView): string {
+  if (title !== "") return title;
+  if (held && login === undefined) return say("admin.job.hidden");
+  return say(state === "canceled" ? "admin.job.title-gone" : "portal.untitled");
+}

@@ -1,0 +1,44 @@
+// Budgets of departments and activities on the first page: the ones that run out first, as they are used.
+import { Anchor, Group, Progress, Stack, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "wouter";
+import { ask } from "../../shared/api.ts";
+import { useWords } from "../../shared/words.tsx";
+import { Section } from "../parts/section.tsx";
+import { unitAt } from "../people/unit-kinds.ts";
+
+const mostShown = 5;
+
+export function Budgets() {
+  const { say, count, money } = useWords();
+  const { data } = useQuery({ queryKey: ["budgets"], queryFn: () => ask("GET /api/v1/budgets") });
+  if (!data || data.lines.length === 0) return null;
+  return (
+    <Section title={say("budgets.title")}>
+      <Stack gap="sm">
+        {data.lines.slice(0, mostShown).map(({ kind, name, title, unit, left, limit }) => {
+          const shown = unit === "amount" ? money : count;
+          const label = `${title} · ${say(`quota.unit.${unit}`)}`;
+          return (
+            <div key={`${kind} ${name} ${unit}`}>
+              <Group justify="space-between" gap="xs">
+                <Anchor component={Link} href={unitAt(kind as "department", name)} size="sm">
+                  {label}
+                </Anchor>
+                <Text size="sm" className="figures">
+                  {say("quota.left", { left: shown(left), limit: shown(limit) })}
+                </Text>
+              </Group>
+              <Progress
+                mt={4}
+                value={limit === 0 ? 100 : (100 * (limit - left)) / limit}
+                color={left === 0 ? "red" : "teal"}
+                aria-label={label}
+              />
+            </div>
+          );
+        })}
+      </Stack>
+    </Section>
+  );
+}

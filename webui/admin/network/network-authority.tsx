@@ -1,0 +1,59 @@
+// The site's own certificate authorities: those that are trusted, and the choice of their file.
+import { Button, FileButton, Group, Text } from "@mantine/core";
+import { IconUpload } from "@tabler/icons-react";
+import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
+import { useAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Facts } from "../parts/facts.tsx";
+
+/** Windows exports a certificate as binary DER unless it is told otherwise; such a file begins with a sequence. */
+async function pemOf(file: File): Promise<string> {
+  const bytes = new Uint8Array(await file.slice(0, 60_000).arrayBuffer());
+  if (bytes[0] !== 0x30) return new TextDecoder().decode(bytes);
+  return `-----BEGIN CERTIFICATE-----\n${btoa(String.fromCharCode(...bytes))}\n-----END CERTIFICATE-----`;
+}
+
+export function NetworkAuthority({ network: { authorities = [] } }: { readonly network: NetworkView }) {
+  const { say, date } = useWords();
+  const { mutate, error, isPending } = useAct(async (files: readonly File[]) => {
+    const pem = files.length === 0 ? null : (await Promise.all(files.map(pemOf))).join("\n");
+    return ask("PATCH /api/v1/settings", { body: { values: { "network.authority": pem } } });
+  });
+  return (
+    <>
+      <Text c="dimmed">{say("network.authority.hint")}</Text>
+      <Facts
+        facts={authorities.map(({ name, until }) => [
+          name,
+          say("network.authority.until", { date: date(until) }),
+        ])}
+      />
+      <Group>
+        <FileButton
+          multiple
+          onChange={(files) => files.length > 0 && mutate(files)}
+          accept=".pem,.crt,.cer,.der"
+        >
+          {(props) => (
+            <Button
+              {...props}
+              variant="default"
+              leftSection={<IconUpload size={18} aria-hidden />}
+              loading={isPending}
+            >
+              {say(authorities.length === 0 ? "network.authority.choose" : "network.authority.replace")}
+            </Button>
+          )}
+        </FileButton>
+        {authorities.length > 0 && (
+          <Button variant="subtle" onClick={() => mutate([])}>
+            {say("network.authority.remove")}
+          </Button>
+        )}
+      </Group>
+      <ProblemNotice error={error} />
+    </>
+  );
+}

@@ -1,0 +1,18 @@
+// Folded part of a form: what few people change.
+import { Accordion, Stack } from "@mantine/core";
+import type { ReactNode } from "react";
+import { useWords } from "../../shared/words.tsx";
+
+export function Advanced({ children }: { readonly children: ReactNode }) {
+  const { say } = useWords();
+  return (
+    <Accordion variant="separated" chevronPosition="left">
+      <Accordion.Item value="advanced">
+        <Accordion.Control>{say("settings.advanced")}</Accordion.Control>
+        <Accordion.Panel>
+          <Stack>{children}</Stack>
+        </Accordion.Panel>
+      </Accordion.Item>
+    </Accordion>
+  );
+}

@@ -1,0 +1,63 @@
+// Parts of the preview of any list: its columns, to be corrected by hand, and its refused rows.
+import { Alert, Select, SimpleGrid, Stack, Text } from "@mantine/core";
+import { useWords } from "../../shared/words.tsx";
+
+interface ColumnsProps<Field extends string> {
+  readonly columns: readonly { readonly head: string; readonly field?: Field; readonly example: string }[];
+  readonly fields: readonly Field[];
+  readonly labelOf: (field: Field) => string;
+  readonly choose: (fields: readonly (Field | undefined)[]) => void;
+}
+
+export function ListColumns<Field extends string>({ columns, fields, labelOf, choose }: ColumnsProps<Field>) {
+  const { say } = useWords();
+  return (
+    <SimpleGrid cols={{ base: 1, xs: 2 }}>
+      {columns.map(({ head, field, example }, i) => (
+        <Select
+          // biome-ignore lint/suspicious/noArrayIndexKey: a column is its place
+          key={i}
+          label={head === "" ? say("import.column", { n: i + 1 }) : head}
+          description={example}
+          value={field ?? ""}
+          onChange={(value) =>
+            choose(
+              columns.map((column, at) => (at === i ? fields.find((each) => each === value) : column.field)),
+            )
+          }
+          data={[
+            { value: "", label: say("import.column.none") },
+            ...fields.map((each) => ({ value: each, label: labelOf(each) })),
+          ]}
+          allowDeselect={false}
+        />
+      ))}
+    </SimpleGrid>
+  );
+}
+
+interface RefusedProps {
+  readonly rows: readonly { readonly row: number; readonly why: string }[];
+  /** Number of all refused rows, where only the first are listed. */
+  readonly count?: number;
+}
+
+export function RefusedRows({ rows, count = rows.length }: RefusedProps) {
+  const { say } = useWords();
+  if (count === 0) return null;
+  return (
+    <Alert
+      color="yellow"
+      title={say("import.refused", { n: count })}
+      styles={{ title: { color: "var(--mantine-color-text)" } }}
+    >
+      <Stack gap={4} mah={240} style={{ overflowY: "auto" }} tabIndex={0}>
+        {rows.map(({ row, why }) => (
+          <Text key={`${row} ${why}`} size="sm">
+            <b>{say("import.row", { row })}</b> · {why}
+          </Text>
+        ))}
+      </Stack>
+    </Alert>
+  );
+}

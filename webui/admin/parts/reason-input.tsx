@@ -1,0 +1,23 @@
+// Field for the reason of a payment or correction: the user reads it in their statement.
+import { TextInput } from "@mantine/core";
+import type { ComponentProps } from "react";
+import { useWords } from "../../shared/words.tsx";
+
+interface Props extends Pick<ComponentProps<typeof TextInput>, "flex" | "disabled"> {
+  readonly value: string;
+  readonly change: (value: string) => void;
+}
+
+export function ReasonInput({ value, change, ...place }: Props) {
+  const { say } = useWords();
+  return (
+    <TextInput
+      label={say("admin.credit.reason")}
+      description={say("admin.credit.reason.hint")}
+      value={value}
+      onChange={(event) => change(event.currentTarget.value)}
+      maxLength={200}
+      {...place}
+    />
+  );
+}

@@ -1,0 +1,92 @@
+// Prices of finishes and of special paper in the form of a price profile. Each is shown once a printer has it, or it has a price.
+import { Fieldset, Select, SimpleGrid, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { optionLabel, optionValueLabel } from "../../../daemon/words/option-labels.ts";
+import { defined } from "../../shared/defined.ts";
+import { MoneyInput } from "../../shared/money-input.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { printersAsked } from "../parts/asking.ts";
+import { collectOptions, isFinishKind } from "./print-options.ts";
+
+type Amounts = Readonly<Record<string, number>>;
+
+interface Props {
+  readonly prices: Amounts;
+  readonly onChange: (prices: Amounts) => void;
+}
+
+/** One field for each kind of finish. */
+export function FinishPrices({ prices, onChange }: Props) {
+  const { say, language } = useWords();
+  const { data: printers = [] } = useQuery(printersAsked);
+  const [priced] = useState(Object.keys(prices));
+  const kinds = [...new Set([...[...collectOptions(printers).keys()].filter(isFinishKind), ...priced])];
+  if (kinds.length === 0) return null;
+  return (
+    <Fieldset legend={say("admin.price.finishes")}>
+      {printers.some(({ finishes }) => finishes) && (
+        <Text size="sm" mb="xs">
+          {say("admin.price.finishes.hint")}
+        </Text>
+      )}
+      <AmountFields
+        names={kinds}
+        labelOf={(kind) => optionLabel(language, kind)}
+        prices={prices}
+        onChange={onChange}
+      />
+    </Fieldset>
+  );
+}
+
+/** Printers list dozens of paper types, so a field is added for each one that is to have a price. */
+export function PaperTypePrices({ prices, onChange }: Props) {
+  const { say, language } = useWords();
+  const { data: printers = [] } = useQuery(printersAsked);
+  const [shown, setShown] = useState(Object.keys(prices));
+  const others = (collectOptions(printers).get("paperType") ?? []).filter((type) => !shown.includes(type));
+  const labelOf = (type: string): string => optionValueLabel(language, "paperType", type);
+  if (shown.length === 0 && others.length === 0) return null;
+  return (
+    <Fieldset legend={say("admin.price.paper-types")}>
+      <AmountFields names={shown} labelOf={labelOf} prices={prices} onChange={onChange} />
+      {others.length > 0 && (
+        <Select
+          mt="xs"
+          aria-label={say("admin.price.paper-types.add")}
+          placeholder={say("admin.price.paper-types.add")}
+          value={null}
+          data={others.map((value) => ({ value, label: labelOf(value) }))}
+          onChange={(type) => type !== null && setShown([...shown, type])}
+        />
+      )}
+    </Fieldset>
+  );
+}
+
+interface AmountFieldsProps extends Props {
+  readonly names: readonly string[];
+  readonly labelOf: (name: string) => string;
+}
+
+/** An empty field removes its price. */
+function AmountFields({ names, labelOf, prices, onChange }: AmountFieldsProps) {
+  const [first] = useState(new Map(Object.entries(prices)));
+  const setAmount = (name: string, amount: number | undefined): void => {
+    const { [name]: _, ...others } = prices;
+    onChange(amount === undefined ? others : { ...prices, [name]: amount });
+  };
+  return (
+    <SimpleGrid cols={2}>
+      {names.map((name) => (
+        <MoneyInput
+          key={name}
+          label={labelOf(name)}
+          {...defined({ first: first.get(name) })}
+          onAmount={(amount) => setAmount(name, amount)}
+        />
+      ))}
+    </SimpleGrid>
+  );
+}

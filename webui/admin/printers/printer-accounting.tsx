@@ -1,0 +1,83 @@
+// Fields for the accounting code that a printer wants with each job. The code is typed here and never shown again.
+import { NativeSelect, PasswordInput, Stack, Switch, TextInput } from "@mantine/core";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
+import { useWords } from "../../shared/words.tsx";
+
+type Make = NonNullable<PrinterView["accounting"]>["make"];
+
+/** The fields that were changed. */
+export interface AccountingFields {
+  readonly make: Make | "none";
+  readonly payers?: boolean;
+  readonly code?: string;
+  readonly account?: string;
+}
+
+const makers = {
+  ricoh: "Ricoh",
+  kyocera: "Kyocera",
+  xerox: "Xerox",
+  sharp: "Sharp",
+  "konica-minolta": "Konica Minolta",
+} as const;
+const makesWithAccounts: readonly AccountingFields["make"][] = ["xerox", "konica-minolta", "other"];
+
+interface Props {
+  readonly saved: PrinterView["accounting"];
+  /** undefined: nothing was changed. */
+  readonly fields: AccountingFields | undefined;
+  readonly change: (fields: AccountingFields) => void;
+}
+
+export function PrinterAccounting({ saved, fields = { make: saved?.make ?? "none" }, change }: Props) {
+  const { say } = useWords();
+  const { code: _code, ...withoutCode } = fields;
+  const kept = saved ? say("printer.accounting.kept") : undefined;
+  return (
+    <Stack gap="xs">
+      <NativeSelect
+        label={say("printer.accounting")}
+        description={say("printer.accounting.hint")}
+        data={[
+          { value: "none", label: say("printer.accounting.none") },
+          ...Object.entries(makers).map(([value, label]) => ({ value, label })),
+          { value: "other", label: say("printer.accounting.other") },
+        ]}
+        value={fields.make}
+        onChange={(event) =>
+          change({ ...fields, make: event.currentTarget.value as AccountingFields["make"] })
+        }
+      />
+      {fields.make !== "none" && (
+        <>
+          <PasswordInput
+            label={say("printer.accounting.code")}
+            placeholder={kept}
+            value={fields.code ?? ""}
+            onChange={({ currentTarget: { value } }) =>
+              change(value === "" ? withoutCode : { ...fields, code: value })
+            }
+            maxLength={32}
+            autoComplete="new-password"
+          />
+          {makesWithAccounts.includes(fields.make) && (
+            <TextInput
+              label={say("printer.accounting.account")}
+              placeholder={fields.account === undefined ? kept : undefined}
+              value={fields.account ?? ""}
+              onChange={(event) => change({ ...fields, account: event.currentTarget.value })}
+              maxLength={32}
+              autoComplete="off"
+            />
+          )}
+          <Switch
+            label={say("printer.accounting.payers")}
+            description={say("printer.accounting.payers.hint")}
+            checked={fields.payers ?? saved?.payers ?? false}
+            onChange={(event) => change({ ...fields, payers: event.currentTarget.checked })}
+          />
+        </>
+      )}
+    </Stack>
+  );
+}

@@ -1,0 +1,68 @@
+// Prices at one printer: the profile that it follows, what it says, and the change that is to come.
+import { Anchor, Select, Stack, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "wouter";
+import type { PriceView, PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
+import { formatDay } from "../../../daemon/words/format.ts";
+import { useAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { pricesAsked } from "../parts/asking.ts";
+import { Facts } from "../parts/facts.tsx";
+import { showTimes } from "./times.ts";
+
+export function PrinterCost({ printer }: { readonly printer: PrinterView }) {
+  const { say } = useWords();
+  const { data: prices = [] } = useQuery(pricesAsked);
+  const { mutate, error, isPending } = useAct((price: string) =>
+    ask("PUT /api/v1/printers/{printer}", {
+      params: { printer: printer.name },
+      body: { uri: printer.uri, price, version: printer.version },
+    }),
+  );
+  const price = prices.find(({ name }) => name === printer.price);
+  return (
+    <Stack>
+      <Select
+        label={say("admin.printer.price")}
+        description={say("admin.printer.price.hint")}
+        value={printer.price}
+        allowDeselect={false}
+        disabled={isPending}
+        data={prices.map(({ name }) => name)}
+        onChange={(chosen) => chosen !== null && chosen !== printer.price && mutate(chosen)}
+      />
+      <ProblemNotice error={error} />
+      {price && <Prices price={price} />}
+      <Anchor component={Link} href={`/admin/prices?open=${encodeURIComponent(printer.price)}`}>
+        {say("printer.price.open")}
+      </Anchor>
+    </Stack>
+  );
+}
+
+function Prices({ price }: { readonly price: PriceView }) {
+  const { say, money, language } = useWords();
+  const { mono, color, sizes, duplex = 1000, sheet = 0, next } = price;
+  return (
+    <>
+      <Facts
+        facts={[
+          [say("admin.price.mono"), money(mono)],
+          [say("admin.price.color"), money(color)],
+          [say("admin.price.a3"), `× ${showTimes(language, sizes.a3 ?? 1000)}`],
+          ...(duplex === 1000
+            ? []
+            : [[say("admin.price.duplex"), `× ${showTimes(language, duplex)}`] as const]),
+          ...(sheet === 0 ? [] : [[say("admin.price.sheet"), money(sheet)] as const]),
+        ]}
+      />
+      {next && (
+        <Text size="sm">
+          {say("admin.price.changes", { day: formatDay(language, Date.parse(next.day), "UTC") })}
+        </Text>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,45 @@
+// The trays, paper types, bins and finishes that a printer has, and the paper in its trays.
+import { Accordion } from "@mantine/core";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
+import { optionLabel, optionValueLabel } from "../../../daemon/words/option-labels.ts";
+import { useWords } from "../../shared/words.tsx";
+import { Facts } from "../parts/facts.tsx";
+
+/** `iso_a4_210x297mm` as "A4". */
+const sizeLabel = (media: string): string =>
+  (media.split("_")[1] ?? media).replace(/^./, (letter) => letter.toUpperCase());
+
+/** Folded, for the lists can be long. */
+export function PrinterOptions({ printer: { options, loaded = [] } }: { readonly printer: PrinterView }) {
+  const { say, language } = useWords();
+  if (options === undefined) return null;
+  const trays = loaded.map(({ tray, media, paperType = "stationery" }) => {
+    const paper = [
+      ...(media === undefined ? [] : [sizeLabel(media)]),
+      optionValueLabel(language, "paperType", paperType),
+    ];
+    return `${optionValueLabel(language, "tray", tray)} (${paper.join(", ")})`;
+  });
+  const facts = Object.entries(options).map(
+    ([name, values]) =>
+      [
+        optionLabel(language, name),
+        values.map((value) => optionValueLabel(language, name, value)).join(", "),
+      ] as const,
+  );
+  return (
+    <Accordion variant="separated" chevronPosition="left">
+      <Accordion.Item value="options">
+        <Accordion.Control>{say("admin.printer.options")}</Accordion.Control>
+        <Accordion.Panel>
+          <Facts
+            facts={[
+              ...(trays.length === 0 ? [] : [[say("admin.printer.loaded"), trays.join(", ")] as const]),
+              ...facts,
+            ]}
+          />
+        </Accordion.Panel>
+      </Accordion.Item>
+    </Accordion>
+  );
+}

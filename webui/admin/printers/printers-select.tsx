@@ -1,0 +1,31 @@
+// Selects printers by their names: those of a queue, or those beside a terminal.
+import { MultiSelect } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useWords } from "../../shared/words.tsx";
+import { printersAsked } from "../parts/asking.ts";
+
+interface Props {
+  readonly hint: string;
+  readonly most: number;
+  readonly printers: string[];
+  readonly change: (printers: string[]) => void;
+}
+
+export function PrintersSelect({ hint, most, printers, change }: Props) {
+  const { say, printerName } = useWords();
+  const { data: all = [] } = useQuery(printersAsked);
+  return (
+    <MultiSelect
+      label={say("admin.page.printers")}
+      description={hint}
+      value={printers}
+      onChange={change}
+      data={all.map(({ name }) => ({ value: name, label: printerName(name) }))}
+      maxValues={most}
+      searchable
+      clearable
+      clearButtonProps={{ "aria-label": say("admin.clear") }}
+      nothingFoundMessage={say("admin.printers.none")}
+    />
+  );
+}

@@ -1,0 +1,91 @@
+// A queue's default options in its form: colour, sides, and whatever its printers have.
+import { Accordion, Select, SimpleGrid, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import type { QueueDefaultsView } from "../../../daemon/features/printers/routes/print-options.ts";
+import { optionValueLabel } from "../../../daemon/words/option-labels.ts";
+import { OptionSelect } from "../../shared/option-select.tsx";
+import { useWords, type Words } from "../../shared/words.tsx";
+import { printersAsked } from "../parts/asking.ts";
+import { collectOptions, type OptionName, unsetValue } from "./print-options.ts";
+
+const sidesKeys = {
+  "one-sided": "portal.one-sided",
+  "two-sided-long-edge": "portal.two-sided",
+  "two-sided-short-edge": "portal.two-sided-short",
+} as const;
+
+/** Names the defaults that are set; empty where none is. */
+export const describeDefaults = (
+  { say, language }: Words,
+  { color, sides = "one-sided", options = {} }: QueueDefaultsView = {},
+): string =>
+  [
+    ...(color === "monochrome" ? [say("portal.in-black")] : []),
+    ...(sides === "one-sided" ? [] : [say(sidesKeys[sides])]),
+    ...Object.entries(options).map(([name, value]) => optionValueLabel(language, name, value)),
+  ].join(", ");
+
+interface Props {
+  /** Names of the queue's printers. */
+  readonly printers: readonly string[];
+  readonly defaults: QueueDefaultsView;
+  readonly onChange: (defaults: QueueDefaultsView) => void;
+}
+
+/** Folded, with the defaults that are set in its heading. */
+export function QueueDefaults(props: Props) {
+  const words = useWords();
+  return (
+    <Accordion variant="separated" chevronPosition="left">
+      <Accordion.Item value="defaults">
+        <Accordion.Control>
+          {words.say("admin.queue.defaults")}
+          <Text size="sm">{describeDefaults(words, props.defaults)}</Text>
+        </Accordion.Control>
+        <Accordion.Panel>
+          <Text size="sm" mb="xs">
+            {words.say("admin.queue.defaults.hint")}
+          </Text>
+          <DefaultsFields {...props} />
+        </Accordion.Panel>
+      </Accordion.Item>
+    </Accordion>
+  );
+}
+
+function DefaultsFields({ printers, defaults, onChange }: Props) {
+  const { say } = useWords();
+  const { data: allPrinters = [] } = useQuery(printersAsked);
+  const available = collectOptions(allPrinters.filter(({ name }) => printers.includes(name)));
+  const { color, sides, options = {} } = defaults;
+  // A default that no printer has any longer stays in sight, so that it can be removed.
+  const names = [...new Set([...available.keys(), ...(Object.keys(options) as OptionName[])])];
+  return (
+    <SimpleGrid cols={{ base: 1, xs: 2 }}>
+      <Select
+        label={say("portal.color")}
+        value={color ?? "auto"}
+        allowDeselect={false}
+        data={[
+          { value: "auto", label: say("portal.in-color") },
+          { value: "monochrome", label: say("portal.in-black") },
+        ]}
+        onChange={(value) => onChange({ ...defaults, color: value === "monochrome" ? value : "auto" })}
+      />
+      <Select
+        label={say("portal.sides")}
+        value={sides ?? "one-sided"}
+        allowDeselect={false}
+        data={Object.entries(sidesKeys).map(([value, key]) => ({ value, label: say(key) }))}
+        onChange={(value) => onChange({ ...defaults, sides: value as keyof typeof sidesKeys })}
+      />
+      {names.map((name) => {
+        const { [name]: value = unsetValue(name), ...others } = options;
+        const values = [...new Set([unsetValue(name), ...(available.get(name) ?? []), value])];
+        const choose = (chosen: string): void =>
+          onChange({ ...defaults, options: chosen === values[0] ? others : { ...others, [name]: chosen } });
+        return <OptionSelect key={name} choice={{ name, value, values }} onChange={choose} />;
+      })}
+    </SimpleGrid>
+  );
+}

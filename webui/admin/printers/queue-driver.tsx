@@ -1,0 +1,146 @@
+// Part of a queue's form: whether the files of drivers are converted or passed on, and what passing them on risks. And the overruns.
+import { Alert, Button, Group, MultiSelect, Radio, Select, Stack, Text, TextInput } from "@mantine/core";
+import { IconAlertTriangle } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import type { QueueDriverView } from "../../../daemon/features/printers/routes/drivers.ts";
+import type { QueueView } from "../../../daemon/features/printers/routes/printing.ts";
+import { useAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+
+const kinds = ["converted", "driver", "raw"] as const;
+
+const languageNames: Readonly<Record<QueueDriverView["language"], string>> = {
+  "application/postscript": "PostScript",
+  "application/pdf": "PDF",
+  "application/vnd.hp-PCL": "PCL 5",
+  "application/vnd.hp-PCLXL": "PCL 6 (XL)",
+};
+
+export interface DriverChoice {
+  readonly kind: (typeof kinds)[number];
+  readonly driver: QueueDriverView;
+}
+
+export const driverChoiceOf = (queue: QueueView | undefined): DriverChoice => ({
+  kind: queue?.driver ? "driver" : queue?.raw ? "raw" : "converted",
+  driver: queue?.driver ?? { name: "", language: "application/postscript", printers: [] },
+});
+
+/** The fields to save. An unchanged choice has none: saving a driver ties it to the models that stand there now. */
+export function driverFieldsOf(
+  choice: DriverChoice,
+  queue: QueueView | undefined,
+  printers: readonly string[],
+) {
+  if (JSON.stringify(choice) === JSON.stringify(driverChoiceOf(queue))) return {};
+  const tied = choice.driver.printers.filter((name) => printers.includes(name));
+  return {
+    raw: choice.kind === "raw",
+    driver: choice.kind === "driver" && { ...choice.driver, printers: tied },
+  };
+}
+
+interface Props {
+  readonly value: DriverChoice;
+  readonly change: (value: DriverChoice) => void;
+  /** Printers of the queue. */
+  readonly printers: string[];
+}
+
+export function DriverFiles({ value: { kind, driver }, change, printers }: Props) {
+  const { say, printerName } = useWords();
+  const choose = (chosen: string): void =>
+    change({
+      kind: kinds.find((each) => each === chosen) ?? kind,
+      driver: driver.printers.length > 0 ? driver : { ...driver, printers },
+    });
+  const edit = (part: Partial<QueueDriverView>): void => change({ kind, driver: { ...driver, ...part } });
+  return (
+    <>
+      <Radio.Group label={say("admin.queue.files")} value={kind} onChange={choose}>
+        <Stack gap="xs" mt={4}>
+          {kinds.map((each) => (
+            <Radio
+              key={each}
+              value={each}
+              label={say(`admin.queue.files.${each}`)}
+              description={say(`admin.queue.files.${each}.hint`)}
+            />
+          ))}
+        </Stack>
+      </Radio.Group>
+      {kind !== "converted" && (
+        <Alert color="orange" icon={<IconAlertTriangle aria-hidden />} role="note">
+          {say(`admin.queue.files.${kind}.risk`)}
+        </Alert>
+      )}
+      {kind === "driver" && (
+        <>
+          <TextInput
+            label={say("admin.queue.driver.name")}
+            required
+            value={driver.name}
+            onChange={(event) => edit({ name: event.currentTarget.value })}
+          />
+          <Select
+            label={say("admin.queue.driver.language")}
+            allowDeselect={false}
+            data={Object.entries(languageNames).map(([language, label]) => ({ value: language, label }))}
+            value={driver.language}
+            onChange={(language) => edit({ language: language as QueueDriverView["language"] })}
+          />
+          <MultiSelect
+            label={say("admin.queue.driver.printers")}
+            description={say("admin.queue.driver.printers.hint")}
+            data={printers.map((name) => ({ value: name, label: printerName(name) }))}
+            value={driver.printers.filter((name) => printers.includes(name))}
+            onChange={(chosen) => edit({ printers: chosen })}
+          />
+        </>
+      )}
+    </>
+  );
+}
+
+/** Originals of which a printer counted more than the box. Nothing is shown while there are none. */
+export function Overruns() {
+  const { say, printerName } = useWords();
+  const { data, refetch } = useQuery({
+    queryKey: ["queues", "overruns"],
+    queryFn: () => ask("GET /api/v1/overruns"),
+  });
+  const { mutate, error } = useAct(
+    (job: string) => ask("DELETE /api/v1/overruns/{job}", { params: { job } }),
+    () => void refetch(),
+  );
+  if (!data?.overruns.length) return null;
+  return (
+    <Alert
+      color="orange"
+      icon={<IconAlertTriangle aria-hidden />}
+      title={say("admin.overruns")}
+      role="note"
+      mb="md"
+    >
+      <Stack gap="xs">
+        {data.overruns.map(({ job, login, printer, counted, reserved }) => {
+          const facts = { printer: printerName(printer), counted, reserved };
+          return (
+            <Group key={job} justify="space-between">
+              <Text flex="1 1 16rem">
+                {login ? say("doctor.overrun", { ...facts, login }) : say("doctor.overrun-unowned", facts)}
+              </Text>
+              <Button variant="default" onClick={() => mutate(job)}>
+                {say("admin.overruns.clear")}
+              </Button>
+            </Group>
+          );
+        })}
+        <Text size="sm">{say("admin.overruns.hint")}</Text>
+        <ProblemNotice error={error} />
+      </Stack>
+    </Alert>
+  );
+}

@@ -1,0 +1,95 @@
+// Section with the release of an appliance, and the file that updates it.
+import { Button, FileInput, Group, Progress, Stack, Text } from "@mantine/core";
+import { IconFileImport } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import type { UpdateView } from "../../../daemon/features/system/routes/updates.ts";
+import { useAct } from "../../shared/act.ts";
+import { address, ask } from "../../shared/api.ts";
+import { sendFile } from "../../shared/send-file.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Facts } from "../parts/facts.tsx";
+import { Section } from "../parts/section.tsx";
+
+/** Interval at which a box that installs or restarts is asked. */
+const askEveryMs = 5_000;
+
+export function Update() {
+  const { say, when } = useWords();
+  const { data } = useQuery({
+    queryKey: ["update"],
+    queryFn: () => ask("GET /api/v1/update"),
+    refetchInterval: ({ state }) => (isUnderWay(state.data) ? askEveryMs : false),
+  });
+  if (data === undefined) return null;
+  const { running, last } = data;
+  return (
+    <Section title={say("update.title")} id="update">
+      {running === undefined ? (
+        <Text>{say("update.by-system")}</Text>
+      ) : (
+        <>
+          <Facts
+            facts={[
+              [say("update.running"), `${running.version} (${when(running.built)})`],
+              ...(last === undefined ? [] : [[say("update.last"), last.sentence] as const]),
+            ]}
+          />
+          {!isUnderWay(data) && <Install />}
+        </>
+      )}
+    </Section>
+  );
+}
+
+const isUnderWay = (update: UpdateView | undefined): boolean =>
+  update?.last?.state === "writing" || update?.last?.state === "trying";
+
+function Install() {
+  const { say } = useWords();
+  const [file, setFile] = useState<File | null>(null);
+  const [percent, setPercent] = useState(0);
+  const { mutate, data, error, isPending } = useAct(
+    (chosen: File) =>
+      sendFile(new XMLHttpRequest(), address("POST /api/v1/update"), chosen, setPercent) as Promise<{
+        readonly version: string;
+      }>,
+  );
+  if (data) return <Text role="status">{say("update.taken", { version: data.version })}</Text>;
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (file) mutate(file);
+      }}
+    >
+      <Stack gap="sm">
+        <FileInput
+          clearable
+          label={say("update.file")}
+          description={say("update.file.hint")}
+          placeholder={say("update.file.choose")}
+          leftSection={<IconFileImport size={18} aria-hidden />}
+          clearButtonProps={{ "aria-label": say("page.close") }}
+          styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
+          value={file}
+          onChange={setFile}
+          disabled={isPending}
+        />
+        {isPending && (
+          <div role="status">
+            <Progress value={percent} aria-label={say("update.file")} mb={4} />
+            <Text size="sm">{say("update.sending", { percent })}</Text>
+          </div>
+        )}
+        <ProblemNotice error={error} />
+        <Group>
+          <Button type="submit" variant="default" loading={isPending} disabled={file === null}>
+            {say("update.install")}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}

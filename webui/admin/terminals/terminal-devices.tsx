@@ -1,0 +1,139 @@
+// Devices of a terminal, their condition, and when each was last heard. Card numbers are never shown.
+import { Button, Group, Stack, Text, TextInput, Title } from "@mantine/core";
+import { useState } from "react";
+import type { TerminalView } from "../../../daemon/features/printers/routes/printing.ts";
+import { useAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { State, ProblemNotice } from "../../shared/states.tsx";
+import type { Tone } from "../../shared/theme.ts";
+import { useWords } from "../../shared/words.tsx";
+import { deviceWord } from "../printers/printer-words.ts";
+import { ReaderProfile } from "./reader-profile.tsx";
+
+const tones: Readonly<Record<TerminalView["devices"][number]["state"], Tone>> = {
+  ready: "ready",
+  absent: "cutoff",
+  failed: "needs",
+};
+
+export function TerminalDevices({ terminal }: { readonly terminal: TerminalView }) {
+  const { say, date } = useWords();
+  return (
+    <Stack mt="xl" component="section" gap="sm">
+      <Title order={2} size="h4">
+        {say("admin.terminal.devices")}
+      </Title>
+      {terminal.devices.length === 0 && <Text>{say("admin.terminal.devices.none")}</Text>}
+      {terminal.devices.map(
+        ({ name, kind, state, sentence, changedAt, heardAt, droppedAt, droppedAs, profile }) => (
+          <Stack key={name} gap={2}>
+            <Group gap="xs">
+              <Text fw={550}>{deviceWord({ say }, kind)}</Text>
+              <State tone={tones[state]}>{say(`device.${state}`)}</State>
+            </Group>
+            <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
+              {[
+                name,
+                changedAt === undefined
+                  ? undefined
+                  : say("admin.terminal.device.since", { at: date(changedAt) }),
+              ]
+                .filter((part) => part !== undefined)
+                .join(" · ")}
+            </Text>
+            {sentence !== undefined && <Text size="sm">{sentence}</Text>}
+            <Text size="sm">
+              {heardAt === undefined
+                ? say("admin.terminal.device.silent")
+                : say("admin.terminal.device.heard", { at: date(heardAt) })}
+            </Text>
+            {droppedAt !== undefined && (
+              <Text size="sm">{say(droppedKey(droppedAs), { at: date(droppedAt) })}</Text>
+            )}
+            {kind === "reader" && (
+              <ReaderProfile terminal={terminal.name} device={deviceOf(name)} profile={profile} />
+            )}
+            <RemoveDevice terminal={terminal.name} device={deviceOf(name)} />
+          </Stack>
+        ),
+      )}
+      <NetworkReader terminal={terminal.name} />
+    </Stack>
+  );
+}
+
+const droppedKey = (reason: TerminalView["devices"][number]["droppedAs"]) =>
+  reason === "random-number" || reason === "no-number"
+    ? (`admin.terminal.device.dropped.${reason}` as const)
+    : "admin.terminal.device.dropped";
+
+/** keyboard-wedge of hall/keyboard-wedge. */
+const deviceOf = (name: string): string => name.slice(name.indexOf("/") + 1);
+
+function RemoveDevice({ terminal, device }: { readonly terminal: string; readonly device: string }) {
+  const { say } = useWords();
+  const params = { terminal, device };
+  const { mutate, error, isPending } = useAct(() =>
+    ask("DELETE /api/v1/terminals/{terminal}/devices/{device}", { params }),
+  );
+  return (
+    <>
+      <ProblemNotice error={error} />
+      <Group>
+        <Button variant="subtle" color="red" size="compact-sm" loading={isPending} onClick={() => mutate()}>
+          {say("admin.reader.remove")}
+        </Button>
+      </Group>
+    </>
+  );
+}
+
+function NetworkReader({ terminal }: { readonly terminal: string }) {
+  const { say } = useWords();
+  const [address, setAddress] = useState<string>();
+  const { mutate, error, isPending } = useAct(
+    (at: string) =>
+      ask("POST /api/v1/terminals/{terminal}/devices", {
+        params: { terminal },
+        body: { address: at.trim() },
+      }),
+    () => setAddress(undefined),
+  );
+  if (address === undefined)
+    return (
+      <Group>
+        <Button variant="default" onClick={() => setAddress("")}>
+          {say("admin.reader.network")}
+        </Button>
+      </Group>
+    );
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        mutate(address);
+      }}
+    >
+      <Stack gap="xs">
+        <TextInput
+          label={say("admin.reader.address")}
+          description={say("admin.reader.address.hint")}
+          placeholder="10.0.0.9:4001"
+          value={address}
+          onChange={(event) => setAddress(event.currentTarget.value)}
+          autoComplete="off"
+          spellCheck={false}
+          required
+          withAsterisk={false}
+          data-autofocus
+        />
+        <ProblemNotice error={error} />
+        <Group>
+          <Button type="submit" loading={isPending}>
+            {say("admin.reader.network")}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}

@@ -1,0 +1,141 @@
+// Forms that take money out of a till: to the accountant, and the count at the end of the day.
+import { Alert, Button, Group, Stack, Text } from "@mantine/core";
+import { useState } from "react";
+import type { TillView } from "../../../daemon/features/tills/routes/tills.ts";
+import { useMoneyAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { defined } from "../../shared/defined.ts";
+import { MoneyInput } from "../../shared/money-input.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Aside } from "../parts/aside.tsx";
+
+const forms = ["cash", "cheque", "card"] as const;
+type Amounts = Partial<Record<(typeof forms)[number], number | undefined>>;
+
+interface Props {
+  readonly till: TillView;
+  readonly opened: boolean;
+  readonly close: () => void;
+}
+
+const given = (amounts: Amounts): Partial<Record<(typeof forms)[number], number>> =>
+  Object.fromEntries(Object.entries(amounts).filter(([, amount]) => amount !== undefined));
+
+/** Drawer with the form that takes money out of a till for the accountant. */
+export function EmptyTill({ till, opened, close }: Props) {
+  const { say } = useWords();
+  return (
+    <Aside title={say("till.empty")} opened={opened} close={close}>
+      <EmptyForm till={till} close={close} />
+    </Aside>
+  );
+}
+
+function EmptyForm({ till, close }: Omit<Props, "opened">) {
+  const { say } = useWords();
+  const first: Amounts = { cash: till.beyond, cheque: till.held.cheque, card: till.held.card };
+  const [amounts, setAmounts] = useState(first);
+  const { mutate, error, isPending } = useMoneyAct(
+    (body: Amounts, key) =>
+      ask("POST /api/v1/tills/{till}/deposits", { params: { till: till.name }, body: given(body), key }),
+    close,
+  );
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        mutate(amounts);
+      }}
+    >
+      <Stack>
+        <Text>{say("till.empty.hint")}</Text>
+        {forms.map((form, i) => (
+          <MoneyInput
+            key={form}
+            label={say(`till.form.${form}`)}
+            first={first[form] ?? 0}
+            onAmount={(amount) => setAmounts({ ...amounts, [form]: amount })}
+            {...(i === 0 ? { "data-autofocus": true } : {})}
+          />
+        ))}
+        <ProblemNotice error={error} />
+        <Group>
+          <Button type="submit" loading={isPending}>
+            {say("till.empty.act")}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}
+
+/** Drawer with the form that counts a till. */
+export function CountTill({ till, opened, close }: Props) {
+  const { say } = useWords();
+  return (
+    <Aside title={say("till.count")} opened={opened} close={close}>
+      <CountForm till={till} />
+    </Aside>
+  );
+}
+
+/** Hides the expected sum until the cashier has counted. */
+function CountForm({ till }: Pick<Props, "till">) {
+  const { say, money } = useWords();
+  const float = till.open?.float ?? 0;
+  const [amounts, setAmounts] = useState<Amounts>({});
+  const [left, setLeft] = useState<number | undefined>(float);
+  const [sure, setSure] = useState(false);
+  const { mutate, error, isPending } = useMoneyAct((body: Amounts & { left?: number | undefined }, key) =>
+    ask("POST /api/v1/tills/{till}/count", {
+      params: { till: till.name },
+      body: { ...given(body), ...defined({ left: body.left }) },
+      key,
+    }),
+  );
+  const counted = forms.reduce((sum, form) => sum + (amounts[form] ?? 0), 0);
+  const difference = counted - forms.reduce((sum, form) => sum + till.held[form], 0);
+  const change = (): void => setSure(false);
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (difference !== 0 && !sure) setSure(true);
+        else mutate({ ...amounts, left });
+      }}
+    >
+      <Stack>
+        {forms.map((form, i) => (
+          <MoneyInput
+            key={form}
+            label={say(`till.form.${form}`)}
+            description={form === "cash" ? say("till.count.hint") : undefined}
+            onAmount={(amount) => {
+              setAmounts({ ...amounts, [form]: amount });
+              change();
+            }}
+            {...(i === 0 ? { "data-autofocus": true } : {})}
+          />
+        ))}
+        <MoneyInput
+          label={say("till.left")}
+          description={say("till.left.hint")}
+          first={float}
+          onAmount={setLeft}
+        />
+        {sure && (
+          <Alert color="yellow" role="alert">
+            {say(difference > 0 ? "till.too-much" : "till.missing", { amount: money(Math.abs(difference)) })}
+          </Alert>
+        )}
+        <ProblemNotice error={error} />
+        <Group>
+          <Button type="submit" loading={isPending} disabled={amounts.cash === undefined}>
+            {say(sure ? "till.count.sure" : "till.count.act")}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}

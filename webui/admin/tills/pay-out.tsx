@@ -1,0 +1,65 @@
+// Gives credit back in cash, at tills that may.
+import { Button, Group, Stack, TextInput } from "@mantine/core";
+import { useState } from "react";
+import type { TillPersonView, TillView } from "../../../daemon/features/tills/routes/tills.ts";
+import { useMoneyAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { MoneyInput } from "../../shared/money-input.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+
+interface Props {
+  readonly till: TillView;
+  readonly person: TillPersonView;
+  readonly done: (sentence: string) => void;
+}
+
+export function PayOut({ till, person, done }: Props) {
+  const { say, money } = useWords();
+  const [amount, setAmount] = useState<number | undefined>(Math.min(person.own, person.spendable));
+  const [reason, setReason] = useState("");
+  const { mutate, error, isPending } = useMoneyAct(
+    (given: number, key) =>
+      ask("POST /api/v1/tills/{till}/payouts", {
+        params: { till: till.name },
+        body: { login: person.login, amount: given, reason: reason.trim() },
+        key,
+      }),
+    ({ receipt, balance }, given) =>
+      done(
+        say("till.paid-out", { name: person.name, amount: money(given), balance: money(balance), receipt }),
+      ),
+  );
+  const ready = amount !== undefined && amount > 0 && reason.trim() !== "";
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (ready) mutate(amount);
+      }}
+    >
+      <Stack gap="sm">
+        <Group gap="sm" align="end" wrap="nowrap">
+          <MoneyInput
+            w={150}
+            label={say("admin.credit.amount")}
+            first={Math.min(person.own, person.spendable)}
+            onAmount={setAmount}
+            autoFocus
+          />
+          <TextInput
+            flex={1}
+            label={say("admin.credit.reason")}
+            value={reason}
+            onChange={(event) => setReason(event.currentTarget.value)}
+            maxLength={200}
+          />
+        </Group>
+        <ProblemNotice error={error} />
+        <Button type="submit" size="md" loading={isPending} disabled={!ready}>
+          {say("till.pay-out.act", { amount: money(amount ?? 0) })}
+        </Button>
+      </Stack>
+    </form>
+  );
+}

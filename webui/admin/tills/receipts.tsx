@@ -1,0 +1,260 @@
+// The last receipts of a till: printed or mailed, and taken back while the till was not counted.
+import { ActionIcon, Alert, Button, Group, Stack, Text, TextInput, Title, Tooltip } from "@mantine/core";
+import { IconArrowBackUp, IconMail, IconPrinter, IconReceipt } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import type {
+  HandedReceiptView,
+  TillReceiptView,
+  TillView,
+} from "../../../daemon/features/tills/routes/tills.ts";
+import { formatPercent, formatTime } from "../../../daemon/words/format.ts";
+import { useAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { defined } from "../../shared/defined.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords, useZone } from "../../shared/words.tsx";
+import { Aside } from "../parts/aside.tsx";
+import { Facts } from "../parts/facts.tsx";
+import slip from "../people/guest-slip.module.css";
+import { usePermissions } from "../parts/permissions.tsx";
+import { Section } from "../parts/section.tsx";
+import classes from "./desk.module.css";
+
+/** The rest is in the till's lines. */
+const shown = 8;
+/** Receipts of a working day show their time alone. */
+const todayMs = 12 * 60 * 60_000;
+
+export function LastReceipts({ till }: { readonly till: TillView }) {
+  const { say } = useWords();
+  const may = usePermissions();
+  const [handed, hand] = useState<HandedReceiptView>();
+  const [asked, askReason] = useState<TillReceiptView>();
+  const [sought, seek] = useState("");
+  const params = { till: till.name };
+  const found = useQuery({
+    queryKey: ["tills", till.name, "receipts", sought],
+    queryFn: () => ask("GET /api/v1/tills/{till}/receipts", { params, query: { receipt: sought } }),
+    enabled: sought !== "",
+    retry: false,
+  });
+  const give = useAct(
+    (payment: string) => ask("POST /api/v1/tills/{till}/receipts", { params, body: { payment } }),
+    hand,
+  );
+  const mail = useAct((payment: string) =>
+    ask("POST /api/v1/tills/{till}/receipts", { params, body: { payment, mail: true } }),
+  );
+  const undo = useAct(
+    ({ payment, reason }: { payment: string; reason?: string }) =>
+      ask("POST /api/v1/tills/{till}/reversals", { params, body: { payment, ...defined({ reason }) } }),
+    () => askReason(undefined),
+  );
+  return (
+    <Section title={say("till.receipts")}>
+      {till.receipts.length === 0 && <Text c="dimmed">{say("till.receipts.none")}</Text>}
+      <div>
+        {(found.data?.receipts ?? till.receipts.slice(0, shown)).map((receipt) => (
+          <Line
+            key={receipt.id}
+            receipt={receipt}
+            give={() => give.mutate(receipt.id)}
+            mail={receipt.email ? () => mail.mutate(receipt.id) : undefined}
+            undo={
+              receipt.undo
+                ? () => undo.mutate({ payment: receipt.id })
+                : receipt.amount > 0 && !receipt.back && may("money.correct")
+                  ? () => askReason(receipt)
+                  : undefined
+            }
+          />
+        ))}
+      </div>
+      {till.ever.receipts > shown && <ReceiptSearch seek={seek} />}
+      {mail.data && (
+        <Text role="status" size="sm">
+          {say("till.receipt.mailed", { receipt: mail.data.receipt })}
+        </Text>
+      )}
+      <ProblemNotice error={give.error ?? mail.error ?? undo.error ?? found.error} />
+      <Aside title={say("till.receipt")} opened={handed !== undefined} close={() => hand(undefined)}>
+        {handed && <Receipt receipt={handed} />}
+      </Aside>
+      <Aside title={say("till.undo")} opened={asked !== undefined} close={() => askReason(undefined)}>
+        {asked && <Reason receipt={asked} undo={(reason) => undo.mutate({ payment: asked.id, reason })} />}
+      </Aside>
+    </Section>
+  );
+}
+
+/** Finds an older receipt: a cheque bounces weeks later. */
+function ReceiptSearch({ seek }: { readonly seek: (receipt: string) => void }) {
+  const { say } = useWords();
+  const [typed, setTyped] = useState("");
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        seek(typed.trim());
+      }}
+    >
+      <Group align="end">
+        <TextInput
+          label={say("till.find")}
+          value={typed}
+          maxLength={100}
+          onChange={({ currentTarget: { value } }) => {
+            setTyped(value);
+            if (value === "") seek("");
+          }}
+        />
+        <Button type="submit" variant="default">
+          {say("till.find.act")}
+        </Button>
+      </Group>
+    </form>
+  );
+}
+
+interface LineProps {
+  readonly receipt: TillReceiptView;
+  readonly give: () => void;
+  readonly mail: (() => void) | undefined;
+  readonly undo: (() => void) | undefined;
+}
+
+function Line({ receipt: { receipt, name, amount, form, at, back }, give, mail, undo }: LineProps) {
+  const { say, money, moment, language } = useWords();
+  const zone = useZone();
+  const time = Date.now() - at < todayMs ? formatTime(language, at, zone) : moment(at);
+  const acts = [
+    { label: say("till.receipt.print", { receipt }), act: give, Icon: IconReceipt },
+    { label: say("till.receipt.send", { receipt }), act: mail, Icon: IconMail },
+    { label: say("till.undo.receipt", { receipt }), act: undo, Icon: IconArrowBackUp },
+  ];
+  return (
+    <div className={classes.receipt} data-back={back}>
+      <div className={classes.name}>
+        <span>{name}</span>
+        <Text component="span" size="sm" c="dimmed">
+          {[receipt, time, ...(form === "cash" ? [] : [say(`till.form.${form}`)])].join(" · ")}
+        </Text>
+      </div>
+      <span className={`figures ${classes["amount"]}`}>{money(amount)}</span>
+      <Group gap={0} wrap="nowrap">
+        {acts.map(({ label, act, Icon }) =>
+          act ? (
+            <Tooltip key={label} label={label}>
+              <ActionIcon variant="subtle" size={40} aria-label={label} onClick={act}>
+                <Icon size={20} aria-hidden />
+              </ActionIcon>
+            </Tooltip>
+          ) : null,
+        )}
+      </Group>
+    </div>
+  );
+}
+
+function Reason({
+  receipt,
+  undo,
+}: {
+  readonly receipt: TillReceiptView;
+  readonly undo: (reason: string) => void;
+}) {
+  const { say, money } = useWords();
+  const [reason, setReason] = useState("");
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        undo(reason.trim());
+      }}
+    >
+      <Stack>
+        <Text>{say("till.undo.counted", { name: receipt.name, amount: money(receipt.amount) })}</Text>
+        <TextInput
+          label={say("admin.credit.reason")}
+          value={reason}
+          onChange={(event) => setReason(event.currentTarget.value)}
+          maxLength={200}
+          data-autofocus
+        />
+        <Group>
+          <Button type="submit" disabled={reason.trim() === ""}>
+            {say("till.undo")}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}
+
+function Receipt({ receipt }: { readonly receipt: HandedReceiptView }) {
+  const { say, money, date, language } = useWords();
+  const {
+    receipt: number,
+    duplicate,
+    till,
+    issuer,
+    name,
+    login,
+    amount,
+    form,
+    at,
+    by,
+    balance,
+    vat,
+    moreVat = [],
+  } = receipt;
+  const rates = vat ? [vat, ...moreVat] : [];
+  return (
+    <Stack>
+      <article className={slip["slip"]}>
+        <Stack gap="sm">
+          {issuer !== undefined && <Text>{issuer}</Text>}
+          <Title order={2} size="h3">
+            {say("till.receipt.number", { number })}
+          </Title>
+          {duplicate && <Alert color="yellow">{say("till.duplicate")}</Alert>}
+          <Facts
+            facts={[
+              [say("portal.receipt.at"), date(at)],
+              [say("portal.receipt.for"), name === login ? name : `${name} (${login})`],
+              [say("till.form"), say(`till.form.${form}`)],
+              [say("portal.receipt.by"), `${by}, ${till}`],
+              ...(vat
+                ? [
+                    [
+                      say("portal.receipt.net"),
+                      money(amount - rates.reduce((sum, each) => sum + each.amount, 0)),
+                    ] as const,
+                  ]
+                : []),
+              ...rates.map(
+                (each) =>
+                  [
+                    say("portal.receipt.vat", { percent: formatPercent(language, each.permille) }),
+                    money(each.amount),
+                  ] as const,
+              ),
+              [say("portal.receipt.total"), <strong key="total">{money(amount)}</strong>],
+              [say("till.balance"), money(balance)],
+            ]}
+          />
+        </Stack>
+      </article>
+      <Group>
+        <Button
+          leftSection={<IconPrinter size={18} aria-hidden />}
+          onClick={() => window.print()}
+          data-autofocus
+        >
+          {say("till.print")}
+        </Button>
+      </Group>
+    </Stack>
+  );
+}

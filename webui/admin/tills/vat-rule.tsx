@@ -1,0 +1,68 @@
+// Form for the time at which VAT is due: with prints, or with payments.
+import { Button, Group, NumberInput, Radio, Stack } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import type { Contract } from "../../../daemon/contract.ts";
+import type { ClientAnswer } from "../../../daemon/http/route.ts";
+import { useAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Section } from "../parts/section.tsx";
+
+export function VatRule() {
+  const { data } = useQuery({ queryKey: ["vat-rule"], queryFn: () => ask("GET /api/v1/ledger/vat-rule") });
+  return data ? <RuleForm key={data.version} rule={data} /> : null;
+}
+
+function RuleForm({ rule }: { readonly rule: ClientAnswer<Contract["GET /api/v1/ledger/vat-rule"]> }) {
+  const { say } = useWords();
+  const [due, setDue] = useState(rule.due);
+  const [percent, setPercent] = useState<number | string>(rule.permille / 10);
+  const permille = Math.round(Number(percent) * 10);
+  const save = useAct(() =>
+    ask("PUT /api/v1/ledger/vat-rule", { body: { due, permille, version: rule.version ?? 0 } }),
+  );
+  return (
+    <Section title={say("vat.due")}>
+      <Stack gap="sm">
+        <Radio.Group
+          aria-label={say("vat.due")}
+          value={due}
+          onChange={(value) => setDue(value === "payment" ? "payment" : "print")}
+        >
+          <Stack gap="xs">
+            <Radio value="print" label={say("vat.with-print")} description={say("vat.with-print.hint")} />
+            <Radio
+              value="payment"
+              label={say("vat.with-payment")}
+              description={say("vat.with-payment.hint")}
+            />
+          </Stack>
+        </Radio.Group>
+        {due === "payment" && (
+          <NumberInput
+            w={160}
+            label={say("vat.rate")}
+            value={percent}
+            onChange={setPercent}
+            min={0}
+            max={100}
+            decimalScale={1}
+            suffix=" %"
+          />
+        )}
+        <ProblemNotice error={save.error} />
+        <Group>
+          <Button
+            loading={save.isPending}
+            disabled={due === rule.due && permille === rule.permille}
+            onClick={() => save.mutate()}
+          >
+            {say("page.save")}
+          </Button>
+        </Group>
+      </Stack>
+    </Section>
+  );
+}

@@ -1,0 +1,55 @@
+// Redeems a voucher that a user brings to the desk.
+import { Button, Stack, TextInput } from "@mantine/core";
+import { useState } from "react";
+import type { TillPersonView } from "../../../daemon/features/tills/routes/tills.ts";
+import { useMoneyAct } from "../../shared/act.ts";
+import { ask } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+
+interface Props {
+  readonly person: TillPersonView;
+  readonly done: (sentence: string) => void;
+}
+
+export function VoucherCode({ person, done }: Props) {
+  const { say, money } = useWords();
+  const [code, setCode] = useState("");
+  const { mutate, error, isPending } = useMoneyAct(
+    (typed: string, key) =>
+      ask("POST /api/v1/users/{login}/vouchers", {
+        params: { login: person.login },
+        body: { code: typed },
+        key,
+      }),
+    ({ amount, balance }) =>
+      done(
+        say("voucher.redeemed-for", { name: person.name, amount: money(amount), balance: money(balance) }),
+      ),
+  );
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        mutate(code);
+      }}
+    >
+      <Stack gap="sm">
+        <TextInput
+          size="lg"
+          label={say("voucher.code")}
+          placeholder="ABCD-EFGH-JKLM"
+          value={code}
+          onChange={(event) => setCode(event.currentTarget.value)}
+          autoComplete="off"
+          maxLength={64}
+          autoFocus
+        />
+        <ProblemNotice error={error} />
+        <Button type="submit" size="lg" loading={isPending} disabled={code.trim().length < 4}>
+          {say("voucher.use")}
+        </Button>
+      </Stack>
+    </form>
+  );
+}
