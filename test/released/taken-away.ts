@@ -1,4 +1,5 @@
 // Compares two interfaces: what a program written for the former one no longer finds, or must newly give, in the present one.
+import { isDeepStrictEqual } from "node:util";
 import type { Content, Method, Operation, Parameter, Schema } from "../../daemon/http/openapi-document.ts";
 import type { Interface } from "./interface.ts";
 
@@ -117,7 +118,7 @@ class Comparison {
     if (
       former.type !== undefined &&
       present.type !== undefined &&
-      former.type !== present.type &&
+      !isDeepStrictEqual(former.type, present.type) &&
       !isWhole &&
       !isWider
     )
