@@ -9,7 +9,7 @@ import { run } from "./runner/child.ts";
 import { closingLines, type Step } from "./runner/closing.ts";
 import { runTests, type TestOptions, testFiles } from "./runner/node-tests.ts";
 import { type FileResult, totals } from "./runner/results.ts";
-import { repeatFailed } from "./runner/second-run.ts";
+import { repeatAfterDeadlines } from "./runner/second-run.ts";
 import { sweeping } from "./runner/sweeps.ts";
 import { bringDebianPackages } from "./setup/debian.ts";
 import { bringEtcd } from "./setup/etcd.ts";
@@ -58,7 +58,7 @@ async function main([asked, ...filters]: readonly string[]): Promise<number> {
   return done.some((step) => step.failed > 0) ? 1 : 0;
 }
 
-/** All steps, even after a failure: one run tells everything. Then what failed, once more. */
+/** All steps, even after a failure: one run tells everything. Then the tests that ran into a deadline, once more. */
 async function all(): Promise<Step[]> {
   const endAt = start + wholeMs;
   const checked = await checkStep();
@@ -68,7 +68,7 @@ async function all(): Promise<Step[]> {
   const done = [checked, ...(await Promise.all([unit, e2e, seedsStep([], { endAt })]))];
   const again: Step[] = [];
   for (const step of done)
-    again.push(systemClock.monotonic() < endAt ? await failedAgain(step, endAt) : step);
+    again.push(systemClock.monotonic() < endAt ? await repeatLateTests(step, endAt) : step);
   return again;
 }
 
@@ -127,17 +127,21 @@ async function sweepsStep(filters: readonly string[]): Promise<Step> {
   return tested("sweeps", await runTests(root, files, { env, show, longestMs: longestSweepMs }));
 }
 
-function tested(name: Step["name"], results: readonly FileResult[], unsteady: readonly string[] = []): Step {
-  return { name, ...totals(results), results, unsteady };
+function tested(
+  name: Step["name"],
+  results: readonly FileResult[],
+  secondTries: readonly string[] = [],
+): Step {
+  return { name, ...totals(results), results, secondTries };
 }
 
-async function failedAgain(step: Step, endAt: number): Promise<Step> {
+async function repeatLateTests(step: Step, endAt: number): Promise<Step> {
   if (step.results === undefined || step.failed === 0) return step;
-  const { results, unsteady } = await repeatFailed(step.results, (file) => {
-    console.log(`once more, alone: ${file}`);
+  const { results, secondTries } = await repeatAfterDeadlines(step.results, (file) => {
+    console.log(`once more after a deadline, alone: ${file}`);
     return runTests(root, [file], { endAt, show });
   });
-  return tested(step.name, results, unsteady);
+  return tested(step.name, results, secondTries);
 }
 
 /** The simulator ends its output with {"seeds":N}; when a life violates a rule, with the seed that replays it and another exit code. */

@@ -23,6 +23,7 @@ import { operations } from "../../daemon/ipp/protocol/codes.ts";
 import { type Attribute, tags } from "../../daemon/ipp/protocol/message.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { boxProgram } from "../runner/joined-box.ts";
+import { DeadlineError, watchForDeath } from "../runner/deadline.ts";
 
 /** A busy test machine starts a box in a few seconds; three at once, with their etcds, may take a minute. */
 const startMs = 90_000;
@@ -100,6 +101,7 @@ process.once("exit", () => {
 
 /** No box outlives the test that was to end it, also when that test ran out of time. */
 export function endsWithTests(child: ChildProcess): void {
+  watchForDeath("the process of a box", child);
   living.add(child);
   child.once("exit", () => living.delete(child));
 }
@@ -195,7 +197,8 @@ async function firstLine(
   const first = once(lines, "line").then(([line]) => JSON.parse(line as string) as BoxProcess["ready"]);
   const late = systemClock.sleep(startMs).then(() => "late" as const);
   const ready = await Promise.race([first, exited.then(() => "exited" as const), late]);
-  if (typeof ready === "string") throw new Error(`the box did not start (${ready}): ${heard.join("")}`);
+  if (ready === "late") throw new DeadlineError(`the box did not start in time: ${heard.join("")}`);
+  if (ready === "exited") throw new Error(`the box did not start (exited): ${heard.join("")}`);
   return ready;
 }
 
@@ -305,7 +308,7 @@ export async function until<T>(
     if (found !== undefined) return found;
     await systemClock.sleep(pauseAfter(waited));
   }
-  throw new Error(`waited ${withinMs / 1000} s for ${what}`);
+  throw new DeadlineError(`waited ${withinMs / 1000} s for ${what}`);
 }
 
 export const priced = (box: TestBox): Promise<number> =>

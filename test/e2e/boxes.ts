@@ -1,4 +1,5 @@
 // Runs several real boxes on loopback, each with real etcd where it votes, joined to a cluster by the acts that people have.
+import { AssertionError } from "node:assert";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { ClusterView } from "../../daemon/features/cluster/routes/cluster.ts";
@@ -6,6 +7,7 @@ import { systemClock } from "../../daemon/runtime/clock.ts";
 import { freePort } from "../fakes/free-port.ts";
 import { type BoxProcess, hallConfig, pauseAfter, removeDirectory, startBoxProcess } from "./box-process.ts";
 import { startHostedBox } from "./hosted-box.ts";
+import { DeadlineError } from "../runner/deadline.ts";
 
 /** On a machine that runs three boxes, three etcds and other tests on two cores. */
 const patienceMs = 90_000;
@@ -42,6 +44,7 @@ function awake(pid: number): void {
   }
 }
 
+/** Waits for a condition in a cluster. A box that refuses or does not answer is asked again: it may be electing or restarting. */
 export async function until<T>(look: () => Promise<T | undefined | false>, what: string): Promise<T> {
   const start = systemClock.monotonic();
   for (let last: unknown; ; ) {
@@ -49,10 +52,11 @@ export async function until<T>(look: () => Promise<T | undefined | false>, what:
       const found = await look();
       if (found) return found;
     } catch (error) {
+      if (error instanceof AssertionError) throw error;
       last = error;
     }
     const waited = systemClock.monotonic() - start;
-    if (waited > patienceMs) throw new Error(`never: ${what}`, { cause: last });
+    if (waited > patienceMs) throw new DeadlineError(`never: ${what}`, { cause: last });
     await systemClock.sleep(Math.max(100, pauseAfter(waited)));
   }
 }

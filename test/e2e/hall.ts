@@ -122,7 +122,7 @@ export async function says(box: TestBox, what: RegExp): Promise<string> {
     return what.test(now) ? now : undefined;
   };
   return until(`the terminal to say ${what}`, look).catch((error: Error) => {
-    throw new Error(`${error.message}; it says: ${now}`);
+    throw new Error(`${error.message}; it says: ${now}`, { cause: error });
   });
 }
 

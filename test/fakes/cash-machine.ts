@@ -8,6 +8,7 @@ import { toolPath } from "../setup/tools.ts";
 import { type AcceptorProfile, acceptors, BillValidator, CoinAcceptor, nv11 } from "./cctalk/acceptors.ts";
 import { CoinHopper, type HopperProfile, hoppers } from "./cctalk/hoppers.ts";
 import { CctalkLine } from "./cctalk/line.ts";
+import { DeadlineError } from "../runner/deadline.ts";
 
 export interface PluggedMachine {
   /** Pulls the cable; the devices keep their power. */
@@ -69,7 +70,7 @@ export async function plugInDevice(
   const gone = once(socat, "exit");
   const until = systemClock.monotonic() + plugMs;
   while (!((await exists(path)) && (await exists(far)))) {
-    if (systemClock.monotonic() > until) throw new Error("socat made no line");
+    if (systemClock.monotonic() > until) throw new DeadlineError("socat made no line");
     await systemClock.sleep(5);
   }
   const ears = await open(far, "r");

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { toolPath } from "../setup/tools.ts";
 import { freePort } from "./free-port.ts";
+import { DeadlineError } from "../runner/deadline.ts";
 
 export interface Dovecot extends AsyncDisposable {
   readonly port: number;
@@ -99,7 +100,7 @@ service stats {
 async function answers(port: number): Promise<void> {
   const until = systemClock.monotonic() + startMs;
   while (!(await isOpen(port))) {
-    if (systemClock.monotonic() > until) throw new Error("dovecot does not answer");
+    if (systemClock.monotonic() > until) throw new DeadlineError("dovecot does not answer");
     await systemClock.sleep(50);
   }
 }

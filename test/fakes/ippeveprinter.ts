@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { freePort } from "./free-port.ts";
+import { DeadlineError } from "../runner/deadline.ts";
 
 /** Reason why it cannot run here, for a test's `skip`; false when it can. */
 export function noIppeveprinter(): string | false {
@@ -175,5 +176,5 @@ async function listening(port: number): Promise<void> {
     if (open) return;
     await sleep(50);
   }
-  throw new Error(`nothing listens on port ${port}`);
+  throw new DeadlineError(`nothing listens on port ${port}`);
 }

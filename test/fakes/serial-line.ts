@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { access, open } from "node:fs/promises";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { toolPath } from "../setup/tools.ts";
+import { DeadlineError } from "../runner/deadline.ts";
 
 export interface SerialReader {
   /** Writes as the reader would, all at once. */
@@ -24,7 +25,7 @@ export async function plugIn(path: string): Promise<SerialReader> {
   const gone = once(socat, "exit");
   const until = systemClock.monotonic() + plugMs;
   while (!((await exists(path)) && (await exists(far)))) {
-    if (systemClock.monotonic() > until) throw new Error("socat made no line");
+    if (systemClock.monotonic() > until) throw new DeadlineError("socat made no line");
     await systemClock.sleep(5);
   }
   const hand = await open(far, "r+");

@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { toolPath } from "../setup/tools.ts";
 import { freePort } from "./free-port.ts";
+import { DeadlineError } from "../runner/deadline.ts";
 
 export interface FileServer extends AsyncDisposable {
   /** `//127.0.0.1:PORT/people` */
@@ -76,7 +77,7 @@ force user = root
     );
     const until = Date.now() + startMs;
     while (!(await answers(port))) {
-      if (Date.now() > until) throw new Error("smbd does not answer");
+      if (Date.now() > until) throw new DeadlineError("smbd does not answer");
       await systemClock.sleep(50);
     }
   };

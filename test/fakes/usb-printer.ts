@@ -6,6 +6,7 @@ import { join } from "node:path";
 import type { UsbPlaces } from "../../daemon/printing/printers/drivers/usb.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { toolPath } from "../setup/tools.ts";
+import { DeadlineError } from "../runner/deadline.ts";
 
 export const usbPlacesIn = (folder: string): UsbPlaces => ({
   devices: join(folder, "dev"),
@@ -48,7 +49,7 @@ export async function plugInPrinter(
       () => false,
     ))
   ) {
-    if (systemClock.monotonic() > until) throw new Error("socat made no line");
+    if (systemClock.monotonic() > until) throw new DeadlineError("socat made no line");
     await systemClock.sleep(5);
   }
   await tellDeviceId(places, name, id);

@@ -9,15 +9,15 @@ export interface Step {
   readonly failures: readonly string[];
   /** By file, where the step runs test files. */
   readonly results?: readonly FileResult[];
-  /** First failures of files that passed when they were run again. */
-  readonly unsteady?: readonly string[];
+  /** The deadlines after which tests got a second try. */
+  readonly secondTries?: readonly string[];
 }
 
 /** Further failures are read higher up in the log. */
 const mostTold = 12;
 
 /**
- * Each file that passed when run again, in a line; each failure with its whole message; "quoin: N passed, N failed, N skipped"; then PASS with
+ * Each second try, numbered, in a line; each failure with its whole message; "quoin: N passed, N failed, N skipped"; then PASS with
  * a count per step, or FAIL with the first failure. Seeds are no tests.
  */
 export function closingLines(steps: readonly Step[], ms: number): readonly string[] {
@@ -28,14 +28,16 @@ export function closingLines(steps: readonly Step[], ms: number): readonly strin
   const counts = `quoin: ${sum(tests, "passed")} passed, ${sum(steps, "failed")} failed, ${skipped} skipped`;
   const empty = steps.find((step) => step.failed === 0 && step.passed === 0);
   const broken = steps.find((step) => step.failed > 0) ?? empty;
-  const unsteady = steps
-    .flatMap((step) => step.unsteady ?? [])
-    .map((failure) => `↻ passed when run again: ${oneLine(failure)}`);
+  const secondTries = steps
+    .flatMap((step) => step.secondTries ?? [])
+    .map(
+      (failure, i, all) => `↻ second try ${i + 1} of ${all.length}, after a deadline: ${oneLine(failure)}`,
+    );
   if (broken !== undefined) {
     const told = steps.flatMap(({ failures }) => failures);
     const further = told.length > mostTold ? [`✖ and ${told.length - mostTold} more, further up`] : [];
     return [
-      ...unsteady,
+      ...secondTries,
       ...further,
       ...told.slice(0, mostTold).map((failure) => `✖ ${failure.trim().replaceAll("\n", "\n    ")}`),
       counts,
@@ -45,11 +47,9 @@ export function closingLines(steps: readonly Step[], ms: number): readonly strin
   const parts = steps.map(({ name, passed }) => (name === "check" ? name : `${name} ${passed}`));
   const seconds = Math.round(ms / 1000);
   const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
-  return [
-    ...unsteady,
-    counts,
-    `PASS ${[...parts, ...(tests.length > 0 ? [`skipped ${skipped}`] : []), time].join(" · ")}`,
-  ];
+  if (tests.length > 0) parts.push(`skipped ${skipped}`);
+  if (secondTries.length > 0) parts.push(`second tries ${secondTries.length}`);
+  return [...secondTries, counts, `PASS ${[...parts, time].join(" · ")}`];
 }
 
 const oneLine = (text: string): string => text.replace(/\s+/g, " ").trim().slice(0, 300);

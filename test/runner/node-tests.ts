@@ -2,7 +2,7 @@
 import { globSync } from "node:fs";
 import { sep } from "node:path";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { fileReport, sharedFailureReport } from "./report.ts";
+import { fileReport } from "./report.ts";
 import { type FileResult, fileResult } from "./results.ts";
 import { type FileRun, TestProcess } from "./test-process.ts";
 import { heavyFirst } from "./weights.ts";
@@ -63,45 +63,25 @@ export async function runTests(
     show?.(fileReport(resultOf(ran), ran.records, ran.end.output));
   };
 
-  const announced = (again: readonly string[], output: string): readonly string[] => {
-    show?.(sharedFailureReport(again, output));
-    return again;
-  };
-
-  const runAlone = async (file: string): Promise<void> => {
-    if (timeLeft() <= 0) return count({ file, records: [], end: { code: 1, output: "", late: true } });
+  /** Runs waiting files in one process, until one fails there: its leftovers would disturb the next. */
+  const runInOneProcess = async (first: string): Promise<void> => {
     const tests = new TestProcess(root, env);
-    const ran = await tests.run(file, timeLeft());
+    let ran = await tests.run(first, timeLeft());
+    for (let begun = 1; begun < filesTogether && timeLeft() > 0; begun++) {
+      const next = resultOf(ran).failures.length === 0 ? waiting.shift() : undefined;
+      if (next === undefined) break;
+      count(ran);
+      ran = await tests.run(next, timeLeft());
+    }
+    // How the process ends counts for its last file. The output names the test that threw after its end.
     const end = await tests.end();
     count({ ...ran, end: { ...end, output: ran.end.output + end.output } });
   };
 
-  /** Runs waiting files in one process, until one fails there: its leftovers would disturb the next. Answers the files to run again alone. */
-  const runTogether = async (): Promise<readonly string[]> => {
-    const tests = new TestProcess(root, env);
-    const begun: string[] = [];
-    for (let file = waiting.shift(); file !== undefined; file = waiting.shift()) {
-      begun.push(file);
-      const ran = await tests.run(file, timeLeft());
-      const { isComplete, failures } = resultOf(ran);
-      if (isComplete) count(ran);
-      if (failures.length > 0) {
-        const { output } = await tests.end();
-        // An error that no test owns may be a late one of the file before.
-        return isComplete
-          ? []
-          : announced(begun.slice(-2), [...failures, ran.end.output + output].join("\n"));
-      }
-      if (begun.length === filesTogether) break;
-    }
-    const { code, output } = await tests.end();
-    return code === 0 ? [] : announced(begun.slice(-1), output);
-  };
-
   const work = async (): Promise<void> => {
-    while (waiting.length > 0) {
-      const isShared = filesTogether > 1 && timeLeft() > 0;
-      for (const file of isShared ? await runTogether() : waiting.splice(0, 1)) await runAlone(file);
+    for (let file = waiting.shift(); file !== undefined; file = waiting.shift()) {
+      if (timeLeft() > 0) await runInOneProcess(file);
+      else count({ file, records: [], end: { code: 1, output: "", late: true } });
     }
   };
   await Promise.all([...Array.from({ length: concurrency }, work), options.oneMoreAfter?.then(work)]);

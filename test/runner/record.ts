@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import type { TestEvent } from "node:test/reporters";
 import { inspect } from "node:util";
 import { systemClock } from "../../daemon/runtime/clock.ts";
+import { isDeadline, takeDeaths } from "./deadline.ts";
 
 export type TestRecord =
   | {
@@ -14,6 +15,8 @@ export type TestRecord =
       readonly why?: string;
       /** The failure in full, with its stack. */
       readonly error?: string;
+      /** Of a failure. "related": it failed only because its parent or one of its subtests did. */
+      readonly reason?: "deadline" | "related" | "other";
     }
   /** A file whose tests have all ended. `processorMs`: of the process and of what it started. `code`: the process would end with it. */
   | {
@@ -22,6 +25,8 @@ export type TestRecord =
       readonly ms: number;
       readonly processorMs: number;
       readonly code: number;
+      /** Watched processes that died while the file ran. */
+      readonly deaths: readonly string[];
     };
 
 /** Ticks of Linux's accounting a second, on every processor that Quoin runs on. */
@@ -57,6 +62,7 @@ export default async function* record(events: AsyncIterable<TestEvent>): AsyncGe
         ms: now.ms - last.ms,
         processorMs: now.processorMs - last.processorMs,
         code,
+        deaths: takeDeaths(),
       });
       last = now;
     }
@@ -74,7 +80,14 @@ interface Event {
   readonly parentId?: number;
   readonly skip?: string | boolean;
   readonly todo?: string | boolean;
-  readonly details?: { readonly type?: string; readonly error?: Error & { readonly failureType?: string } };
+  readonly details?: { readonly type?: string; readonly error?: TestFailure };
+}
+
+type TestFailure = Error & { readonly failureType?: string };
+
+function classifyFailure(failure: TestFailure | undefined): "deadline" | "related" | "other" {
+  if (isDeadline(failure)) return "deadline";
+  return ["subtestsFailed", "cancelledByParent"].includes(failure?.failureType ?? "") ? "related" : "other";
 }
 
 /** Each file is a suite of its own; its tests are told by name. */
@@ -94,6 +107,7 @@ function recorded(type: string, { name, skip, todo, details }: Event, file: stri
     file,
     name,
     end: failed ? "failed" : isSkipped ? "skipped" : "passed",
+    ...(failed ? { reason: classifyFailure(details?.error) } : {}),
     ...(why === undefined ? {} : { why: why.slice(0, longestWhy) }),
     ...(error === undefined ? {} : { error: inspect(error, { depth: 4 }) }),
   };

@@ -31,10 +31,6 @@ export function fileReport(
   return `${[...untold, summary, ...wrote].join("\n")}\n`;
 }
 
-/** Names the files that run again because the process they shared failed outside any test. */
-export const sharedFailureReport = (files: readonly string[], output: string): string =>
-  `a shared process failed; once more, each in its own: ${files.join(", ")}\n${indented(output.slice(-shownCharacters))}\n`;
-
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 
 const indented = (text: string): string => text.trimEnd().replaceAll(/^/gm, "    ");

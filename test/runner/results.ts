@@ -9,8 +9,8 @@ export interface FileResult {
   readonly skipped: number;
   /** "file: test: why" */
   readonly failures: readonly string[];
-  /** All its tests ended, as far as it told. */
-  readonly isComplete: boolean;
+  /** A test ran into a deadline, and nothing else went wrong: no other failure, and no process died. */
+  readonly failedOnlyByDeadline: boolean;
 }
 
 export interface Totals {
@@ -34,19 +34,25 @@ export function fileResult(
   records: readonly TestRecord[],
   { code, late }: Omit<ProcessEnd, "output">,
 ): FileResult {
-  const hasEnded = records.some(({ kind }) => kind === "file");
+  const fileRecord = records.find((record) => record.kind === "file");
   const tests = records.filter((record) => record.kind === "test");
   const count = (end: string): number => tests.filter((test) => test.end === end).length;
-  const failures = tests
-    .filter(({ end }) => end === "failed")
-    .map(({ name, why }) => [...new Set([file, name, ...(why ? [why] : [])])].join(": "));
-  const isFaulty = code !== 0 && failures.length === 0;
-  const isComplete = hasEnded && tests.length > 0 && !isFaulty;
+  const failed = tests.filter(({ end }) => end === "failed");
+  const deaths = fileRecord?.deaths ?? [];
+  const failures = failed.map(({ name, why }) =>
+    [...new Set([file, name, ...(why ? [why] : []), ...deaths])].join(": "),
+  );
   if (failures.length === 0) {
-    if (late && !isComplete) failures.push(`${file}: the time was over before its tests were`);
+    if (late && (fileRecord === undefined || code !== 0))
+      failures.push(`${file}: the time was over before its tests were`);
     else if (tests.length === 0) failures.push(`${file}: it holds no test, or ended before telling of one`);
-    else if (!hasEnded) failures.push(`${file}: it ended before its tests did`);
-    else if (isFaulty) failures.push(`${file}: its process ended with code ${code}, and no test says why`);
+    else if (fileRecord === undefined) failures.push(`${file}: it ended before its tests did`);
+    else if (code !== 0) failures.push(`${file}: its process ended with code ${code}, and no test says why`);
   }
-  return { file, passed: count("passed"), skipped: count("skipped"), failures, isComplete };
+  const failedOnlyByDeadline =
+    fileRecord !== undefined &&
+    deaths.length === 0 &&
+    failed.some(({ reason }) => reason === "deadline") &&
+    failed.every(({ reason }) => reason !== "other");
+  return { file, passed: count("passed"), skipped: count("skipped"), failures, failedOnlyByDeadline };
 }

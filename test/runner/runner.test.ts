@@ -8,7 +8,6 @@ import { run } from "./child.ts";
 import { closingLines } from "./closing.ts";
 import { runTests, testFiles } from "./node-tests.ts";
 import { fileResult, totals } from "./results.ts";
-import { repeatFailed } from "./second-run.ts";
 import { heavyFirst } from "./weights.ts";
 
 const outcome = async (...args: Parameters<typeof runTests>) => totals(await runTests(...args));
@@ -108,48 +107,30 @@ test("a file that fails leaves its process to no other file", async (t) => {
   assert.equal(readdirSync(root).filter((name) => name.startsWith("process-")).length, 2);
 });
 
-test("an error after the end of a test fails its own file, not the next one in the process", async (t) => {
+test("an error after the end of a test fails the run, and the report names the file that threw it", async (t) => {
   const root = scratchTree(t, {
-    "late.test.ts": `${begin}test("one", () => void setTimeout(() => { throw new Error("late"); }, 100));\n`,
+    "late.test.ts": `${begin}test("one", () => void setTimeout(() => { throw new Error("thrown late"); }, 100));\n`,
     "next.test.ts": `${begin}test("one", () => new Promise((resolve) => setTimeout(resolve, 200)));\n`,
   });
-  const { failures } = await outcome(root, ["late.test.ts", "next.test.ts"], {
+  const reports: string[] = [];
+  const { failed } = await outcome(root, ["late.test.ts", "next.test.ts"], {
     filesTogether: 2,
     concurrency: 1,
+    show: (text) => void reports.push(text),
   });
-  assert.deepEqual(failures, ["late.test.ts: its process ended with code 1, and no test says why"]);
+  assert.equal(failed, 1);
+  assert.match(reports.join(""), /late\.test\.ts.*thrown late/);
 });
 
 test("a process that ends badly without any test saying so has failed", () => {
   const records = [
     { kind: "test", file: "a", name: "one", end: "passed" },
-    { kind: "file", file: "a", ms: 1, processorMs: 1, code: 0 },
+    { kind: "file", file: "a", ms: 1, processorMs: 1, code: 0, deaths: [] },
   ] as const;
   assert.deepEqual(fileResult("a", records, { code: 0, late: false }).failures, []);
   assert.deepEqual(fileResult("a", records, { code: 7, late: false }).failures, [
     "a: its process ended with code 7, and no test says why",
   ]);
-});
-
-test("a failed file is run again alone: what passes then is named, what fails again has failed", async () => {
-  const result = (file: string, ...failures: string[]) => ({
-    file,
-    passed: 2 - failures.length,
-    skipped: 0,
-    failures,
-    isComplete: true,
-  });
-  const asked: string[] = [];
-  const { results, unsteady } = await repeatFailed(
-    [result("a"), result("b", "b: late"), result("c", "c: wrong")],
-    async (file) => {
-      asked.push(file);
-      return [result(file, ...(file === "c" ? ["c: still wrong"] : []))];
-    },
-  );
-  assert.deepEqual(asked, ["b", "c", "c"]);
-  assert.deepEqual(unsteady, ["b: late"]);
-  assert.deepEqual(totals(results), { passed: 5, failed: 1, skipped: 0, failures: ["c: still wrong"] });
 });
 
 test("heavy files begin first, and the others keep their order", () => {
@@ -191,12 +172,20 @@ test("the closing lines have their fixed form", () => {
     "quoin: 322 passed, 3 failed, 3 skipped",
     "FAIL unit: test/a.test.ts: a visit",
   ]);
-  const unsteady = [{ ...all[1], unsteady: ["test/a.test.ts: a: waited\n90 s"] }];
-  assert.deepEqual(closingLines(unsteady, 1000), [
-    "↻ passed when run again: test/a.test.ts: a: waited 90 s",
+  const repeated = { ...all[1], secondTries: ["test/a.test.ts: a: waited\n90 s", "test/b.test.ts: b"] };
+  const secondTries = [
+    "↻ second try 1 of 2, after a deadline: test/a.test.ts: a: waited 90 s",
+    "↻ second try 2 of 2, after a deadline: test/b.test.ts: b",
+  ];
+  assert.deepEqual(closingLines([repeated], 1000), [
+    ...secondTries,
     "quoin: 310 passed, 0 failed, 2 skipped",
-    "PASS unit 310 · skipped 2 · 0:01",
+    "PASS unit 310 · skipped 2 · second tries 2 · 0:01",
   ]);
+  assert.deepEqual(
+    closingLines([{ ...repeated, failed: 1, failures: ["b"] }], 1000).slice(0, 2),
+    secondTries,
+  );
   assert.deepEqual(
     closingLines([{ name: "e2e", passed: 0, failed: 0, skipped: 4, failures: [] }], 0)[1],
     "FAIL e2e: no test ran",

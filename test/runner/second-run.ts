@@ -1,33 +1,28 @@
-// Further runs of the files that failed in a whole run, each alone: a machine that was busy for a moment does not refuse a change.
+// Gives tests that ran into a deadline one more try. Their file runs again as a whole, because its tests may share a box.
 import type { FileResult } from "./results.ts";
 
-/** Runs of a failed file after the first, until it passes. */
-const mostTries = 2;
-
-/** More failed files than this are no accident of a busy machine, and would take as long as the run itself. */
-const mostRepeated = 20;
+/** A busy moment does not explain more files than this, and repeating them would take as long as the run itself. */
+const maxRepeatedFiles = 20;
 
 export interface SecondRun {
   readonly results: readonly FileResult[];
-  /** First failure of each file that passed when it ran again. */
-  readonly unsteady: readonly string[];
+  /** The first failure of each test that got a second try, whatever came of that try. */
+  readonly secondTries: readonly string[];
 }
 
 /** `runAlone` runs one file while nothing else runs. */
-export async function repeatFailed(
+export async function repeatAfterDeadlines(
   first: readonly FileResult[],
   runAlone: (file: string) => Promise<readonly FileResult[]>,
 ): Promise<SecondRun> {
-  const failed = first.filter(({ failures }) => failures.length > 0);
-  if (failed.length > mostRepeated) return { results: first, unsteady: [] };
+  const late = first.filter(({ failedOnlyByDeadline }) => failedOnlyByDeadline);
+  if (late.length > maxRepeatedFiles) return { results: first, secondTries: [] };
   const second = new Map<string, FileResult>();
-  for (const { file } of failed) {
-    for (let tries = 0; tries < mostTries && second.get(file)?.failures.length !== 0; tries += 1) {
-      for (const result of await runAlone(file)) second.set(file, result);
-    }
+  for (const { file } of late) {
+    for (const result of await runAlone(file)) second.set(file, result);
   }
-  const unsteady = failed
-    .filter(({ file }) => second.get(file)?.failures.length === 0)
-    .map(({ failures }) => failures[0] as string);
-  return { results: first.map((result) => second.get(result.file) ?? result), unsteady };
+  return {
+    results: first.map((result) => second.get(result.file) ?? result),
+    secondTries: late.flatMap(({ failures }) => failures),
+  };
 }

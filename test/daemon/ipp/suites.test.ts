@@ -19,6 +19,7 @@ import {
 } from "../../setup/ipptool.ts";
 import { needs } from "../../setup/tools.ts";
 import { door, MemoryService } from "./exchange.ts";
+import { DeadlineError } from "../../runner/deadline.ts";
 
 const run = promisify(execFile);
 const noIpptool = needs("ipptool");
@@ -32,7 +33,7 @@ async function until<T>(look: () => T | undefined): Promise<T> {
     if (found !== undefined) return found;
     await systemClock.sleep(50);
   }
-  throw new Error("it did not come");
+  throw new DeadlineError("it did not come");
 }
 
 async function box(context: { after(end: () => Promise<void>): void }) {

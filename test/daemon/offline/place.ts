@@ -24,6 +24,7 @@ import { keys } from "../../../daemon/state/keys.ts";
 import { amelie, asAmelie, facts, hall, jobOf, operator, printed } from "../state/school.ts";
 import { type Cluster, creditAccount, TestCopy } from "./cluster.ts";
 import { newDirectory, silent } from "./journals.ts";
+import { DeadlineError } from "../../runner/deadline.ts";
 
 export { amelie, asAmelie, operator } from "../state/school.ts";
 export { Cluster, creditAccount } from "./cluster.ts";
@@ -122,7 +123,7 @@ export class OfflineBox {
   async until(so: () => boolean, ms = 0): Promise<void> {
     const deadline = performance.now() + 10_000;
     for (let step = 0; step < 1 || !so(); step++) {
-      if (performance.now() > deadline) throw new Error(`waited in vain: ${so}`);
+      if (performance.now() > deadline) throw new DeadlineError(`waited in vain: ${so}`);
       for (let i = 0; i < 20; i++) await new Promise((resolve) => setImmediate(resolve));
       this.cluster.clock.advance(ms);
     }

@@ -12,6 +12,7 @@ import { scratchTree } from "../../architecture/scratch.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { cards, createPcscd, needsPcscd } from "../../fakes/pcscd.ts";
 import { watch } from "../watching.ts";
+import { DeadlineError } from "../../runner/deadline.ts";
 
 const skip = needsPcscd();
 const acr122u = "ACS ACR122U PICC Interface";
@@ -36,7 +37,8 @@ async function boxAt(t: TestContext, readers: readonly string[], ports: Readonly
   });
   const until = async (isSo: () => boolean): Promise<void> => {
     for (const end = systemClock.monotonic() + 60_000; !isSo(); await systemClock.sleep(10)) {
-      assert.ok(systemClock.monotonic() < end, `waited for ${isSo}: ${JSON.stringify(box.told)}`);
+      if (systemClock.monotonic() > end)
+        throw new DeadlineError(`waited for ${isSo}: ${JSON.stringify(box.told)}`);
       await box.pass(100);
     }
   };

@@ -8,6 +8,7 @@ import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { type Condition, planDevices, startDevices } from "../../../devices/index.ts";
 import { plugIn } from "../../fakes/serial-line.ts";
 import { needs, toolPath } from "../../setup/tools.ts";
+import { DeadlineError } from "../../runner/deadline.ts";
 
 const skip = needs("socat");
 
@@ -18,7 +19,7 @@ async function waitFor(what: string, withinMs: number, look: () => boolean): Pro
     await systemClock.sleep(5)
   )
     if (look()) return;
-  throw new Error(`waited ${withinMs} ms for ${what}`);
+  throw new DeadlineError(`waited ${withinMs} ms for ${what}`);
 }
 
 async function place(t: TestContext): Promise<string> {

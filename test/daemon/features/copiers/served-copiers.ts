@@ -1,5 +1,4 @@
 // The real API, state and copiers of a box, under a clock that the test moves.
-import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import type { Accounting } from "../../../../daemon/accounting.ts";
 import type { CopierVisitHandle } from "../../../../daemon/features/copiers/copier-point.ts";
@@ -15,6 +14,7 @@ import { ManualClock } from "../../../fakes/clock.ts";
 import { startCopier } from "../../../fakes/copier.ts";
 import type { layouts } from "../../../fakes/copier-layouts.ts";
 import { ask, furnished } from "../../http/asking.ts";
+import { DeadlineError } from "../../../runner/deadline.ts";
 
 /** Name of the copier in these tests. */
 export const library = "library" as CopierName;
@@ -64,7 +64,7 @@ export async function servedCopier(t: TestContext, copier: Partial<Copier>, snmp
   /** Lets time pass until a condition holds. */
   async function passUntil(what: string, isSo: () => boolean): Promise<void> {
     for (const start = systemClock.monotonic(); !isSo(); await systemClock.sleep(1)) {
-      assert.ok(systemClock.monotonic() - start < patienceMs, `waited for ${what}`);
+      if (systemClock.monotonic() - start > patienceMs) throw new DeadlineError(`waited for ${what}`);
       clock.advance(250);
     }
   }

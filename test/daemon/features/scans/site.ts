@@ -15,6 +15,7 @@ import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { ScanStore } from "../../../../daemon/features/scans/scan-store.ts";
 import { Scans, type ScansParts } from "../../../../daemon/features/scans/scans.ts";
 import { TerminalVisits } from "../../../../daemon/features/scans/terminal-visits.ts";
+import { DeadlineError } from "../../../runner/deadline.ts";
 
 export const amelie = "u-amelie" as UserId;
 export const hugo = "u-hugo" as UserId;
@@ -122,5 +123,5 @@ export async function until<T>(look: () => T | undefined | false): Promise<T> {
     if (found) return found;
     await systemClock.sleep(50);
   }
-  throw new Error("it never came");
+  throw new DeadlineError("it never came");
 }

@@ -18,6 +18,7 @@ import { testHttpClient } from "../../../../fakes/http-client.ts";
 import { startPebble } from "../../../../fakes/pebble.ts";
 import { type SiteService, startProxy } from "../../../../fakes/site-servers.ts";
 import { needs } from "../../../../setup/tools.ts";
+import { DeadlineError } from "../../../../runner/deadline.ts";
 
 const skip = needs("openssl", "pebble");
 const minute = 60_000;
@@ -78,7 +79,7 @@ async function stage(t: TestContext, validDays = 60, proxy?: SiteService) {
     for (;;) {
       const state = certificates.state();
       if (state.acme?.step === undefined && fits(state)) return state;
-      if (systemClock.monotonic() > endAt) throw new Error(JSON.stringify(state));
+      if (systemClock.monotonic() > endAt) throw new DeadlineError(JSON.stringify(state));
       await systemClock.sleep(20);
     }
   };

@@ -1,0 +1,29 @@
+// Tells a test that ran into a deadline, which a busy machine can explain, from one that failed for any other reason.
+import { AssertionError } from "node:assert";
+import type { ChildProcess } from "node:child_process";
+
+/** A test waited for something that did not happen in time. */
+export class DeadlineError extends Error {
+  override readonly name = "DeadlineError";
+}
+
+/** Follows `cause`, because helpers wrap an error to add a log or a screen's text. A failed assertion is never a deadline. */
+export function isDeadline(error: unknown): boolean {
+  if (!(error instanceof Error) || error instanceof AssertionError) return false;
+  const isTestTimeout = "failureType" in error && error.failureType === "testTimeoutFailure";
+  // Playwright and `AbortSignal.timeout` both name their error class TimeoutError.
+  const isTimeout = error instanceof DeadlineError || error.name === "TimeoutError";
+  return isTestTimeout || isTimeout || isDeadline(error.cause);
+}
+
+const deaths: string[] = [];
+
+/** Notes when `child` fails without having been killed through it: a test that then waits in vain is not merely slow. */
+export function watchForDeath(name: string, child: ChildProcess): void {
+  child.once("exit", (code, signal) => {
+    if (code !== 0 && !child.killed) deaths.push(`${name} died with ${signal ?? `code ${code}`}`);
+  });
+}
+
+/** Returns the deaths since the last call. */
+export const takeDeaths = (): readonly string[] => deaths.splice(0);
