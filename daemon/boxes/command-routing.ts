@@ -16,7 +16,7 @@ import { isRefusal, type RefusalCode } from "../domain/refusal.ts";
 import { tokenHash } from "../runtime/secrets.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
-import type { Command, CommandName, Outcome } from "../state/commands.ts";
+import { type Command, isRepeatable, type Outcome } from "../state/commands.ts";
 import type { Stamp } from "../state/view.ts";
 import type { DecisionParts, Propose } from "./engine.ts";
 
@@ -98,28 +98,3 @@ const beyondIt: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
   "browser-needed",
   "box-takes-no-more",
 ]);
-
-/** The same act however often it is asked, by the ids it carries. */
-const repeatable: ReadonlySet<CommandName> = new Set<CommandName>([
-  "init-box",
-  "report-box",
-  "remove-box",
-  "pass-over-box",
-  "raise-level",
-  "end-join-token",
-  "accept-job",
-  "describe-document",
-  "settle",
-  "void",
-  "see-session",
-  "end-session",
-  "forgive-tries",
-  "record-refusal",
-  "set-notices",
-  "drain",
-  "record-backup",
-  "grant-allowance",
-  "recall-allowance",
-  "declare-dead",
-]);
-const isRepeatable = ({ name, id }: Command): boolean => id !== undefined || repeatable.has(name);

@@ -3,7 +3,7 @@ import { type Allowance, type AllowanceUse, nothingMoved } from "../domain/allow
 import { type AccountId, type ReservationId, userAccount } from "../domain/ids.ts";
 import { type Money, money } from "../domain/money.ts";
 import type { Hold } from "../domain/reservation.ts";
-import type { JournalEntry } from "../state/commands.ts";
+import type { JournalEntry } from "../state/journal.ts";
 
 interface SavedHoldings {
   readonly epoch: number;

@@ -1,6 +1,6 @@
 // Opens the offline parts on their directory: the journal and the pending payments, laid over the copy of the state.
 import { join } from "node:path";
-import type { JournalFact } from "../state/commands.ts";
+import type { JournalFact } from "../state/journal.ts";
 import { PendingPayments } from "./pending-payments.ts";
 import { Holdings } from "./holdings.ts";
 import { Journal } from "./journal.ts";

@@ -5,7 +5,7 @@ import { isRefusal, type Refusal } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { isFault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
-import type { DrainPosition, JournalEntry, JournalFact } from "../state/commands.ts";
+import type { DrainPosition, JournalEntry, JournalFact } from "../state/journal.ts";
 import type { Online } from "./copy.ts";
 import type { Holdings } from "./holdings.ts";
 import type { Journal } from "./journal.ts";

@@ -1,7 +1,7 @@
 // Sends a command that may need credit which is lent to boxes: linked boxes give it back first. A box that is cut off keeps what it holds.
 import { type AccountId, userAccount } from "../domain/ids.ts";
 import { isRefusal } from "../domain/refusal.ts";
-import type { Command } from "../state/commands.ts";
+import { type Command, offlineRuleOf } from "../state/commands.ts";
 import type { ProposalAnswer } from "./copy.ts";
 import { recall, recallAll } from "./recalls.ts";
 import type { ReservingParts } from "./remote-reservation.ts";
@@ -13,7 +13,7 @@ export async function proposeWithRecall(
   shown?: string,
 ): Promise<ProposalAnswer> {
   // A voucher and an erasure take the whole account, and so never name an amount that is missing.
-  if (command.name === "give-voucher" || command.name === "erase-user") {
+  if (offlineRuleOf(command.name) === "never-recall-credit" && "user" in command && command.user) {
     const account = userAccount(command.user);
     await fetchOwn(parts, account);
     await recallAll(parts, account);

@@ -10,7 +10,9 @@ import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Hold, Reservation } from "../domain/reservation.ts";
 import { settlementOf } from "../domain/settlement.ts";
 import type { User } from "../domain/user.ts";
-import type { Command, CommandName, JournalFact, Outcome, PlainAct } from "../state/commands.ts";
+import { type Command, offlineRuleOf, type Outcome } from "../state/commands.ts";
+import type { JournaledWithAmounts, PlainAct } from "../state/decide/command-table.ts";
+import type { JournalFact } from "../state/journal.ts";
 import { keys } from "../state/keys.ts";
 import type { Stamp } from "../state/view.ts";
 import type { Decide, ReadText } from "./copy.ts";
@@ -39,58 +41,48 @@ export interface DecisionContext {
   readonly isCopied: (job: Job) => boolean;
 }
 
-type Act<N extends CommandName> = (command: Command<N>, situation: DecisionContext) => LocalDecision;
-
-const jobAct = <N extends Extract<PlainAct, `${string}-job` | "describe-document">>(
-  command: Command<N>,
-  situation: DecisionContext,
-): LocalDecision => {
-  const id = "job" in command ? (typeof command.job === "string" ? command.job : command.job.id) : undefined;
-  const job = id && record<Job>(situation.read, keys.job(id));
-  return job && !situation.isHere(job)
-    ? refused(refuse("box-cut-off"))
-    : plain(command as Command<PlainAct>, situation);
-};
-
 function plain(command: Command<PlainAct>, situation: DecisionContext): LocalDecision {
   const { outcome, writes } = decided(command, situation);
   return { outcome, facts: isRefusal(outcome) || writes.size === 0 ? [] : [{ kind: "act", command }] };
 }
 
-/** Commands that can be decided here alone. Everything else needs the others. */
-const acts: { readonly [N in CommandName]?: Act<N> } = {
-  "accept-job": jobAct,
-  "describe-document": jobAct,
-  "change-job": jobAct,
-  "claim-job": jobAct,
-  "cancel-job": jobAct,
-  "count-wrong-try": plain,
-  "forgive-tries": plain,
-  "open-session": plain,
-  "see-session": plain,
-  "end-session": plain,
-  "tell-refusal": plain,
-  "confirm-message": plain,
-  "record-refusal": plain,
-  "spend-second-factor": plain,
-  "hand-out-receipt": plain,
-  "open-till": plain,
-  "empty-till": plain,
-  "close-till": plain,
-  "report-unclaimed": plain,
-  "top-up": payIn,
-  reserve,
-  settle,
-  void: undo,
-};
-
 /** Says whether a box that is cut off can decide this kind of command. */
-export const canBeDoneHere = (command: Command): boolean => acts[command.name] !== undefined;
+export const canBeDoneHere = (command: Command): boolean => offlineRuleOf(command.name).startsWith("journal");
 
 /** Decides a command without a voter; one that needs a voter is refused as `box-cut-off`. */
-export const localDecisionOf = (command: Command, situation: DecisionContext): LocalDecision =>
-  (acts[command.name] as Act<CommandName> | undefined)?.(command, situation) ??
-  refused(refuse("box-cut-off"));
+export function localDecisionOf(command: Command, situation: DecisionContext): LocalDecision {
+  switch (offlineRuleOf(command.name)) {
+    case "never":
+    case "never-recall-credit":
+      return refused(refuse("box-cut-off"));
+    case "journal":
+    case "journal-sign-in":
+      return plain(command as Command<PlainAct>, situation);
+    case "journal-if-job-here":
+      return jobAct(command as Command<PlainAct>, situation);
+    case "journal-amounts":
+      return decideAmounts(command as Command<JournaledWithAmounts>, situation);
+  }
+}
+
+function jobAct(command: Command<PlainAct>, situation: DecisionContext): LocalDecision {
+  const id = "job" in command ? (typeof command.job === "string" ? command.job : command.job?.id) : undefined;
+  const job = id && record<Job>(situation.read, keys.job(id));
+  return job && !situation.isHere(job) ? refused(refuse("box-cut-off")) : plain(command, situation);
+}
+
+function decideAmounts(command: Command<JournaledWithAmounts>, situation: DecisionContext): LocalDecision {
+  switch (command.name) {
+    case "top-up":
+      return payIn(command, situation);
+    case "reserve":
+      return reserve(command, situation);
+    case "settle":
+      return settle(command, situation);
+    case "void":
+      return undo(command, situation);
+  }
+}
 
 const refused = (outcome: Refusal): LocalDecision => ({ outcome, facts: [] });
 

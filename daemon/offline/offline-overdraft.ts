@@ -2,7 +2,7 @@
 import type { AccountId, ReservationId } from "../domain/ids.ts";
 import { type Money, money } from "../domain/money.ts";
 import type { Hold } from "../domain/reservation.ts";
-import type { JournalFact } from "../state/commands.ts";
+import type { JournalFact } from "../state/journal.ts";
 import type { OfflinePolicy } from "./policy.ts";
 
 interface Part {

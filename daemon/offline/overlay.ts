@@ -1,7 +1,7 @@
 // The state as it will be once this box's journal is booked: its copy of the keys, and over it the changes of entries that the copy does
 // not show yet. Calculated by the very command that books them.
 import { isRefusal } from "../domain/refusal.ts";
-import type { DrainPosition, JournalEntry } from "../state/commands.ts";
+import type { DrainPosition, JournalEntry } from "../state/journal.ts";
 import { epochIn, type OfflineContext, type KeyChange, type ReadText, type Text } from "./copy.ts";
 import { isSum, Sum } from "./summed-records.ts";
 

@@ -4,7 +4,7 @@ import type { Money } from "../domain/money.ts";
 import type { Halt } from "../domain/cut-off.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
-import type { JournalFact } from "../state/commands.ts";
+import type { JournalFact } from "../state/journal.ts";
 import type { PendingPayments } from "./pending-payments.ts";
 import type { Copy, Decide, Online } from "./copy.ts";
 import type { Holdings } from "./holdings.ts";

@@ -3,7 +3,7 @@
 import type { TillName } from "../domain/ids.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { receiptCount } from "../domain/till.ts";
-import type { Command } from "../state/commands.ts";
+import type { Command, CommandName } from "../state/commands.ts";
 import type { ProposalAnswer } from "./copy.ts";
 import type { JournalFiles } from "./journal-files.ts";
 
@@ -25,11 +25,20 @@ export interface ReceiptRequest {
   readonly isInDoubt: () => boolean;
 }
 
+/** Commands with a `till` and with `after`, the number of the last receipt that their box gave or reserved. */
+type ReceiptCommand = {
+  [N in CommandName]: "after" | "till" extends keyof Command<N> ? N : never;
+}[CommandName];
+
+const receiptTills: { readonly [N in ReceiptCommand]: (command: Command<N>) => TillName | undefined } = {
+  "top-up": ({ till }) => till?.name,
+  "take-back": ({ till }) => till,
+  "pay-out-cash": ({ till }) => till,
+};
+
 /** Returns the till that gives a receipt for a command; undefined: none does. */
-export function receiptTillOf(command: Command): TillName | undefined {
-  if (command.name === "top-up") return command.till?.name;
-  return command.name === "take-back" || command.name === "pay-out-cash" ? command.till : undefined;
-}
+export const receiptTillOf = (command: Command): TillName | undefined =>
+  command.name in receiptTills ? receiptTills[command.name as ReceiptCommand](command as never) : undefined;
 
 export class ReceiptNumbers {
   readonly #files: JournalFiles;

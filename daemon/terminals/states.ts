@@ -9,7 +9,7 @@ import type { Refusal } from "../domain/refusal.ts";
 import type { ActivityChoice } from "../domain/unit.ts";
 import type { Progress } from "../printing/printers/drivers/contract.ts";
 import type { FaultCode } from "../runtime/faults.ts";
-import type { SettlementAnswer } from "../state/commands.ts";
+import type { SettlementAnswer } from "../state/decide/settle.ts";
 import type { CreditView } from "../state/queries.ts";
 import type { Ask, ListedJob, OtherPrinter, Person, PricedOffer, Visit } from "./visit.ts";
 

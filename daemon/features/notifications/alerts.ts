@@ -9,7 +9,7 @@ import { replaceFile } from "../../runtime/files.ts";
 import { uuidv7 } from "../../runtime/random.ts";
 import { every } from "../../runtime/schedule.ts";
 import type { Command } from "../../state/commands.ts";
-import { levelOfCommand } from "../../state/levels.ts";
+import { levelOfCommand } from "../../state/commands.ts";
 import type { Deps } from "../../deps.ts";
 
 /** Interval of looks. An alert is recorded when two of them saw it. */

@@ -11,7 +11,7 @@ import type { Reservation } from "../../domain/reservation.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
-import type { SettlementAnswer } from "../../state/commands.ts";
+import type { SettlementAnswer } from "../../state/decide/settle.ts";
 import { ReservationClosed, type Releases } from "./release.ts";
 
 export interface DeliveryRecord {

@@ -16,7 +16,7 @@ import { DocumentOrder } from "./document-order.ts";
 import type { Documents } from "./remote-documents.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
-import type { SettlementAnswer } from "../../state/commands.ts";
+import type { SettlementAnswer } from "../../state/decide/settle.ts";
 import type { PrintOrder, Progress } from "../printers/drivers/contract.ts";
 import { withoutDomain } from "../printers/drivers/printer-text.ts";
 

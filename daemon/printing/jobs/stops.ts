@@ -8,7 +8,7 @@ import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Reservation } from "../../domain/reservation.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
-import type { SettlementAnswer } from "../../state/commands.ts";
+import type { SettlementAnswer } from "../../state/decide/settle.ts";
 import { type DocumentPeers, textOf } from "./remote-documents.ts";
 import type { Recovery } from "./recovery.ts";
 import type { Releases } from "./release.ts";

@@ -1,9 +1,28 @@
 // Alerts of printers and boxes, which several boxes may see at once: one row of the ledger when the first sees it, one when none does.
 import { type Alert, type AlertDevice, isSameAlert, type OpenAlert } from "../../domain/alert.ts";
 import { defined } from "../../domain/defined.ts";
-import type { Command } from "../commands.ts";
+import type { BoxId, CommandId } from "../../domain/ids.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+
+export interface AlertCommands {
+  /** Reports an alert that a box sees, or with `until` sees no longer. One that it could not report in time comes as a whole. */
+  "report-alert": { input: { id: CommandId; box: BoxId } & Alert; answer: { done: true } };
+}
+
+export const alertCommands: CommandTable<AlertCommands> = {
+  "report-alert": {
+    decide: reportAlert,
+    level: 2,
+    observer: "itself",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof AlertCommands> = CommandOf<AlertCommands, N>;
 
 const done = { done: true } as const;
 
@@ -11,7 +30,7 @@ const done = { done: true } as const;
 const mostAlerts = 40;
 
 /** Records that a box sees an alert, or no longer does. The alert ends when no box sees it. */
-export function reportAlert(command: Command<"report-alert">, view: View): { done: true } {
+function reportAlert(command: Command<"report-alert">, view: View): { done: true } {
   const { box, device, until } = command;
   const all = view.get(keys.alerts(device)) ?? [];
   const before = all.find((alert) => isSameAlert(alert, command));

@@ -5,15 +5,43 @@ import { type AccountId, type BoxId, ownerOf } from "../../domain/ids.ts";
 import { type Money, money, zero } from "../../domain/money.ts";
 import { isQuotaAccount, type QuotaAccount, quotaGrantOf } from "../../domain/quota.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import { quotaAccountAt } from "../quotas.ts";
 import type { Stamp, View } from "../view.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { accountNow } from "./grants.ts";
 import { saveQuotaAccount } from "./quota-counts.ts";
 
+export interface AllowanceCommands {
+  /** Sets credit aside for a box where its user is; `wanted`: the price of their jobs that wait there. */
+  "grant-allowance": { input: { box: BoxId; account: AccountId; wanted: Money }; answer: { granted: Money } };
+  /** The box is to give back what it has not spent. */
+  "recall-allowance": { input: { box: BoxId; account: AccountId }; answer: { done: true } };
+}
+
+export const allowanceCommands: CommandTable<AllowanceCommands> = {
+  "grant-allowance": {
+    decide: grantAllowance,
+    level: 1,
+    observer: "itself",
+    permission: "none",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "recall-allowance": {
+    decide: recallAllowance,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "never",
+    repeat: "idempotent",
+  },
+};
+
+type Command<N extends keyof AllowanceCommands> = CommandOf<AllowanceCommands, N>;
+
 /** Grants an allowance to a box while its user is there. What was recalled is given back before more is granted. */
-export function grantAllowance(
+function grantAllowance(
   command: Command<"grant-allowance">,
   view: View,
   stamp: Stamp,
@@ -45,7 +73,7 @@ function accountOfUser(view: View, id: AccountId): Account | undefined {
 }
 
 /** Asks a box to give an allowance back: only the box knows what of it is unspent. */
-export function recallAllowance({ box, account }: Command<"recall-allowance">, view: View): { done: true } {
+function recallAllowance({ box, account }: Command<"recall-allowance">, view: View): { done: true } {
   const record = current(view, { box, account, epoch: epochOf(view, box) });
   if (record && outstanding(record) > 0 && !record.recalled)
     view.put(keys.allowance(box, account), { ...record, recalled: true });

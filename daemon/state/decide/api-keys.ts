@@ -2,10 +2,46 @@
 import { type ApiKey, mostKeys } from "../../domain/api-key.ts";
 import { defined } from "../../domain/defined.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./users.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+
+export interface ApiKeyCommands {
+  /** Refused where there is one with that name: a key does not change. */
+  "add-api-key": { input: { key: Pick<ApiKey, "name" | "hash" | "scopes" | "endsAt"> }; answer: ApiKey };
+  "end-api-key": { input: { key: string }; answer: { done: true } };
+  "see-api-key": { input: { key: string }; answer: { done: true } };
+}
+
+export const apiKeyCommands: CommandTable<ApiKeyCommands> = {
+  "add-api-key": {
+    decide: addApiKey,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "end-api-key": {
+    decide: endApiKey,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "see-api-key": {
+    decide: seeApiKey,
+    level: 2,
+    observer: "nothing",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof ApiKeyCommands> = CommandOf<ApiKeyCommands, N>;
 
 const done = { done: true } as const;
 const all = (view: View): Readonly<Record<string, ApiKey>> => view.get(keys.apiKeys) ?? {};
@@ -15,7 +51,7 @@ export const apiKeyOf = (view: View, name: string): ApiKey | undefined =>
   Object.hasOwn(all(view), name) ? all(view)[name] : undefined;
 
 /** Adds an API key by its hash. Refuses a name that is taken, and too many keys. */
-export function addApiKey(command: Command<"add-api-key">, view: View, { at }: Stamp): ApiKey | Refusal {
+function addApiKey(command: Command<"add-api-key">, view: View, { at }: Stamp): ApiKey | Refusal {
   const { name, hash, scopes, endsAt } = command.key;
   if (apiKeyOf(view, name)) return refuse("already-exists", { kind: "api-key", name });
   if (Object.keys(all(view)).length >= mostKeys)
@@ -27,7 +63,7 @@ export function addApiKey(command: Command<"add-api-key">, view: View, { at }: S
 }
 
 /** Revokes an API key by deleting it. */
-export function endApiKey(command: Command<"end-api-key">, view: View): { done: true } | Refusal {
+function endApiKey(command: Command<"end-api-key">, view: View): { done: true } | Refusal {
   if (!apiKeyOf(view, command.key)) return refuse("no-such-thing", { kind: "api-key", name: command.key });
   const { [command.key]: _ended, ...rest } = all(view);
   view.put(keys.apiKeys, rest);
@@ -36,7 +72,7 @@ export function endApiKey(command: Command<"end-api-key">, view: View): { done: 
 }
 
 /** Records when an API key was last used. */
-export function seeApiKey({ key: name }: Command<"see-api-key">, view: View, { at }: Stamp): { done: true } {
+function seeApiKey({ key: name }: Command<"see-api-key">, view: View, { at }: Stamp): { done: true } {
   const key = apiKeyOf(view, name);
   if (key) view.put(keys.apiKeys, { ...all(view), [name]: { ...key, seenAt: at } });
   return done;

@@ -12,7 +12,6 @@ import type { Job } from "../../domain/job.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { Reservation } from "../../domain/reservation.ts";
 import type { Settlement } from "../../domain/settlement.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import { attemptsSince, levelOf } from "../levels.ts";
 import type { View } from "../view.ts";
@@ -34,12 +33,7 @@ const mostADay = 10;
 const dayMs = 24 * 60 * 60_000;
 
 /** Appends one row for the same document, printer and cause within some minutes, and few a day; none before every box can read it. */
-export function appendRefusal(
-  view: View,
-  past: EarlierRows,
-  by: Command["by"],
-  refused: RefusedAttempt,
-): void {
+export function appendRefusal(view: View, past: EarlierRows, by: Actor, refused: RefusedAttempt): void {
   if (!knowsAttempts(view)) return;
   const { user, job = user, printer, refusal } = refused;
   const day = `refusal.${job}.${Math.floor(view.at / dayMs)}`;

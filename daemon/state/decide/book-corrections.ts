@@ -4,13 +4,31 @@ import { correctionOf, receiptCorrectionOf, rowId } from "../../domain/ids.ts";
 import { isMoneyRow, isPosted, type Row } from "../../domain/ledger.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { rowVat } from "../../domain/vat.ts";
-import type { Command } from "../commands.ts";
 import type { Stamp, View } from "../view.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import type { EarlierRows } from "./repeat.ts";
 import { findRow } from "./rows.ts";
 
+export interface BookCorrectionCommands {
+  /** Appends a correcting entry for each of these rows that has none. */
+  "correct-books": { input: { corrections: readonly BookCorrection[] }; answer: { corrected: number } };
+}
+
+export const bookCorrectionCommands: CommandTable<BookCorrectionCommands> = {
+  "correct-books": {
+    decide: correctBooks,
+    level: 3,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof BookCorrectionCommands> = CommandOf<BookCorrectionCommands, N>;
+
 /** Appends the correcting entries that the rows do not have yet, and answers their number. */
-export function correctBooks(
+function correctBooks(
   { corrections, by }: Command<"correct-books">,
   view: View,
   _stamp: Stamp,

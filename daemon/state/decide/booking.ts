@@ -3,11 +3,12 @@ import { left, post } from "../../domain/account.ts";
 import { assert } from "../../domain/bug.ts";
 import { defined } from "../../domain/defined.ts";
 import {
+  type BoxId,
   cash,
   type CommandId,
   type JobId,
-  type ReservationId,
   reservationId,
+  type ReservationId,
   revenue,
   userAccount,
 } from "../../domain/ids.ts";
@@ -16,25 +17,25 @@ import { isRefusal } from "../../domain/refusal.ts";
 import type { Hold } from "../../domain/reservation.ts";
 import { mostTakenCutOff } from "../../domain/takings.ts";
 import { tillAccount, type TillLine } from "../../domain/till.ts";
-import type { Command, JournalEntry, JournalFact, PlainAct } from "../commands.ts";
-import type { PayingTill } from "../money-commands.ts";
+import type { JournalEntry, JournaledCommand, JournalFact } from "../journal.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
 import { keepThere, use } from "./allowances.ts";
-import { observes, takeIn } from "./authority.ts";
-import { openSession, seeSession, endSession } from "./credentials.ts";
+import type { CommandHeader, PlainAct } from "./command-table.ts";
+import type { PayingTill } from "./credit.ts";
 import { endJob, hasEnded } from "./ending.ts";
 import { acceptJob, changeJob, claimJob, describeDocument } from "./jobs.ts";
-import { confirmMessage, tellRefusal } from "./messages.ts";
 import { contraLeg, customerLeg, whose } from "./legs.ts";
-import { spendSecondFactor } from "./providers.ts";
+import { confirmMessage, tellRefusal } from "./notifications.ts";
+import { observes, takeIn } from "./observers.ts";
 import { recordRefusal } from "./release.ts";
 import { fingerprintOf, type EarlierRows } from "./repeat.ts";
 import { bookSettlement, giveBack } from "./settle.ts";
+import { spendSecondFactor } from "./sign-in-providers.ts";
+import { countWrongTry, endSession, forgiveTries, openSession, seeSession } from "./sign-in.ts";
 import { suspend } from "./suspense.ts";
 import { bookAtTill, type DrawerCommand } from "./till-counts.ts";
 import { handOutReceipt, keepReceipt, recordLate } from "./tills.ts";
-import { countWrongTry, forgiveTries } from "./users.ts";
 import { taxPayment } from "./vat.ts";
 
 interface BookingContext {
@@ -47,7 +48,9 @@ interface BookingContext {
   readonly past: EarlierRows;
 }
 
-type Drain = Command<"drain">;
+/** The `drain` command that brought the journal of `box`. */
+type Drain = CommandHeader & { readonly box: BoxId };
+
 type Book<K extends JournalFact["kind"]> = (
   drain: Drain,
   view: View,
@@ -80,7 +83,7 @@ function amountsIn(fact: JournalFact): readonly number[] {
 
 /** One of a later version is left until this box knows it, too. */
 export const isKnownFact = ({ kind, ...fact }: JournalFact): boolean =>
-  kind in books && (kind !== "act" || (fact as { command: Command<PlainAct> }).command.name in acts);
+  kind in books && (kind !== "act" || (fact as { command: JournaledCommand<PlainAct> }).command.name in acts);
 
 const books: { readonly [K in JournalFact["kind"]]: Book<K> } = {
   act: (_drain, view, { command }, { stamp, past }) => void act(command, view, stamp, past),
@@ -93,9 +96,9 @@ const books: { readonly [K in JournalFact["kind"]]: Book<K> } = {
 };
 
 /** Repeats an act of the journal. One that is no longer possible is dropped: no money depends on it. */
-function act(command: Command<PlainAct>, view: View, stamp: Stamp, past: EarlierRows): void {
+function act(command: JournaledCommand<PlainAct>, view: View, stamp: Stamp, past: EarlierRows): void {
   const decide = acts[command.name] as (
-    command: Command,
+    command: JournaledCommand<PlainAct>,
     view: View,
     stamp: Stamp,
     past: EarlierRows,
@@ -123,7 +126,12 @@ function isDone(view: View, id: CommandId, past: EarlierRows): boolean {
 }
 
 const acts: {
-  readonly [N in PlainAct]: (command: Command<N>, view: View, stamp: Stamp, past: EarlierRows) => unknown;
+  readonly [N in PlainAct]: (
+    command: JournaledCommand<N>,
+    view: View,
+    stamp: Stamp,
+    past: EarlierRows,
+  ) => unknown;
 } = {
   // Its record may have been taken before, unheard, and the job have ended since.
   "accept-job": (command, view, stamp, past) =>
@@ -150,7 +158,7 @@ const acts: {
     observes(view, stamp) ? undefined : spendSecondFactor(command, view),
 };
 
-function cancel(command: Command<"cancel-job">, view: View): void {
+function cancel(command: JournaledCommand<"cancel-job">, view: View): void {
   undoOpen(view, command.job);
   const job = view.get(keys.job(command.job));
   if (job && job.reservation === undefined)
@@ -264,7 +272,7 @@ function bookSettled(
 const tillLineOf = (
   view: View,
   { name, form }: PayingTill,
-  { by, amount }: Command<"top-up">,
+  { by, amount }: JournaledCommand<"top-up">,
   receipt: string | undefined,
 ): TillLine =>
   recordLate(view, by, name, { act: "paid", forms: { [form]: amount }, receipt: receipt ?? true });
@@ -312,5 +320,5 @@ function bookPayment(
   remember(view, id, command, { balance: after.balance, ...defined({ receipt }) });
 }
 
-const remember = (view: View, id: CommandId, command: Command, outcome: unknown): void =>
+const remember = (view: View, id: CommandId, command: CommandHeader, outcome: unknown): void =>
   view.put(keys.receipt(id), { fingerprint: fingerprintOf(command), outcome, at: view.at });

@@ -1,13 +1,41 @@
 // Permissions to read users' files in clouds: one for each cloud, the newest.
+import type { CloudAccess, CloudKind } from "../../domain/cloud.ts";
+import type { UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+
+export interface CloudCommands {
+  "set-cloud-access": { input: { user: UserId; access: Omit<CloudAccess, "since"> }; answer: { done: true } };
+  "remove-cloud-access": { input: { user: UserId; kind: CloudKind }; answer: { done: true } };
+}
+
+export const cloudCommands: CommandTable<CloudCommands> = {
+  "set-cloud-access": {
+    decide: setCloudAccess,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-cloud-access": {
+    decide: removeCloudAccess,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof CloudCommands> = CommandOf<CloudCommands, N>;
 
 const done = { done: true } as const;
 
 /** Stores a user's permission for one cloud, over the one before. */
-export function setCloudAccess(
+function setCloudAccess(
   { user: id, access }: Command<"set-cloud-access">,
   view: View,
   { at }: Stamp,
@@ -20,10 +48,7 @@ export function setCloudAccess(
 }
 
 /** Forgets a user's permission for one cloud. */
-export function removeCloudAccess(
-  { user, kind }: Command<"remove-cloud-access">,
-  view: View,
-): { done: true } {
+function removeCloudAccess({ user, kind }: Command<"remove-cloud-access">, view: View): { done: true } {
   const { [kind]: access, ...others } = view.get(keys.clouds(user)) ?? {};
   if (!access) return done;
   if (Object.keys(others).length === 0) view.delete(keys.clouds(user));

@@ -7,10 +7,12 @@ import { takenFromGrants } from "../../domain/grant.ts";
 import {
   type CopierName,
   copyingOf,
+  type JobId,
   type PrinterName,
   type QueueName,
   revenue,
   userAccount,
+  type UserId,
 } from "../../domain/ids.ts";
 import type { JobReport } from "../../domain/ledger.ts";
 import { type Money, money, zero } from "../../domain/money.ts";
@@ -22,24 +24,75 @@ import { functionOf } from "../../domain/scan.ts";
 import { hasChoice } from "../../domain/unit.ts";
 import type { User } from "../../domain/user.ts";
 import { activityOf } from "../activities.ts";
-import type { Command, CopiesAnswer } from "../commands.ts";
-import { type CopyVerdict, judgeCopies } from "./copy-rules.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+import { type CopyVerdict, judgeCopies } from "./copy-rules.ts";
 import { endOf, hasEnded } from "./ending.ts";
 import { accountNow } from "./grants.ts";
 import { contraLeg, customerLeg, whose } from "./legs.ts";
-import { defaultPrice } from "./printing.ts";
+import { defaultPrice } from "./prices.ts";
 import { attribute, countUse } from "./quota-counts.ts";
 import type { EarlierRows } from "./repeat.ts";
 import { settlingOf } from "./settle.ts";
 import { taxCharge } from "./vat.ts";
 
+export interface CopyCommands {
+  /**
+   * Books pages that a copier counted, once for each `job`. Without a `user` they are listed and not charged, for the reason in
+   * `review`.
+   */
+  "book-copies": {
+    input: {
+      copier: CopierName;
+      job: JobId;
+      number: number;
+      service: CopierService;
+      /** The fax went by mail: its right is `ifax`. */
+      isInternetFax?: true;
+      /** Word for the pages in lists, in the language of the box. */
+      title: string;
+      sides: Tally;
+      user?: UserId;
+      /** Activity that the person chose at the terminal. */
+      activity?: string;
+      review?: CopierReview;
+      /** Faxes that came in: counted for no user, without a price, and not listed. */
+      received?: true;
+      /** Time of the last page, ms since 1970, by which rules about hours are judged. Absent: now. */
+      madeAt?: number;
+    };
+    answer: CopiesAnswer;
+  };
+}
+
+export interface CopiesAnswer {
+  readonly impressions: number;
+  readonly charged: Money;
+  readonly review?: CopierReview;
+  /** True where it was booked before, whatever was charged then. */
+  readonly isRepeat?: true;
+}
+
+export const copyCommands: CommandTable<CopyCommands> = {
+  "book-copies": {
+    decide: bookCopies,
+    level: 2,
+    // A box sees what its copiers count, as it sees what its printers print.
+    observer: "nothing",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof CopyCommands> = CommandOf<CopyCommands, N>;
+
 /** More than a copier makes between two looks at its counters: a number beyond is no count. */
 const mostCopied = 100_000;
 
 /** Charges counted pages as far as the credit covers them, and writes their row of the ledger, once for each `job`. */
-export function bookCopies(
+function bookCopies(
   command: Command<"book-copies">,
   view: View,
   _stamp: unknown,

@@ -1,30 +1,91 @@
 // Credentials: cards, codes, personal queue URIs. Numbers and codes arrive here only as keyed hashes.
 import { defined } from "../../domain/defined.ts";
+import type { QueueName, UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import {
-  codeDigits,
-  codeDigitsToSet,
-  isAdministrator,
-  isCardValid,
-  isPresent,
-  type User,
-} from "../../domain/user.ts";
-import type { Command } from "../commands.ts";
+import { codeDigits, codeDigitsToSet, isCardValid, type User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
 import { levelOf, profiledFrom } from "../levels.ts";
 import type { Stamp, View } from "../view.ts";
-import { observes } from "./authority.ts";
-import { useSignIn } from "./providers.ts";
-import { audit } from "./users.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+
+export interface CredentialCommands {
+  /**
+   * `index` is `<keyversion>.<hmac>` of the normalised number, made by people/secrets; `ends`: its last characters, for its owner. `endsAt`:
+   * it opens nothing from then on, and may be given to another user.
+   */
+  "add-card": { input: { user: UserId; index: string; ends?: string; endsAt?: number }; answer: User };
+  "remove-card": { input: { user: UserId; index: string }; answer: User };
+  "set-code": { input: { user: UserId; index: string; digits: number }; answer: User };
+  /** Refused where they have another code by now. */
+  "remove-code": { input: { user: UserId; index: string }; answer: User };
+  "add-queue-token": {
+    input: { user: UserId; hash: string; queue: QueueName; device?: string };
+    answer: { done: true };
+  };
+  "remove-queue-token": { input: { user: UserId; hash: string }; answer: { done: true } };
+}
+
+export const credentialCommands: CommandTable<CredentialCommands> = {
+  "add-card": {
+    decide: addCard,
+    level: 1,
+    observer: "person",
+    permission: "cards.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-card": {
+    decide: removeCard,
+    level: 1,
+    observer: "person",
+    permission: "cards.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "set-code": {
+    decide: setCode,
+    level: 1,
+    observer: "person",
+    permission: "cards.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-code": {
+    decide: removeCode,
+    level: 2,
+    observer: "person",
+    permission: "cards.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "add-queue-token": {
+    decide: addQueueToken,
+    level: 1,
+    observer: "person",
+    permission: "people.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-queue-token": {
+    decide: removeQueueToken,
+    level: 1,
+    observer: "person",
+    permission: "people.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof CredentialCommands> = CommandOf<CredentialCommands, N>;
 
 const done = { done: true } as const;
 /** The sixteen fields of a user show two; a lost one stays listed until removed. */
 const mostCards = 8;
 /** Says whether a user has as many cards as one may have. */
 export const isFull = (cards: readonly string[]): boolean => cards.length >= mostCards;
-const longestAgent = 200;
 
-const openUser = (view: View, id: User["id"]): User | Refusal => {
+export const openUser = (view: View, id: User["id"]): User | Refusal => {
   const user = view.get(keys.user(id));
   return user && !user.closed ? user : refuse("no-such-thing", { kind: "user", name: id });
 };
@@ -62,7 +123,7 @@ function takeBack(view: View, id: User["id"], index: string): void {
 }
 
 /** Takes a card from a user; its number is free again. */
-export function removeCard(command: Command<"remove-card">, view: View): User | Refusal {
+function removeCard(command: Command<"remove-card">, view: View): User | Refusal {
   const user = openUser(view, command.user);
   if ("refused" in user) return user;
   if (!user.cards.includes(command.index)) return refuse("no-such-thing", { kind: "card", name: user.login });
@@ -77,7 +138,7 @@ export function removeCard(command: Command<"remove-card">, view: View): User | 
  * A code too short or already taken is refused in the same words, so that it reveals no other user's code: the digits asked for are always
  * more than were given.
  */
-export function setCode(command: Command<"set-code">, view: View): User | Refusal {
+function setCode(command: Command<"set-code">, view: View): User | Refusal {
   const user = openUser(view, command.user);
   if ("refused" in user) return user;
   const holder = view.get(keys.code(command.index));
@@ -95,7 +156,7 @@ export function setCode(command: Command<"set-code">, view: View): User | Refusa
 }
 
 /** Takes a user's code away, if it is still the one that the command names. */
-export function removeCode(command: Command<"remove-code">, view: View): User | Refusal {
+function removeCode(command: Command<"remove-code">, view: View): User | Refusal {
   const user = openUser(view, command.user);
   if ("refused" in user) return user;
   if (user.code !== command.index) return refuse("no-such-thing", { kind: "code", name: user.login });
@@ -106,67 +167,8 @@ export function removeCode(command: Command<"remove-code">, view: View): User | 
   return changed;
 }
 
-/** A browser signs in: the proof was made at the door, where tries are counted. */
-export function openSession(
-  command: Command<"open-session">,
-  view: View,
-  stamp: Stamp,
-): { done: true } | Refusal {
-  const user = openUser(view, command.user);
-  if ("refused" in user || !isPresent(user, stamp.at)) return refuse("account-closed");
-  const { hash: id, address, agent, oldest, signIn } = command;
-  const origin = signIn === undefined ? {} : useSignIn(view, signIn, { user: user.id, at: stamp.at });
-  if ("refused" in origin) return origin;
-  if (oldest !== undefined && view.get(keys.session(oldest))?.user === user.id)
-    view.delete(keys.session(oldest));
-  const seen = { createdAt: stamp.at, seenAt: stamp.at, address, agent: agent.slice(0, longestAgent) };
-  const stay = {
-    ...defined({ returns: user.returns }),
-    ...(observes(view, stamp) ? { onlyAt: stamp.box } : {}),
-  };
-  view.put(keys.session(id), { id, user: user.id, ...seen, ...origin, ...stay });
-  if (isAdministrator(user)) audit(view, command, "signed in", user.login, address);
-  return done;
-}
-
-/** Records when a browser's session was last used. */
-export function seeSession({ hash: id }: Command<"see-session">, view: View, stamp: Stamp): { done: true } {
-  const session = view.get(keys.session(id));
-  if (session) view.put(keys.session(id), { ...session, seenAt: stamp.at });
-  return done;
-}
-
-/** Signs a browser out by deleting its session. */
-export function endSession({ hash: id }: Command<"end-session">, view: View): { done: true } {
-  if (view.get(keys.session(id))) view.delete(keys.session(id));
-  return done;
-}
-
-/** Binds a screen to a terminal, by the hash of its token. */
-export function addScreen(
-  command: Command<"add-screen">,
-  view: View,
-  stamp: Stamp,
-): { done: true } | Refusal {
-  const { hash: id, terminal } = command;
-  if (!view.get(keys.terminal(terminal)))
-    return refuse("no-such-thing", { kind: "terminal", name: terminal });
-  view.put(keys.screen(id), { id, terminal, createdAt: stamp.at });
-  audit(view, command, "screen added", terminal);
-  return done;
-}
-
-/** Revokes the token of a screen. */
-export function removeScreen(command: Command<"remove-screen">, view: View): { done: true } {
-  const screen = view.get(keys.screen(command.hash));
-  if (!screen) return done;
-  view.delete(keys.screen(command.hash));
-  audit(view, command, "screen removed", screen.terminal);
-  return done;
-}
-
 /** Records the token of a user's personal address of a queue, by its hash. */
-export function addQueueToken(
+function addQueueToken(
   command: Command<"add-queue-token">,
   view: View,
   stamp: Stamp,
@@ -181,10 +183,7 @@ export function addQueueToken(
 }
 
 /** Revokes a personal address of a queue. That of another user is refused as unknown. */
-export function removeQueueToken(
-  command: Command<"remove-queue-token">,
-  view: View,
-): { done: true } | Refusal {
+function removeQueueToken(command: Command<"remove-queue-token">, view: View): { done: true } | Refusal {
   const token = view.get(keys.token(command.hash));
   if (token?.user !== command.user) return refuse("no-such-thing", { kind: "personal queue", name: "" });
   view.delete(keys.token(command.hash));

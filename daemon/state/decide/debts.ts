@@ -1,20 +1,39 @@
 // Ends a debt by hand: it was paid outside the tills, or the site gives it up.
 import { type Account, debtOf } from "../../domain/account.ts";
-import { cash, userAccount, writeOffs } from "../../domain/ids.ts";
+import { cash, userAccount, type UserId, writeOffs } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { move } from "./movement.ts";
+import { isSameMovement } from "./repeat.ts";
 import { taxPayment } from "./vat.ts";
 
+export interface DebtCommands {
+  /** Ends a debt, or a part of it. `reason`: the reference of the payment, or why it is written off. */
+  "settle-debt": {
+    input: { user: UserId; amount: Money; how: "paid" | "written-off"; reason: string };
+    answer: { balance: Money };
+  };
+}
+
+export const debtCommands: CommandTable<DebtCommands> = {
+  "settle-debt": {
+    decide: settleDebt,
+    level: 3,
+    observer: "administrator",
+    permission: "money.correct",
+    offline: "never",
+    repeat: (command, row) =>
+      isSameMovement(command, row, command.how === "paid" ? "top-up" : "adjustment", command.amount),
+  },
+};
+
+type Command<N extends keyof DebtCommands> = CommandOf<DebtCommands, N>;
+
 /** Books a payment or a write-off of a debt, in whole or in part. Neither can leave own money. */
-export function settleDebt(
-  command: Command<"settle-debt">,
-  view: View,
-  stamp: Stamp,
-): { balance: Money } | Refusal {
+function settleDebt(command: Command<"settle-debt">, view: View, stamp: Stamp): { balance: Money } | Refusal {
   const { user, amount, how } = command;
   const key = keys.account(userAccount(user));
   const before = view.get(key);

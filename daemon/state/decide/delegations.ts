@@ -1,27 +1,50 @@
 // Delegations: given, taken back, and what they allow.
 import { type Delegation, isInForce, isShareable, longestDelegationMs } from "../../domain/delegation.ts";
+import type { PrinterName, UserId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
-import type { PrinterName } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { hasPermission, isWithin, reachOf } from "../../domain/permissions.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { judgeRight } from "../../domain/right.ts";
 import { isPresent, type User } from "../../domain/user.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./users.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+
+export interface DelegationCommands {
+  /** `user` lets `to` release their waiting documents until `endsAt`, ms since 1970. Given again, the new end counts. */
+  "set-delegation": { input: { user: UserId; to: UserId; endsAt: number }; answer: Delegation };
+  "remove-delegation": { input: { user: UserId; to: UserId }; answer: { done: true } };
+}
+
+export const delegationCommands: CommandTable<DelegationCommands> = {
+  "set-delegation": {
+    decide: setDelegation,
+    level: 2,
+    observer: "person",
+    permission: "people.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-delegation": {
+    decide: removeDelegation,
+    level: 2,
+    observer: "person",
+    permission: "people.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof DelegationCommands> = CommandOf<DelegationCommands, N>;
 
 /** Only the owner, or an administrator, gives the documents of a person into other hands. */
 const mayGive = ({ by }: Command<"set-delegation" | "remove-delegation">, { login }: User): boolean =>
   by.kind === "operator" || (by.kind === "user" && by.name === login);
 
 /** Gives or renews a delegation between two present users. Its end must be in the future, and within the longest time. */
-export function setDelegation(
-  command: Command<"set-delegation">,
-  view: View,
-  { at }: Stamp,
-): Delegation | Refusal {
+function setDelegation(command: Command<"set-delegation">, view: View, { at }: Stamp): Delegation | Refusal {
   const from = view.get(keys.user(command.user));
   const to = view.get(keys.user(command.to));
   if (!from || !isPresent(from, at)) return refuse("no-such-thing", { kind: "user", name: command.user });
@@ -38,10 +61,7 @@ export function setDelegation(
 }
 
 /** Ends a delegation; one that does not exist is no refusal. */
-export function removeDelegation(
-  command: Command<"remove-delegation">,
-  view: View,
-): { done: true } | Refusal {
+function removeDelegation(command: Command<"remove-delegation">, view: View): { done: true } | Refusal {
   const from = view.get(keys.user(command.user));
   const to = view.get(keys.user(command.to));
   if (!view.get(keys.delegation(command.user, command.to))) return { done: true };

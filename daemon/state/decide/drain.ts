@@ -1,18 +1,51 @@
 // Books the journal of a box that was cut off: each entry once and in order, none ever refused.
+import type { BoxId } from "../../domain/ids.ts";
 import { zero } from "../../domain/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Command, DrainPosition, JournalEntry } from "../commands.ts";
+import type { DrainPosition, JournalEntry } from "../journal.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
 import { bookFact, isKnownFact } from "./booking.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import type { EarlierRows } from "./repeat.ts";
 import { raiseAlarm } from "./suspense.ts";
+
+export interface DrainCommands {
+  /** Books what a box did while it was cut off: the next entries of its journal, in order, each once. None is refused. */
+  drain: { input: { box: BoxId; entries: readonly JournalEntry[] }; answer: DrainPosition };
+  /** A backup is complete: what it holds of the boxes' journals, and what they may forget since. */
+  "record-backup": {
+    input: { boxes: readonly { box: BoxId; held: number; safe: number }[] };
+    answer: { done: true };
+  };
+}
+
+export const drainCommands: CommandTable<DrainCommands> = {
+  drain: {
+    decide: drainJournal,
+    level: 1,
+    observer: "itself",
+    permission: "none",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "record-backup": {
+    decide: recordBackup,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+};
+
+type Command<N extends keyof DrainCommands> = CommandOf<DrainCommands, N>;
 
 /**
  * The number and the head of the chain are compared: of a message that comes twice or late nothing is booked again, and of a copy of the
  * box's disk nothing at all. Stops, and says how far it is, before a fact that only a later version knows.
  */
-export function drainJournal(
+function drainJournal(
   command: Command<"drain">,
   view: View,
   stamp: Stamp,
@@ -40,7 +73,7 @@ export function drainJournal(
 }
 
 /** Records a backup. The same one twice, or an older one, changes nothing. */
-export function recordBackup({ boxes }: Command<"record-backup">, view: View): { done: true } {
+function recordBackup({ boxes }: Command<"record-backup">, view: View): { done: true } {
   for (const { box, held, safe } of boxes) {
     const before = view.get(keys.epoch(box));
     if (before && held + safe > (before.held ?? 0) + (before.safe ?? 0))

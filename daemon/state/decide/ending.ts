@@ -1,14 +1,14 @@
 // Ends a job: its record leaves the state, and one row of the ledger stays for ever.
 import { defined } from "../../domain/defined.ts";
+import { copiesOf, impressionsInCopy, type SizeClass } from "../../domain/document.ts";
 import type { DriverOption } from "../../domain/driver-file.ts";
 import { type CommandId, type JobId, type ReservationId, rowId } from "../../domain/ids.ts";
-import { copiesOf, impressionsInCopy, type SizeClass } from "../../domain/document.ts";
 import { atLeast, type Job, unexplained } from "../../domain/job.ts";
 import type { Actor, JobReport, JobRow, Row } from "../../domain/ledger.ts";
 import { money } from "../../domain/money.ts";
 import { isPool } from "../../domain/pool.ts";
-import { displayName } from "../../domain/printing.ts";
 import { type PriceLine, pricesFor, quote } from "../../domain/price.ts";
+import { displayName } from "../../domain/printing.ts";
 import type { Attribution } from "../../domain/quota-usage.ts";
 import type { Savings } from "../../domain/saving.ts";
 import type { User } from "../../domain/user.ts";
@@ -16,8 +16,8 @@ import { activityOf } from "../activities.ts";
 import { keys } from "../keys.ts";
 import { attemptsSince, levelOf, reportedFrom } from "../levels.ts";
 import type { View } from "../view.ts";
-import { forgetWait, tell, tellSurely } from "./messages.ts";
-import { endOrderOf } from "./order-holds.ts";
+import { forgetWait, tell, tellSurely } from "./notifications.ts";
+import { endOrderOf } from "./print-room-holds.ts";
 import type { EarlierRows } from "./repeat.ts";
 
 export interface Ending {

@@ -1,11 +1,11 @@
 // Granted money of an account: regular grants as they are due, and the end of each.
 import type { Account } from "../../domain/account.ts";
-import { dueGrants } from "../../domain/regular-grant.ts";
-import { entitlementOf } from "../credit.ts";
 import { takenFromGrants } from "../../domain/grant.ts";
 import { grants, userAccount } from "../../domain/ids.ts";
 import { money } from "../../domain/money.ts";
+import { dueGrants } from "../../domain/regular-grant.ts";
 import type { User } from "../../domain/user.ts";
+import { entitlementOf } from "../credit.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
 import { contraLeg, customerLeg, whose } from "./legs.ts";

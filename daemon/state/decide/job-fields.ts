@@ -1,13 +1,30 @@
 // Extra fields on jobs.
-import { mostJobFields } from "../../domain/job-field.ts";
-import type { JobField } from "../../domain/job-field.ts";
+import { type JobField, mostJobFields } from "../../domain/job-field.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
-import { audit } from "./users.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 
-export function setJobFields(
+export interface JobFieldCommands {
+  /** All fields, in their order. */
+  "set-job-fields": { input: { fields: readonly JobField[] }; answer: { fields: readonly JobField[] } };
+}
+
+export const jobFieldCommands: CommandTable<JobFieldCommands> = {
+  "set-job-fields": {
+    decide: setJobFields,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof JobFieldCommands> = CommandOf<JobFieldCommands, N>;
+
+function setJobFields(
   command: Command<"set-job-fields">,
   view: View,
 ): { fields: readonly JobField[] } | Refusal {

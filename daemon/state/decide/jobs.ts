@@ -2,22 +2,155 @@
 import { mayUndo } from "../../domain/actor.ts";
 import { loggedNumber } from "../../domain/box.ts";
 import { defined } from "../../domain/defined.ts";
-import { atLeast, isHeld, isLeaving, isUnowned, type Job, waitingReasons } from "../../domain/job.ts";
 import { mostCopies, type Ticket } from "../../domain/document.ts";
-import { refusesValues, withValues } from "../../domain/job-field.ts";
+import type { JobId, QueueName, UserId } from "../../domain/ids.ts";
+import { type JobFieldValues, refusesValues, withValues } from "../../domain/job-field.ts";
+import {
+  atLeast,
+  isHeld,
+  isLeaving,
+  isUnowned,
+  type Job,
+  type JobDocument,
+  type Sender,
+  waitingReasons,
+} from "../../domain/job.ts";
 import { describeArrival } from "../../domain/original.ts";
+import type { HoldPeriod } from "../../domain/period.ts";
 import { displayName } from "../../domain/printing.ts";
 import { type Refusal, type RefusalCode, refuse } from "../../domain/refusal.ts";
-import { isPresent } from "../../domain/user.ts";
-import type { Command } from "../commands.ts";
 import { hasChoice } from "../../domain/unit.ts";
+import { isPresent } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
-import { checkOptionConflicts, checkOptionsLevel } from "./print-options.ts";
-import { forgetWait, tell } from "./messages.ts";
+import { audit } from "./audit.ts";
+import type { CommandHeader, CommandOf, CommandTable } from "./command-table.ts";
 import { endJob, hasEnded } from "./ending.ts";
+import { forgetWait, tell } from "./notifications.ts";
+import { checkOptionConflicts, checkOptionsLevel } from "./print-options.ts";
 import type { EarlierRows } from "./repeat.ts";
-import { audit } from "./users.ts";
+
+export interface JobCommands {
+  /** The job's record follows its acceptance; the same job twice is one job. */
+  "accept-job": { input: { job: Job }; answer: Job };
+  "describe-document": { input: { job: JobId; document: JobDocument }; answer: Job };
+  /** Client's hold, ticket changes while held. */
+  /** `holdUntil` is as told wherever `heldByClient` is. */
+  "change-job": {
+    input: {
+      job: JobId;
+      ticket?: Ticket;
+      heldByClient?: boolean;
+      holdUntil?: HoldPeriod;
+      title?: string;
+      /** One of the owner's activities. */
+      activity?: string;
+      /** Extra fields. An empty text takes one away; others stay. */
+      fields?: JobFieldValues;
+      /** The owner says yes to what a rule asks. */
+      agreed?: true;
+      confidential?: boolean;
+    };
+    answer: Job;
+  };
+  "claim-job": { input: { job: JobId; sender: Sender }; answer: Job };
+  /** Gives a job to another user, who pays for it. */
+  "assign-job": { input: { job: JobId; user: UserId; reason: string }; answer: Job };
+  /** To another queue, whose printers and rules hold from now on. */
+  "move-job": { input: { job: JobId; queue: QueueName }; answer: Job };
+  "cancel-job": { input: { job: JobId; reason: string }; answer: { done: true } };
+  /** Warns the owner of a job that will expire. `until`: when it does unless it is released, ms since 1970. */
+  "warn-expiry": { input: { job: JobId; until: number }; answer: { done: true } };
+  /** Keeps every box from releasing a job whose deletion can be undone for `ms`; 0: it was undone. */
+  "delete-later": { input: { job: JobId; ms: number }; answer: Job };
+  /** The box that says so has its document durably, too. */
+  "keep-copy": { input: { job: JobId }; answer: { done: true } };
+}
+
+export const jobCommands: CommandTable<JobCommands> = {
+  "accept-job": {
+    decide: acceptJob,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal-if-job-here",
+    repeat: "idempotent",
+  },
+  "describe-document": {
+    decide: describeDocument,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal-if-job-here",
+    repeat: "idempotent",
+  },
+  "change-job": {
+    decide: changeJob,
+    level: 1,
+    observer: "nothing",
+    permission: "jobs.change",
+    offline: "journal-if-job-here",
+    repeat: "by-id",
+  },
+  "claim-job": {
+    decide: claimJob,
+    level: 1,
+    observer: "nothing",
+    permission: "administrator",
+    offline: "journal-if-job-here",
+    repeat: "by-id",
+  },
+  "assign-job": {
+    decide: assignJob,
+    level: 1,
+    observer: "administrator",
+    permission: "jobs.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "move-job": {
+    decide: moveJob,
+    level: 1,
+    observer: "administrator",
+    permission: "jobs.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "cancel-job": {
+    decide: cancelJob,
+    level: 1,
+    observer: "nothing",
+    permission: "jobs.change",
+    offline: "journal-if-job-here",
+    repeat: "by-id",
+  },
+  "warn-expiry": {
+    decide: warnExpiry,
+    level: 2,
+    observer: "nothing",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "delete-later": {
+    decide: deleteLater,
+    level: 2,
+    observer: "nothing",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "keep-copy": {
+    decide: keepCopy,
+    level: 1,
+    observer: "nothing",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof JobCommands> = CommandOf<JobCommands, N>;
 
 const notFound = refuse("job-not-found");
 const notPossible = refuse("job-not-possible");
@@ -147,7 +280,7 @@ export function claimJob(command: Command<"claim-job">, view: View): Job | Refus
  * Gives a waiting job to a user, also one that another user owned. It is priced and authorised again when it is released. The new owner has
  * not sent it, so it never prints by itself.
  */
-export function assignJob(command: Command<"assign-job">, view: View): Job | Refusal {
+function assignJob(command: Command<"assign-job">, view: View): Job | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return notFound;
   if (!isHeld(job)) return busy(view, job);
@@ -167,7 +300,7 @@ export function assignJob(command: Command<"assign-job">, view: View): Job | Ref
 }
 
 /** Moves a job to another queue, whose printers and prices hold from now on. A tracked queue is refused: the job would be free there. */
-export function moveJob(command: Command<"move-job">, view: View): Job | Refusal {
+function moveJob(command: Command<"move-job">, view: View): Job | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return notFound;
   const queue = view.get(keys.queue(command.queue));
@@ -190,11 +323,7 @@ export function moveJob(command: Command<"move-job">, view: View): Job | Refusal
  * Records a second copy, only for jobs that wait for a person: a box that is cut off prints jobs of a direct queue by itself, and could not
  * know that the copy was printed elsewhere. A copy made before the queue became direct shows in the job.
  */
-export function keepCopy(
-  { job: id }: Command<"keep-copy">,
-  view: View,
-  { box }: Stamp,
-): { done: true } | Refusal {
+function keepCopy({ job: id }: Command<"keep-copy">, view: View, { box }: Stamp): { done: true } | Refusal {
   const job = view.get(keys.job(id));
   if (!job) return notFound;
   if (!isHeld(job) || job.spoolBox === box || view.get(keys.queue(job.queue))?.mode !== "pull")
@@ -207,7 +336,7 @@ const numberOf = (view: View, { number, spoolBox }: Job): string =>
   loggedNumber(number, view.get(keys.box(spoolBox)));
 
 function own(
-  command: Command,
+  command: CommandHeader,
   view: View,
   job: Job,
   act: string,
@@ -224,7 +353,7 @@ function own(
 }
 
 /** Marks a held job as being deleted for `ms`, so that no box releases it; 0 undoes that. */
-export function deleteLater({ job: id, ms, by }: Command<"delete-later">, view: View): Job | Refusal {
+function deleteLater({ job: id, ms, by }: Command<"delete-later">, view: View): Job | Refusal {
   const job = view.get(keys.job(id));
   if (!job) return notFound;
   if (!isHeld(job)) return busy(view, job);
@@ -237,7 +366,7 @@ export function deleteLater({ job: id, ms, by }: Command<"delete-later">, view: 
 }
 
 /** Once for each job. A message stays as long as the job waits. */
-export function warnExpiry({ job: id, until }: Command<"warn-expiry">, view: View): { done: true } | Refusal {
+function warnExpiry({ job: id, until }: Command<"warn-expiry">, view: View): { done: true } | Refusal {
   const job = view.get(keys.job(id));
   if (!job) return notFound;
   if (!isHeld(job) || job.warned) return { done: true };
@@ -249,7 +378,7 @@ export function warnExpiry({ job: id, until }: Command<"warn-expiry">, view: Vie
 }
 
 /** Cancels a job that is not being printed. Operators cannot cancel one that its sender may still claim. */
-export function cancelJob(command: Command<"cancel-job">, view: View): { done: true } | Refusal {
+function cancelJob(command: Command<"cancel-job">, view: View): { done: true } | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return notFound;
   if (job.reservation !== undefined) return busy(view, job);

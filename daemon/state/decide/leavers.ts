@@ -1,20 +1,41 @@
 // People who left long ago leave the state. Their rows stay in the ledger, which also remembers that their account was used.
 import { ownBalance } from "../../domain/account.ts";
-import { refusesOpenMoney } from "../../domain/open-money.ts";
 import { type CommandId, type PaymentId, rowId, userAccount, type UserId } from "../../domain/ids.ts";
+import { refusesOpenMoney } from "../../domain/open-money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { daysAfter, daysOfLeavers, defaultRetention } from "../../domain/retention.ts";
 import type { User } from "../../domain/user.ts";
-import type { Command } from "../commands.ts";
 import { type Key, keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { accountNow } from "./grants.ts";
 import type { EarlierRows } from "./repeat.ts";
+
+export interface LeaverCommands {
+  /**
+   * Removes a person without money who was closed long ago. `linked`: ids by which their sources know them. One whose time of closing is not known is
+   * given today's, and stays.
+   */
+  "remove-user": { input: { user: UserId; linked: readonly UserId[] }; answer: { removed: boolean } };
+}
+
+export const leaverCommands: CommandTable<LeaverCommands> = {
+  "remove-user": {
+    decide: removeUser,
+    level: 2,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof LeaverCommands> = CommandOf<LeaverCommands, N>;
 
 const removalOf = (user: UserId): CommandId => `removed.${user}` as CommandId;
 
 /** Removes a closed user and their account once the retention is over. Refused while money is left, or a source still has them. */
-export function removeUser(
+function removeUser(
   command: Command<"remove-user">,
   view: View,
   { at }: Stamp,

@@ -1,12 +1,86 @@
 // Orders of mails, which boxes with a mail server share out among them; and incidents, which several boxes may see at once.
-import { type Incident, isDue, isWaiting, type MailOrder, mailPauseMs } from "../../domain/mail-order.ts";
+import type { BoxId, UserId } from "../../domain/ids.ts";
+import {
+  type Incident,
+  type IncidentTexts,
+  isDue,
+  isWaiting,
+  type MailOrder,
+  mailPauseMs,
+} from "../../domain/mail-order.ts";
 import type { Message, NoticeEvent } from "../../domain/message.ts";
-import { mostPushAddresses } from "../../domain/push-address.ts";
+import { mostPushAddresses, type PushAddress } from "../../domain/push-address.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
-import type { Command, CommandTypes } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+
+export interface MailOrderCommands {
+  /** Reports a problem at a box, or `texts` absent: its end. */
+  "report-incident": {
+    input: { box: BoxId; incident: string; texts?: IncidentTexts };
+    answer: { done: true };
+  };
+  /** Mails of these orders are about to be written by this box, or `isOver`: are on its disk. */
+  "claim-mail-orders": {
+    input: { ids: readonly string[]; isOver?: true };
+    answer: { mine: readonly string[] };
+  };
+  /** A browser that shows a person's messages while no page is open. */
+  "add-push": { input: { user: UserId; push: PushAddress }; answer: { done: true } };
+  "remove-push": { input: { user: UserId; endpoint: string }; answer: { done: true } };
+  /** A mail with documents is about to be taken by this box, or `isOver`: was. Answers whose it is. */
+  "claim-received-mail": {
+    input: { mail: string; isOver?: true };
+    answer: { state: "mine" | "taken" | "over" };
+  };
+}
+
+export const mailOrderCommands: CommandTable<MailOrderCommands> = {
+  "report-incident": {
+    decide: reportIncident,
+    level: 2,
+    observer: "itself",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "claim-mail-orders": {
+    decide: claimMailOrders,
+    level: 2,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "add-push": {
+    decide: addPush,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-push": {
+    decide: removePush,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "claim-received-mail": {
+    decide: claimReceivedMail,
+    level: 2,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof MailOrderCommands> = CommandOf<MailOrderCommands, N>;
 
 const done = { done: true } as const;
 
@@ -49,7 +123,7 @@ export function orderMessage(
 }
 
 /** Adds a browser's address for push messages to a user; the oldest make room. */
-export function addPush({ user, push }: Command<"add-push">, view: View): { done: true } | Refusal {
+function addPush({ user, push }: Command<"add-push">, view: View): { done: true } | Refusal {
   if (!view.get(keys.user(user))) return refuse("no-such-thing", { kind: "user", name: user });
   const others = (view.get(keys.pushAddresses(user)) ?? []).filter(
     ({ endpoint }) => endpoint !== push.endpoint,
@@ -59,7 +133,7 @@ export function addPush({ user, push }: Command<"add-push">, view: View): { done
 }
 
 /** Forgets one of a user's addresses for push messages. */
-export function removePush({ user, endpoint: gone }: Command<"remove-push">, view: View): { done: true } {
+function removePush({ user, endpoint: gone }: Command<"remove-push">, view: View): { done: true } {
   const before = view.get(keys.pushAddresses(user)) ?? [];
   const after = before.filter(({ endpoint }) => endpoint !== gone);
   if (after.length === 0 && before.length > 0) view.delete(keys.pushAddresses(user));
@@ -68,7 +142,7 @@ export function removePush({ user, endpoint: gone }: Command<"remove-push">, vie
 }
 
 /** Answers those that this box sends: each of the orders that still waits. They are kept until their mails are safe. */
-export function claimMailOrders(
+function claimMailOrders(
   { ids, isOver }: Command<"claim-mail-orders">,
   view: View,
 ): { mine: readonly string[] } {
@@ -89,10 +163,10 @@ const mostReceived = 1_000;
 const receivedMs = 5 * 24 * 60 * 60_000;
 
 /** Lets one box take a received mail, or marks it as done: a mail that is delivered twice is taken once. */
-export function claimReceivedMail(
+function claimReceivedMail(
   { mail, isOver: ended }: Command<"claim-received-mail">,
   view: View,
-): CommandTypes["claim-received-mail"][1] {
+): MailOrderCommands["claim-received-mail"]["answer"] {
   const isOver = ended === true;
   const all = view.get(keys.receivedMails) ?? {};
   const before = Object.hasOwn(all, mail) ? all[mail] : undefined;
@@ -106,7 +180,7 @@ export function claimReceivedMail(
 }
 
 /** Mails once when something begins to be wrong, however many boxes see it, and once when none sees it any longer. */
-export function reportIncident(
+function reportIncident(
   { box, incident: id, texts }: Command<"report-incident">,
   view: View,
 ): { done: true } {

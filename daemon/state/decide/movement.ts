@@ -1,18 +1,18 @@
 // Moves credit of one person by a row with two legs, once per command id: payments, corrections, grants, refunds.
 import { type Account, addMoney, freeOwnBalance, left, ownBalance, takeMoney } from "../../domain/account.ts";
 import type { Grant } from "../../domain/grant.ts";
-import { type AccountId, type RowId, userAccount } from "../../domain/ids.ts";
+import { type AccountId, type RowId, userAccount, type UserId } from "../../domain/ids.ts";
 import type { MoneyRow } from "../../domain/ledger.ts";
 import { type Money, money, unit } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { mostTakenADay } from "../../domain/takings.ts";
-import type { Command, CommandName } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
-import { takeIn } from "./authority.ts";
+import type { CommandHeader } from "./command-table.ts";
 import { accountNow } from "./grants.ts";
 import { contraLeg, customerLeg, whose } from "./legs.ts";
-import { forgetLack } from "./messages.ts";
+import { forgetLack } from "./notifications.ts";
+import { takeIn } from "./observers.ts";
 import { reclaimWriteOff } from "./write-offs.ts";
 
 /** A slip of the keyboard must not make a millionaire: 10 000.00 in one go. */
@@ -25,6 +25,13 @@ const mostAtOnce = money(10_000 * unit);
  * - `none`: for a reversal that has already happened. The part that own money does not cover is owed.
  */
 export type TakingLimit = "payable" | "overdraft" | "none";
+
+/** The fields of a command that `move` carries out. A negative `amount` takes credit. */
+export interface MovementRequest extends CommandHeader {
+  readonly user: UserId;
+  readonly amount: Money;
+  readonly reason: string;
+}
 
 interface Movement {
   readonly kind: Exclude<MoneyRow["kind"], "charge">;
@@ -56,9 +63,7 @@ export function move(...asked: Parameters<typeof moveWithRow>): { balance: Money
 
 /** The same, with the row that it left. */
 export function moveWithRow(
-  command: Pick<Command<"adjust">, "by" | "id" | "user" | "amount" | "reason"> & {
-    readonly name: CommandName;
-  },
+  command: MovementRequest,
   view: View,
   { box, at: now }: Stamp,
   { kind, against, names, refunded, within, most = mostTakenADay, limit = "overdraft", chargedAt }: Movement,

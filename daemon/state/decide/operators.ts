@@ -1,7 +1,6 @@
 // Permissions of operators, judged from the records: the roles of who asks, and the site and department of the person concerned.
 import { isKeyOver, keyOfActor } from "../../domain/api-key.ts";
 import type { JobId, UserId } from "../../domain/ids.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
 import {
   hasPermission,
   isPartOf,
@@ -13,128 +12,35 @@ import {
   scopesHave,
   type Permission,
 } from "../../domain/permissions.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { isAdministrator, isPresent, type RoleScope, type User } from "../../domain/user.ts";
-import type { Command, CommandName } from "../commands.ts";
+import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
 import { apiKeyOf } from "./api-keys.ts";
+import type { PermissionRule } from "./command-table.ts";
 import { endingOf } from "./ending.ts";
 import type { EarlierRows } from "./repeat.ts";
-
-/** Permission that a command needs; `none`: it tells what happened. One that is not here needs an administrator of everything. */
-const needed: { readonly [N in CommandName]?: Permission | "none" } = {
-  "claim-box": "none",
-  "see-api-key": "none",
-  "report-webhook": "none",
-  // Roles are judged when the act is carried out.
-  "ask-approval": "none",
-  "end-act": "none",
-  "begin-visit": "none",
-  "sell-card": "none",
-  "open-session": "none",
-  "see-session": "none",
-  "end-session": "none",
-  "count-wrong-try": "none",
-  "forgive-tries": "none",
-  "tell-refusal": "none",
-  "record-refusal": "none",
-  "accept-job": "none",
-  "describe-document": "none",
-  "warn-expiry": "none",
-  settle: "none",
-  void: "none",
-  "grant-allowance": "none",
-  "book-grants": "none",
-  "recall-allowance": "none",
-  drain: "none",
-  "book-copies": "none",
-  "report-copier": "none",
-  "add-user": "people.change",
-  "change-user": "people.change",
-  "close-user": "people.change",
-  "erase-user": "people.change",
-  "set-delegation": "people.change",
-  "remove-delegation": "people.change",
-  "remove-second-factor": "people.change",
-  "add-queue-token": "people.change",
-  "remove-queue-token": "people.change",
-  "set-source": "settings.change",
-  "set-nightly-backup": "settings.change",
-  "remove-nightly-backup": "settings.change",
-  "remove-source": "settings.change",
-  "begin-run": "people.import",
-  "end-run": "people.import",
-  "sync-person": "people.import",
-  "leave-source": "people.import",
-  "add-card": "cards.change",
-  "remove-card": "cards.change",
-  "set-code": "cards.change",
-  "remove-code": "cards.change",
-  "close-till-periods": "none",
-  "report-unclaimed": "none",
-  "open-till": "money.add",
-  "empty-till": "money.add",
-  "close-till": "money.add",
-  "hand-out-receipt": "money.add",
-  "take-back": "money.add",
-  "pay-out-cash": "money.refund",
-  "redeem-voucher": "money.add",
-  "top-up": "money.add",
-  adjust: "money.correct",
-  "grant-credit": "money.correct",
-  "take-back-grant": "money.correct",
-  refund: "money.refund",
-  "decide-refund": "money.refund",
-  "pay-out": "money.correct",
-  "settle-debt": "money.correct",
-  reserve: "jobs.release",
-  "change-job": "jobs.change",
-  "assign-job": "jobs.change",
-  "approve-charge": "jobs.change",
-  "move-job": "jobs.change",
-  "cancel-job": "jobs.change",
-  "set-printer": "printers.change",
-  "report-printer": "printers.change",
-  "remove-printer": "printers.change",
-  "set-queue": "queues.change",
-  "remove-queue": "queues.change",
-  "set-terminal": "queues.change",
-  "remove-terminal": "queues.change",
-  "set-copier": "queues.change",
-  "remove-copier": "queues.change",
-  "give-copier-codes": "cards.change",
-  "clear-overrun": "queues.change",
-  "set-reader-profile": "queues.change",
-  "count-prints": "prints.count",
-  "add-screen": "queues.change",
-  "remove-screen": "queues.change",
-  "quote-order": "jobs.change",
-  "finish-order": "jobs.change",
-  "set-print-room": "prices.change",
-  "set-scanning": "queues.change",
-  "set-price": "prices.change",
-  "remove-price": "prices.change",
-};
 
 const notAllowed = refuse("account-authorization-failed");
 
 /** Reason why an operator may not request the command. Programs that come with the token or by the socket may request all. */
 export function refusesOperator(
   command: Command,
+  permission: PermissionRule,
   view: View,
   stamp: Stamp,
   past: EarlierRows,
 ): Refusal | undefined {
-  const { by, name } = command;
-  if (by.kind !== "operator" || programs.has(by.name) || needed[name] === "none") return undefined;
+  const { by } = command;
+  if (by.kind !== "operator" || programs.has(by.name) || permission === "none") return undefined;
   const key = keyOfActor(by.name);
-  if (key !== undefined) return refusesKey(command, key, view, stamp);
+  if (key !== undefined) return refusesKey(command, permission, key, view, stamp);
   const id = view.get(keys.login("local", by.name));
   const user = id === undefined ? undefined : view.get(keys.user(id));
   // The name of a program.
   if (!user) return undefined;
-  const permission = permissionFor(command);
-  if (!isPresent(user, stamp.at) || permission === undefined)
+  if (!isPresent(user, stamp.at) || permission === "administrator")
     return isAdministrator(user) ? undefined : notAllowed;
   if (isAdministrator(user)) return shutsOut(command, user) ? refuse("shuts-you-out") : undefined;
   if (!hasPermission(user, permission)) return notAllowed;
@@ -147,16 +53,22 @@ export function refusesOperator(
     return reach === "everywhere" || (person !== undefined && isWithin(reach, person));
   };
   for (const person of concerned(command, view, past)) if (!isSeen(person)) return unseen(command);
-  return refusesTaking(command, view, user, isSeen);
+  return refusesTaking(command, permission, view, user, isSeen);
 }
 
 /** A key acts within its scopes, and takes over no user who has a role. */
-function refusesKey(command: Command, name: string, view: View, { at }: Stamp): Refusal | undefined {
+function refusesKey(
+  command: Command,
+  required: Permission | "administrator",
+  name: string,
+  view: View,
+  { at }: Stamp,
+): Refusal | undefined {
   const key = apiKeyOf(view, name);
   if (!key || isKeyOver(key, at)) return notAllowed;
   if (key.scopes.includes("administrator")) return undefined;
-  const permission = addsCountedPrinter(command) ? "prints.count" : permissionFor(command);
-  if (permission === undefined || !scopesHave(key.scopes, permission, false)) return notAllowed;
+  const permission = addsCountedPrinter(command) ? "prints.count" : required;
+  if (permission === "administrator" || !scopesHave(key.scopes, permission, false)) return notAllowed;
   const isOfPeople = permission === "people.change" || permission === "cards.change";
   const roles = isOfPeople && "user" in command ? view.get(keys.user(command.user))?.roles : undefined;
   return (roles ?? []).length > 0 ? notAllowed : undefined;
@@ -174,16 +86,6 @@ function shutsOut(command: Command, { id }: User): boolean {
   const { roles, scope = {}, endsAt } = command.change;
   const isLess = roles !== undefined && !roles.includes("administrator");
   return isLess || Object.values(scope).some((units) => units.length > 0) || (endsAt ?? 0) > 0;
-}
-
-function permissionFor(command: Command): Permission | undefined {
-  // A list proves no password, as a directory does.
-  if (command.name === "set-source" && command.source.kind === "list") return "people.import";
-  if (command.name !== "change-user") return needed[command.name] as Permission | undefined;
-  const fields = Object.keys(command.change);
-  if (fields.some((field) => field === "roles" || field === "scope")) return "roles.give";
-  if (fields.includes("overdraft")) return fields.length === 1 ? "money.correct" : "roles.give";
-  return fields.every((field) => field === "pin") ? "cards.change" : "people.change";
 }
 
 /** People whose affairs the command changes. undefined: an unknown user, or a job without an owner. None: it concerns no person. */
@@ -225,11 +127,11 @@ const unseen = (command: Command): Refusal => {
 /** Keeps roles from growing: an operator gives no role or scope that they lack, and takes over no user who has more. */
 function refusesTaking(
   command: Command,
+  permission: Permission,
   view: View,
   asker: User,
   isSeen: (person: Pick<User, "site" | "department">) => boolean,
 ): Refusal | undefined {
-  const permission = permissionFor(command);
   if (permission !== "people.change" && permission !== "cards.change" && permission !== "roles.give")
     return undefined;
   const before = "user" in command ? view.get(keys.user(command.user)) : undefined;

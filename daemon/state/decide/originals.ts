@@ -11,6 +11,7 @@ import {
 } from "../../domain/document.ts";
 import type { DriverOption } from "../../domain/driver-file.ts";
 import { trustedCapabilities } from "../../domain/format-support.ts";
+import type { JobId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import { lostOptions, type OriginalPlan, planOriginal, withoutDriverOption } from "../../domain/original.ts";
 import { maxOverruns } from "../../domain/overrun.ts";
@@ -19,11 +20,29 @@ import type { Printer, Queue } from "../../domain/printing.ts";
 import type { QueueDriver } from "../../domain/queue-driver.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Reservation } from "../../domain/reservation.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import { levelOf, originalsFrom } from "../levels.ts";
 import type { View } from "../view.ts";
-import { audit } from "./users.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+
+export interface OriginalCommands {
+  /** Takes a job off the list of those that printed more than was counted. */
+  "clear-overrun": { input: { job: JobId }; answer: { done: true } };
+}
+
+export const originalCommands: CommandTable<OriginalCommands> = {
+  "clear-overrun": {
+    decide: clearOverrun,
+    level: 3,
+    observer: "administrator",
+    permission: "queues.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof OriginalCommands> = CommandOf<OriginalCommands, N>;
 
 /** Checks the driver and the raw mode of a queue that is being set. */
 export function checkOriginals(
@@ -153,7 +172,7 @@ export function recordOverrun(
 }
 
 /** Removes an overrun: its finding ends, and the files of its user pass as originals again. */
-export function clearOverrun(command: Command<"clear-overrun">, view: View): { done: true } | Refusal {
+function clearOverrun(command: Command<"clear-overrun">, view: View): { done: true } | Refusal {
   const overruns = view.get(keys.overruns) ?? [];
   const overrun = overruns.find(({ job }) => job === command.job);
   if (!overrun) return refuse("job-not-found");

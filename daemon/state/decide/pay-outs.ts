@@ -1,26 +1,55 @@
 // Credit that leaves an account in another way than by printing: paid out in money, or given to another user.
 import { ownMoney } from "../../domain/account.ts";
-import { defined } from "../../domain/defined.ts";
-import { payouts, transfers, userAccount } from "../../domain/ids.ts";
+import { payouts, transfers, userAccount, type UserId } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { move } from "./movement.ts";
-import { audit } from "./users.ts";
+import { isSameMovement } from "./repeat.ts";
 import { taxPayOut, transferTaxedCredit } from "./vat.ts";
 
-/** Part of a command that `move` carries out. */
-type MovementCommand = Pick<Command<"adjust">, "by" | "id" | "user" | "reason">;
-const moving = ({ by, id, user, reason }: MovementCommand, amount: Money): Command<"adjust"> => ({
-  name: "adjust",
-  by,
-  user,
-  reason,
-  amount,
-  ...defined({ id }),
-});
+export interface PayOutCommands {
+  /** Pays a user their credit; `reason` is the reference of the payment. */
+  "pay-out": { input: { user: UserId; amount: Money; reason: string }; answer: { balance: Money } };
+  transfer: {
+    input: { user: UserId; to: UserId; amount: Money; reason: string };
+    answer: { balance: Money };
+  };
+  /** Lets people give credit to each other, or not. */
+  "set-transfers": { input: { open: boolean }; answer: { done: true } };
+}
+
+export const payOutCommands: CommandTable<PayOutCommands> = {
+  "pay-out": {
+    decide: payOut,
+    level: 2,
+    observer: "administrator",
+    permission: "money.correct",
+    offline: "never",
+    repeat: (command, row) => isSameMovement(command, row, "adjustment", -command.amount),
+  },
+  transfer: {
+    decide: transfer,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: (command, row) => isSameMovement(command, row, "adjustment", -command.amount),
+  },
+  "set-transfers": {
+    decide: setTransfers,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof PayOutCommands> = CommandOf<PayOutCommands, N>;
 
 /** Refuses more than a person's own money, limited or not: what the place gave them stays here. */
 function refusesBeyond(
@@ -36,21 +65,20 @@ function refusesBeyond(
 }
 
 /** Books a pay-out of a user's own money; granted money is never paid out. */
-export const payOut = (command: Command<"pay-out">, view: View, stamp: Stamp): { balance: Money } | Refusal =>
-  refusesBeyond(view, command) ??
-  move(moving(command, money(-command.amount)), view, stamp, {
-    kind: "adjustment",
-    against: payouts,
-    names: { means: "pay-out", ...taxPayOut(view, command.user, command.amount) },
-    limit: "payable",
-  });
+function payOut(command: Command<"pay-out">, view: View, stamp: Stamp): { balance: Money } | Refusal {
+  return (
+    refusesBeyond(view, command) ??
+    move({ ...command, amount: money(-command.amount) }, view, stamp, {
+      kind: "adjustment",
+      against: payouts,
+      names: { means: "pay-out", ...taxPayOut(view, command.user, command.amount) },
+      limit: "payable",
+    })
+  );
+}
 
 /** Both accounts in one transaction, each with its own row. */
-export function transfer(
-  command: Command<"transfer">,
-  view: View,
-  stamp: Stamp,
-): { balance: Money } | Refusal {
+function transfer(command: Command<"transfer">, view: View, stamp: Stamp): { balance: Money } | Refusal {
   const { user, to, amount } = command;
   if (!view.get(keys.transfers)?.open) return refuse("transfers-off");
   if (user === to) return refuse("bad-input", { field: "login", detail: "yourself" });
@@ -65,15 +93,15 @@ export function transfer(
     within: true,
     limit: "payable",
   } as const;
-  const given = move(moving(command, money(-amount)), view, stamp, how);
+  const given = move({ ...command, amount: money(-amount) }, view, stamp, how);
   if (isRefusal(given)) return given;
   transferTaxedCredit(view, user, to, amount);
-  const taken = move(moving({ ...command, user: to }, amount), view, stamp, how);
+  const taken = move({ ...command, user: to }, view, stamp, how);
   return isRefusal(taken) ? taken : given;
 }
 
 /** Allows or forbids transfers of credit between users. */
-export function setTransfers(command: Command<"set-transfers">, view: View): { done: true } {
+function setTransfers(command: Command<"set-transfers">, view: View): { done: true } {
   const before = view.get(keys.transfers);
   if ((before?.open ?? false) !== command.open) {
     view.put(keys.transfers, { ...before, open: command.open });

@@ -3,19 +3,58 @@ import { completePayment, reversalRound } from "../../domain/booked-payment.ts";
 import { defined } from "../../domain/defined.ts";
 import { type CommandId, creditOf, paymentTime, reversalOf, rowId, type UserId } from "../../domain/ids.ts";
 import { type Money, money, unit } from "../../domain/money.ts";
-import type { Payment } from "../../domain/payment.ts";
 import {
   maxPaymentFindings,
   type NewPaymentFinding,
   type PaymentFinding,
 } from "../../domain/payment-finding.ts";
+import type { Payment } from "../../domain/payment.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { creditPayment, dropFinding, reversePayment } from "./payments.ts";
 import type { EarlierRows } from "./repeat.ts";
 import { findRow } from "./rows.ts";
+
+export interface PaymentFindingCommands {
+  "record-payment-finding": { input: { finding: NewPaymentFinding }; answer: { done: true } };
+  "withdraw-payment-finding": { input: { finding: string }; answer: { done: true } };
+  /** With `user` the payment is credited to that person; `amount` is needed where the finding has none. */
+  "settle-payment-finding": {
+    input: { finding: string; user?: UserId; amount?: Money; reason: string };
+    answer: { balance?: Money };
+  };
+}
+
+export const paymentFindingCommands: CommandTable<PaymentFindingCommands> = {
+  "record-payment-finding": {
+    decide: recordPaymentFinding,
+    level: 3,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "withdraw-payment-finding": {
+    decide: withdrawPaymentFinding,
+    level: 3,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "settle-payment-finding": {
+    decide: settlePaymentFinding,
+    level: 3,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof PaymentFindingCommands> = CommandOf<PaymentFindingCommands, N>;
 
 type Settlement = Command<"settle-payment-finding">;
 
@@ -33,7 +72,7 @@ function settlementActs({ id, amount = money(0), reversed }: NewPaymentFinding):
 }
 
 /** Records a finding, or brings an open one up to date. One that was settled stays settled. */
-export function recordPaymentFinding(
+function recordPaymentFinding(
   { finding }: Command<"record-payment-finding">,
   view: View,
   { at }: Stamp,
@@ -59,7 +98,7 @@ export function recordPaymentFinding(
 }
 
 /** Removes a finding whose cause is gone: the provider has answered since, or has given the money back. */
-export function withdrawPaymentFinding(
+function withdrawPaymentFinding(
   { finding }: Command<"withdraw-payment-finding">,
   view: View,
 ): { done: true } {
@@ -68,7 +107,7 @@ export function withdrawPaymentFinding(
 }
 
 /** Ends a finding: with credit for `user`, or without moving money. */
-export function settlePaymentFinding(
+function settlePaymentFinding(
   command: Settlement,
   view: View,
   stamp: Stamp,

@@ -2,34 +2,128 @@
 import { type Account, post } from "../../domain/account.ts";
 import { changeReversed, completePayment, reversalRound } from "../../domain/booked-payment.ts";
 import { defined } from "../../domain/defined.ts";
-import { creditOf, online, reversalOf, rowId, userAccount, type UserId } from "../../domain/ids.ts";
+import {
+  type ContractName,
+  creditOf,
+  online,
+  type PaymentId,
+  reversalOf,
+  rowId,
+  userAccount,
+  type UserId,
+} from "../../domain/ids.ts";
 import type { MoneyRow } from "../../domain/ledger.ts";
 import { type Money, money } from "../../domain/money.ts";
-import type { Payment, PaymentContract, PaymentState } from "../../domain/payment.ts";
 import { findingId, uncreditedKinds } from "../../domain/payment-finding.ts";
+import type { Payment, PaymentContract, PaymentState } from "../../domain/payment.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import { levelOf, reinstatementsFrom } from "../levels.ts";
+import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../view.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { withoutEmpty } from "./emptied.ts";
 import { accountNow } from "./grants.ts";
-import { forgetLack } from "./messages.ts";
 import { contraLeg, customerLeg, whose } from "./legs.ts";
-import { audit } from "./users.ts";
+import { forgetLack } from "./notifications.ts";
+import { type EarlierRows, isSameMovement } from "./repeat.ts";
+import { taxPayment, taxReversal } from "./vat.ts";
 import { isStale, nextVersion } from "./versions.ts";
 import { reclaimWriteOff } from "./write-offs.ts";
-import type { EarlierRows } from "./repeat.ts";
-import { taxPayment, taxReversal } from "./vat.ts";
+
+export interface PaymentCommands {
+  /** Adds or changes a contract with a provider of payments. `secrets`: sealed, by the provider's fields; those not given stay. */
+  "set-payment-contract": {
+    input: {
+      contract: Pick<PaymentContract, "name" | "provider"> &
+        Partial<Omit<PaymentContract, "offered"> & { offered: boolean }>;
+      secrets?: Readonly<Record<string, string>>;
+    } & SeenVersion;
+    answer: PaymentContract;
+  };
+  "remove-payment-contract": { input: { contract: ContractName }; answer: { done: true } };
+  "begin-payment": { input: { payment: Payment }; answer: Payment };
+  /** Records what the provider says of a payment that it does not call paid. A credited one stays as it is. */
+  "change-payment": {
+    input: { payment: PaymentId; change: Partial<Omit<Payment, "id" | "user" | "amount" | "mode">> };
+    answer: Payment;
+  };
+  /** Credits a payment, once, under the id that follows from it (`creditOf`). */
+  "credit-payment": {
+    input: { payment: PaymentId; user: UserId; amount: Money; reason: string };
+    answer: { balance: Money };
+  };
+  /**
+   * The provider took money back: `total` of this payment in all. What is spent already is owed. A lower total than before gives credit
+   * back, under the id of the next round (`reversalRound`). Without an id it books nothing, and is refused unless `total` is booked.
+   * `after`: the payment's `confirmations` before the provider was asked. An act that a later confirmation has overtaken is refused.
+   */
+  "reverse-payment": {
+    input: { payment: PaymentId; user: UserId; total: Money; reason: string; after?: number };
+    answer: { balance: Money };
+  };
+}
+
+export const paymentCommands: CommandTable<PaymentCommands> = {
+  "set-payment-contract": {
+    decide: setPaymentContract,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-payment-contract": {
+    decide: removePaymentContract,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "begin-payment": {
+    decide: beginPayment,
+    level: 2,
+    // A voter speaks to the provider, and checks what it answers.
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "change-payment": {
+    decide: changePayment,
+    level: 2,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "credit-payment": {
+    decide: creditPayment,
+    level: 2,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: (command, row) => isSameMovement(command, row, "top-up", command.amount),
+  },
+  "reverse-payment": {
+    decide: reversePayment,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: (command, row) => isSameMovement(command, row, "adjustment"),
+  },
+};
+
+type Command<N extends keyof PaymentCommands> = CommandOf<PaymentCommands, N>;
 
 const done = { done: true } as const;
 
 /** Adds or changes a contract with a payment provider. Its secrets are a record of their own. */
-export function setPaymentContract(
-  command: Command<"set-payment-contract">,
-  view: View,
-): PaymentContract | Refusal {
+function setPaymentContract(command: Command<"set-payment-contract">, view: View): PaymentContract | Refusal {
   const { contract, secrets } = command;
   const { name } = contract;
   const before = view.get(keys.contract(name));
@@ -61,10 +155,7 @@ export function setPaymentContract(
 }
 
 /** Removes a contract with a payment provider, and its secrets. */
-export function removePaymentContract(
-  command: Command<"remove-payment-contract">,
-  view: View,
-): { done: true } {
+function removePaymentContract(command: Command<"remove-payment-contract">, view: View): { done: true } {
   const { contract } = command;
   if (!view.get(keys.contract(contract))) return done;
   view.delete(keys.contract(contract));
@@ -77,7 +168,7 @@ const noPayment = (name: string): Refusal => refuse("no-such-thing", { kind: "pa
 const noPayer = (name: UserId): Refusal => refuse("no-such-thing", { kind: "user", name });
 
 /** Records an open payment under an existing contract. A repeated request answers the same payment, also once it is credited. */
-export function beginPayment({ payment, by }: Command<"begin-payment">, view: View): Payment | Refusal {
+function beginPayment({ payment, by }: Command<"begin-payment">, view: View): Payment | Refusal {
   const before = view.get(keys.payment(payment.id)) ?? view.get(keys.paid(payment.user, payment.id));
   if (before) return before;
   if (!view.get(keys.contract(payment.contract))) return refuse("payment-off");
@@ -90,7 +181,7 @@ export function beginPayment({ payment, by }: Command<"begin-payment">, view: Vi
 const isEnded = (state: PaymentState): boolean => state !== "open" && state !== "pending";
 
 /** Only a trial becomes paid here: real money is credited. */
-export function changePayment(
+function changePayment(
   { payment: id, change }: Command<"change-payment">,
   view: View,
   { at }: Stamp,

@@ -1,20 +1,20 @@
 // Decides whether a job may be printed at a printer, who pays, and how much. The price that is shown and the reservation use the same
 // checks in the same order, which is the precedence of refusals.
-import { defined } from "../../domain/defined.ts";
-import type { Money } from "../../domain/money.ts";
-import type { OriginalPlan } from "../../domain/original.ts";
-import { judgeRight, keepsColor } from "../../domain/right.ts";
 import type { Engine } from "../../domain/conversion.ts";
+import { defined } from "../../domain/defined.ts";
 import { type DocumentFormat, type PackedFacts, printedAs, type Ticket } from "../../domain/document.ts";
 import type { PrinterName } from "../../domain/ids.ts";
 import { atLeast, type Job } from "../../domain/job.ts";
-import type { Command } from "../commands.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import type { Money } from "../../domain/money.ts";
+import type { OriginalPlan } from "../../domain/original.ts";
 import { type OwnPrices, pricesFor, type Quote, quote } from "../../domain/price.ts";
 import { optionFeatures } from "../../domain/print-options.ts";
 import { displayName, type Feature, isPaused, type Printer, type Queue } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { RuleOutcome } from "../../domain/rule.ts";
+import { judgeRight, keepsColor } from "../../domain/right.ts";
 import { savingsOf } from "../../domain/rule-trial.ts";
+import type { RuleOutcome } from "../../domain/rule.ts";
 import { isPresent, type User } from "../../domain/user.ts";
 import { activityOf } from "../activities.ts";
 import { keys } from "../keys.ts";
@@ -211,7 +211,7 @@ export function mayRelease(
   view: Reads,
   job: Job,
   queue: Queue,
-  { by, printer }: Pick<Command<"reserve">, "by" | "printer">,
+  { by, printer }: { readonly by: Actor; readonly printer: PrinterName },
 ): boolean {
   if (by.kind === "operator") return true;
   if (by.kind === "user") return mayReleaseAsUser(view, job, by, printer);

@@ -1,4 +1,6 @@
 // Privacy: how long data is kept, and the erasure of a person.
+import type { WordMarks } from "../../domain/erasure.ts";
+import type { PaymentId, UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import {
   defaultRetention,
@@ -7,17 +9,61 @@ import {
   retentionKinds,
 } from "../../domain/retention.ts";
 import type { User } from "../../domain/user.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { refusesLeaver, wasRemoved } from "./leavers.ts";
 import type { EarlierRows } from "./repeat.ts";
-import { audit } from "./users.ts";
+
+export interface PrivacyCommands {
+  /** Sets how long personal data is kept, in days. A kind that is not given stays as it is. */
+  "set-retention": { input: { retention: Partial<Retention> }; answer: Retention };
+  /**
+   * Erases a closed person without credit: their name, mail address and devices leave the state. `tokens`, `sessions`: theirs, as the caller
+   * saw them. `marks`: hashes of their names, for rows that hold no id.
+   */
+  "erase-user": {
+    input: {
+      user: UserId;
+      marks: WordMarks;
+      tokens: readonly string[];
+      sessions: readonly string[];
+      signIns?: readonly string[];
+      /** Reservations of the refunds that they asked for. */
+      refunds?: readonly string[];
+      /** Their payments on the web: an open one stops the erasure. */
+      payments?: readonly PaymentId[];
+    };
+    answer: { done: true };
+  };
+}
+
+export const privacyCommands: CommandTable<PrivacyCommands> = {
+  "set-retention": {
+    decide: setRetention,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "erase-user": {
+    decide: eraseUser,
+    level: 2,
+    observer: "administrator",
+    permission: "people.change",
+    offline: "never-recall-credit",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof PrivacyCommands> = CommandOf<PrivacyCommands, N>;
 
 const done = { done: true } as const;
 
 /** Changes for how many days each kind of personal data is kept. */
-export function setRetention(command: Command<"set-retention">, view: View): Retention | Refusal {
+function setRetention(command: Command<"set-retention">, view: View): Retention | Refusal {
   const wrong = retentionKinds.find((kind) => {
     const days = command.retention[kind];
     return days !== undefined && !(Number.isInteger(days) && days >= 1 && days <= longestRetention);
@@ -43,7 +89,7 @@ export function setRetention(command: Command<"set-retention">, view: View): Ret
  * Takes a closed person's name out of the state. Their id and their account stay, so that every sum does; their words in the ledgers are
  * deleted by each box, which finds them by the id and by `marks`.
  */
-export function eraseUser(
+function eraseUser(
   command: Command<"erase-user">,
   view: View,
   stamp: Stamp,

@@ -4,7 +4,6 @@ import { dateAt } from "../../domain/calendar.ts";
 import { defined } from "../../domain/defined.ts";
 import type { AccountId } from "../../domain/ids.ts";
 import { money, zero } from "../../domain/money.ts";
-import { partsOfQuota, type QuotaAccount, type QuotaOwner, spanAt } from "../../domain/quota.ts";
 import {
   addUse,
   type Attribution,
@@ -14,6 +13,7 @@ import {
   lastDayBefore,
   measureOf,
 } from "../../domain/quota-usage.ts";
+import { partsOfQuota, type QuotaAccount, type QuotaOwner, spanAt } from "../../domain/quota.ts";
 import type { QuotaHold } from "../../domain/reservation.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";

@@ -3,6 +3,8 @@ import { left } from "../../domain/account.ts";
 import { dateAt } from "../../domain/calendar.ts";
 import type { AccountId, UserId } from "../../domain/ids.ts";
 import { money } from "../../domain/money.ts";
+import { plain } from "../../domain/plain.ts";
+import { forgetUse, measureOf } from "../../domain/quota-usage.ts";
 import {
   immediateTerms,
   type PrintUse,
@@ -11,12 +13,9 @@ import {
   quotaUnits,
   usedOf,
 } from "../../domain/quota.ts";
-import { forgetUse, measureOf } from "../../domain/quota-usage.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { plain } from "../../domain/plain.ts";
 import type { QuotaHold } from "../../domain/reservation.ts";
 import type { User } from "../../domain/user.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import { usageOf } from "../quota-usage.ts";
 import {
@@ -27,13 +26,42 @@ import {
   quotaAccountOf,
   quotaOf,
 } from "../quotas.ts";
+import type { SeenVersion } from "../seen-version.ts";
 import type { View } from "../view.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { saveQuotaAccount } from "./quota-counts.ts";
-import { audit } from "./users.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
+export interface QuotaCommands {
+  /** Sets the quota of a user, a department or an activity, or of each person in a group. Without limits it is removed. */
+  "set-quota": { input: { quota: Omit<Quota, "version"> } & SeenVersion; answer: Quota };
+  "reset-quota": { input: { owner: QuotaOwner }; answer: { done: true } };
+}
+
+export const quotaCommands: CommandTable<QuotaCommands> = {
+  "set-quota": {
+    decide: setQuota,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "reset-quota": {
+    decide: resetQuota,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof QuotaCommands> = CommandOf<QuotaCommands, N>;
+
 /** Sets the quota of an owner; one without limits is removed. */
-export function setQuota(command: Command<"set-quota">, view: View): Quota | Refusal {
+function setQuota(command: Command<"set-quota">, view: View): Quota | Refusal {
   const { owner, limits, ...rest } = command.quota;
   const before = quotaOf(view, owner);
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "quota", name: owner.name });
@@ -63,7 +91,7 @@ const nameOf = (view: Pick<View, "get">, { kind, name }: QuotaOwner): string =>
   kind === "user" ? (view.get(keys.user(name as UserId))?.login ?? name) : name;
 
 /** Counts from 0 again, whatever was used in this span. What is set aside for prints and boxes stays so. */
-export function resetQuota(command: Command<"reset-quota">, view: View): { done: true } | Refusal {
+function resetQuota(command: Command<"reset-quota">, view: View): { done: true } | Refusal {
   const { owner } = command;
   const limits = limitsOfOwner(view, owner);
   const main = limits[0]?.quota;

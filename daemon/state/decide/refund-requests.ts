@@ -1,18 +1,61 @@
 // Refunds that people ask for, and the decisions about them: a yes refunds the charge in the same transaction.
 import { defined } from "../../domain/defined.ts";
-import { refundOf } from "../../domain/ids.ts";
+import { type OrderId, refundOf, type ReservationId, type UserId } from "../../domain/ids.ts";
+import type { Money } from "../../domain/money.ts";
 import type { RefundRequest } from "../../domain/payment.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import { levelOf, pageRefundsFrom } from "../levels.ts";
 import type { Stamp, View } from "../view.ts";
-import { tellSurely } from "./messages.ts";
-import { refund } from "./refund.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+import { tellSurely } from "./notifications.ts";
+import { refund, type RefundCommands } from "./refund.ts";
 import { type EarlierRows, fingerprintOf } from "./repeat.ts";
 
+export interface RefundRequestCommands {
+  "request-refund": {
+    input: { user: UserId; request: Omit<RefundRequest, "at" | "decision" | "user"> };
+    answer: RefundRequest;
+  };
+  /** `amount` 0: refused, unless it is `granted` for the pages alone. `title`: of the document, for the message to its owner. */
+  "decide-refund": {
+    input: {
+      user: UserId;
+      reservation: ReservationId;
+      amount: Money;
+      pages?: number;
+      reason: string;
+      title?: string;
+      granted?: true;
+      order?: OrderId;
+    };
+    answer: RefundRequest;
+  };
+}
+
+export const refundRequestCommands: CommandTable<RefundRequestCommands> = {
+  "request-refund": {
+    decide: requestRefund,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "decide-refund": {
+    decide: decideRefund,
+    level: 2,
+    observer: "administrator",
+    permission: "money.refund",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof RefundRequestCommands> = CommandOf<RefundRequestCommands, N>;
+
 /** Records a user's request for a refund. A repeated one answers the first, until that is decided. */
-export function requestRefund(
+function requestRefund(
   { user, request }: Command<"request-refund">,
   view: View,
   { at }: Stamp,
@@ -25,7 +68,7 @@ export function requestRefund(
 }
 
 /** Grants a request for a refund, or refuses it with an amount of 0, and notifies its user. Both need a reason. */
-export function decideRefund(
+function decideRefund(
   command: Command<"decide-refund">,
   view: View,
   stamp: Stamp,
@@ -45,7 +88,7 @@ export function decideRefund(
       pages: levelOf(view.get(keys.meta)) >= pageRefundsFrom ? pages : undefined,
       order,
     });
-    const given: Command<"refund"> = {
+    const given: CommandOf<RefundCommands, "refund"> = {
       name: "refund",
       by,
       id: refundOf(reservation),
@@ -74,7 +117,7 @@ export function decideRefund(
 
 /** Refunds a charge that no operator has refunded since the request, and keeps the answer as if it had been asked for by itself. */
 function refundOnce(
-  command: Command<"refund">,
+  command: CommandOf<RefundCommands, "refund">,
   view: View,
   stamp: Stamp,
   past: EarlierRows,

@@ -7,16 +7,20 @@ import {
   approvalOf,
   chargingOf,
   type CommandId,
+  type JobId,
   jobOfCharge,
+  type OrderId,
   refundOf,
+  type ReservationId,
   revenue,
   rowId,
+  type UserId,
 } from "../../domain/ids.ts";
 import { atLeast } from "../../domain/job.ts";
 import type { JobRow, MoneyRow, Row } from "../../domain/ledger.ts";
 import { type Money, zero } from "../../domain/money.ts";
-import { partsOfQuota, type QuotaOwner, type QuotaUnit } from "../../domain/quota.ts";
 import { type CountedQuota, type CountedUse, mapUse, noUse, quotaUseOf } from "../../domain/quota-usage.ts";
+import { partsOfQuota, type QuotaOwner, type QuotaUnit } from "../../domain/quota.ts";
 import {
   chargeIdOf,
   type ChargeRows,
@@ -29,18 +33,60 @@ import {
 } from "../../domain/refund.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { mayPrintFor } from "../activities.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import { levelOf, pageRefundsFrom } from "../levels.ts";
 import { usageOf } from "../quota-usage.ts";
 import { zoneOfOwner } from "../quotas.ts";
 import type { Stamp, View } from "../view.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { endingOf } from "./ending.ts";
 import { move } from "./movement.ts";
 import { countUse, quotasOfAccounts } from "./quota-counts.ts";
-import type { EarlierRows } from "./repeat.ts";
+import { type EarlierRows, isSameMovement } from "./repeat.ts";
 import { settlingOf } from "./settle.ts";
 import { taxRefund } from "./vat.ts";
+
+export interface RefundCommands {
+  /**
+   * Gives back what was charged for a job, or a part of it: once, under an id of its own (decide/refund.ts). Without `pages` they are the
+   * share of `amount` in the price. `order`: the charge is that of an order of the print room.
+   */
+  refund: {
+    input: {
+      user: UserId;
+      reservation: ReservationId;
+      amount: Money;
+      reason: string;
+      pages?: number;
+      colorPages?: number;
+      order?: OrderId;
+    };
+    answer: { balance: Money };
+  };
+  /** Confirms a charge without proof after an administrator looked at it. */
+  "approve-charge": { input: { job: JobId }; answer: { done: true } };
+}
+
+export const refundCommands: CommandTable<RefundCommands> = {
+  refund: {
+    decide: refund,
+    level: 1,
+    observer: "administrator",
+    permission: "money.refund",
+    offline: "never",
+    repeat: isSameRefund,
+  },
+  "approve-charge": {
+    decide: approveCharge,
+    level: 1,
+    observer: "administrator",
+    permission: "jobs.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof RefundCommands> = CommandOf<RefundCommands, N>;
 
 /** Refunds a charge once, in whole or in part: money to the account that paid, pages and money to the quotas that counted them. */
 export function refund(
@@ -145,7 +191,7 @@ function carriedQuotas(
 }
 
 /** Approves a charge. A repeat is the same approval. */
-export function approveCharge(
+function approveCharge(
   { job, by }: Command<"approve-charge">,
   view: View,
   _stamp: Stamp,
@@ -176,4 +222,12 @@ function rowsOfCharge(view: View, { reservation, order }: Command<"refund">, pas
   if (order !== undefined && (charge?.job !== job || reservation !== chargeIdOf({ ...charge, job })))
     return {};
   return defined({ charge, ending: ending && chargeIdOf(ending) === reservation ? ending : undefined });
+}
+
+/** Says whether a refund in the ledger came from the same request. */
+function isSameRefund(command: Command<"refund">, row: MoneyRow): boolean {
+  const { pages = row.pages, colorPages = row.colorPages, amount } = command;
+  return (
+    pages === row.pages && colorPages === row.colorPages && isSameMovement(command, row, "refund", amount)
+  );
 }

@@ -1,11 +1,21 @@
 // Reserves the price of a release before a sheet moves. Its end is in `daemon/state/decide/settle.ts`.
 import { reserve } from "../../domain/account.ts";
+import type { Engine } from "../../domain/conversion.ts";
 import { defined } from "../../domain/defined.ts";
-import type { Money } from "../../domain/money.ts";
-import { journalledReservation, type OrderId, reservationId, userAccount } from "../../domain/ids.ts";
-import { isHeld, isLeaving, type Job } from "../../domain/job.ts";
+import type { Ticket } from "../../domain/document.ts";
+import {
+  type BoxId,
+  type JobId,
+  journalledReservation,
+  type OrderId,
+  type PrinterName,
+  reservationId,
+  userAccount,
+} from "../../domain/ids.ts";
 import { lacking } from "../../domain/job-field.ts";
+import { isHeld, isLeaving, type Job } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
+import type { Money } from "../../domain/money.ts";
 import type { Quote } from "../../domain/price.ts";
 import type { Attribution } from "../../domain/quota-usage.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
@@ -13,11 +23,11 @@ import type { Hold, QuotaHold, Reservation, ReservationAnswer } from "../../doma
 import { effectOf } from "../../domain/rule-effect.ts";
 import { type Saving, savingOf } from "../../domain/saving.ts";
 import { needsActivity } from "../activities.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
 import { epochOf } from "./allowances.ts";
 import { appendRefusal } from "./attempts.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { endingOf } from "./ending.ts";
 import { accountNow } from "./grants.ts";
 import { refusesUnlocked } from "./originals.ts";
@@ -26,15 +36,57 @@ import { attribute } from "./quota-counts.ts";
 import { holdQuotas } from "./quotas.ts";
 import type { EarlierRows } from "./repeat.ts";
 
+export interface ReleaseCommands {
+  /** A release that was refused, for the history of whose job it is. */
+  "record-refusal": { input: { job: JobId; printer: PrinterName; refusal: Refusal }; answer: { done: true } };
+  /**
+   * Prices again and refuses `price-changed`; all accounts in one transaction or none. `shown` undefined: no price was shown; `ticket`
+   * undefined: the job's own; `attempt`: refused where it is not the next, so that a late one has no effect; `engines`: converters of the
+   * settler, absent: none; `instead`: dearer printer that the person was about to use.
+   */
+  reserve: {
+    input: {
+      job: JobId;
+      printer: PrinterName;
+      ticket?: Ticket;
+      shown?: Money;
+      /** Effect of the rules that was shown with the price (`effectOf`). Absent: only the price is compared. */
+      effect?: string;
+      settler: BoxId;
+      attempt?: number;
+      engines?: readonly Engine[];
+      instead?: PrinterName;
+    };
+    answer: ReservationAnswer;
+  };
+}
+
+export const releaseCommands: CommandTable<ReleaseCommands> = {
+  "record-refusal": {
+    decide: recordRefusal,
+    level: 2,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal",
+    repeat: "idempotent",
+  },
+  reserve: {
+    decide: reserveJob,
+    level: 1,
+    observer: "nothing",
+    permission: "jobs.release",
+    offline: "journal-amounts",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof ReleaseCommands> = CommandOf<ReleaseCommands, N>;
+
 /** Limit of attempts: each leaves a key that goes when the job does, in one transaction of 512 at most. Real users need far fewer. */
 const mostAttempts = 200;
 
 /** Prices a release, checks who asks for it, and sets the price aside. Refused if the price is not the one that was shown. */
-export function reserveJob(
-  command: Command<"reserve">,
-  view: View,
-  stamp: Stamp,
-): ReservationAnswer | Refusal {
+function reserveJob(command: Command<"reserve">, view: View, stamp: Stamp): ReservationAnswer | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return refuse("job-not-found");
   const late = refusesAttempt(view, job, command, stamp);

@@ -1,11 +1,50 @@
 // Reports by mail: set up by administrators, and each sent by the one box that claims it.
 import { defined } from "../../domain/defined.ts";
-import { isToSend, lastEnded, type ReportMail } from "../../domain/report-mail.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Command } from "../commands.ts";
+import { isToSend, lastEnded, type ReportMail } from "../../domain/report-mail.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./users.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+
+export interface ReportMailCommands {
+  "set-report-mail": { input: { mail: Omit<ReportMail, "sent"> }; answer: ReportMail };
+  "remove-report-mail": { input: { mail: string }; answer: { done: true } };
+  /** A box is about to mail the report of the period that began on `first`. */
+  "claim-report-mail": {
+    input: { mail: string; first: string; upTo?: number; isOver?: true };
+    answer: { mine: boolean };
+  };
+}
+
+export const reportMailCommands: CommandTable<ReportMailCommands> = {
+  "set-report-mail": {
+    decide: setReportMail,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-report-mail": {
+    decide: removeReportMail,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "claim-report-mail": {
+    decide: claimReportMail,
+    level: 2,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof ReportMailCommands> = CommandOf<ReportMailCommands, N>;
 
 const mostMails = 100;
 
@@ -14,11 +53,7 @@ const own = (mails: Readonly<Record<string, ReportMail>>, id: string): ReportMai
   Object.hasOwn(mails, id) ? mails[id] : undefined;
 
 /** Adds or changes a report by mail. A new one, or one with another span, is first sent when the current period ends. */
-export function setReportMail(
-  command: Command<"set-report-mail">,
-  view: View,
-  stamp: Stamp,
-): ReportMail | Refusal {
+function setReportMail(command: Command<"set-report-mail">, view: View, stamp: Stamp): ReportMail | Refusal {
   const mails = all(view);
   const before = own(mails, command.mail.id);
   if (!before && Object.keys(mails).length >= mostMails)
@@ -37,10 +72,7 @@ export function setReportMail(
 }
 
 /** Stops mailing a report. */
-export function removeReportMail(
-  command: Command<"remove-report-mail">,
-  view: View,
-): { done: true } | Refusal {
+function removeReportMail(command: Command<"remove-report-mail">, view: View): { done: true } | Refusal {
   const { [command.mail]: _gone, ...rest } = all(view);
   const mail = own(all(view), command.mail);
   if (!mail) return refuse("no-such-thing", { kind: "report", name: command.mail });
@@ -50,7 +82,7 @@ export function removeReportMail(
 }
 
 /** `mine`: this box sends it, and tells with `isOver` when its mails are safe. */
-export function claimReportMail(
+function claimReportMail(
   { mail: id, first, upTo, isOver }: Command<"claim-report-mail">,
   view: View,
 ): { mine: boolean } {

@@ -1,32 +1,71 @@
 // Access rights and print rules: set by administrators, applied to each release before it is priced.
 import { defined } from "../../domain/defined.ts";
+import type { PackedFacts, Ticket } from "../../domain/document.ts";
 import { isWithin, localTime } from "../../domain/hours.ts";
+import type { PrinterName } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
+import type { Quote, RuledQuote } from "../../domain/price.ts";
 import type { Printer } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { type GroupRights, judgeRight, type PrinterFunction, type Ticks } from "../../domain/right.ts";
 import {
+  type Rule,
   type RuleBook,
   type RuledJob,
   type RuleOutcome,
   type RulePrinter,
   runRules,
 } from "../../domain/rule.ts";
-import type { PackedFacts, Ticket } from "../../domain/document.ts";
-import type { Quote, RuledQuote } from "../../domain/price.ts";
 import type { User } from "../../domain/user.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
+import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./users.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { isStale, nextVersion } from "./versions.ts";
+
+export interface RuleCommands {
+  /** Sets the ticks of one group: for all printers, a group of printers, or one. `null` takes a tick away; `everybody` is a group, too. */
+  "set-right": {
+    input: {
+      group: string;
+      ticks: { readonly [F in PrinterFunction]?: boolean | null };
+      printer?: PrinterName;
+      printerGroup?: string;
+    };
+    answer: GroupRights;
+  };
+  /** All rules, in their order. The former ones are kept, so that they can be brought back. */
+  "set-rules": { input: { rules: readonly Rule[]; zone: string } & SeenVersion; answer: RuleBook };
+}
+
+export const ruleCommands: CommandTable<RuleCommands> = {
+  "set-right": {
+    decide: setRight,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "set-rules": {
+    decide: setRules,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof RuleCommands> = CommandOf<RuleCommands, N>;
 
 const mostRules = 200;
 /** Versions of the rules that can be brought back. */
 const versionsKept = 20;
 
 /** Changes the ticks of a group for one printer, a group of printers, or all. `null` takes a tick away. */
-export function setRight(
+function setRight(
   { group, ticks, printer, printerGroup, ...command }: Command<"set-right">,
   view: View,
 ): GroupRights {
@@ -57,18 +96,12 @@ export function setRight(
     ([name, tick]) => `${name} ${tick === null ? "-" : tick ? "yes" : "no"}`,
   );
   const where = printer ?? printerGroup;
-  audit(
-    view,
-    { group, ticks, ...command },
-    "right set",
-    group,
-    [...(where === undefined ? [] : [where]), ...list].join(", "),
-  );
+  audit(view, command, "right set", group, [...(where === undefined ? [] : [where]), ...list].join(", "));
   return changed;
 }
 
 /** Replaces all print rules by a new version, and keeps the last versions. */
-export function setRules(command: Command<"set-rules">, view: View, stamp: Stamp): RuleBook | Refusal {
+function setRules(command: Command<"set-rules">, view: View, stamp: Stamp): RuleBook | Refusal {
   const before = view.get(keys.rules);
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "rule", name: "" });
   if (command.rules.length > mostRules)

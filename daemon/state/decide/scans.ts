@@ -2,13 +2,32 @@
 import { isName } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { folderPath, mostScanners, type Scanning } from "../../domain/scan.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
+import type { SeenVersion } from "../seen-version.ts";
 import type { View } from "../view.ts";
-import { audit } from "./users.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
-export function setScanning(command: Command<"set-scanning">, view: View): Scanning | Refusal {
+export interface ScanCommands {
+  /** Sets scanners and destinations, as a whole. */
+  "set-scanning": { input: { scanning: Omit<Scanning, "version"> } & SeenVersion; answer: Scanning };
+}
+
+export const scanCommands: CommandTable<ScanCommands> = {
+  "set-scanning": {
+    decide: setScanning,
+    level: 2,
+    observer: "administrator",
+    permission: "queues.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof ScanCommands> = CommandOf<ScanCommands, N>;
+
+function setScanning(command: Command<"set-scanning">, view: View): Scanning | Refusal {
   const before = view.get(keys.scanning);
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const { scanning } = command;

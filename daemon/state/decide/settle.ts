@@ -1,16 +1,22 @@
 // Ends a release: charges on evidence, or gives everything back when nothing came out. Once, whichever box reports it. A job that is held
 // again keeps the resolve keys of its attempts, and takes them along when it ends: its absence then says that no attempt can commit.
-import { assert } from "../../domain/bug.ts";
 import { type Account, capture, left, owing, post } from "../../domain/account.ts";
 import { hasBlankBacks } from "../../domain/blank-backs.ts";
-import { sidesOf } from "../../domain/document.ts";
+import { assert } from "../../domain/bug.ts";
 import { defined } from "../../domain/defined.ts";
-import { takenFromGrants } from "../../domain/grant.ts";
+import { sidesOf } from "../../domain/document.ts";
 import { type Evidence, stoppedByPerson } from "../../domain/evidence.ts";
-import type { JobRow, MoneyRow } from "../../domain/ledger.ts";
-import { freePaperFrom, levelOf, saltedFrom } from "../levels.ts";
-import { type CommandId, ownerOf, type ReservationId, revenue, suspense } from "../../domain/ids.ts";
+import { takenFromGrants } from "../../domain/grant.ts";
+import {
+  type CommandId,
+  type JobId,
+  ownerOf,
+  type ReservationId,
+  revenue,
+  suspense,
+} from "../../domain/ids.ts";
 import { type Job, waitingReasons } from "../../domain/job.ts";
+import type { JobRow, MoneyRow } from "../../domain/ledger.ts";
 import { type Money, money, zero } from "../../domain/money.ts";
 import type { PrintRoomOrder } from "../../domain/order.ts";
 import { countingOf } from "../../domain/printing.ts";
@@ -20,30 +26,67 @@ import type { Hold, Reservation, Resolution } from "../../domain/reservation.ts"
 import { savingsOfPart } from "../../domain/saving.ts";
 import { type Settlement, settlementOf, isLockedPrint } from "../../domain/settlement.ts";
 import type { User } from "../../domain/user.ts";
-import type { Command, SettlementAnswer } from "../commands.ts";
 import { keys } from "../keys.ts";
+import { freePaperFrom, levelOf, saltedFrom } from "../levels.ts";
 import type { Stamp, View } from "../view.ts";
 import { use } from "./allowances.ts";
 import { appendStop } from "./attempts.ts";
+import type { CommandHeader, CommandOf, CommandTable } from "./command-table.ts";
 import { endJob, unitsOfJob } from "./ending.ts";
 import { accountNow } from "./grants.ts";
-import { tell } from "./messages.ts";
 import { contraLeg, customerLeg, whose } from "./legs.ts";
-import { captureOrder } from "./order-holds.ts";
+import { tell } from "./notifications.ts";
 import { recordOverrun } from "./originals.ts";
+import { captureOrder } from "./print-room-holds.ts";
 import { liftQuotaHold, quotasOfAccounts, recordUse } from "./quota-counts.ts";
 import { raiseAlarm } from "./suspense.ts";
 import { taxCharge } from "./vat.ts";
+
+export interface SettlementCommands {
+  /** Captures what the evidence says, voids the rest, ends the job, or holds it again when nothing came out. */
+  settle: { input: { reservation: ReservationId; evidence: Evidence }; answer: SettlementAnswer };
+  /** Undoes a reservation of which nothing was sent; the job is held again. Writes the resolve key even if there is none. */
+  void: { input: { reservation: ReservationId; job: JobId; reason: string }; answer: { done: true } };
+}
+
+export interface SettlementAnswer {
+  readonly charged: Money;
+  readonly refunded: Money;
+  readonly impressions: number;
+  readonly verified: boolean;
+  readonly review?: string;
+  /** The job is held again: nothing came out. */
+  readonly heldAgain: boolean;
+  /** Reasons why nothing came out, as keywords. */
+  readonly reasons?: readonly string[];
+}
+
+export const settlementCommands: CommandTable<SettlementCommands> = {
+  settle: {
+    decide: settleReservation,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal-amounts",
+    repeat: "idempotent",
+  },
+  void: {
+    decide: voidReservation,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal-amounts",
+    repeat: "idempotent",
+  },
+};
+
+type Command<N extends keyof SettlementCommands> = CommandOf<SettlementCommands, N>;
 
 /** Id of the act that ends a reservation, by which the ledger knows its charge. */
 export const settlingOf = (reservation: ReservationId): CommandId => `settle.${reservation}` as CommandId;
 
 /** Judges the evidence of a release and books the result. Only its settler may ask, and only once. */
-export function settleReservation(
-  command: Command<"settle">,
-  view: View,
-  stamp: Stamp,
-): SettlementAnswer | Refusal {
+function settleReservation(command: Command<"settle">, view: View, stamp: Stamp): SettlementAnswer | Refusal {
   const reservation = view.get(keys.reservation(command.reservation));
   if (!reservation) return refuse("job-not-found");
   if (view.get(keys.resolve(reservation.id)) !== undefined || !isItsBusiness(reservation, stamp))
@@ -100,7 +143,7 @@ function freePaperOf(
 
 /** Charges a settlement, counts it in quotas and deletes the reservation. The job ends, or is held again if nothing came out. */
 export function bookSettlement(
-  command: Command,
+  command: CommandHeader,
   view: View,
   { reservation, settlement }: EndedReservation,
 ): SettlementAnswer {
@@ -177,7 +220,7 @@ function chargeOrder(
 
 /** A print that outlived its job at a cut-off box leaves no row of a job: its charge says what the quotas counted. */
 function chargeRelease(
-  command: Command,
+  command: CommandHeader,
   view: View,
   ended: EndedReservation,
   attribution: Attribution | undefined,
@@ -196,7 +239,7 @@ function withoutStopper(view: View, evidence: Evidence): Pick<JobRow, "evidence"
 
 /** Lifts every hold and takes the captured price of it, a row for each account charged. */
 function captureHolds(
-  command: Command,
+  command: CommandHeader,
   view: View,
   { reservation, settlement }: EndedReservation,
   {
@@ -323,11 +366,7 @@ function holdAgain(
 }
 
 /** Undoes a reservation of which nothing was sent. Writes the resolve key even where there is no reservation, so that a late one cannot commit. */
-export function voidReservation(
-  command: Command<"void">,
-  view: View,
-  stamp: Stamp,
-): { done: true } | Refusal {
+function voidReservation(command: Command<"void">, view: View, stamp: Stamp): { done: true } | Refusal {
   const resolved = view.get(keys.resolve(command.reservation));
   if (resolved === "voided") return { done: true };
   if (resolved === "settled") return refuse("job-not-possible");

@@ -3,11 +3,11 @@
 import { type AccountId, suspense } from "../../domain/ids.ts";
 import type { MoneyRow } from "../../domain/ledger.ts";
 import { type Money, money, zero } from "../../domain/money.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { NewRow, View } from "../view.ts";
+import { audit } from "./audit.ts";
+import type { CommandHeader } from "./command-table.ts";
 import { contraLeg } from "./legs.ts";
-import { audit } from "./users.ts";
 
 export interface SuspendedAct {
   /** The identity of the act (see View.append). */
@@ -22,7 +22,7 @@ export interface SuspendedAct {
 
 /** Appends a row whose amount goes to the account `suspense`, and raises the alarm. */
 export function suspend(
-  command: Command,
+  command: CommandHeader,
   view: View,
   { act, amount, against, row, why }: SuspendedAct,
 ): void {
@@ -38,7 +38,7 @@ export interface Alarm {
 }
 
 /** Adds an amount to the total in suspense, and records the reason in an audit row. */
-export function raiseAlarm(command: Command, view: View, { amount, why, whom }: Alarm): void {
+export function raiseAlarm(command: CommandHeader, view: View, { amount, why, whom }: Alarm): void {
   const before = view.get(keys.suspense) ?? { rows: 0, amount: zero, at: 0 };
   view.put(keys.suspense, { rows: before.rows + 1, amount: money(before.amount + amount), at: view.at });
   audit(view, command, "in suspense", whom, why);

@@ -1,10 +1,12 @@
 // A cashier opens a till, pays in to the accountant and counts. Each act is checked when it is requested. From a journal it is booked
 // unchecked: the money has moved, whatever became of the till since.
 import { defined } from "../../domain/defined.ts";
+import type { TillName } from "../../domain/ids.ts";
 import { type Money, money, zero } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import {
   added,
+  type Amounts,
   isNothing,
   mostUnclaimed,
   noAmounts,
@@ -13,12 +15,13 @@ import {
   payForms,
   sumOf,
   type TillState,
+  type UnclaimedCash,
   withDeposit,
 } from "../../domain/till.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import { floatsFrom, levelOf } from "../levels.ts";
 import type { Stamp, View } from "../view.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import {
   closePeriods,
   inDrawerOfBox,
@@ -28,6 +31,65 @@ import {
   writeLine,
 } from "./till-lines.ts";
 import { keyNeeded, openTillOf, tillHere } from "./tills.ts";
+
+export interface TillCountCommands {
+  /** `float`: cash in the till as its cashier begins. `topped`: the part of it that the accountant added since the count. */
+  "open-till": { input: { till: TillName; float: Money; topped?: Money }; answer: TillState };
+  /** Pays in to the accountant. */
+  "empty-till": { input: { till: TillName; amounts: Amounts }; answer: TillState };
+  /** `left`: cash that stays in the till; the rest goes to the accountant. */
+  "close-till": { input: { till: TillName; counted: Amounts; left: Money }; answer: TillState };
+  /** Closes days, months and years that are over. */
+  "close-till-periods": { input: { till: TillName }; answer: { done: true } };
+  /** Money fell into an automatic till, and its box does not know whose it is. */
+  "report-unclaimed": { input: { till: TillName; unclaimed: UnclaimedCash }; answer: { done: true } };
+}
+
+export const tillCountCommands: CommandTable<TillCountCommands> = {
+  "open-till": {
+    decide: openTill,
+    level: 2,
+    // A box can only act on the tills that an administrator gave it.
+    observer: "nothing",
+    permission: "money.add",
+    offline: "journal",
+    repeat: "by-id",
+  },
+  "empty-till": {
+    decide: actAtOpenTill,
+    level: 2,
+    observer: "nothing",
+    permission: "money.add",
+    offline: "journal",
+    repeat: "by-id",
+  },
+  "close-till": {
+    decide: actAtOpenTill,
+    level: 2,
+    observer: "nothing",
+    permission: "money.add",
+    offline: "journal",
+    repeat: "by-id",
+  },
+  "close-till-periods": {
+    decide: closeTillPeriods,
+    level: 2,
+    observer: "nothing",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "report-unclaimed": {
+    decide: reportUnclaimed,
+    level: 2,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof TillCountCommands> = CommandOf<TillCountCommands, N>;
 
 export type DrawerCommand = Command<"open-till" | "empty-till" | "close-till" | "report-unclaimed">;
 
@@ -56,7 +118,7 @@ function refusesAmounts(command: DrawerCommand): Refusal | undefined {
 }
 
 /** Opens a till for a cashier, with the float that they counted. */
-export function openTill(command: Command<"open-till">, view: View, stamp: Stamp): TillState | Refusal {
+function openTill(command: Command<"open-till">, view: View, stamp: Stamp): TillState | Refusal {
   const { till: name, by, id } = command;
   if (id === undefined) return keyNeeded;
   if (command.topped !== undefined && levelOf(view.get(keys.meta)) < floatsFrom)
@@ -68,7 +130,7 @@ export function openTill(command: Command<"open-till">, view: View, stamp: Stamp
 }
 
 /** Pays money in to the accountant, counts and closes, or lists money without an owner: at a till that is open. */
-export function actAtOpenTill(
+function actAtOpenTill(
   command: Exclude<DrawerCommand, Command<"open-till">>,
   view: View,
   stamp: Stamp,
@@ -85,7 +147,7 @@ export function actAtOpenTill(
 }
 
 /** Lists money of an automatic till whose owner is not known. It is counted when the till is emptied. */
-export function reportUnclaimed(
+function reportUnclaimed(
   command: Command<"report-unclaimed">,
   view: View,
   stamp: Stamp,
@@ -161,7 +223,7 @@ function writeCount({ counted, left }: Command<"close-till">, view: View, action
 }
 
 /** Closes the periods that are over, for a till that is not used for days. */
-export function closeTillPeriods(
+function closeTillPeriods(
   command: Command<"close-till-periods">,
   view: View,
   stamp: Stamp,

@@ -1,7 +1,7 @@
 // Tills, and the acts at them that give a receipt. Only a till's own box changes it, so nothing here depends on others.
 import { ownMoney } from "../../domain/account.ts";
 import { defined } from "../../domain/defined.ts";
-import { type RowId, takenBackOf, type TillName, userAccount } from "../../domain/ids.ts";
+import { type RowId, takenBackOf, type TillName, userAccount, type UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { hasPermission, programs } from "../../domain/permissions.ts";
@@ -23,23 +23,86 @@ import {
 } from "../../domain/till.ts";
 import { isAdministrator } from "../../domain/user.ts";
 import type { Vat } from "../../domain/vat.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import { levelOf, reservedReceiptsFrom } from "../levels.ts";
+import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../view.ts";
-import { moveWithRow } from "./movement.ts";
-import type { EarlierRows } from "./repeat.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+import { type MovementRequest, moveWithRow } from "./movement.ts";
+import { type EarlierRows, isSameMovement } from "./repeat.ts";
 import { findMoneyRow } from "./rows.ts";
 import { inDrawerOfBox, leaveBox, recordAtTill, stateOf, userOf, writeLine } from "./till-lines.ts";
-import { audit } from "./users.ts";
 import { taxPayOut, taxReversal } from "./vat.ts";
 import { isStale, nextVersion } from "./versions.ts";
+
+export interface TillCommands {
+  "set-till": { input: { till: Omit<Till, "version"> } & SeenVersion; answer: Till };
+  "remove-till": { input: { till: TillName }; answer: { done: true } };
+  /** A receipt is printed or mailed. `first`: it is no duplicate. */
+  "hand-out-receipt": { input: { till: TillName; payment: RowId }; answer: { first: boolean } };
+  /** Takes a payment back, once, under an id of its own. */
+  "take-back": {
+    input: { till: TillName; payment: RowId; reason?: string; after?: number };
+    answer: { balance: Money; receipt: string };
+  };
+  /** Gives credit back in cash. */
+  "pay-out-cash": {
+    input: { till: TillName; user: UserId; amount: Money; reason: string; after?: number };
+    answer: { balance: Money; receipt: string };
+  };
+}
+
+export const tillCommands: CommandTable<TillCommands> = {
+  "set-till": {
+    decide: setTill,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-till": {
+    decide: removeTill,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "hand-out-receipt": {
+    decide: handOutReceipt,
+    level: 2,
+    observer: "nothing",
+    permission: "money.add",
+    offline: "journal",
+    repeat: "by-id",
+  },
+  "take-back": {
+    decide: takeBack,
+    level: 2,
+    observer: "administrator",
+    permission: "money.add",
+    offline: "never",
+    repeat: (command, row) => command.payment === row.corrects,
+  },
+  "pay-out-cash": {
+    decide: payOutCash,
+    level: 2,
+    observer: "administrator",
+    permission: "money.refund",
+    offline: "never",
+    repeat: (command, row) => isSameMovement(command, row, "adjustment", -command.amount),
+  },
+};
+
+type Command<N extends keyof TillCommands> = CommandOf<TillCommands, N>;
 
 /** More desks than any school has. */
 const mostTills = 200;
 
 /** Adds or changes a till. At another box its receipts begin a new series; an open one moves only if its own box was removed. */
-export function setTill(command: Command<"set-till">, view: View): Till | Refusal {
+function setTill(command: Command<"set-till">, view: View): Till | Refusal {
   const { name, box } = command.till;
   const before = view.get(keys.till(name));
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "till", name });
@@ -60,7 +123,7 @@ export function setTill(command: Command<"set-till">, view: View): Till | Refusa
 }
 
 /** Its numbers stay: a till of the same name goes on with them. */
-export function removeTill(command: Command<"remove-till">, view: View): { done: true } | Refusal {
+function removeTill(command: Command<"remove-till">, view: View): { done: true } | Refusal {
   const name = command.till;
   const till = view.get(keys.till(name));
   if (!till) return refuse("no-such-thing", { kind: "till", name });
@@ -115,7 +178,7 @@ function corrects(view: View, by: Actor): boolean {
  */
 export function recordReceipt(
   view: View,
-  { by, after }: Pick<Command<"top-up">, "by" | "after">,
+  { by, after }: { readonly by: Actor; readonly after?: number },
   till: Till,
   movement: Pick<TillMovement, "act" | "forms">,
 ): TillLine | Refusal {
@@ -143,7 +206,7 @@ interface PaidAtTill {
 /** Keeps the receipt among the last ones of its till. */
 export function keepReceipt(
   view: View,
-  { by, user, amount }: Pick<Command<"top-up">, "by" | "user" | "amount">,
+  { by, user, amount }: Pick<MovementRequest, "by" | "user" | "amount">,
   { row, balance, till: { name, line, receipt = "" }, form, vat, moreVat }: PaidAtTill,
 ): { balance: Money; receipt: string } {
   const state = stateOf(view, name);
@@ -189,7 +252,7 @@ export const keyNeeded = refuse("bad-input", { field: "id", detail: "key" });
  * Takes a payment back by an opposite line: the cashier until the till is counted, later an administrator with a reason. Money that has
  * gone to the accountant comes back from there first, so that the drawer holds what it held.
  */
-export function takeBack(
+function takeBack(
   command: Command<"take-back">,
   view: View,
   stamp: Stamp,
@@ -242,7 +305,7 @@ export function takeBack(
 }
 
 /** Gives credit back in cash. */
-export function payOutCash(
+function payOutCash(
   command: Command<"pay-out-cash">,
   view: View,
   stamp: Stamp,

@@ -1,19 +1,7 @@
 // Rolling upgrades: boxes of two versions work together, and new features begin once every box has them.
 import { type BoxRecord, holdsAt } from "../../domain/box.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
-import { levelOf, levelOfCommand, ownLevel } from "../levels.ts";
 import type { View } from "../view.ts";
-
-/**
- * The level in force is read by every command, and so compared: older code that has not heard yet that it was raised decides nothing by what it
- * knew. What not every box knows yet is refused, also by code that has never heard of it.
- */
-export function refusesLevel(view: View, name: string): Refusal | undefined {
-  const level = levelOf(view.get(keys.meta));
-  if (level > ownLevel) return refuse("box-outdated");
-  return levelOfCommand(name) > level ? refuse("upgrade-under-way") : undefined;
-}
 
 /** Writes a box's record. Every change comes through here: the count of boxes at each level is a field, so a joining box is not missed. */
 export function putBox(view: View, after: BoxRecord): void {

@@ -1,15 +1,33 @@
 // The rule of VAT: due with prints or with payments, and the rate of payments.
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { type VatRule, vatRuleSet, withEarlierRule } from "../../domain/vat.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import { levelOf, taxedCreditFrom } from "../levels.ts";
+import type { SeenVersion } from "../seen-version.ts";
 import type { View } from "../view.ts";
-import { audit } from "./users.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
+export interface VatCommands {
+  "set-vat": { input: { vat: Pick<VatRule, "due" | "permille"> } & SeenVersion; answer: VatRule };
+}
+
+export const vatCommands: CommandTable<VatCommands> = {
+  "set-vat": {
+    decide: setVat,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof VatCommands> = CommandOf<VatCommands, N>;
+
 /** Sets the rate of VAT, and whether it is due with prints or with payments. */
-export function setVat(command: Command<"set-vat">, view: View): VatRule | Refusal {
+function setVat(command: Command<"set-vat">, view: View): VatRule | Refusal {
   const before = view.get(keys.vat);
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const changed: VatRule = { ...before, ...command.vat, version: nextVersion(before) };

@@ -1,19 +1,66 @@
 // Visits of people without an account: begun with a code, ended like every account whose time is over.
 import { openAccount } from "../../domain/account.ts";
 import { defined } from "../../domain/defined.ts";
-import { userAccount } from "../../domain/ids.ts";
+import { userAccount, type UserId } from "../../domain/ids.ts";
 import { isLogin, loginOf } from "../../domain/login.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { isCardValid, type User } from "../../domain/user.ts";
 import { mostVisits, visitDigits, visitMs } from "../../domain/visit.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { addCard } from "./credentials.ts";
-import { audit } from "./users.ts";
+
+export interface VisitCommands {
+  /**
+   * Lets a visitor without an account in: `index` and `digits` are those of the code with which they print. Their browser's session begins
+   * with the visit, as `open-session` has it.
+   */
+  "begin-visit": {
+    input: {
+      user: UserId;
+      login: string;
+      displayName: string;
+      language: string;
+      group?: string;
+      index: string;
+      digits: number;
+      session: { hash: string; address: string; agent: string };
+    };
+    answer: User;
+  };
+  /** Turns the visit of a card's buyer into an account: their money stays on it, and the card opens it. The same card again is the same. */
+  "sell-card": {
+    input: { user: UserId; login: string; displayName: string; index: string; ends?: string };
+    answer: User;
+  };
+}
+
+export const visitCommands: CommandTable<VisitCommands> = {
+  "begin-visit": {
+    decide: beginVisit,
+    level: 2,
+    // Anybody may begin one, at any box: it opens nothing but itself.
+    observer: "nothing",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "sell-card": {
+    decide: sellCard,
+    level: 2,
+    observer: "voter",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof VisitCommands> = CommandOf<VisitCommands, N>;
 
 /** Makes a visitor's user, account, code and browser session. Refused when there are too many visits. */
-export function beginVisit(command: Command<"begin-visit">, view: View, { at }: Stamp): User | Refusal {
+function beginVisit(command: Command<"begin-visit">, view: View, { at }: Stamp): User | Refusal {
   const { user: id, login, displayName: name, language, group, index, digits, session } = command;
   const visits = view.get(keys.visitCount) ?? 0;
   if (visits >= mostVisits) return refuse("visits-full");
@@ -54,7 +101,7 @@ export function beginVisit(command: Command<"begin-visit">, view: View, { at }: 
 }
 
 /** Turns a visit into a lasting user with the card that was bought: its money stays, its code and session end. */
-export function sellCard(command: Command<"sell-card">, view: View, stamp: Stamp): User | Refusal {
+function sellCard(command: Command<"sell-card">, view: View, stamp: Stamp): User | Refusal {
   const { user: id, displayName: name, index } = command;
   const login = loginOf(command.login);
   const before = view.get(keys.user(id));

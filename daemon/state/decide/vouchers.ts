@@ -1,23 +1,75 @@
 // Vouchers: added in batches, redeemed once. Two boxes that redeem the same one compare the same record.
 import { freeOwnBalance } from "../../domain/account.ts";
-import { userAccount, vouchers } from "../../domain/ids.ts";
+import { userAccount, type UserId, vouchers } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { mostAddedAtOnce, mostInBatch, type VoucherBatch } from "../../domain/voucher.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import { levelOf, voucherEndsFrom } from "../levels.ts";
 import type { Stamp, View } from "../view.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { move } from "./movement.ts";
-import { audit } from "./users.ts";
 import { taxPayment, taxPayOut } from "./vat.ts";
 
+export interface VoucherCommands {
+  /** `index`: hash of a card's code, which only the boxes of this site can make. */
+  "add-vouchers": {
+    input: {
+      batch: Omit<VoucherBatch, "count" | "madeAt" | "by" | "ended">;
+      cards: readonly { readonly index: string; readonly amount: Money; readonly endsAt?: number }[];
+    };
+    answer: VoucherBatch;
+  };
+  /** Its cards are worth nothing any more. */
+  "end-vouchers": { input: { batch: string }; answer: VoucherBatch };
+  "redeem-voucher": { input: { user: UserId; voucher: string }; answer: { balance: Money; amount: Money } };
+  /** Turns all money of a visit into one card of the batch, which begins with its first. */
+  "give-voucher": {
+    input: { user: UserId; batch: Pick<VoucherBatch, "id" | "title">; voucher: string };
+    answer: { amount: Money };
+  };
+}
+
+export const voucherCommands: CommandTable<VoucherCommands> = {
+  "add-vouchers": {
+    decide: addVouchers,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "end-vouchers": {
+    decide: endVouchers,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "redeem-voucher": {
+    decide: redeemVoucher,
+    level: 2,
+    observer: "person",
+    permission: "money.add",
+    offline: "never",
+    repeat: (command, row) => row.voucher !== undefined && command.user === row.user,
+  },
+  "give-voucher": {
+    decide: giveVoucher,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never-recall-credit",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof VoucherCommands> = CommandOf<VoucherCommands, N>;
+
 /** Adds to a batch, which begins with its first cards. The same cards again are the same. */
-export function addVouchers(
-  command: Command<"add-vouchers">,
-  view: View,
-  stamp: Stamp,
-): VoucherBatch | Refusal {
+function addVouchers(command: Command<"add-vouchers">, view: View, stamp: Stamp): VoucherBatch | Refusal {
   const { batch, cards, by } = command;
   const before = view.get(keys.voucherBatch(batch.id));
   if (cards.length > mostAddedAtOnce)
@@ -38,7 +90,7 @@ export function addVouchers(
 }
 
 /** Ends a batch: its vouchers can no longer be redeemed. */
-export function endVouchers(command: Command<"end-vouchers">, view: View): VoucherBatch | Refusal {
+function endVouchers(command: Command<"end-vouchers">, view: View): VoucherBatch | Refusal {
   const batch = view.get(keys.voucherBatch(command.batch));
   if (!batch) return refuse("no-such-thing", { kind: "vouchers", name: command.batch });
   if (batch.ended) return batch;
@@ -49,7 +101,7 @@ export function endVouchers(command: Command<"end-vouchers">, view: View): Vouch
 }
 
 /** Credits a voucher to a user, once. Refuses one that is unknown, used, or of a batch that has ended. */
-export function redeemVoucher(
+function redeemVoucher(
   command: Command<"redeem-voucher">,
   view: View,
   stamp: Stamp,
@@ -74,7 +126,7 @@ export function redeemVoucher(
 }
 
 /** Turns the own money that a visitor may still spend into a new voucher. */
-export function giveVoucher(
+function giveVoucher(
   command: Command<"give-voucher">,
   view: View,
   stamp: Stamp,

@@ -18,7 +18,8 @@ import {
   openOffline,
 } from "../../../daemon/offline/index.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
-import type { Command, CommandName, Outcome, SettlementAnswer } from "../../../daemon/state/commands.ts";
+import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
+import type { SettlementAnswer } from "../../../daemon/state/decide/settle.ts";
 import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { amelie, asAmelie, facts, hall, jobOf, operator, printed } from "../state/school.ts";

@@ -21,7 +21,9 @@ import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { noAmounts } from "../../../daemon/domain/till.ts";
 import { mostTakenADay } from "../../../daemon/domain/takings.ts";
-import type { CommandTypes, Command, CommandName, DrainPosition } from "../../../daemon/state/commands.ts";
+import type { Command, CommandName } from "../../../daemon/state/commands.ts";
+import type { AllCommands } from "../../../daemon/state/decide/command-list.ts";
+import type { DrainPosition } from "../../../daemon/state/journal.ts";
 import { Chain } from "./chain.ts";
 import {
   amelie,
@@ -53,7 +55,7 @@ const paid = { user: amelie, amount: money(10_000) };
 type AllowedBy = "the box" | "the person" | "an administrator" | "nobody there";
 
 /** Sample of every command, with the proof that an observer needs for it. */
-const samples: { readonly [N in CommandName]: readonly [AllowedBy, CommandTypes[N][0]] } = {
+const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCommands[N]["input"]] } = {
   "init-box": ["nobody there", { box: away, boxName: "b", incarnation: "i", currency: "EUR" }],
   "add-join-token": ["nobody there", { hash: "h" }],
   "end-join-token": ["nobody there", { hash: "h" }],

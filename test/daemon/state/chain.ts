@@ -1,11 +1,19 @@
 // A box's journal in memory, as it is written while cut off, one entry behind the other.
 import { defined } from "../../../daemon/domain/defined.ts";
-import type { BoxId, CommandId, JobId, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
-import { journalledReservation, reservationId, userAccount } from "../../../daemon/domain/ids.ts";
+import {
+  type BoxId,
+  type CommandId,
+  type JobId,
+  journalledReservation,
+  reservationId,
+  type ReservationId,
+  userAccount,
+  type UserId,
+} from "../../../daemon/domain/ids.ts";
 import { type Money, money } from "../../../daemon/domain/money.ts";
 import type { Reservation } from "../../../daemon/domain/reservation.ts";
 import { settlementOf } from "../../../daemon/domain/settlement.ts";
-import type { JournalEntry, JournalFact } from "../../../daemon/state/commands.ts";
+import type { JournalEntry, JournalFact } from "../../../daemon/state/journal.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";
 import { keys } from "../../../daemon/state/keys.ts";

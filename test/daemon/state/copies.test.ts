@@ -12,7 +12,7 @@ import {
 import type { JobRow, MoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Rule } from "../../../daemon/domain/rule.ts";
-import type { CopiesAnswer } from "../../../daemon/state/commands.ts";
+import type { CopiesAnswer } from "../../../daemon/state/decide/copies.ts";
 import { termsAt } from "../../../daemon/state/copier-terms.ts";
 import type { Query } from "../../../daemon/state/queries.ts";
 import type { StateReader } from "../../../daemon/state/reader.ts";

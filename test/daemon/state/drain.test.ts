@@ -4,13 +4,18 @@ import { test } from "node:test";
 import { type Account, left } from "../../../daemon/domain/account.ts";
 import { type Allowance, outstanding } from "../../../daemon/domain/allowance.ts";
 import { plainTicket } from "../../../daemon/domain/document.ts";
-import type { BoxId, CommandId, JobId } from "../../../daemon/domain/ids.ts";
-import { reservationId, userAccount } from "../../../daemon/domain/ids.ts";
+import {
+  type BoxId,
+  type CommandId,
+  type JobId,
+  reservationId,
+  userAccount,
+} from "../../../daemon/domain/ids.ts";
 import { isMoneyRow, type JobRow, type MoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
-import type { JournalFact } from "../../../daemon/state/commands.ts";
+import type { JournalFact } from "../../../daemon/state/journal.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { Chain } from "./chain.ts";
 import { amelie, asAmelie, byBox, facts, hall, jobOf, operator, school } from "./school.ts";

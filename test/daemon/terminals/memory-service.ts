@@ -29,7 +29,7 @@ import { type Capabilities, finishingsOf, leftOut } from "../../../daemon/domain
 import type { User } from "../../../daemon/domain/user.ts";
 import type { Progress } from "../../../daemon/printing/printers/drivers/contract.ts";
 import type { ReleaseRequest } from "../../../daemon/printing/jobs/release.ts";
-import type { SettlementAnswer } from "../../../daemon/state/commands.ts";
+import type { SettlementAnswer } from "../../../daemon/state/decide/settle.ts";
 import type { CreditView } from "../../../daemon/state/queries.ts";
 import type { ActivityOwner } from "../../../daemon/terminals/states.ts";
 import type { TerminalService } from "../../../daemon/terminals/terminal-service.ts";

@@ -14,26 +14,28 @@ const next = { version: "99.0.0", level: ownLevel + 1 } as const;
 const changes: readonly Replacement[] = [
   ["package.json", '"version": "', `"version": "${next.version}", "former": "`],
   ["daemon/state/levels.ts", `ownLevel = ${ownLevel};`, `ownLevel = ${next.level};`],
-  ["daemon/state/levels.ts", '  "init-box": 1,', `  "init-box": 1,\n  "place-printer": ${next.level},`],
   [
-    "daemon/state/decide/authority.ts",
-    '  "init-box": "voter",',
-    '  "init-box": "voter",\n  "place-printer": "nothing",',
+    "daemon/state/decide/printers.ts",
+    "export interface PrinterCommands {",
+    `export interface PrinterCommands {
+  "place-printer": { input: { printer: PrinterName; place: string }; answer: { done: true } };`,
   ],
   [
-    "daemon/state/commands.ts",
-    '  "init-box": [',
-    '  "place-printer": [{ printer: PrinterName; place: string }, { done: true }];\n  "init-box": [',
-  ],
-  [
-    "daemon/state/decide/index.ts",
-    '  "init-box": initBox,',
-    `  "init-box": initBox,
-  "place-printer": ({ printer, place }, view) => {
-    const before = view.get(keys.printer(printer));
-    if (!before) return refuse("no-such-thing", { kind: "printer", name: printer });
-    view.put(keys.printer(printer), { ...before, place } as never);
-    return { done: true };
+    "daemon/state/decide/printers.ts",
+    "CommandTable<PrinterCommands> = {",
+    `CommandTable<PrinterCommands> = {
+  "place-printer": {
+    decide: ({ printer, place }, view) => {
+      const before = view.get(keys.printer(printer));
+      if (!before) return refuse("no-such-thing", { kind: "printer", name: printer });
+      view.put(keys.printer(printer), { ...before, place } as never);
+      return { done: true };
+    },
+    level: ${next.level},
+    observer: "nothing",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
   },`,
   ],
   [

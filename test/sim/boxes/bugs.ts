@@ -5,7 +5,7 @@ import { type Money, money } from "../../../daemon/domain/money.ts";
 import type { Online } from "../../../daemon/offline/copy.ts";
 import { Holdings } from "../../../daemon/offline/holdings.ts";
 import type { JournalFiles } from "../../../daemon/offline/journal-files.ts";
-import type { DrainPosition, JournalEntry } from "../../../daemon/state/commands.ts";
+import type { DrainPosition, JournalEntry } from "../../../daemon/state/journal.ts";
 import { withoutDepartment } from "../quotas.ts";
 import type { DecideAll } from "./cluster.ts";
 

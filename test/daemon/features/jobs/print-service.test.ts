@@ -12,7 +12,7 @@ import {
 import { Arrivals } from "../../../../daemon/printing/jobs/accepted-jobs.ts";
 import type { RunningRelease } from "../../../../daemon/printing/jobs/release.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
-import type { SettlementAnswer } from "../../../../daemon/state/commands.ts";
+import type { SettlementAnswer } from "../../../../daemon/state/decide/settle.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 

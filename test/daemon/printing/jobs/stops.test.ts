@@ -7,7 +7,7 @@ import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
 import type { DocumentPeers } from "../../../../daemon/printing/jobs/remote-documents.ts";
 import { Stops, type StopsParts } from "../../../../daemon/printing/jobs/stops.ts";
-import type { SettlementAnswer } from "../../../../daemon/state/commands.ts";
+import type { SettlementAnswer } from "../../../../daemon/state/decide/settle.ts";
 import { stoppedSentence } from "../../../../daemon/words/stopped.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";

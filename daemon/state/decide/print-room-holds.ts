@@ -1,6 +1,6 @@
 // Money and pages that are set aside for orders of the print room: freed when an order is canceled, charged when it is printed.
-import { assert } from "../../domain/bug.ts";
 import { capture } from "../../domain/account.ts";
+import { assert } from "../../domain/bug.ts";
 import { defined } from "../../domain/defined.ts";
 import { takenFromGrants } from "../../domain/grant.ts";
 import { chargingOf, type JobId, revenue, type ReservationId, userAccount } from "../../domain/ids.ts";
@@ -8,14 +8,14 @@ import type { Job } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { type Money, money, zero } from "../../domain/money.ts";
 import { isOpenOrder, type OrderState, type PrintRoomOrder } from "../../domain/order.ts";
-import type { PrintUse } from "../../domain/quota.ts";
 import { type CountedUse, noUse, type QuotaUse, quotaUseOf } from "../../domain/quota-usage.ts";
+import type { PrintUse } from "../../domain/quota.ts";
 import { activityOf } from "../activities.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
 import { accountNow } from "./grants.ts";
 import { contraLeg, customerLeg, whose } from "./legs.ts";
-import { tellSurely } from "./messages.ts";
+import { tellSurely } from "./notifications.ts";
 import { attribute, countUse, liftQuotaHold, recordUse } from "./quota-counts.ts";
 import { taxCharge } from "./vat.ts";
 

@@ -1,20 +1,127 @@
 // Sources of people: directories and lists, their runs, and the people whom they bring, change and take away.
 import { left, openAccount } from "../../domain/account.ts";
 import { defined } from "../../domain/defined.ts";
-import { type SourceName, userAccount } from "../../domain/ids.ts";
+import { type BoxId, type SourceName, userAccount, type UserId } from "../../domain/ids.ts";
 import { isLogin, loginOf } from "../../domain/login.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Source, SourceRun, SyncedFields } from "../../domain/source.ts";
+import type { RunCounts, Source, SourceRun, SyncedFields } from "../../domain/source.ts";
 import type { PersonSource, User } from "../../domain/user.ts";
-import type { Command, SyncAnswer } from "../commands.ts";
 import { keys } from "../keys.ts";
+import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../view.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { isFull } from "./credentials.ts";
 import { withoutEmpty } from "./emptied.ts";
 import { wasRemoved } from "./leavers.ts";
+import { alwaysThere, mostLogins, setLogins } from "./people.ts";
 import type { EarlierRows } from "./repeat.ts";
-import { alwaysThere, audit, mostLogins, setLogins } from "./users.ts";
 import { isStale, nextVersion } from "./versions.ts";
+
+export interface DirectoryCommands {
+  "set-source": {
+    input: {
+      source: Pick<Source, "name" | "kind"> & Partial<Omit<Source, "paused">> & { paused?: boolean };
+    } & SeenVersion;
+    answer: Source;
+  };
+  /** Its people stay, with every field free to change. */
+  "remove-source": { input: { source: SourceName }; answer: { done: true } };
+  /** `run`: the number after that of the last one; two boxes that begin at once have one run. */
+  "begin-run": { input: { source: SourceName; run: number; box: BoxId; full: boolean }; answer: SourceRun };
+  "end-run": {
+    /** `confirmed`: an administrator said yes to the leavers, who therefore count for nothing in the next runs. */
+    input: { source: SourceName; run: number; counts: RunCounts; confirmed?: boolean } & Partial<
+      Pick<SourceRun, "problem" | "detail" | "awaits" | "marker">
+    >;
+    answer: SourceRun;
+  };
+  /**
+   * Adds or changes a person as a source has them. `user` is derived from the source and `personId`, so that the same person is found again.
+   * `adopts`: a user here with that login, whom no source has, is this person. `cards` absent: the source gives none.
+   */
+  "sync-person": {
+    input: {
+      source: SourceName;
+      run: number;
+      user: UserId;
+      personId: string;
+      /** Id for a user who was removed since: the ledger has rows of the account that belongs to `user`. */
+      returning: UserId;
+      /** Hash of all that follows, by which the next run knows that nothing changed. */
+      digest: string;
+      login: string;
+      fields: SyncedFields;
+      cards?: readonly { readonly index: string; readonly ends?: string }[];
+      adopts: boolean;
+    };
+    answer: SyncAnswer;
+  };
+  /** The source has them no more. Who is in no other one leaves: cards, codes and sign-ins end at once, whatever is printing. */
+  "leave-source": { input: { source: SourceName; run: number; user: UserId }; answer: User };
+}
+
+export interface SyncAnswer {
+  readonly user: User;
+  readonly change: "added" | "changed";
+  /** Number of cards that stay with their owners. */
+  readonly cardsTaken: number;
+}
+
+export const directoryCommands: CommandTable<DirectoryCommands> = {
+  "set-source": {
+    decide: setSource,
+    level: 2,
+    observer: "administrator",
+    // Unlike a directory, a list verifies no passwords.
+    permission: ({ source }) => (source.kind === "list" ? "people.import" : "settings.change"),
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-source": {
+    decide: removeSource,
+    level: 2,
+    observer: "administrator",
+    permission: "settings.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "begin-run": {
+    decide: beginRun,
+    level: 2,
+    // Any voter may read a directory.
+    observer: "voter",
+    permission: "people.import",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "end-run": {
+    decide: endRun,
+    level: 2,
+    observer: "voter",
+    permission: "people.import",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "sync-person": {
+    decide: syncPerson,
+    level: 2,
+    observer: "voter",
+    permission: "people.import",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "leave-source": {
+    decide: leaveSource,
+    level: 2,
+    observer: "voter",
+    permission: "people.import",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof DirectoryCommands> = CommandOf<DirectoryCommands, N>;
 
 const done = { done: true } as const;
 /** A run that says nothing for so long has broken off. Its box sends a person every few seconds at least. */
@@ -23,7 +130,7 @@ const silentMs = 15 * 60_000;
 const leaversMs = 7 * 24 * 60 * 60_000;
 
 /** Adds or changes a directory or a list that people are read from. */
-export function setSource(command: Command<"set-source">, view: View): Source | Refusal {
+function setSource(command: Command<"set-source">, view: View): Source | Refusal {
   const { name } = command.source;
   const before = view.get(keys.source(name));
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "source", name });
@@ -38,7 +145,7 @@ export function setSource(command: Command<"set-source">, view: View): Source | 
 }
 
 /** Removes a source and its last run. Its people stay. */
-export function removeSource(command: Command<"remove-source">, view: View): { done: true } {
+function removeSource(command: Command<"remove-source">, view: View): { done: true } {
   if (!view.get(keys.source(command.source))) return done;
   view.delete(keys.source(command.source));
   if (view.get(keys.run(command.source))) view.delete(keys.run(command.source));
@@ -47,7 +154,7 @@ export function removeSource(command: Command<"remove-source">, view: View): { d
 }
 
 /** Begins the next run of a source. Refused while another is under way, unless that one began too long ago. */
-export function beginRun(command: Command<"begin-run">, view: View, stamp: Stamp): SourceRun | Refusal {
+function beginRun(command: Command<"begin-run">, view: View, stamp: Stamp): SourceRun | Refusal {
   const { source, run, box, full } = command;
   if (!view.get(keys.source(source))) return refuse("no-such-thing", { kind: "source", name: source });
   const before = view.get(keys.run(source));
@@ -68,7 +175,7 @@ export function beginRun(command: Command<"begin-run">, view: View, stamp: Stamp
 }
 
 /** Ends a run with its counts or its problem, and remembers how many people left lately. */
-export function endRun(command: Command<"end-run">, view: View, stamp: Stamp): SourceRun | Refusal {
+function endRun(command: Command<"end-run">, view: View, stamp: Stamp): SourceRun | Refusal {
   const run = runOf(view, command);
   if ("refused" in run) return run;
   const { counts, problem, detail, awaits, marker = run.marker, confirmed = false } = command;
@@ -104,7 +211,7 @@ function runOf(
 }
 
 /** Adds or changes a user as a source has them, with their fields, cards and logins. */
-export function syncPerson(
+function syncPerson(
   command: Command<"sync-person">,
   view: View,
   stamp: Stamp,
@@ -161,7 +268,7 @@ const withSource = ({ sources = [] }: User, mine: PersonSource): readonly Person
     : [...sources, mine];
 
 /** The source has them no more. Those with a role stay until an administrator closes them. */
-export function leaveSource(command: Command<"leave-source">, view: View, stamp: Stamp): User | Refusal {
+function leaveSource(command: Command<"leave-source">, view: View, stamp: Stamp): User | Refusal {
   const run = runOf(view, command);
   if ("refused" in run) return run;
   const before = view.get(keys.user(command.user));

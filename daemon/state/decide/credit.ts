@@ -3,21 +3,92 @@ import type { Account } from "../../domain/account.ts";
 import { splitCorrection } from "../../domain/correction.ts";
 import { defined } from "../../domain/defined.ts";
 import { endTogether, hasEnded, leftOfGrants } from "../../domain/grant.ts";
-import { adjustments, cash, grants, userAccount } from "../../domain/ids.ts";
+import { adjustments, cash, grants, type TillName, userAccount, type UserId } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { tillAccount } from "../../domain/till.ts";
-import type { Command, Outcome } from "../commands.ts";
+import { type PayForm, tillAccount } from "../../domain/till.ts";
 import { creditNow } from "../credit.ts";
 import { keys } from "../keys.ts";
 import { debtsFrom, levelOf } from "../levels.ts";
 import type { Stamp, View } from "../view.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { move, moveWithRow } from "./movement.ts";
+import { isSameMovement } from "./repeat.ts";
 import { keepReceipt, openTillOf, recordReceipt } from "./tills.ts";
 import { taxPayment } from "./vat.ts";
 
+export interface CreditCommands {
+  /**
+   * `alone`: by a box that is cut off, which tells the balance as far as it knows. `till`: paid at a till, whose receipt is answered. `after`: number of the last receipt that its box gave or reserved.
+   */
+  "top-up": {
+    input: { user: UserId; amount: Money; reason: string; till?: PayingTill; after?: number };
+    answer: { balance: Money; alone?: true; receipt?: string };
+  };
+  /** `own`: granted money is neither taken nor restored, as for a purchase at a machine or an imported balance. */
+  adjust: { input: { user: UserId; amount: Money; reason: string; own?: true }; answer: { balance: Money } };
+  /** Gives money that ends on the day `next`, and is never paid out. */
+  "grant-credit": {
+    input: { user: UserId; amount: Money; next: string; zone: string; reason: string };
+    answer: { balance: Money };
+  };
+  /** Takes back a grant of which nothing was spent. */
+  "take-back-grant": {
+    input: { user: UserId; amount: Money; next: string; zone: string; reason: string };
+    answer: { balance: Money };
+  };
+}
+
+/** Till at which a payment is made, and its form. */
+export interface PayingTill {
+  readonly name: TillName;
+  readonly form: PayForm;
+}
+
+export const creditCommands: CommandTable<CreditCommands> = {
+  "top-up": {
+    decide: topUp,
+    level: 1,
+    // At a till the limit holds that an administrator set for it.
+    observer: ({ till }) => (till === undefined ? "administrator" : "nothing"),
+    permission: "money.add",
+    offline: "journal-amounts",
+    repeat: (command, row) => isSameMovement(command, row, "top-up", command.amount),
+  },
+  adjust: {
+    decide: adjust,
+    level: 1,
+    observer: "administrator",
+    permission: "money.correct",
+    offline: "never",
+    repeat: (command, row) => isSameMovement(command, row, "adjustment", command.amount),
+  },
+  "grant-credit": {
+    decide: grantCredit,
+    level: 2,
+    observer: "administrator",
+    permission: "money.correct",
+    offline: "never",
+    repeat: (command, row) => isSameMovement(command, row, "adjustment", command.amount),
+  },
+  "take-back-grant": {
+    decide: takeBackGrant,
+    level: 2,
+    observer: "administrator",
+    permission: "money.correct",
+    offline: "never",
+    repeat: (command, row) => isSameMovement(command, row, "adjustment", -command.amount),
+  },
+};
+
+type Command<N extends keyof CreditCommands> = CommandOf<CreditCommands, N>;
+
 /** Credits a payment to a user. At a till it is also a line of that till, with a receipt. */
-export function topUp(command: Command<"top-up">, view: View, stamp: Stamp): Outcome<"top-up"> {
+function topUp(
+  command: Command<"top-up">,
+  view: View,
+  stamp: Stamp,
+): CreditCommands["top-up"]["answer"] | Refusal {
   const { amount, by, till: asked } = command;
   if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
   if (asked === undefined)
@@ -42,7 +113,7 @@ export function topUp(command: Command<"top-up">, view: View, stamp: Stamp): Out
 }
 
 /** Corrects a user's balance, up or down, against the account of adjustments. */
-export function adjust(command: Command<"adjust">, view: View, stamp: Stamp): { balance: Money } | Refusal {
+function adjust(command: Command<"adjust">, view: View, stamp: Stamp): { balance: Money } | Refusal {
   const { user, amount, own } = command;
   if (amount === 0) return refuse("bad-input", { field: "amount", detail: "not-zero" });
   const account = own ? undefined : creditNow(view, user, view.today)?.account;
@@ -58,7 +129,7 @@ export function adjust(command: Command<"adjust">, view: View, stamp: Stamp): { 
 }
 
 /** Gives a user granted money, whose end must not have passed. */
-export function grantCredit(
+function grantCredit(
   command: Command<"grant-credit">,
   view: View,
   stamp: Stamp,
@@ -74,7 +145,7 @@ export function grantCredit(
 }
 
 /** Refused once a part of it was spent, or is set aside. */
-export function takeBackGrant(
+function takeBackGrant(
   command: Command<"take-back-grant">,
   view: View,
   stamp: Stamp,

@@ -1,21 +1,81 @@
 // Writes messages to users in the transaction of the event: none is lost, none comes twice.
-import { type Message, type NoticeLevel, type NoticeEvent, withMessage } from "../../domain/message.ts";
 import type { JobId, UserId } from "../../domain/ids.ts";
-import { atLeast, isHeld } from "../../domain/job.ts";
+import { atLeast, type IdentityStrength, isHeld } from "../../domain/job.ts";
+import {
+  type Message,
+  type NoticeDefaults,
+  type NoticeEvent,
+  type NoticeLevel,
+  withMessage,
+} from "../../domain/message.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
-import type { Stamp, View } from "../view.ts";
 import { levelOf, mailedFrom } from "../levels.ts";
+import type { Stamp, View } from "../view.ts";
 import { appendRefusal } from "./attempts.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { orderMessage } from "./mail-orders.ts";
 import type { EarlierRows } from "./repeat.ts";
+
+export interface NotificationCommands {
+  /** Sets the notifications of users who chose nothing. */
+  "set-notices": { input: { notices: NoticeDefaults }; answer: { done: true } };
+  /** `notice` absent: as the box is set. `mail`: also by mail, or not; absent: as before. */
+  "choose-notice": {
+    input: { user: UserId; event: NoticeEvent; notice?: NoticeLevel; mail?: boolean };
+    answer: User;
+  };
+  /** A job that was not taken, or not printed, by itself: its sender is told why. `job`: it waits. */
+  /** `strength`: of the sender of a document that was not taken. */
+  "tell-refusal": {
+    input: { user: UserId; title: string; refusal: Refusal; job?: JobId; strength?: IdentityStrength };
+    answer: { done: true };
+  };
+  "confirm-message": { input: { user: UserId; message: string }; answer: { done: true } };
+}
+
+export const notificationCommands: CommandTable<NotificationCommands> = {
+  "set-notices": {
+    decide: setNotices,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "choose-notice": {
+    decide: chooseNotice,
+    level: 1,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "tell-refusal": {
+    decide: tellRefusal,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal",
+    repeat: "by-id",
+  },
+  "confirm-message": {
+    decide: confirmMessage,
+    level: 1,
+    observer: "nothing",
+    permission: "administrator",
+    offline: "journal",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof NotificationCommands> = CommandOf<NotificationCommands, N>;
 
 const done = { done: true } as const;
 
 /** Sets the default notifications, for users who chose nothing. */
-export function setNotices({ notices }: Command<"set-notices">, view: View): { done: true } {
+function setNotices({ notices }: Command<"set-notices">, view: View): { done: true } {
   const before = view.get(keys.notices);
   const after = { ...before, ...notices };
   if (JSON.stringify(before) !== JSON.stringify(after)) view.put(keys.notices, after);
@@ -23,7 +83,7 @@ export function setNotices({ notices }: Command<"set-notices">, view: View): { d
 }
 
 /** Sets how a user is notified of one event, and whether by mail. Without `notice` the default holds again. */
-export function chooseNotice(
+function chooseNotice(
   { user: id, event, notice, mail }: Command<"choose-notice">,
   view: View,
 ): User | Refusal {

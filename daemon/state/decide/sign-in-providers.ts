@@ -2,23 +2,112 @@
 import { defined } from "../../domain/defined.ts";
 import {
   type IdentityProvider,
+  type ProvenSignIn,
   rememberedMs,
   type SecondFactor,
   signInMs,
 } from "../../domain/identity-provider.ts";
+import type { ProviderName, UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { BrowserSession, User } from "../../domain/user.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
+import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../view.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { withoutEmpty } from "./emptied.ts";
-import { audit } from "./users.ts";
 import { isStale, nextVersion } from "./versions.ts";
+
+export interface SignInProviderCommands {
+  "set-provider": {
+    input: { provider: Pick<IdentityProvider, "name" | "kind" | "address"> & ProviderChange } & SeenVersion;
+    answer: IdentityProvider;
+  };
+  "remove-provider": { input: { provider: ProviderName }; answer: { done: true } };
+  /** Records a provider's answer. One that came before is refused. `over`: earlier ones that could not come again, as the caller saw them. */
+  "record-sign-in": {
+    input: { signIn: Omit<ProvenSignIn, "at" | "used">; over: readonly string[] };
+    answer: { done: true };
+  };
+  "set-second-factor": {
+    input: { user: UserId; secret: string; recovery: readonly string[]; period: number };
+    answer: { done: true };
+  };
+  "remove-second-factor": { input: { user: UserId }; answer: { done: true } };
+  /** Spends a code of the app, by its period, or a recovery code, by its hash. */
+  "spend-second-factor": {
+    input: { user: UserId; period?: number; recovery?: string };
+    answer: { done: true };
+  };
+}
+
+/** Fields of a provider that may be changed. An empty text or no takes the field away. */
+type ProviderChange = Partial<
+  Omit<IdentityProvider, "name" | "kind" | "address" | "addsPeople" | "offered" | "version"> & {
+    addsPeople: boolean;
+    offered: boolean;
+  }
+>;
+
+export const signInProviderCommands: CommandTable<SignInProviderCommands> = {
+  "set-provider": {
+    decide: setProvider,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-provider": {
+    decide: removeProvider,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "record-sign-in": {
+    decide: recordSignIn,
+    level: 2,
+    // Only a voter verifies a provider's answer.
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "set-second-factor": {
+    decide: setSecondFactor,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-second-factor": {
+    decide: removeSecondFactor,
+    level: 2,
+    observer: "person",
+    permission: "people.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "spend-second-factor": {
+    decide: spendSecondFactor,
+    level: 2,
+    // Only a voter verifies the codes of a second factor.
+    observer: "voter",
+    permission: "administrator",
+    offline: "journal-sign-in",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof SignInProviderCommands> = CommandOf<SignInProviderCommands, N>;
 
 const done = { done: true } as const;
 
 /** Adds or changes an identity provider. By default it finds users by their login. */
-export function setProvider(command: Command<"set-provider">, view: View): IdentityProvider | Refusal {
+function setProvider(command: Command<"set-provider">, view: View): IdentityProvider | Refusal {
   const { name } = command.provider;
   const before = view.get(keys.provider(name));
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "provider", name });
@@ -35,7 +124,7 @@ export function setProvider(command: Command<"set-provider">, view: View): Ident
 }
 
 /** Removes an identity provider; an unknown one is no refusal. */
-export function removeProvider(command: Command<"remove-provider">, view: View): { done: true } {
+function removeProvider(command: Command<"remove-provider">, view: View): { done: true } {
   if (!view.get(keys.provider(command.provider))) return done;
   view.delete(keys.provider(command.provider));
   audit(view, command, "sign-in service removed", command.provider);
@@ -43,7 +132,7 @@ export function removeProvider(command: Command<"remove-provider">, view: View):
 }
 
 /** Records a provider's answer, which counts once, and deletes those of `over` that are old enough. */
-export function recordSignIn(
+function recordSignIn(
   { signIn, over }: Command<"record-sign-in">,
   view: View,
   { at }: Stamp,
@@ -80,7 +169,7 @@ export function useSignIn(
 }
 
 /** Sets or replaces a user's second factor, with its recovery codes. */
-export function setSecondFactor(
+function setSecondFactor(
   command: Command<"set-second-factor">,
   view: View,
   { at }: Stamp,
@@ -102,7 +191,7 @@ export function setSecondFactor(
 }
 
 /** Removes a user's second factor, with its recovery codes. */
-export function removeSecondFactor(command: Command<"remove-second-factor">, view: View): { done: true } {
+function removeSecondFactor(command: Command<"remove-second-factor">, view: View): { done: true } {
   if (!view.get(keys.secondFactor(command.user))) return done;
   view.delete(keys.secondFactor(command.user));
   audit(view, command, "second factor removed", view.get(keys.user(command.user))?.login ?? command.user);

@@ -1,36 +1,104 @@
 // Orders of the print room: the accepted quote is set aside, and charged once, when the order is printed.
 import { reserve } from "../../domain/account.ts";
 import { defined } from "../../domain/defined.ts";
+import { type JobId, type OrderId, userAccount, type UserId } from "../../domain/ids.ts";
 import { isHeld } from "../../domain/job.ts";
-import { userAccount } from "../../domain/ids.ts";
 import { type Money, zero } from "../../domain/money.ts";
-import { pricesFor, quote } from "../../domain/price.ts";
 import {
   isOpenOrder,
   mostOptions,
   noPrintRoom,
-  type PrintRoomOrder,
+  type OrderWish,
   type PrintRoom,
+  type PrintRoomOrder,
 } from "../../domain/order.ts";
+import { pricesFor, quote } from "../../domain/price.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import { activityOf, needsActivity } from "../activities.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import { keepsQuotaUsage } from "../quota-usage.ts";
+import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../view.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
 import { endJob } from "./ending.ts";
 import { accountNow } from "./grants.ts";
 import { ticketProblem } from "./jobs.ts";
-import { cancelOrder, captureOrder, putOrder } from "./order-holds.ts";
-import { defaultPrice } from "./printing.ts";
+import { defaultPrice } from "./prices.ts";
+import { cancelOrder, captureOrder, putOrder } from "./print-room-holds.ts";
 import { attribute } from "./quota-counts.ts";
 import { holdQuotas } from "./quotas.ts";
-import { audit } from "./users.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
+export interface PrintRoomCommands {
+  "set-print-room": { input: { room: Omit<PrintRoom, "version"> } & SeenVersion; answer: PrintRoom };
+  /** A waiting document is to be printed by the print room. */
+  "place-order": {
+    input: { user: UserId; order: OrderId; job: JobId; wish: OrderWish };
+    answer: PrintRoomOrder;
+  };
+  /** `price` absent: the print room does not do it. */
+  "quote-order": {
+    input: { user: UserId; order: OrderId; price?: Money; answer?: string };
+    answer: PrintRoomOrder;
+  };
+  /** Accepts the price that was shown, which is set aside; `price` absent: cancels the order. */
+  "answer-order": { input: { user: UserId; order: OrderId; price?: Money }; answer: PrintRoomOrder };
+  /** Printed: charges the accepted price. Asked again: collected. */
+  "finish-order": {
+    input: { user: UserId; order: OrderId; state: "printed" | "collected" };
+    answer: PrintRoomOrder;
+  };
+}
+
+export const printRoomCommands: CommandTable<PrintRoomCommands> = {
+  "set-print-room": {
+    decide: setPrintRoom,
+    level: 2,
+    observer: "administrator",
+    permission: "prices.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "place-order": {
+    decide: placeOrder,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "quote-order": {
+    decide: quoteOrder,
+    level: 2,
+    observer: "administrator",
+    permission: "jobs.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "answer-order": {
+    decide: answerOrder,
+    level: 2,
+    observer: "person",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "finish-order": {
+    decide: finishOrder,
+    level: 2,
+    observer: "administrator",
+    permission: "jobs.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof PrintRoomCommands> = CommandOf<PrintRoomCommands, N>;
+
 /** Opens or closes the print room, and sets the papers and bindings that it offers. */
-export function setPrintRoom(command: Command<"set-print-room">, view: View): PrintRoom | Refusal {
+function setPrintRoom(command: Command<"set-print-room">, view: View): PrintRoom | Refusal {
   const before = view.get(keys.printRoom);
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const { room } = command;
@@ -46,11 +114,7 @@ const notPossible = refuse("order-state");
 const noOrder = (name: string): Refusal => refuse("no-such-thing", { kind: "order", name });
 
 /** Turns a user's held job into an order of the print room. A repeated request answers the same order. */
-export function placeOrder(
-  command: Command<"place-order">,
-  view: View,
-  { at }: Stamp,
-): PrintRoomOrder | Refusal {
+function placeOrder(command: Command<"place-order">, view: View, { at }: Stamp): PrintRoomOrder | Refusal {
   const { user, order: id, job: jobId, wish } = command;
   const before = view.get(keys.order(id));
   if (before) return before.user === user && before.job === jobId ? before : refuse("command-conflict");
@@ -86,7 +150,7 @@ export function placeOrder(
 }
 
 /** Gives an order its price; without a price the print room refuses it. */
-export function quoteOrder(
+function quoteOrder(
   { user, order: id, price, answer }: Command<"quote-order">,
   view: View,
 ): PrintRoomOrder | Refusal {
@@ -101,7 +165,7 @@ export function quoteOrder(
 }
 
 /** Accepts the quoted price, which is then set aside; without a price the owner cancels the order. */
-export function answerOrder(
+function answerOrder(
   { user, order: id, price }: Command<"answer-order">,
   view: View,
 ): PrintRoomOrder | Refusal {
@@ -150,7 +214,7 @@ function holdPages(
 const noPrices = pricesFor({ name: defaultPrice, mono: zero, color: zero, sizes: {} }, 0);
 
 /** Marks an accepted order as printed, which charges it and ends its job, or a printed one as collected. */
-export function finishOrder(
+function finishOrder(
   { user, order: id, state, by }: Command<"finish-order">,
   view: View,
 ): PrintRoomOrder | Refusal {

@@ -1,44 +1,123 @@
-// Users: added, changed, closed; and the tries that lock them.
+// Adds, changes and closes users.
 import { left, openAccount } from "../../domain/account.ts";
 import { defined } from "../../domain/defined.ts";
-import { userAccount } from "../../domain/ids.ts";
+import { type JobId, userAccount, type UserId } from "../../domain/ids.ts";
 import { isHeld } from "../../domain/job.ts";
-import { money } from "../../domain/money.ts";
 import { isLogin, loginOf } from "../../domain/login.ts";
+import { money, type Money } from "../../domain/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { afterWrongTry, type RoleScope, type User } from "../../domain/user.ts";
-import type { Command } from "../commands.ts";
+import type { RoleScope, User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
-import { levelOf, ownLevel, profiledFrom } from "../levels.ts";
-import { isStale, nextVersion } from "./versions.ts";
+import { levelOf, profiledFrom } from "../levels.ts";
+import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../view.ts";
-import { putBox } from "./upgrades.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable, PermissionRule } from "./command-table.ts";
+import { withoutEmpty } from "./emptied.ts";
 import { endJob } from "./ending.ts";
 import { endGrantsOf } from "./grants.ts";
-import { withoutEmpty } from "./emptied.ts";
+import { isStale, nextVersion } from "./versions.ts";
 
-const done = { done: true } as const;
-const longestName = 200;
-
-/** Makes the first records of a new state, and brings this box's name, its feature level and the currency up to date. */
-export function initBox(command: Command<"init-box">, view: View): { done: true } {
-  const meta = view.get(keys.meta);
-  if (!meta) {
-    view.put(keys.meta, { level: ownLevel, incarnation: command.incarnation, currency: command.currency });
-    view.put(keys.userCount, 0);
-  } else if (meta.currency !== command.currency) {
-    // The box looked before it asked: no amount has moved yet, so none is relabelled.
-    view.put(keys.meta, { ...meta, currency: command.currency });
-  }
-  const before = view.get(keys.box(command.box));
-  if (before?.level !== ownLevel || before.name !== command.boxName)
-    putBox(view, { ...before, id: command.box, name: command.boxName, level: ownLevel });
-  if (!before) view.put(keys.epoch(command.box), { epoch: 1 });
-  return done;
+export interface PeopleCommands {
+  /** The first administrator; refused ever after. */
+  "claim-box": {
+    input: { user: UserId; login: string; displayName: string; password: string; language?: string };
+    answer: User;
+  };
+  "add-user": {
+    input: {
+      user: UserId;
+      login: string;
+      displayName: string;
+      limited: boolean;
+      department?: string;
+      groups?: readonly string[];
+      email?: string;
+    } & Partial<LaterProfile>;
+    answer: User;
+  };
+  "change-user": {
+    input: {
+      user: UserId;
+      /** An empty text or list takes the field away. `enteredEmail` goes with an `email` that an administrator enters. */
+      change: Partial<
+        Pick<
+          User,
+          | (
+              | "name"
+              | "limited"
+              | "department"
+              | "groups"
+              | "email"
+              | "enteredEmail"
+              | "password"
+              | "pin"
+              | "roles"
+              | "language"
+            )
+          | ("release" | "titlesHidden" | "moreTime")
+        >
+      > &
+        Partial<LaterProfile> & {
+          readonly logins?: readonly string[];
+          readonly scope?: RoleScope;
+          readonly overdraft?: Money;
+        };
+    } & SeenVersion;
+    answer: User;
+  };
+  /** Cards off, held jobs canceled, money kept and listed; refused while a release is open. `jobs` are the held jobs the caller saw. */
+  "close-user": { input: { user: UserId; jobs: readonly JobId[]; reason: string }; answer: User };
 }
 
+/** Fields of a user that exist from feature level 2 on. */
+type LaterProfile = Pick<
+  User,
+  "comment" | "homeFolder" | "activities" | "asksActivity" | "site" | "kind" | "endsAt"
+>;
+
+export const peopleCommands: CommandTable<PeopleCommands> = {
+  "claim-box": {
+    decide: claimBox,
+    level: 1,
+    observer: "voter",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "add-user": {
+    decide: addUser,
+    level: 1,
+    observer: "administrator",
+    permission: "people.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "change-user": {
+    decide: changeUser,
+    level: 1,
+    observer: ({ change }) =>
+      Object.keys(change).every((field) => ownFields.has(field)) ? "person" : "administrator",
+    permission: permissionForChange,
+    offline: "never",
+    repeat: "by-id",
+  },
+  "close-user": {
+    decide: closeUser,
+    level: 1,
+    observer: "administrator",
+    permission: "people.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof PeopleCommands> = CommandOf<PeopleCommands, N>;
+
+const longestName = 200;
+
 /** Makes the first administrator of a box. The claim outlives the user. */
-export function claimBox(command: Command<"claim-box">, view: View, stamp: Stamp): User | Refusal {
+function claimBox(command: Command<"claim-box">, view: View, stamp: Stamp): User | Refusal {
   if (view.get(keys.claim)) return refuse("already-claimed");
   const { password, language } = command;
   const user = newUser(command, view, {
@@ -53,14 +132,8 @@ export function claimBox(command: Command<"claim-box">, view: View, stamp: Stamp
   return user;
 }
 
-/** Records in an audit row that a backup was restored, and how many rows it lacks. */
-export function recordRestore(command: Command<"record-restore">, view: View): { done: true } {
-  audit(view, command, "backup restored", command.made, `rows not in it: ${command.rowsLost}`);
-  return { done: true };
-}
-
 /** Adds a user by hand or from a list, with their profile. */
-export function addUser(command: Command<"add-user">, view: View): User | Refusal {
+function addUser(command: Command<"add-user">, view: View): User | Refusal {
   const {
     limited,
     department,
@@ -122,6 +195,25 @@ function newUser(
   return user;
 }
 
+/** Fields that users may change about themselves; the rest needs an administrator. */
+const ownFields: ReadonlySet<string> = new Set([
+  "email",
+  "release",
+  "titlesHidden",
+  "moreTime",
+  "password",
+  "pin",
+  "language",
+]);
+
+/** The permission that an operator needs depends on the fields that change. */
+function permissionForChange({ change }: Command<"change-user">): PermissionRule {
+  const fields = Object.keys(change);
+  if (fields.some((field) => field === "roles" || field === "scope")) return "roles.give";
+  if (fields.includes("overdraft")) return fields.length === 1 ? "money.correct" : "roles.give";
+  return fields.every((field) => field === "pin") ? "cards.change" : "people.change";
+}
+
 const laterFields = [
   "comment",
   "homeFolder",
@@ -140,7 +232,7 @@ export const alwaysThere = ["limited", "closed", "cards", "name", "release", "ro
 export const mostLogins = 10;
 
 /** Changes fields of a user. The first one who becomes an administrator claims the box. */
-export function changeUser(command: Command<"change-user">, view: View, stamp: Stamp): User | Refusal {
+function changeUser(command: Command<"change-user">, view: View, stamp: Stamp): User | Refusal {
   const before = view.get(keys.user(command.user));
   if (!before) return refuse("no-such-thing", { kind: "user", name: command.user });
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "user", name: before.login });
@@ -231,7 +323,7 @@ export function setLogins(view: View, before: User | undefined, after: User): Us
 }
 
 /** Cards, code and held jobs go; what was paid stays on the account and is listed. The login may be given again, to a person at 0. */
-export function closeUser(command: Command<"close-user">, view: View, { at }: Stamp): User | Refusal {
+function closeUser(command: Command<"close-user">, view: View, { at }: Stamp): User | Refusal {
   const before = view.get(keys.user(command.user));
   if (!before || before.closed) return refuse("no-such-thing", { kind: "user", name: command.user });
   for (const id of command.jobs) {
@@ -275,38 +367,4 @@ function forgetNamesake(view: View, { id, login }: User): void {
     );
     return;
   }
-}
-
-/** Counts a wrong try in the lock of each subject. */
-export function countWrongTry(command: Command<"count-wrong-try">, view: View, stamp: Stamp): { done: true } {
-  for (const { subject, limit } of command.subjects) {
-    view.put(keys.lock(subject), afterWrongTry(view.get(keys.lock(subject)), limit, stamp.at));
-  }
-  return done;
-}
-
-/** Forgets the wrong tries of a subject, which unlocks it. */
-export function forgiveTries(command: Command<"forgive-tries">, view: View): { done: true } {
-  if (view.get(keys.lock(command.subject))) view.delete(keys.lock(command.subject));
-  return done;
-}
-
-/** One line of the log for what an operator did. The identity is the command's own, or the subject's revision counts the acts. */
-export function audit(
-  view: View,
-  command: Command,
-  act: string,
-  subject: string,
-  detail?: string,
-  reason?: string,
-): void {
-  const serial = (view.get(keys.auditCount) ?? 0) + 1;
-  view.put(keys.auditCount, serial);
-  view.append(`audit.${serial}`, {
-    kind: "audit",
-    act,
-    subject,
-    by: command.by,
-    ...defined({ detail, reason }),
-  });
 }

@@ -2,25 +2,45 @@
 import { type CountedPrint, maxEarlierLines, mostCountedAtOnce } from "../../domain/counted-print.ts";
 import { defined } from "../../domain/defined.ts";
 import { packCounts, type PackedFacts, plainTicket } from "../../domain/document.ts";
-import type { PriceProfile } from "../../domain/price.ts";
-import { pricesFor, quote } from "../../domain/price.ts";
-import type { QueueName } from "../../domain/ids.ts";
+import type { PrinterName, QueueName } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import { money } from "../../domain/money.ts";
+import { type PriceProfile, pricesFor, quote } from "../../domain/price.ts";
 import type { Printer } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
+import type { CommandHeader, CommandOf, CommandTable } from "./command-table.ts";
 import { endingOf, endJob, hasEnded } from "./ending.ts";
 import type { EarlierRows } from "./repeat.ts";
+
+export interface PrintServerCommands {
+  /** Documents that were printed without a box, from the log of a print server or a computer. */
+  "count-prints": {
+    input: { printer: PrinterName; prints: readonly CountedPrint[] };
+    answer: { counted: number; impressions: number };
+  };
+}
+
+export const printServerCommands: CommandTable<PrintServerCommands> = {
+  "count-prints": {
+    decide: countPrints,
+    level: 2,
+    observer: "nothing",
+    permission: "prints.count",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof PrintServerCommands> = CommandOf<PrintServerCommands, N>;
 
 export interface CountingAnswer {
   readonly counted: number;
   readonly impressions: number;
 }
 
-export function countPrints(
+function countPrints(
   command: Command<"count-prints">,
   view: View,
   _stamp: Stamp,
@@ -53,7 +73,7 @@ interface PrintRecord {
 }
 
 /** Logs tell neither colour nor paper: each side is priced as one of A4 in black. */
-function record({ by }: Command, view: View, { printer, profile, print }: PrintRecord): void {
+function record({ by }: CommandHeader, view: View, { printer, profile, print }: PrintRecord): void {
   const { impressions, twoSided } = print;
   const facts: PackedFacts = {
     pages: packCounts([{ color: false, size: "a4", count: impressions }]),

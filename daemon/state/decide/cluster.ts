@@ -1,16 +1,169 @@
 // Boxes of a cluster: admitted once by a token, reporting themselves, removed for ever.
-import { type BoxRecord, type BoxRole, inDrawerMs, isGoodToken } from "../../domain/box.ts";
+import { type BoxRecord, type BoxRole, inDrawerMs, type InvitedBox, isGoodToken } from "../../domain/box.ts";
 import { defined } from "../../domain/defined.ts";
 import { type BoxId, isName } from "../../domain/ids.ts";
+import type { Money } from "../../domain/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
-import type { Stamp, View } from "../view.ts";
 import { invitedFrom, levelOf } from "../levels.ts";
-import { putBox } from "./upgrades.ts";
-import { observes } from "./authority.ts";
+import type { Stamp, View } from "../view.ts";
 import { endAlerts } from "./alerts.ts";
-import { audit } from "./users.ts";
+import { audit } from "./audit.ts";
+import type { CommandHeader, CommandOf, CommandTable } from "./command-table.ts";
+import { observes } from "./observers.ts";
+import { putBox } from "./upgrades.ts";
+
+export interface ClusterCommands {
+  /**
+   * Adds a join token. `hash` of the secret: the first box that shows it within its time is admitted. `replaces`: the box whose place it
+   * takes, which is removed. `invited`: the box is named before it exists, and has thirty days to come.
+   */
+  "add-join-token": {
+    input: { hash: string; replaces?: BoxId; invited?: InvitedBox };
+    answer: { done: true };
+  };
+  "end-join-token": { input: { hash: string }; answer: { done: true } };
+  "join-box": {
+    input: {
+      hash: string;
+      box: BoxId;
+      boxName: string;
+      fingerprint: string;
+      serial: string;
+      addresses: readonly string[];
+      version: string;
+      /** Feature level of its code. Absent: 1. */
+      level?: number;
+      /** Returns after a restore, with the journal it kept. */
+      returns?: boolean;
+    };
+    answer: BoxRecord;
+  };
+  /** Reports from a box about itself. A field that is not given stays as it is. */
+  "report-box": {
+    input: {
+      box: BoxId;
+      boxName?: string;
+      addresses?: readonly string[];
+      version?: string;
+      level?: number;
+      /** Overdraft in all, in one outage. */
+      overdraft?: Money;
+      /** Fingerprints of its keys; those it told before stay. */
+      keys?: Readonly<Record<string, string>>;
+      /** Time of the last erasure whose words it has deleted. */
+      erasedUpTo?: number;
+      /** Issuer on its receipts from now on; empty: none. */
+      issuer?: string;
+      role?: BoxRole;
+      /** New certificate that it was given. */
+      renewed?: { fingerprint: string; serial: string };
+      /** Fingerprint of the certificate that it holds and shows from now on. */
+      shows?: string;
+    };
+    answer: { done: true };
+  };
+  /** Allows a box to become a voter: it receives what voters keep. */
+  "promote-box": { input: { box: BoxId }; answer: { done: true } };
+  /** Takes the vote from a box that is lost, at least for now; `standIn` votes in its place. */
+  "demote-box": { input: { box: BoxId; standIn: BoxId }; answer: { done: true } };
+  /** Removes a box for ever: the others refuse all its requests. */
+  "remove-box": { input: { box: BoxId; reason: string }; answer: { done: true } };
+  /** Goes on alone after the `others` that voted are lost: the ledger begins the life `incarnation`. Only the box itself may ask for it. */
+  "recover-cluster": {
+    input: { box: BoxId; others: readonly BoxId[]; incarnation: string };
+    answer: { done: true };
+  };
+  /** No upgrade waits for it any more; refused where it said something within the last 30 days. */
+  "pass-over-box": { input: { box: BoxId }; answer: { done: true } };
+  /** Raises the feature level if every box can do it. Answers the new one. */
+  "raise-level": { input: object; answer: { level: number } };
+}
+
+export const clusterCommands: CommandTable<ClusterCommands> = {
+  "add-join-token": {
+    decide: addJoinToken,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "end-join-token": {
+    decide: endJoinToken,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "join-box": {
+    decide: joinBox,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "report-box": {
+    decide: reportBox,
+    level: 1,
+    observer: "itself",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "promote-box": {
+    decide: promoteBox,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "demote-box": {
+    decide: demoteBox,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-box": {
+    decide: removeBox,
+    level: 1,
+    observer: "itself",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "recover-cluster": {
+    decide: recoverCluster,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "pass-over-box": {
+    decide: passOverBox,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "raise-level": {
+    decide: raiseLevel,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+};
+
+type Command<N extends keyof ClusterCommands> = CommandOf<ClusterCommands, N>;
 
 const done = { done: true } as const;
 const longestName = 100;
@@ -25,7 +178,7 @@ const longestIssuer = 300;
 const longestKeys = 2_000;
 
 /** Records the hash of a token that lets one box join: a new one, one from a list, or one that replaces another. */
-export function addJoinToken(
+function addJoinToken(
   command: Command<"add-join-token">,
   view: View,
   stamp: Stamp,
@@ -48,13 +201,13 @@ export function addJoinToken(
 }
 
 /** Ends a join token: its time is over by the clock of the box that made it. */
-export function endJoinToken(command: Command<"end-join-token">, view: View): { done: true } {
+function endJoinToken(command: Command<"end-join-token">, view: View): { done: true } {
   if (view.get(keys.joinToken(command.hash))) view.delete(keys.joinToken(command.hash));
   return done;
 }
 
 /** The token goes in the transaction that admits: of two boxes that show it at once one is refused. */
-export function joinBox(command: Command<"join-box">, view: View, stamp: Stamp): BoxRecord | Refusal {
+function joinBox(command: Command<"join-box">, view: View, stamp: Stamp): BoxRecord | Refusal {
   const { hash, box, boxName, fingerprint, serial, addresses, version, level = 1, returns = false } = command;
   const token = view.get(keys.joinToken(hash));
   if (!token) return refuse("join-token-unknown");
@@ -112,11 +265,7 @@ function refusesFacts({
 }
 
 /** Records what a box reports about itself, or the voter that renewed its certificate. An equal report changes nothing. */
-export function reportBox(
-  command: Command<"report-box">,
-  view: View,
-  stamp: Stamp,
-): { done: true } | Refusal {
+function reportBox(command: Command<"report-box">, view: View, stamp: Stamp): { done: true } | Refusal {
   const before = view.get(keys.box(command.box));
   if (!before || before.removed) return refuse("no-such-thing", { kind: "box", name: command.box });
   if (
@@ -190,7 +339,7 @@ function asRole(box: BoxRecord, role: BoxRole): BoxRecord {
 }
 
 /** Lets a box become a voter; a second time changes nothing. */
-export function promoteBox(command: Command<"promote-box">, view: View): { done: true } | Refusal {
+function promoteBox(command: Command<"promote-box">, view: View): { done: true } | Refusal {
   const box = view.get(keys.box(command.box));
   if (!box || box.removed) return refuse("no-such-thing", { kind: "box", name: command.box });
   if (box.promoted) return done;
@@ -200,11 +349,7 @@ export function promoteBox(command: Command<"promote-box">, view: View): { done:
 }
 
 /** Removes a box from the cluster for ever, and ends its alerts. */
-export function removeBox(
-  command: Command<"remove-box">,
-  view: View,
-  stamp: Stamp,
-): { done: true } | Refusal {
+function removeBox(command: Command<"remove-box">, view: View, stamp: Stamp): { done: true } | Refusal {
   const former = view.get(keys.box(command.box));
   if (!former) return refuse("no-such-thing", { kind: "box", name: command.box });
   if (former.removed) return done;
@@ -214,7 +359,7 @@ export function removeBox(
 }
 
 /** Turns a voter into an observer, and records the box that replaces it. */
-export function demoteBox(command: Command<"demote-box">, view: View): { done: true } | Refusal {
+function demoteBox(command: Command<"demote-box">, view: View): { done: true } | Refusal {
   const box = view.get(keys.box(command.box));
   const standIn = view.get(keys.box(command.standIn));
   if (!box || box.removed || !standIn) return refuse("no-such-thing", { kind: "box", name: command.box });
@@ -228,7 +373,7 @@ export function demoteBox(command: Command<"demote-box">, view: View): { done: t
 const mostFormer = 16;
 
 /** Takes the votes of the others, which become observers should they return: a stolen one has no vote any more. */
-export function recoverCluster(
+function recoverCluster(
   command: Command<"recover-cluster">,
   view: View,
   stamp: Stamp,
@@ -255,11 +400,7 @@ export function recoverCluster(
 }
 
 /** Stops waiting for a box in an upgrade. With its old software it ends when it returns; upgraded, it reports what it did before. */
-export function passOverBox(
-  command: Command<"pass-over-box">,
-  view: View,
-  stamp: Stamp,
-): { done: true } | Refusal {
+function passOverBox(command: Command<"pass-over-box">, view: View, stamp: Stamp): { done: true } | Refusal {
   const box = view.get(keys.box(command.box));
   if (!box || box.removed) return refuse("no-such-thing", { kind: "box", name: command.box });
   const day = (box.saidAt ?? stamp.at) + inDrawerMs;
@@ -271,7 +412,7 @@ export function passOverBox(
 }
 
 /** To what every box can do that is waited for. Never lowered: what was written since, older code would not keep true. */
-export function raiseLevel(command: Command<"raise-level">, view: View): { level: number } {
+function raiseLevel(command: Command<"raise-level">, view: View): { level: number } {
   const meta = view.get(keys.meta);
   const now = levelOf(meta);
   const all = Math.min(...Object.keys(view.get(keys.levels) ?? {}).map(Number));
@@ -282,7 +423,7 @@ export function raiseLevel(command: Command<"raise-level">, view: View): { level
 }
 
 function remove(
-  command: Command,
+  command: CommandHeader,
   view: View,
   stamp: Stamp,
   { former, reason }: { former: BoxRecord; reason: string },

@@ -1,0 +1,195 @@
+// Lists the tables of all commands. A new command in an existing table needs no change here.
+import { type AlertCommands, alertCommands } from "./alerts.ts";
+import { type AllowanceCommands, allowanceCommands } from "./allowances.ts";
+import { type ApiKeyCommands, apiKeyCommands } from "./api-keys.ts";
+import { type ApprovalCommands, approvalCommands } from "./approvals.ts";
+import { type BackupCommands, backupCommands } from "./backup.ts";
+import { type BookCorrectionCommands, bookCorrectionCommands } from "./book-corrections.ts";
+import { type CloudCommands, cloudCommands } from "./clouds.ts";
+import { type ClusterCommands, clusterCommands } from "./cluster.ts";
+import type { CommandEntry, CommandOf, CommandTable } from "./command-table.ts";
+import { type CopierCommands, copierCommands } from "./copiers.ts";
+import { type CopyCommands, copyCommands } from "./copies.ts";
+import { type CredentialCommands, credentialCommands } from "./credentials.ts";
+import { type CreditCommands, creditCommands } from "./credit.ts";
+import { type DeadBoxCommands, deadBoxCommands } from "./dead-boxes.ts";
+import { type DebtCommands, debtCommands } from "./debts.ts";
+import { type DelegationCommands, delegationCommands } from "./delegations.ts";
+import { type DirectoryCommands, directoryCommands } from "./directories.ts";
+import { type DrainCommands, drainCommands } from "./drain.ts";
+import { type GrantPlanCommands, grantPlanCommands } from "./grant-plans.ts";
+import { type JobFieldCommands, jobFieldCommands } from "./job-fields.ts";
+import { type JobCommands, jobCommands } from "./jobs.ts";
+import { type LeaverCommands, leaverCommands } from "./leavers.ts";
+import { type MailOrderCommands, mailOrderCommands } from "./mail-orders.ts";
+import { type NotificationCommands, notificationCommands } from "./notifications.ts";
+import { type OriginalCommands, originalCommands } from "./originals.ts";
+import { type PayOutCommands, payOutCommands } from "./pay-outs.ts";
+import { type PaymentFindingCommands, paymentFindingCommands } from "./payment-findings.ts";
+import { type PaymentCommands, paymentCommands } from "./payments.ts";
+import { type PeopleCommands, peopleCommands } from "./people.ts";
+import { type PriceCommands, priceCommands } from "./prices.ts";
+import { type PrintRoomCommands, printRoomCommands } from "./print-room.ts";
+import { type PrintServerCommands, printServerCommands } from "./print-servers.ts";
+import { type PrinterCommands, printerCommands } from "./printers.ts";
+import { type PrivacyCommands, privacyCommands } from "./privacy.ts";
+import { type QueueCommands, queueCommands } from "./queues.ts";
+import { type QuotaCommands, quotaCommands } from "./quotas.ts";
+import { type RefundRequestCommands, refundRequestCommands } from "./refund-requests.ts";
+import { type RefundCommands, refundCommands } from "./refund.ts";
+import { type ReleaseCommands, releaseCommands } from "./release.ts";
+import { type ReportMailCommands, reportMailCommands } from "./report-mails.ts";
+import { type RuleCommands, ruleCommands } from "./rules.ts";
+import { type ScanCommands, scanCommands } from "./scans.ts";
+import { type SettlementCommands, settlementCommands } from "./settle.ts";
+import { type SignInProviderCommands, signInProviderCommands } from "./sign-in-providers.ts";
+import { type SignInCommands, signInCommands } from "./sign-in.ts";
+import { type SystemCommands, systemCommands } from "./system.ts";
+import { type TerminalCommands, terminalCommands } from "./terminals.ts";
+import { type TillCountCommands, tillCountCommands } from "./till-counts.ts";
+import { type TillCommands, tillCommands } from "./tills.ts";
+import { type UnitCommands, unitCommands } from "./units.ts";
+import { type VatCommands, vatCommands } from "./vat-rule.ts";
+import { type VisitCommands, visitCommands } from "./visits.ts";
+import { type VoucherCommands, voucherCommands } from "./vouchers.ts";
+import { type WebhookCommands, webhookCommands } from "./webhooks.ts";
+
+export interface AllCommands
+  extends JobCommands,
+    ReleaseCommands,
+    SettlementCommands,
+    JobFieldCommands,
+    OriginalCommands,
+    DelegationCommands,
+    PrinterCommands,
+    QueueCommands,
+    PriceCommands,
+    AlertCommands,
+    TerminalCommands,
+    PeopleCommands,
+    UnitCommands,
+    CredentialCommands,
+    VisitCommands,
+    ApprovalCommands,
+    SignInCommands,
+    SignInProviderCommands,
+    DirectoryCommands,
+    QuotaCommands,
+    RuleCommands,
+    CreditCommands,
+    GrantPlanCommands,
+    PayOutCommands,
+    DebtCommands,
+    RefundCommands,
+    RefundRequestCommands,
+    VatCommands,
+    BookCorrectionCommands,
+    TillCommands,
+    TillCountCommands,
+    VoucherCommands,
+    PaymentCommands,
+    PaymentFindingCommands,
+    CopierCommands,
+    CopyCommands,
+    ScanCommands,
+    PrintRoomCommands,
+    PrintServerCommands,
+    ReportMailCommands,
+    NotificationCommands,
+    MailOrderCommands,
+    ApiKeyCommands,
+    WebhookCommands,
+    CloudCommands,
+    PrivacyCommands,
+    LeaverCommands,
+    BackupCommands,
+    ClusterCommands,
+    AllowanceCommands,
+    DrainCommands,
+    DeadBoxCommands,
+    SystemCommands {}
+
+const commands: CommandTable<AllCommands> = {
+  // Jobs
+  ...jobCommands,
+  ...releaseCommands,
+  ...settlementCommands,
+  ...jobFieldCommands,
+  ...originalCommands,
+  ...delegationCommands,
+  // Printers
+  ...printerCommands,
+  ...queueCommands,
+  ...priceCommands,
+  ...alertCommands,
+  // Terminals
+  ...terminalCommands,
+  // People
+  ...peopleCommands,
+  ...unitCommands,
+  ...credentialCommands,
+  ...visitCommands,
+  ...approvalCommands,
+  // Sign-in
+  ...signInCommands,
+  ...signInProviderCommands,
+  // Directories
+  ...directoryCommands,
+  // Limits
+  ...quotaCommands,
+  ...ruleCommands,
+  // Credit
+  ...creditCommands,
+  ...grantPlanCommands,
+  ...payOutCommands,
+  ...debtCommands,
+  ...refundCommands,
+  ...refundRequestCommands,
+  ...vatCommands,
+  ...bookCorrectionCommands,
+  // Tills
+  ...tillCommands,
+  ...tillCountCommands,
+  // Vouchers
+  ...voucherCommands,
+  // Payments
+  ...paymentCommands,
+  ...paymentFindingCommands,
+  // Copiers
+  ...copierCommands,
+  ...copyCommands,
+  // Scans
+  ...scanCommands,
+  // Print room
+  ...printRoomCommands,
+  // Print servers
+  ...printServerCommands,
+  // Reports
+  ...reportMailCommands,
+  // Notifications
+  ...notificationCommands,
+  ...mailOrderCommands,
+  // Integrations
+  ...apiKeyCommands,
+  ...webhookCommands,
+  ...cloudCommands,
+  // Privacy
+  ...privacyCommands,
+  ...leaverCommands,
+  // Backup
+  ...backupCommands,
+  // Cluster
+  ...clusterCommands,
+  ...allowanceCommands,
+  ...drainCommands,
+  ...deadBoxCommands,
+  // System
+  ...systemCommands,
+};
+
+/** The entry of some command. Pass its functions only the command whose name found it. */
+export type AnyCommandEntry = CommandEntry<CommandOf<AllCommands>, AllCommands[keyof AllCommands]["answer"]>;
+
+/** Returns undefined for a command that only a later version knows. */
+export const findCommandEntry = (name: string): AnyCommandEntry | undefined =>
+  Object.hasOwn(commands, name) ? (commands[name as keyof AllCommands] as AnyCommandEntry) : undefined;

@@ -1,0 +1,127 @@
+// The shape of a command's entry. Each file that decides commands declares their types in one interface and
+// their entries in one table; `command-list.ts` lists the tables.
+import type { CommandId } from "../../domain/ids.ts";
+import type { Actor, MoneyRow } from "../../domain/ledger.ts";
+import type { Permission } from "../../domain/permissions.ts";
+import type { Refusal } from "../../domain/refusal.ts";
+import type { Stamp, View } from "../view.ts";
+import type { EarlierRows } from "./repeat.ts";
+
+/** Fields that every command has. */
+export interface CommandHeader<Name = string> {
+  readonly name: Name;
+  readonly by: Actor;
+  /**
+   * Idempotency key: the command takes effect once, however often it is sent. Required for money that people
+   * move. Jobs and reservations carry their own identity.
+   */
+  readonly id?: CommandId;
+}
+
+/** An interface that gives, for each command name, what the caller sends and what success answers. */
+type Signatures<T> = { readonly [N in keyof T]: { readonly input: object; readonly answer: unknown } };
+
+/** The command `N` of the interface `T`, as its decision receives it. */
+export type CommandOf<T extends Signatures<T>, N extends keyof T = keyof T> = N extends unknown
+  ? CommandHeader<N> & T[N]["input"]
+  : never;
+
+/** One entry for each command of the interface `T`. */
+export type CommandTable<T extends Signatures<T>> = {
+  readonly [N in keyof T]: CommandEntry<CommandOf<T, N>, T[N]["answer"], OfflineRuleFor<N>>;
+};
+
+/** Everything that Quoin needs to know about a command. No key has a default. */
+export interface CommandEntry<C, Answer, Offline = OfflineRule> {
+  /** Reads and writes single keys through the view. Its writes are dropped if it returns a refusal. */
+  readonly decide: (command: C, view: View, stamp: Stamp, past: EarlierRows) => Answer | Refusal;
+  /**
+   * Feature level that introduced the command, as a number that never changes (`daemon/state/levels.ts`).
+   * The command is refused until every box has reached that level.
+   */
+  readonly level: number;
+  /** A function where the rule depends on the command's fields. */
+  readonly observer: ObserverRule | ((command: C) => ObserverRule);
+  /** A function where the rule depends on the command's fields. */
+  readonly permission: PermissionRule | ((command: C) => PermissionRule);
+  readonly offline: Offline;
+  readonly repeat: RepeatRule<C>;
+}
+
+/**
+ * What an observer, a box without a vote, needs in order to send the command. Its disk may be stolen, so
+ * voters trust it only about what it sees itself.
+ * - `nothing`: any box may send it. For jobs, cards, printers and tills at that box.
+ * - `itself`: the same, but the command's `box` must be the sender.
+ * - `person`: the browser session of the command's `user`, or what `administrator` needs.
+ * - `administrator`: an API key, or the browser session of an administrator or operator. `permission` is
+ *   checked next.
+ * - `voter`: observers may never send it.
+ */
+export type ObserverRule = "nothing" | "itself" | "person" | "administrator" | "voter";
+
+/**
+ * What an operator or an API key needs in order to send the command. Users who act for themselves, boxes and
+ * the local command line are not checked.
+ * - a permission: a role that has it. The command's `user` or `job` must also be in the operator's sites and
+ *   departments.
+ * - `administrator`: only an administrator of everything.
+ * - `none`: no check, because the command only records what has happened.
+ */
+export type PermissionRule = Permission | "administrator" | "none";
+
+/**
+ * What a box does with the command while it is cut off from the voters.
+ * - `never`: refuses it as `box-cut-off`. The usual choice.
+ * - `never-recall-credit`: the same. The command takes the whole account of its `user`, so while linked the
+ *   box first recalls all credit that is lent to boxes.
+ * - `journal`: decides it alone and journals the command, which a voter replays later.
+ * - `journal-if-job-here`: the same, but only if the job's document is on this box.
+ * - `journal-sign-in`: as `journal`, and also accepted at a halted or removed box, where an administrator
+ *   must be able to sign in.
+ * - `journal-amounts`: decides it alone and journals the amounts, which a voter books unchanged.
+ */
+export type OfflineRule = VoterOnlyRule | ReplayRule | "journal-amounts";
+type VoterOnlyRule = "never" | "never-recall-credit";
+type ReplayRule = "journal" | "journal-if-job-here" | "journal-sign-in";
+
+/** Only a command that the journal's format names can be journaled, and each of those must be. */
+type OfflineRuleFor<N> = N extends PlainAct
+  ? ReplayRule
+  : N extends JournaledWithAmounts
+    ? "journal-amounts"
+    : VoterOnlyRule;
+
+/** Commands that a journal holds as they were sent. `booking.ts` says how each is replayed. */
+export type PlainAct =
+  | "accept-job"
+  | "describe-document"
+  | "change-job"
+  | "claim-job"
+  | "cancel-job"
+  | "count-wrong-try"
+  | "forgive-tries"
+  | "open-session"
+  | "see-session"
+  | "end-session"
+  | "spend-second-factor"
+  | "tell-refusal"
+  | "confirm-message"
+  | "record-refusal"
+  | "open-till"
+  | "empty-till"
+  | "close-till"
+  | "hand-out-receipt"
+  | "report-unclaimed";
+
+/** Commands that have their own kind of `JournalFact`. */
+export type JournaledWithAmounts = "top-up" | "reserve" | "settle" | "void";
+
+/**
+ * Whether the command may be sent again when its answer was lost.
+ * - `idempotent`: always, because a second time changes nothing.
+ * - `by-id`: only if it carries an `id`; the stored answer is then given again. The usual choice.
+ * - a function: as `by-id`, for a command that moves money. Its stored answer is deleted after a while; the
+ *   function then says whether the ledger's first row under that `id` came from the same request.
+ */
+export type RepeatRule<C> = "idempotent" | "by-id" | ((command: C, row: MoneyRow) => boolean);

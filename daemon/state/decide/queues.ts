@@ -1,0 +1,90 @@
+// Adds, changes and removes queues.
+import { isName, type QueueName } from "../../domain/ids.ts";
+import { isPool } from "../../domain/pool.ts";
+import type { Queue } from "../../domain/printing.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { keys } from "../keys.ts";
+import { levelOf, poolsFrom } from "../levels.ts";
+import type { SeenVersion } from "../seen-version.ts";
+import type { View } from "../view.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+import { checkOriginals, originalsNote, tiedDriver } from "./originals.ts";
+import { checkQueueDefaults } from "./print-options.ts";
+import { auditChange, invalidName, notFound, versionConflict } from "./setup-changes.ts";
+import { isStale, nextVersion } from "./versions.ts";
+
+export interface QueueCommands {
+  /**
+   * Adds or changes a queue. A field that is not given stays as it is; a new queue accepts named senders and reports to each client what
+   * suits it.
+   */
+  "set-queue": {
+    input: {
+      queue: Pick<Queue, "name" | "mode" | "printers"> & Partial<Queue>;
+      makeDefault: boolean;
+    } & SeenVersion;
+    answer: Queue;
+  };
+  "remove-queue": { input: { queue: QueueName }; answer: { done: true } };
+}
+
+export const queueCommands: CommandTable<QueueCommands> = {
+  "set-queue": {
+    decide: setQueue,
+    level: 1,
+    observer: "administrator",
+    permission: "queues.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "remove-queue": {
+    decide: removeQueue,
+    level: 1,
+    observer: "administrator",
+    permission: "queues.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof QueueCommands> = CommandOf<QueueCommands, N>;
+
+/** Adds or changes a queue. It becomes the default one where there is none. */
+function setQueue(command: Command<"set-queue">, view: View): Queue | Refusal {
+  const before = view.get(keys.queue(command.queue.name));
+  if (isStale(command, before)) return versionConflict(command, "queue", command.queue.name);
+  const version = nextVersion(before);
+  const driver = command.queue.driver ? { driver: tiedDriver(view, command.queue.driver) } : {};
+  const queue: Queue = {
+    leastStrength: "named",
+    tell: "auto",
+    ...before,
+    ...command.queue,
+    ...driver,
+    version,
+  };
+  if (!isName(queue.name)) return invalidName("queue");
+  if (queue.printers.length === 0) return refuse("bad-input", { field: "printers", detail: "too-few", n: 1 });
+  if (isPool(queue) && levelOf(view.get(keys.meta)) < poolsFrom) return refuse("upgrade-under-way");
+  for (const name of queue.printers) if (!view.get(keys.printer(name))) return notFound("printer", name);
+  const problem = checkQueueDefaults(view, queue, before) ?? checkOriginals(view, queue, command.queue);
+  if (problem) return problem;
+  view.put(keys.queue(queue.name), queue);
+  if (command.makeDefault || !view.get(keys.defaultQueue)) view.put(keys.defaultQueue, queue.name);
+  auditChange(
+    view,
+    command,
+    "queue set",
+    queue.name,
+    `${queue.mode} ${queue.printers.join(" ")}${originalsNote(queue)}`,
+  );
+  return queue;
+}
+
+/** Removes a queue. If it was the default one, there is none afterwards. */
+function removeQueue(command: Command<"remove-queue">, view: View): { done: true } | Refusal {
+  if (!view.get(keys.queue(command.queue))) return notFound("queue", command.queue);
+  view.delete(keys.queue(command.queue));
+  if (view.get(keys.defaultQueue) === command.queue) view.delete(keys.defaultQueue);
+  return auditChange(view, command, "queue removed", command.queue);
+}

@@ -1,0 +1,28 @@
+// Helpers for changes of printers, queues, prices and terminals. Each such change raises /q/config, which
+// every priced decision compares.
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { keys } from "../keys.ts";
+import type { View } from "../view.ts";
+import { audit } from "./audit.ts";
+import type { CommandHeader } from "./command-table.ts";
+
+export const invalidName = (field: string): Refusal => refuse("bad-input", { field, detail: "name" });
+export const notFound = (kind: string, name: string): Refusal => refuse("no-such-thing", { kind, name });
+/** A new thing under a taken name is refused with that reason. */
+export const versionConflict = (
+  command: { readonly version?: number },
+  kind: string,
+  name: string,
+): Refusal => refuse(command.version === 0 ? "already-exists" : "changed-meanwhile", { kind, name });
+
+export function auditChange(
+  view: View,
+  command: CommandHeader,
+  act: string,
+  subject: string,
+  detail?: string,
+): { done: true } {
+  view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
+  audit(view, command, act, subject, detail);
+  return { done: true };
+}

@@ -1,0 +1,63 @@
+// The state as a whole: its first records, and its restore from a backup.
+import type { BoxId } from "../../domain/ids.ts";
+import { keys } from "../keys.ts";
+import { ownLevel } from "../levels.ts";
+import type { View } from "../view.ts";
+import { audit } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+import { putBox } from "./upgrades.ts";
+
+export interface SystemCommands {
+  "init-box": {
+    input: { box: BoxId; boxName: string; incarnation: string; currency: string };
+    answer: { done: true };
+  };
+  /** A backup is in force: when it was made, as people write it, and how many rows of the ledger that it replaced are not in it. */
+  "record-restore": { input: { made: string; rowsLost: number }; answer: { done: true } };
+}
+
+export const systemCommands: CommandTable<SystemCommands> = {
+  "init-box": {
+    decide: initBox,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+  "record-restore": {
+    decide: recordRestore,
+    level: 1,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof SystemCommands> = CommandOf<SystemCommands, N>;
+
+const done = { done: true } as const;
+
+/** Makes the first records of a new state, and brings this box's name, its feature level and the currency up to date. */
+function initBox(command: Command<"init-box">, view: View): { done: true } {
+  const meta = view.get(keys.meta);
+  if (!meta) {
+    view.put(keys.meta, { level: ownLevel, incarnation: command.incarnation, currency: command.currency });
+    view.put(keys.userCount, 0);
+  } else if (meta.currency !== command.currency) {
+    // The box looked before it asked: no amount has moved yet, so none is relabelled.
+    view.put(keys.meta, { ...meta, currency: command.currency });
+  }
+  const before = view.get(keys.box(command.box));
+  if (before?.level !== ownLevel || before.name !== command.boxName)
+    putBox(view, { ...before, id: command.box, name: command.boxName, level: ownLevel });
+  if (!before) view.put(keys.epoch(command.box), { epoch: 1 });
+  return done;
+}
+
+/** Records in an audit row that a backup was restored, and how many rows it lacks. */
+function recordRestore(command: Command<"record-restore">, view: View): { done: true } {
+  audit(view, command, "backup restored", command.made, `rows not in it: ${command.rowsLost}`);
+  return { done: true };
+}

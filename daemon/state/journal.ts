@@ -1,0 +1,80 @@
+// The journal of a box that is cut off. Entries are stored and hashed, so their format never changes.
+import type { AccountId, ReservationId, UserId } from "../domain/ids.ts";
+import type { Money } from "../domain/money.ts";
+import type { Reservation } from "../domain/reservation.ts";
+import type { Settlement } from "../domain/settlement.ts";
+import type { CommandOf, JournaledWithAmounts, PlainAct } from "./decide/command-table.ts";
+import type { JobCommands } from "./decide/jobs.ts";
+import type { NotificationCommands } from "./decide/notifications.ts";
+import type { CreditCommands } from "./decide/credit.ts";
+import type { SignInProviderCommands } from "./decide/sign-in-providers.ts";
+import type { ReleaseCommands } from "./decide/release.ts";
+import type { SettlementCommands } from "./decide/settle.ts";
+import type { SignInCommands } from "./decide/sign-in.ts";
+import type { TillCountCommands } from "./decide/till-counts.ts";
+import type { TillCommands } from "./decide/tills.ts";
+
+/** The tables that have commands which a box can decide alone. */
+type OfflineCommands = CreditCommands &
+  JobCommands &
+  NotificationCommands &
+  ReleaseCommands &
+  SettlementCommands &
+  SignInCommands &
+  SignInProviderCommands &
+  TillCommands &
+  TillCountCommands;
+
+export type JournaledCommand<N extends PlainAct | JournaledWithAmounts> = CommandOf<OfflineCommands, N>;
+
+/** Fact in the journal of a box that is cut off, with the prices and amounts at which it was decided. Booked later unchanged. */
+export type JournalFact =
+  | { readonly kind: "act"; readonly command: JournaledCommand<PlainAct> }
+  /** `here`: set aside for this box, where it may have been spent since. Not where the same payment may have been booked before. */
+  /** `receipt`: as it was handed out. */
+  | {
+      readonly kind: "paid-in";
+      readonly command: JournaledCommand<"top-up">;
+      readonly here: boolean;
+      readonly receipt?: string;
+    }
+  /** `instead`: the reservation this attempt would have been elsewhere; should it come late, it is void. */
+  | {
+      readonly kind: "reserved";
+      readonly command: JournaledCommand<"reserve">;
+      readonly reservation: Reservation;
+      readonly instead: ReservationId;
+    }
+  | {
+      readonly kind: "settled";
+      readonly command: JournaledCommand<"settle">;
+      readonly settlement: Settlement;
+      readonly of: PrintOwner;
+    }
+  | { readonly kind: "voided"; readonly command: JournaledCommand<"void"> }
+  /** Allowance given back. 0: there was nothing. */
+  | { readonly kind: "returned"; readonly account: AccountId; readonly amount: Money };
+
+/** User who printed, for a row that has to be complete without its job. */
+type PrintOwner = Pick<Reservation, "job" | "by"> & { readonly user?: UserId; readonly login?: string };
+
+export interface JournalEntry {
+  /** Epoch of the box when it wrote the entry. */
+  readonly epoch: number;
+  /** Number in the journal: from 1, without holes. */
+  readonly sequence: number;
+  /** Hash of the entry before; "" of the first. */
+  readonly after: string;
+  /** Time of the event by the clock of the box, ms since 1970. */
+  readonly at: number;
+  readonly fact: JournalFact;
+  readonly hash: string;
+}
+
+/** Progress of booking a box's journal. */
+export interface DrainPosition {
+  readonly epoch: number;
+  readonly drained: number;
+  /** Hash of that entry; "": none. */
+  readonly head: string;
+}
