@@ -68,6 +68,7 @@ import type { SelfTestState } from "./features/system/updates/trial.ts";
 import type { Updates } from "./features/system/updates/updates.ts";
 import type { RestoreView } from "./features/backup/routes/restore.ts";
 import type { Discovery, LocaleService, SiteNetwork } from "./deps-site.ts";
+import type { CatchUp } from "./http/catch-up.ts";
 
 export interface Deps {
   readonly box: BoxId;
@@ -86,6 +87,8 @@ export interface Deps {
     | "tokenHash"
   >;
   readonly books: Books;
+  /** Waits until job records and ledger hold what this box has acknowledged. The server calls it before every handler. */
+  readonly catchUp: CatchUp;
   /** Answers once the reservation is committed; delivery and settling go on by themselves. */
   readonly release: (request: OnceRequest) => Promise<ReservationAnswer | Refusal>;
   readonly stops: Pick<Stops, "stop" | "isPrinting">;
@@ -235,8 +238,6 @@ export interface Books
   readonly rowCount: number;
   /** Calls when the ledger has the rows up to a revision, a moment after the state told of them. The answer stops the calls. */
   readonly follow: Keeper["follow"];
-  /** Resolves when the ledger holds what was acknowledged before; after a moment in any case, for one that cannot be written can be read. */
-  caughtUp(): Promise<void>;
   /** One JSON row a line, oldest first. */
   dump(): Iterable<string>;
   readonly verify: Verifier["run"];

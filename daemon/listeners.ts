@@ -84,6 +84,7 @@ import { type ScansStart, startScans } from "./features/scans/start-scans.ts";
 import { uploadsTo } from "./features/jobs/listeners/uploads.ts";
 import { siteDeps, zoneOf } from "./features/system/site.ts";
 import { damagedKeys, type StatusParts, statusOf } from "./features/system/status.ts";
+import { createCatchUp } from "./http/catch-up.ts";
 
 export interface ListenersParts {
   readonly data: string;
@@ -355,6 +356,7 @@ function apiDeps(
       return config.language;
     },
     books: booksFor(parts, reading, reporting),
+    catchUp: createCatchUp([() => printing.arrivals.caughtUp(), () => parts.keeper.caughtUp()], parts.clock),
     privacy: privacyOf(parts, reading, started.scans),
     release: (request) => printing.releases.releaseOnce(request),
     ...documentsOf(printing),
@@ -517,9 +519,6 @@ function printersOf({ data, printing, clock, random, log }: ListenersParts): Dep
   };
 }
 
-/** Rows reach the ledger within milliseconds; a disk that is full or slow does not keep readers from the earlier ones. */
-const booksPatienceMs = 2_000;
-
 /** Open pages ask again at each change: while one answer is under way, all who ask the same wait for it. */
 function oneAtOnce<Given extends readonly unknown[], Answer>(
   ask: (...given: Given) => Promise<Answer>,
@@ -542,7 +541,6 @@ function booksFor(
   const review = new BookReview({ books, rateAt, pause: () => clock.sleep(0) });
   return {
     follow: (tell) => keeper.follow(tell),
-    caughtUp: () => Promise.race([keeper.caughtUp(), clock.sleep(booksPatienceMs)]),
     dump: () => books.dump(),
     verify: () => verifier.run(),
     mistakes: () => review.mistakes(),

@@ -98,7 +98,8 @@ export class Keeper {
 
   /** Resolves when the ledger holds every row that was committed before this call, or a fault has put them off. */
   caughtUp(): Promise<void> {
-    if (this.#closed || this.behind === 0) return Promise.resolve();
+    // After a fault the retry timer decides when to write again: otherwise every request would try, and log an error.
+    if (this.#closed || this.behind === 0 || this.#problem !== undefined) return Promise.resolve();
     const { promise, resolve } = Promise.withResolvers<void>();
     // One under way may have looked past the newest rows.
     this.#reading.push({ look: this.#begun + 1, resolve });

@@ -59,5 +59,6 @@ async function carryOut(deps: Deps, act: string): Promise<object | Refusal> {
   if (!("id" in kept.call)) await forgetAct(deps, act);
   const handle = handlers[kept.name] as unknown as Handler<Route>;
   const call = { ...kept.call, browser: noBrowser, signal: new AbortController().signal };
+  await deps.catchUp();
   return (await handle(deps, call as unknown as Parameters<Handler<Route>>[1])) as object | Refusal;
 }

@@ -332,6 +332,7 @@ function mount(
           ? narrowed(showing, principal.user, permission)
           : showing;
       const given = { ...call, ...document, ...passphrase } as unknown as Call<Route>;
+      await deps.catchUp();
       const held = await heldBack(asked, name, given);
       const answer = isRefusal(held) ? held : await handle(asked, held);
       if (isRefusal(answer)) return tell(reply, refusalProblem(language, answer, deps));

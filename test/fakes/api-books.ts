@@ -43,7 +43,6 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
       readers.add(tell);
       return () => readers.delete(tell);
     },
-    caughtUp: () => Promise.resolve(),
     *dump() {
       for (const row of world.rows) yield JSON.stringify(row);
     },

@@ -421,6 +421,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
       return bytes === 0 ? refuse("document-empty") : fake.hold(title, user.id);
     },
     books: fakeBooks(world, readers),
+    catchUp: () => Promise.resolve(),
     release: async ({ id, job, printer, shown, by }) => {
       const reserved = await propose({
         name: "reserve",

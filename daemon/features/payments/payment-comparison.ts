@@ -22,7 +22,6 @@ export async function compareWithPayments(
   contract: ContractName,
   lines: readonly StatementLine[],
 ): Promise<PaymentDifferenceView[]> {
-  await deps.books.caughtUp();
   const named = await findNamed(deps, contract, lines);
   const credited = [...named.values()].filter(isCredited);
   const others = (await creditedOnSameDays(deps, credited)).filter(

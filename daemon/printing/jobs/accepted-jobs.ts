@@ -86,6 +86,8 @@ export class Arrivals {
   readonly #looking: BoundedQueue;
   readonly #lately = new SentLately();
   readonly #busy = new Map<JobId, Promise<void>>();
+  /** Records of accepted jobs that are not committed yet. */
+  readonly #recording = new Set<Promise<unknown>>();
   /** Jobs that were tried in vain here: how often, and when the next try is due (monotonic ms). */
   #tried = new Map<JobId, { readonly times: number; readonly at: number }>();
   /** Jobs that would have been printed, had their queue not been paused. */
@@ -128,14 +130,28 @@ export class Arrivals {
   #next(job: Job, why: FollowReason): void {
     const before = this.#busy.get(job.id) ?? Promise.resolve();
     const since = this.#deps.clock.monotonic();
-    const now = before
-      .then(() => this.#follow(job, why, since))
+    const current =
+      why === "sent" || why === "found"
+        ? this.#trackRecording(before.then(() => this.#record(job)))
+        : before.then(() => this.#deps.accounting.ask({ name: "job", id: job.id }));
+    const now = current
+      .then((accepted) => this.#follow(job, accepted, why, since))
       .catch((error: unknown) => this.#left(job, error));
     this.#busy.set(job.id, now);
     this.#following.add(job, now);
     void now.then(() => {
       if (this.#busy.get(job.id) === now) this.#busy.delete(job.id);
     });
+  }
+
+  #trackRecording<T>(record: Promise<T>): Promise<T> {
+    this.#recording.add(record);
+    return record.finally(() => this.#recording.delete(record));
+  }
+
+  /** Resolves when every job that was accepted before this call is in the state. It does not hurry the batch, which IPP clients would pay for. */
+  async caughtUp(): Promise<void> {
+    await Promise.allSettled(this.#recording);
   }
 
   /** A box that stops leaves what it was at to its next start; anything else that ends a job's way here is worth a line. */
@@ -192,11 +208,12 @@ export class Arrivals {
     this.#stopped = true;
   }
 
-  async #follow(arrived: Job, why: FollowReason, since: number): Promise<void> {
-    const isNew = why === "sent" || why === "found";
-    const accepted = isNew
-      ? await this.#record(arrived)
-      : this.#deps.accounting.ask({ name: "job", id: arrived.id });
+  async #follow(
+    arrived: Job,
+    accepted: Job | Refusal | undefined,
+    why: FollowReason,
+    since: number,
+  ): Promise<void> {
     if (!accepted || isRefusal(accepted) || !arrived.document) return;
     const known =
       accepted.document?.facts ||

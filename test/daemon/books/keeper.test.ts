@@ -119,6 +119,9 @@ describe("the keeper", () => {
     await place.topUp("c-1", 500);
     await keeper.caughtUp();
     assert.ok(keeper.problem);
+    const logged = errors.length;
+    await keeper.caughtUp();
+    assert.equal(errors.length, logged, "the next reader causes no further try");
     await keeper.close();
     await place.close();
   });

@@ -12,7 +12,6 @@ import type { Handlers } from "../../../http/handler.ts";
 
 export const bookMistakeHandlers: Handlers<typeof bookMistakeRoutes> = {
   "GET /api/v1/ledger/mistakes": async (deps, { query: { skip, limit } }) => {
-    await deps.books.caughtUp();
     const all = await deps.books.mistakes();
     return {
       mistakes: all.slice(skip, skip + limit).map((mistake) => mistakeView(deps, mistake)),
@@ -23,7 +22,6 @@ export const bookMistakeHandlers: Handlers<typeof bookMistakeRoutes> = {
   },
 
   "POST /api/v1/ledger/corrections": async ({ books, accounting }, { body: { row }, by }) => {
-    await books.caughtUp();
     const chosen = (await books.mistakes()).filter((mistake) => row === undefined || mistake.row === row);
     if (row !== undefined && !books.entry(row as BookMistake["row"]))
       return refuse("no-such-thing", { kind: "receipt", name: row });
@@ -37,7 +35,6 @@ export const bookMistakeHandlers: Handlers<typeof bookMistakeRoutes> = {
       });
       if (isRefusal(outcome)) return outcome;
       corrected += outcome.corrected;
-      await books.caughtUp();
     }
     return { corrected };
   },

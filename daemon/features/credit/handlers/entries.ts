@@ -13,7 +13,6 @@ export const entryHandlers: Handlers<typeof entryRoutes> = {
     const { search = "", least = 0, most = Number.MAX_SAFE_INTEGER, limit, ...asked } = query;
     const wanted = plain(search.trim());
     const found: EntryView[] = [];
-    await deps.books.caughtUp();
     for (const entry of deps.books.entries(asked)) {
       if (signal.aborted) break;
       if (entry === undefined) await deps.clock.sleep(0);

@@ -26,7 +26,6 @@ export const givenBackHandlers: Handlers<typeof givenBackRoutes> = {
   }),
 
   "POST /api/v1/me/refund-requests": async (deps, { me, body, by }) => {
-    await deps.books.caughtUp();
     const job = deps.books.endedJob(body.job);
     const charges = (job ? chargesOfJob(deps, job) : []).filter(({ whole }) => whole.user === me.id);
     if (!job || charges.length === 0)
@@ -72,7 +71,6 @@ export const givenBackHandlers: Handlers<typeof givenBackRoutes> = {
       .find((each) => each.reservation === reservation);
     const before = request && requestView(deps, request);
     if (!request || !before) return refuse("no-such-thing", { kind: "refund request", name: reservation });
-    await deps.books.caughtUp();
     const job = deps.books.endedJob(request.job as JobId);
     const charge = job && chargesOfJob(deps, job).find(({ id }) => id === reservation);
     if (!charge) return refuse("no-such-thing", { kind: "refund request", name: reservation });

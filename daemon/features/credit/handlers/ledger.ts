@@ -10,10 +10,7 @@ import type { Handlers } from "../../../http/handler.ts";
 import { withFormer } from "../../people/handlers/users.ts";
 
 export const ledgerHandlers: Handlers<typeof ledgerRoutes> = {
-  "GET /api/v1/ledger/rows": async ({ books }) => {
-    await books.caughtUp();
-    return books.dump();
-  },
+  "GET /api/v1/ledger/rows": ({ books }) => books.dump(),
 
   "GET /api/v1/ledger/verification": async (deps) => await deps.books.verify(),
 
@@ -27,8 +24,7 @@ export const ledgerHandlers: Handlers<typeof ledgerRoutes> = {
   "GET /api/v1/ledger/verification/progress": ({ books }) => books.verification(),
 
   "GET /api/v1/ledger/statements/{login}": (deps, { params, query, language }) =>
-    withFormer(deps, params.login, async (user) => {
-      await deps.books.caughtUp();
+    withFormer(deps, params.login, (user) => {
       const account = userAccount(user.id);
       const { after, limit } = query;
       const before = after === undefined ? {} : { before: after as RowId };

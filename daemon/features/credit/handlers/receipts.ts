@@ -14,8 +14,7 @@ import { viewed } from "./my-history.ts";
 import { refundRowOf } from "../refunds.ts";
 
 export const receiptHandlers: Handlers<typeof receiptRoutes> = {
-  "GET /api/v1/me/receipt": async (deps, { me, query }) => {
-    await deps.books.caughtUp();
+  "GET /api/v1/me/receipt": (deps, { me, query }) => {
     const found = deps.books.entry(query.of);
     const own = found?.row.legs.find(({ account }) => account === userAccount(me.id));
     if (!found || !own || (found.row.kind !== "charge" && found.row.kind !== "top-up"))

@@ -22,7 +22,6 @@ export const webhookHandlers: Handlers<typeof webhookRoutes> = {
     const why = deps.refusesReceiver(body.url);
     if (why !== undefined) return refuse("bad-input", { field: "address", detail: why });
     const secret = newWebhookSecret(random.bytes(secretBytes));
-    await books.caughtUp();
     const hook = {
       id: uuidv7(clock.now(), random),
       ...body,

@@ -54,8 +54,8 @@ export const jobHandlers: Handlers<typeof jobRoutes> = {
     }
     const id = jobId(deps, params.job);
     const just = id && deps.accounting.ask({ name: "ended-job", id });
-    // The refundable part of the charge is in the ledger.
-    if (just) await deps.books.caughtUp();
+    // The job may have ended after this request arrived, and the refundable part of its charge is in the ledger only.
+    if (just) await deps.catchUp();
     const ended = id && deps.books.endedJob(id);
     if (just)
       return {
@@ -68,13 +68,11 @@ export const jobHandlers: Handlers<typeof jobRoutes> = {
 
   "PUT /api/v1/jobs/{job}/refund": async (deps, call) => {
     const ref = call.params.job;
-    await deps.books.caughtUp();
     const id = endedId(deps, ref);
     return isRefusal(id) ? id : refundJob(deps, id, "id" in ref ? id : ref.number, call);
   },
 
   "PUT /api/v1/jobs/{job}/approval": async (deps, { params, by }) => {
-    await deps.books.caughtUp();
     const job = endedId(deps, params.job);
     return isRefusal(job) ? job : deps.accounting.propose({ name: "approve-charge", by, job });
   },
@@ -185,7 +183,6 @@ async function endedJobs(
   whose: Pick<EndedJobsQuery, "user" | "review">,
 ) {
   if (sort !== "since") return refuse("bad-input", { field: "sort", detail: "ended" });
-  await deps.books.caughtUp();
   const wanted = asked({ sort: "-ended", limit, ...defined({ after }) });
   if (isRefusal(wanted)) return wanted;
   const { group, department, activity, format, source } = query;

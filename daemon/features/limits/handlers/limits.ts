@@ -113,7 +113,6 @@ export const limitHandlers: Handlers<typeof limitRoutes> = {
       const profile = accounting.ask({ name: "price", price });
       return profile ? [[name, profile] as const] : [];
     });
-    await books.caughtUp();
     const trial = await books.ruleTrial(
       { rule: body.rule, zone, prices: Object.fromEntries(prices) },
       clock.now() - triedMs,

@@ -92,12 +92,11 @@ export const paymentHandlers: Handlers<typeof paymentRoutes> = {
 
   "GET /api/v1/payments": async (deps, { query: { state, search, after, limit } }) => {
     if (search !== undefined) {
-      const found = await paymentNamed(deps, search);
+      const found = paymentNamed(deps, search);
       const payments =
         isRefusal(found) || (state ?? found.state) !== found.state ? [] : [paymentView(deps, found)];
       return { payments, total: payments.length };
     }
-    await deps.books.caughtUp();
     // One more than asked for tells of a next page.
     const { payments, total } = deps.payments.records.list({
       limit: limit + 1,
@@ -109,12 +108,12 @@ export const paymentHandlers: Handlers<typeof paymentRoutes> = {
   },
 
   "GET /api/v1/payments/{payment}": async (deps, { params }) => {
-    const payment = await paymentNamed(deps, params.payment);
+    const payment = paymentNamed(deps, params.payment);
     return isRefusal(payment) ? payment : paymentView(deps, payment);
   },
 
   "POST /api/v1/payments/{payment}/question": async (deps, { params }) => {
-    const payment = await paymentNamed(deps, params.payment);
+    const payment = paymentNamed(deps, params.payment);
     if (isRefusal(payment)) return payment;
     const { id, user } = payment;
     const outcome = await deps.payments.act("ask", { payment: id, user });
@@ -122,7 +121,7 @@ export const paymentHandlers: Handlers<typeof paymentRoutes> = {
   },
 
   "POST /api/v1/payments/{payment}/reversal": async (deps, { params, body: { total, reason }, by }) => {
-    const payment = await paymentNamed(deps, params.payment);
+    const payment = paymentNamed(deps, params.payment);
     if (isRefusal(payment)) return payment;
     const { id, user, state, reversed = 0, reinstatements } = payment;
     if (state !== "paid") return refuse("no-such-thing", { kind: "payment", name: id });
@@ -151,7 +150,6 @@ export const paymentHandlers: Handlers<typeof paymentRoutes> = {
       return refuse("no-such-thing", { kind: "contract", name: contract });
     const rows = await readSheetApart(document, clock);
     if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
-    await deps.books.caughtUp();
     const file = readStatement(rows, {
       currency,
       amountHere: (id) => payments.records.find(id as PaymentId)?.amount,
@@ -216,8 +214,7 @@ const offeredAmounts = (amounts: readonly number[], least: number): number[] =>
 const mostMine = 10;
 
 /** Finds a payment of any age, by our id or the provider's. */
-async function paymentNamed({ books, payments }: Deps, name: string): Promise<Payment | Refusal> {
-  await books.caughtUp();
+function paymentNamed({ payments }: Deps, name: string): Payment | Refusal {
   return payments.records.search(name) ?? refuse("no-such-thing", { kind: "payment", name });
 }
 

@@ -60,13 +60,13 @@ export const printOfferHandlers: Handlers<typeof printOfferRoutes> = {
     return { job: sent.id, printer: displayName(other), saved };
   },
 
-  "GET /api/v1/print-offers/{job}": async (deps, { params }) =>
-    isOther(deps, params.job) ? refuse("job-not-found") : { state: await stateOf(deps, params.job) },
+  "GET /api/v1/print-offers/{job}": (deps, { params }) =>
+    isOther(deps, params.job) ? refuse("job-not-found") : { state: stateOf(deps, params.job) },
 
   "DELETE /api/v1/print-offers/{job}": async (deps, { params }) => {
     if (isOther(deps, params.job)) return refuse("job-not-found");
     await withdraw(deps, params.job);
-    return { state: await stateOf(deps, params.job) };
+    return { state: stateOf(deps, params.job) };
   },
 };
 
@@ -165,9 +165,9 @@ async function withdraw({ accounting, box }: Deps, job: JobId): Promise<void> {
 }
 
 /** `taken`: it prints, or printed, at the other printer. */
-async function stateOf({ accounting, books }: Deps, id: JobId): Promise<"waiting" | "taken" | "declined"> {
+function stateOf({ accounting, books }: Deps, id: JobId): "waiting" | "taken" | "declined" {
   const job = accounting.ask({ name: "job", id });
   if (job) return isHeld(job) ? "waiting" : "taken";
-  await books.caughtUp();
-  return (books.endedJob(id)?.impressions ?? 0) > 0 ? "taken" : "declined";
+  const ended = accounting.ask({ name: "ended-job", id }) ?? books.endedJob(id);
+  return (ended?.impressions ?? 0) > 0 ? "taken" : "declined";
 }

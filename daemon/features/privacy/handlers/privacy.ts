@@ -41,8 +41,7 @@ async function view({ accounting, privacy }: Deps): Promise<PrivacyView> {
 }
 
 /** Its name holds no letters that a header cannot. */
-async function fileOf({ privacy, books }: Deps, user: User, language: Language): Promise<FileAnswer> {
-  await books.caughtUp();
+async function fileOf({ privacy }: Deps, user: User, language: Language): Promise<FileAnswer> {
   const name = `${(user.login || user.id).replaceAll(/[^\w.-]/g, "_")}.html`;
   return { name, type: "text/html; charset=utf-8", body: Buffer.from(await privacy.fileOf(user, language)) };
 }

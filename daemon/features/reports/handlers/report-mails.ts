@@ -87,6 +87,7 @@ export async function mailDue(deps: Deps): Promise<void> {
   for (const mail of accounting.ask({ name: "report-mails" })) {
     const first = lastEnded(mail.span, clock.now(), mail.zone);
     if (!isToSend(mail, first, clock.now())) continue;
+    await deps.catchUp();
     try {
       // Made before it is claimed: a box that ends while making it leaves it to the others.
       const { mails, upTo } = await mailsOf(deps, mail, {

@@ -102,7 +102,6 @@ export async function reportTable(
   const { from, to } = momentsOf(deps, period);
   const missing = upTo === undefined && name !== "statement" ? await missingBoxes(deps, to, language) : [];
   const parts: TableParts = { name, language, currency: deps.currency, period, missing };
-  await deps.books.caughtUp();
   if (name === "statement")
     return found
       ? shortened(statementOf(deps, parts, found), query.limit)
@@ -135,7 +134,6 @@ async function aboutDevices(
   const { from: _from, to: _to, limit, upTo, printer, box, cause, skip: _skip, ...others } = query;
   const [field] = Object.keys(others);
   if (field !== undefined) return refuse("bad-input", { field });
-  await deps.books.caughtUp();
   const asked = { ...momentsOf(deps, parts.period), ...defined({ upTo }) };
   return shortened(await deviceReport(deps, parts, defined({ printer, box, cause }), asked), limit);
 }

@@ -29,7 +29,6 @@ import { withFormer } from "../../people/handlers/users.ts";
 export const timelineHandlers: Handlers<typeof timelineRoutes> = {
   "GET /api/v1/users/{login}/timeline": (deps, { params, query, language }) =>
     withFormer(deps, params.login, async (user) => {
-      await deps.books.caughtUp();
       const { limit, ...asked } = query;
       const rows = await deps.books.timeline({ ...asked, user: user.id, limit: limit + 1 }); // one more than asked tells of a next page
       const page = rows.slice(0, limit);

@@ -167,7 +167,6 @@ export const tillHandlers: Handlers<typeof cashDeskRoutes> = {
   "GET /api/v1/tills/{till}/receipts": async (deps, { params, query: { receipt } }) => {
     const found = deps.accounting.ask({ name: "till", till: params.till });
     if (!found) return noSuchTill(params.till);
-    await deps.books.caughtUp();
     const recent = (found.state?.recent ?? []).filter((each) => each.receipt === receipt);
     const older = (await deps.books.receiptRows(params.till, receipt)).filter(
       ({ id }) => !recent.some(({ row }) => row === id),
@@ -177,9 +176,8 @@ export const tillHandlers: Handlers<typeof cashDeskRoutes> = {
     return { receipts: receipts.map((each) => receiptLine(deps, each, found.state?.open?.first)) };
   },
 
-  "GET /api/v1/tills/{till}/lines": async (deps, { params, query: { closings, before, limit } }) => {
+  "GET /api/v1/tills/{till}/lines": (deps, { params, query: { closings, before, limit } }) => {
     if (!deps.accounting.ask({ name: "till", till: params.till })) return noSuchTill(params.till);
-    await deps.books.caughtUp();
     const rows = deps.books.tillRows(params.till, { closings, limit: limit + 1, ...defined({ before }) });
     const page = rows.slice(0, limit);
     return {
@@ -195,10 +193,7 @@ export const tillHandlers: Handlers<typeof cashDeskRoutes> = {
     return isRefusal(rule) ? rule : vatRuleView(rule);
   },
 
-  "GET /api/v1/ledger/archive": async (deps, { query: { year } }) => {
-    await deps.books.caughtUp();
-    return archiveOf(deps, year);
-  },
+  "GET /api/v1/ledger/archive": (deps, { query: { year } }) => archiveOf(deps, year),
 };
 
 const vatRuleView = ({ earlier: _earlier, ...rule }: VatRule): Omit<VatRule, "earlier"> => rule;

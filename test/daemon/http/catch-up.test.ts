@@ -1,0 +1,36 @@
+// Tests the wait before each request: it lasts until the box has caught up, and a part that is stuck delays only the first requests.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { createCatchUp, maxCatchUpMs } from "../../../daemon/http/catch-up.ts";
+import { othersTurn } from "../../../daemon/runtime/turn.ts";
+import { ManualClock } from "../../fakes/clock.ts";
+
+const isResolved = (promise: Promise<void>): Promise<boolean> =>
+  Promise.race([promise.then(() => true), othersTurn().then(() => false)]);
+
+test("a request waits for every part, and leaves no timer behind", async () => {
+  const clock = new ManualClock();
+  const jobs = Promise.withResolvers<void>();
+  const ledger = Promise.withResolvers<void>();
+  const request = createCatchUp([() => jobs.promise, () => ledger.promise], clock)();
+  jobs.resolve();
+  assert.equal(await isResolved(request), false);
+  ledger.resolve();
+  assert.equal(await isResolved(request), true);
+  assert.equal(clock.waiting, 0);
+});
+
+test("a part that is stuck is waited for once, and again after it has caught up", async () => {
+  const clock = new ManualClock();
+  let ledger = Promise.withResolvers<void>();
+  const catchUp = createCatchUp([() => ledger.promise], clock);
+  const first = catchUp();
+  clock.advance(maxCatchUpMs);
+  assert.equal(await isResolved(first), true);
+  assert.equal(await isResolved(catchUp()), true);
+
+  ledger.resolve();
+  await othersTurn();
+  ledger = Promise.withResolvers<void>();
+  assert.equal(await isResolved(catchUp()), false);
+});

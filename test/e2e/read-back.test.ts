@@ -1,0 +1,38 @@
+// Tests that a client reads back at once, at the same box, what it was answered as done. Nothing here may wait or ask twice.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { money } from "../../daemon/domain/money.ts";
+import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { printJob } from "./box-process.ts";
+import { sharedHall } from "./hall.ts";
+
+const hall = sharedHall();
+const rounds = 5;
+
+test("a job that IPP has accepted is in the API", async () => {
+  const { box } = await hall();
+  for (let round = 0; round < rounds; round++) {
+    const number = await printJob(box.ready.ipp, testDocument(`Essay ${round}`));
+    const job = await box.client.call("GET /api/v1/jobs/{job}", { params: { job: String(number) as never } });
+    assert.equal(job.number, number);
+  }
+});
+
+test("a top-up is in the ledger, by whichever route it is read", async () => {
+  const { box } = await hall();
+  const params = { login: "amelie" };
+  const topUp = (reason: string) =>
+    box.client.call("POST /api/v1/users/{login}/top-ups", {
+      params,
+      once: `top-up-${reason}`,
+      body: { amount: money(10_000), reason },
+    });
+  for (let round = 0; round < rounds; round++) {
+    await topUp(`first-${round}`);
+    const rows = await box.rows();
+    assert.ok(rows.some((row) => row.kind === "top-up" && row.reason === `first-${round}`));
+    await topUp(`second-${round}`);
+    const { books } = await box.client.call("GET /api/v1/status", {});
+    assert.ok(books.rows > rows.length);
+  }
+});
