@@ -1,12 +1,13 @@
 // The only way to the replicated state: propose a command, ask a query, follow the changes. Small and generic on purpose.
-import type {
-  DecidedOutcome,
-  FollowedProjection,
-  KeyValue,
-  RevisionChanges,
-  StateStore,
+import {
+  AmbiguousOutcome,
+  type DecidedOutcome,
+  type FollowedProjection,
+  type KeyValue,
+  type RevisionChanges,
+  type StateStore,
+  StoreUnavailable,
 } from "../cluster/index.ts";
-import { AmbiguousOutcome, StoreUnavailable } from "../cluster/index.ts";
 import type { Account } from "./domain/account.ts";
 import type { Engine } from "./domain/conversion.ts";
 import { defined } from "./domain/defined.ts";
@@ -19,11 +20,10 @@ import { isQuotaAccount } from "./domain/quota.ts";
 import { isRefusal } from "./domain/refusal.ts";
 import { Fault } from "./runtime/faults.ts";
 import type { Command, CommandName, Outcome } from "./state/commands.ts";
-import { JobIndex } from "./state/job-index.ts";
+import { type EndedJob, JobIndex } from "./state/job-index.ts";
 import { keys, type OutboxRow, type Records } from "./state/keys.ts";
 import { People } from "./state/people.ts";
-import type { Answer, EndedJob, Query, QueryName } from "./state/queries.ts";
-import { answer } from "./state/query.ts";
+import { answer, type Answer, type Query, type QueryName } from "./state/queries.ts";
 import type { StateReader } from "./state/reader.ts";
 import { recordsOf } from "./state/records.ts";
 

@@ -1,10 +1,8 @@
 // Activities that a person may print for: their own few, or every one of the place, searched by a word.
-import { plain, wordsIn } from "../domain/plain.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
 import { type ActivityChoice, everyActivity, hasChoice, type Unit } from "../domain/unit.ts";
 import type { User } from "../domain/user.ts";
 import { keys } from "./keys.ts";
-import type { Answer, Query } from "./queries.ts";
 import type { StateReader } from "./reader.ts";
 import type { View } from "./view.ts";
 
@@ -42,27 +40,7 @@ export function needsActivity(
   });
 }
 
-/** The code that was typed whole comes first, then the one chosen last, then those that begin with what is searched. */
-export function activitiesOf(
-  state: StateReader,
-  { user: id, search = "", from = 0, limit }: Query<"activities-of">,
-): Answer<"activities-of"> {
-  const user = state.get(keys.user(id));
-  const words = wordsIn(search);
-  const begins = plain(search.trim());
-  const found = choicesOf(state, user?.activities).flatMap((choice) => {
-    const text = plain(`${choice.name} ${choice.title ?? ""}`);
-    if (!words.every((word) => text.includes(word))) return [];
-    const isLast = choice.name === user?.lastActivity;
-    const place =
-      plain(choice.name) === begins ? 0 : isLast ? 1 : begins !== "" && text.startsWith(begins) ? 2 : 3;
-    return [{ choice, text, place }];
-  });
-  found.sort((a, b) => a.place - b.place || (a.text < b.text ? -1 : 1));
-  return { activities: found.slice(from, from + limit).map(({ choice }) => choice), total: found.length };
-}
-
-function choicesOf(state: StateReader, own: readonly string[] = []): readonly ActivityChoice[] {
+export function choicesOf(state: StateReader, own: readonly string[] = []): readonly ActivityChoice[] {
   if (own.includes(everyActivity)) return [...everyOne(state)].filter(({ closed }) => !closed).map(choiceOf);
   return own.map((name) => choiceOf(state.get(keys.unit("activity", name)) ?? { name }));
 }

@@ -1,9 +1,24 @@
 // Live jobs by owner and number, and how the last few ended. Derived from the keys at start and kept parsed, so that a list at a terminal
 // costs no parsing.
 import type { BoxId, JobId, UserId } from "../domain/ids.ts";
-import type { Job } from "../domain/job.ts";
+import type { Job, JobState } from "../domain/job.ts";
 import type { JobRow } from "../domain/ledger.ts";
-import type { EndedJob } from "./queries.ts";
+import type { Money } from "../domain/money.ts";
+
+/** A job that left the store lately, kept in memory so that clients can still ask how it ended. */
+export interface EndedJob {
+  readonly job: Job;
+  readonly state: JobState;
+  readonly endedAt: number;
+  readonly impressions: number;
+  readonly charged: Money;
+  /** Fields of its row: expected impressions, price without a charge, and the reason why it stopped. */
+  readonly expected?: number;
+  readonly price?: Money;
+  readonly reason?: string;
+  /** Reason for review, where it was charged without proof. */
+  readonly review?: string;
+}
 
 /** Ended jobs that are kept: enough for clients that ask how their job ended; the ledger has the rest. */
 const endedKept = 500;

@@ -10,7 +10,7 @@ import type { ActivityChoice } from "../domain/unit.ts";
 import type { Progress } from "../printing/printers/drivers/contract.ts";
 import type { FaultCode } from "../runtime/faults.ts";
 import type { SettlementAnswer } from "../state/decide/settle.ts";
-import type { CreditView } from "../state/queries.ts";
+import type { CreditView } from "../state/queries/credit.ts";
 import type { Ask, ListedJob, OtherPrinter, Person, PricedOffer, Visit } from "./visit.ts";
 
 /** A digit, or one of the two keys that every pad has under one name or another. */

@@ -9,7 +9,8 @@ import type { Terminal } from "../domain/printing.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import type { User } from "../domain/user.ts";
 import type { ReleaseRequest, RunningRelease } from "../printing/jobs/release.ts";
-import type { Answer, CreditView } from "../state/queries.ts";
+import type { Answer } from "../state/queries.ts";
+import type { CreditView } from "../state/queries/credit.ts";
 import type { ActivityOwner, JobAnswer } from "./states.ts";
 import type { ListedJob, OtherPrinter, PrinterOutlook } from "./visit.ts";
 

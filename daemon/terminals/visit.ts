@@ -12,7 +12,7 @@ import type { Quote, RuledChange } from "../domain/price.ts";
 import { isRefusal, type Refusal } from "../domain/refusal.ts";
 import { isSentTwice } from "../domain/twice.ts";
 import type { ReleaseMode } from "../domain/user.ts";
-import type { CreditView } from "../state/queries.ts";
+import type { CreditView } from "../state/queries/credit.ts";
 import type { AwayBox } from "../words/away.ts";
 
 /** Signed-in user, without anything secret. */

@@ -2,7 +2,7 @@
 import { firstBefore } from "../../domain/calendar.ts";
 import { writeOffs } from "../../domain/ids.ts";
 import type { MoneyRow } from "../../domain/ledger.ts";
-import type { PersonCredit } from "../../state/queries.ts";
+import type { PersonCredit } from "../../state/queries/credit.ts";
 import { type Language, say } from "../../words/index.ts";
 
 /** Reason of a movement, or the document of an order. Regular grants, and ends of grants, have none of a person's. */

@@ -21,7 +21,7 @@ import { renew, type RenewalParts, report } from "../../../daemon/boxes/renewal.
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
-import { answer } from "../../../daemon/state/query.ts";
+import { answer } from "../../../daemon/state/queries.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { startNodes, tools } from "../../fakes/nodes.ts";
 import { World } from "../state/world.ts";

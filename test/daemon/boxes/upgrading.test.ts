@@ -5,10 +5,9 @@ import type { RevisionChanges } from "../../../cluster/index.ts";
 import { endingUpgrades, endWhenOutdated } from "../../../daemon/boxes/feature-upgrade.ts";
 import type { Accounting } from "../../../daemon/accounting.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
-import type { Query } from "../../../daemon/state/queries.ts";
+import { answer, type Query } from "../../../daemon/state/queries.ts";
 import type { Meta } from "../../../daemon/state/keys.ts";
 import { ownLevel } from "../../../daemon/state/levels.ts";
-import { answer } from "../../../daemon/state/query.ts";
 import { box, World } from "../state/world.ts";
 
 const by = { kind: "operator", name: "ann" } as const;

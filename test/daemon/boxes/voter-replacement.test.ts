@@ -8,7 +8,7 @@ import type { BoxRecord, BoxRole } from "../../../daemon/domain/box.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
-import { answer } from "../../../daemon/state/query.ts";
+import { answer } from "../../../daemon/state/queries.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { World } from "../state/world.ts";
 

@@ -3,19 +3,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { activitiesOf } from "../../../daemon/state/activities.ts";
-import type { Query } from "../../../daemon/state/queries.ts";
+import { answer, type Query } from "../../../daemon/state/queries.ts";
 import type { StateReader } from "../../../daemon/state/reader.ts";
 import { amelie, arrive, asAmelie, facts, hall, jobOf, operator as by, school } from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const found = (world: World, asked: Partial<Query<"activities-of">> = {}): readonly string[] =>
-  activitiesOf(world as unknown as StateReader, {
-    name: "activities-of",
-    user: amelie,
-    limit: 9,
-    ...asked,
-  }).activities.map(({ name }) => name);
+  answer(
+    { name: "activities-of", user: amelie, limit: 9, ...asked },
+    world as unknown as StateReader,
+  ).activities.map(({ name }) => name);
 
 const choose = (world: World, job: string, activity: string): void =>
   void world.must({ name: "change-job", by: asAmelie, job: job as JobId, activity });
@@ -60,7 +57,7 @@ test("five thousand activities of the place are found by code or by name, closed
   world.must({ name: "set-unit", by, unit: { kind: "activity", name: "P-0001", closed: true } });
   world.must({ name: "change-user", by, user: amelie, change: { activities: ["*"], asksActivity: true } });
   assert.equal(
-    activitiesOf(world as unknown as StateReader, { name: "activities-of", user: amelie, limit: 9 }).total,
+    answer({ name: "activities-of", user: amelie, limit: 9 }, world as unknown as StateReader).total,
     4_999,
   );
   assert.deepEqual(found(world, { search: "4711" }), ["P-4711"]);

@@ -6,7 +6,7 @@ import { codeDigits } from "../../../daemon/domain/user.ts";
 import { JobIndex } from "../../../daemon/state/job-index.ts";
 import type { Key, RecordOf } from "../../../daemon/state/keys.ts";
 import { PeopleIndex } from "../../../daemon/state/people-index.ts";
-import { answer } from "../../../daemon/state/query.ts";
+import { answer } from "../../../daemon/state/queries.ts";
 import { amelie, operator, school } from "./school.ts";
 import type { World } from "./world.ts";
 

@@ -13,7 +13,7 @@ import type { JobRow, MoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Rule } from "../../../daemon/domain/rule.ts";
 import type { CopiesAnswer } from "../../../daemon/state/decide/copies.ts";
-import { termsAt } from "../../../daemon/state/copier-terms.ts";
+import { termsAt } from "../../../daemon/state/queries/copiers.ts";
 import type { Query } from "../../../daemon/state/queries.ts";
 import type { StateReader } from "../../../daemon/state/reader.ts";
 import { amelie, byBox, hall, operator, school } from "./school.ts";

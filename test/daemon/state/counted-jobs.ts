@@ -7,8 +7,7 @@ import { money } from "../../../daemon/domain/money.ts";
 import type { Quota, QuotaOwner } from "../../../daemon/domain/quota.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
-import { limitQuestion } from "../../../daemon/state/limits.ts";
-import type { Answer } from "../../../daemon/state/queries.ts";
+import { answer } from "../../../daemon/state/queries.ts";
 import type { StateReader } from "../../../daemon/state/reader.ts";
 import { amelie, arrive, asAmelie, byBox, facts, hall, jobOf, operator, printed, school } from "./school.ts";
 import { box, type World } from "./world.ts";
@@ -48,7 +47,7 @@ export function usedOf(world: World, owner: QuotaOwner): string {
     get: world.get.bind(world),
     scan: world.scan.bind(world),
   } as unknown as StateReader;
-  return (limitQuestion({ name: "quota-lines", owner }, state) as Answer<"quota-lines">)
+  return answer({ name: "quota-lines", owner }, state)
     .filter((line) => line.owner.kind === owner.kind)
     .map(({ used, limit, unit, span }) => `${used}/${limit} ${unit} a ${span}`)
     .join(", ");

@@ -30,7 +30,7 @@ import type { User } from "../../../daemon/domain/user.ts";
 import type { Progress } from "../../../daemon/printing/printers/drivers/contract.ts";
 import type { ReleaseRequest } from "../../../daemon/printing/jobs/release.ts";
 import type { SettlementAnswer } from "../../../daemon/state/decide/settle.ts";
-import type { CreditView } from "../../../daemon/state/queries.ts";
+import type { CreditView } from "../../../daemon/state/queries/credit.ts";
 import type { ActivityOwner } from "../../../daemon/terminals/states.ts";
 import type { TerminalService } from "../../../daemon/terminals/terminal-service.ts";
 import { jobOf, type NewJob, type NewUser, type PrintingNow } from "./newcomers.ts";

@@ -7,7 +7,7 @@ import { type Actor, type JobRow, stopperOf } from "../../../domain/ledger.ts";
 import { money } from "../../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Savings } from "../../../domain/saving.ts";
-import type { EndedJob } from "../../../state/queries.ts";
+import type { EndedJob } from "../../../state/job-index.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { sentence } from "../../../words/refusals.ts";
 import { standstillSentence } from "../../../words/standstill.ts";

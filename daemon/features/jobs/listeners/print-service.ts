@@ -20,7 +20,7 @@ import type { Stops } from "../../../printing/jobs/stops.ts";
 import { createBoundedQueue } from "../../../runtime/bounded-queue.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
-import type { EndedJob } from "../../../state/queries.ts";
+import type { EndedJob } from "../../../state/job-index.ts";
 import { createOperatorService, progressOf } from "./operator-service.ts";
 
 export interface PrintServiceParts extends Pick<PrintService, "reads"> {

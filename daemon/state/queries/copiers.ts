@@ -1,30 +1,59 @@
-// Terms of a person at a copier: functions, prices, and what their credit and quotas still allow.
-import { left, spendable } from "../domain/account.ts";
-import { type CopierFunction, copierFunctions, type CopierTerms, countedSizes } from "../domain/copier.ts";
-import { defined } from "../domain/defined.ts";
-import { type SizeClass, tally } from "../domain/document.ts";
-import type { Money } from "../domain/money.ts";
-import { type OwnPrices, quoteCopies } from "../domain/price.ts";
-import { hasChoice } from "../domain/unit.ts";
-import { isPresent } from "../domain/user.ts";
-import { isOpenAt, judgeCopies } from "./decide/copy-rules.ts";
-import { copierNamed, mayScan, mayUse, pricesThere } from "./decide/copies.ts";
-import { activityOf } from "./activities.ts";
-import { creditNow } from "./credit.ts";
-import { keys } from "./keys.ts";
-import type { Answer, Query } from "./queries.ts";
-import { limitsFor, quotaAccountOf } from "./quotas.ts";
-import type { StateReader } from "./reader.ts";
+// Queries about copiers, and what a person may do and pays there.
+import { left, spendable } from "../../domain/account.ts";
+import {
+  type Copier,
+  type CopierFunction,
+  copierFunctions,
+  type CopierTerms,
+  countedSizes,
+} from "../../domain/copier.ts";
+import { defined } from "../../domain/defined.ts";
+import { type SizeClass, tally, type Tally } from "../../domain/document.ts";
+import type { CopierName, UserId } from "../../domain/ids.ts";
+import type { Money } from "../../domain/money.ts";
+import { type OwnPrices, quoteCopies } from "../../domain/price.ts";
+import { hasChoice } from "../../domain/unit.ts";
+import { isPresent } from "../../domain/user.ts";
+import { activityOf } from "../activities.ts";
+import { creditNow } from "../credit.ts";
+import { copierNamed, mayScan, mayUse, pricesThere } from "../decide/copies.ts";
+import { isOpenAt, judgeCopies } from "../decide/copy-rules.ts";
+import { keys } from "../keys.ts";
+import { limitsFor, quotaAccountOf } from "../quotas.ts";
+import type { StateReader } from "../reader.ts";
+import type { QueryOf, QueryTable } from "./query-table.ts";
 
-/** Queries about copiers. */
-type CopierQuery = Query<"copiers" | "copier-code-owner" | "copier-terms" | "scan-price">;
-
-/** Answers which copiers there are, who has a code for them, and what a person may do and pays there. */
-export function copierQuestion(query: CopierQuery, state: StateReader): Answer<CopierQuery["name"]> {
-  if (query.name === "copiers") return [...state.scan("/q/copier/")];
-  if (query.name === "copier-code-owner") return state.get(keys.copierCode(query.index))?.user;
-  return query.name === "copier-terms" ? termsAt(state, query) : scanPrice(state, query);
+export interface CopierQueries {
+  copiers: { input: object; answer: readonly Copier[] };
+  /** User who has the code for copiers with this hash. */
+  "copier-code-owner": { input: { index: string }; answer: UserId | undefined };
+  /** undefined: the copier or the person is gone. */
+  "copier-terms": {
+    input: {
+      copier: CopierName;
+      user: UserId;
+      /** Activity that the person chose. */
+      activity?: string;
+      /** Sides that they have copied in this visit: rules may limit them. */
+      made?: Tally;
+    };
+    answer: CopierTerms | undefined;
+  };
+  /** `copier`: the name of the scanner. */
+  "scan-price": { input: { copier: CopierName; user: UserId; pages: number }; answer: Money };
 }
+
+export const copierQueries: QueryTable<CopierQueries> = {
+  copiers: { answer: (state) => [...state.scan("/q/copier/")], scope: "unscoped" },
+  "copier-code-owner": {
+    answer: (state, query) => state.get(keys.copierCode(query.index))?.user,
+    scope: "unscoped",
+  },
+  "copier-terms": { answer: termsAt, scope: "unscoped" },
+  "scan-price": { answer: scanPrice, scope: "unscoped" },
+};
+
+type Query<N extends keyof CopierQueries> = QueryOf<CopierQueries, N>;
 
 /** Answers the query `copier-terms`. undefined: the copier or the user is unknown, or the account is closed, closing or expired. */
 export function termsAt(

@@ -1,0 +1,28 @@
+// Queries about the directories and lists that people come from.
+import type { SourceName, UserId } from "../../domain/ids.ts";
+import type { Source, SourceRun } from "../../domain/source.ts";
+import type { User } from "../../domain/user.ts";
+import { keys } from "../keys.ts";
+import type { QueryTable } from "./query-table.ts";
+
+export interface DirectoryQueries {
+  /** Sources, in their order. */
+  sources: { input: object; answer: readonly Source[] };
+  source: { input: { source: SourceName }; answer: Source | undefined };
+  run: { input: { source: SourceName }; answer: SourceRun | undefined };
+  /** Person whom a source would give this id: they may have been here before it. */
+  "person-of-source": { input: { user: UserId }; answer: User | undefined };
+}
+
+export const directoryQueries: QueryTable<DirectoryQueries> = {
+  sources: {
+    answer: (state) => [...state.scan("/q/source/")].sort((a, b) => a.order - b.order),
+    scope: "unscoped",
+  },
+  source: { answer: (state, query) => state.get(keys.source(query.source)), scope: "unscoped" },
+  run: { answer: (state, query) => state.get(keys.run(query.source)), scope: "unscoped" },
+  "person-of-source": {
+    answer: (state, query) => state.get(keys.user(state.get(keys.linked(query.user)) ?? query.user)),
+    scope: "unscoped",
+  },
+};

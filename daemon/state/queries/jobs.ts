@@ -1,0 +1,152 @@
+// Queries about jobs, their prices and their releases.
+import type { Engine } from "../../domain/conversion.ts";
+import { type Delegation, isInForce, isShareable } from "../../domain/delegation.ts";
+import type { Ticket } from "../../domain/document.ts";
+import type { JobId, PrinterName, QueueName, ReservationId, UserId } from "../../domain/ids.ts";
+import type { JobField } from "../../domain/job-field.ts";
+import { isHeld, type Job, mayReadBetter } from "../../domain/job.ts";
+import type { Overrun } from "../../domain/overrun.ts";
+import { hasPermission, isWithin, reachOf } from "../../domain/permissions.ts";
+import type { Quote } from "../../domain/price.ts";
+import { isRefusal, type Refusal } from "../../domain/refusal.ts";
+import type { Reservation, Resolution } from "../../domain/reservation.ts";
+import { administers } from "../decide/delegations.ts";
+import { priceRelease } from "../decide/pricing.ts";
+import type { EndedJob } from "../job-index.ts";
+import { keys } from "../keys.ts";
+import type { StateReader } from "../reader.ts";
+import { userAt } from "./people-lookup.ts";
+import type { OperatorScope, QueryOf, QueryTable } from "./query-table.ts";
+
+export interface JobQueries {
+  job: { input: { id: JobId }; answer: Job | undefined };
+  "job-by-number": { input: { number: number }; answer: Job | undefined };
+  /** Oldest first. */
+  jobs: { input: JobFilter; answer: readonly Job[] };
+  /**
+   * Held jobs of others that a user may release, oldest first: of those who named them and, where `operates`, of those whose operator they are,
+   * or of everybody where they have the right "Admin" at one of the printers.
+   */
+  "shared-jobs": {
+    input: { user: UserId; operates: boolean; printers?: readonly PrinterName[] };
+    answer: readonly Job[];
+  };
+  "ended-job": { input: { number?: number; id?: JobId }; answer: EndedJob | undefined };
+  /** Newest first; at most the few hundred kept. */
+  "ended-jobs": { input: object; answer: readonly EndedJob[] };
+  quote: { input: { job: JobId; printer?: PrinterName; ticket?: Ticket }; answer: Quote | Refusal };
+  reservation: { input: { id: ReservationId }; answer: Reservation | undefined };
+  reservations: { input: object; answer: readonly Reservation[] };
+  /** End of a reservation of which nothing came out, while its job lives. */
+  resolution: { input: { id: ReservationId }; answer: Resolution | undefined };
+  /** Delegations that a user gave, or has, and that are in force. */
+  delegations: { input: { user: UserId }; answer: readonly Delegation[] };
+  /** Extra fields on jobs, in their order. */
+  "job-fields": { input: object; answer: readonly JobField[] };
+  overruns: { input: object; answer: readonly Overrun[] };
+  /** Converters of this box, for printers that do not take a document's format. */
+  engines: { input: object; answer: readonly Engine[] };
+}
+
+export interface JobFilter {
+  readonly user?: UserId;
+  readonly queue?: QueueName;
+  readonly held?: boolean;
+  /** Jobs without an owner. */
+  readonly unclaimed?: boolean;
+  /** Jobs a box may try, or try again, by itself: sent for later, nothing of them left it, or their document may read better. */
+  readonly open?: true;
+}
+
+export const jobQueries: QueryTable<JobQueries> = {
+  job: { answer: (state, query) => state.jobs.job(query.id), scope: { filter: jobInScope } },
+  "job-by-number": {
+    answer: (state, query) => state.jobs.byNumber(query.number),
+    scope: { filter: jobInScope },
+  },
+  jobs: {
+    answer: jobs,
+    scope: { filter: (all, scope) => all.filter((job) => scope.includesUser(job.sender.user)) },
+  },
+  "shared-jobs": { answer: sharedJobs, scope: "unscoped" },
+  "ended-job": {
+    answer: (state, query) => state.jobs.ended(query),
+    scope: {
+      filter: (ended, scope) => (ended && scope.includesUser(ended.job.sender.user) ? ended : undefined),
+    },
+  },
+  "ended-jobs": {
+    answer: (state) => state.jobs.allEnded(),
+    scope: { filter: (all, scope) => all.filter(({ job }) => scope.includesUser(job.sender.user)) },
+  },
+  quote: { answer: quoteJob, scope: "unscoped" },
+  reservation: { answer: (state, query) => state.get(keys.reservation(query.id)), scope: "unscoped" },
+  reservations: { answer: (state) => [...state.scan("/q/reservation/")], scope: "unscoped" },
+  resolution: { answer: (state, query) => state.get(keys.resolve(query.id)), scope: "unscoped" },
+  delegations: { answer: (state, query) => delegations(state, query.user), scope: "unscoped" },
+  "job-fields": { answer: (state) => state.get(keys.jobFields) ?? [], scope: "unscoped" },
+  overruns: { answer: (state) => state.get(keys.overruns) ?? [], scope: "unscoped" },
+  engines: { answer: (state) => state.engines ?? [], scope: "unscoped" },
+};
+
+type Query<N extends keyof JobQueries> = QueryOf<JobQueries, N>;
+
+function jobInScope(job: Job | undefined, scope: OperatorScope): Job | undefined {
+  return job && scope.includesUser(job.sender.user) ? job : undefined;
+}
+
+/** A person's jobs by index; anything else walks the live jobs. Ids are UUIDv7, so their order is age. */
+function jobs(state: StateReader, filter: JobFilter): Job[] {
+  const found: Job[] = [];
+  for (const job of filter.user === undefined ? state.jobs.all() : state.jobs.jobsOf(filter.user)) {
+    if (filter.queue !== undefined && job.queue !== filter.queue) continue;
+    if (filter.held !== undefined && isHeld(job) !== filter.held) continue;
+    if (filter.unclaimed !== undefined && (job.sender.user === undefined) !== filter.unclaimed) continue;
+    if (filter.open && !job.unsent && !job.holdUntil && !mayReadBetter(job)) continue;
+    found.push(job);
+  }
+  return found.sort((a, b) => (a.id < b.id ? -1 : 1));
+}
+
+/** Price of releasing the job now: at a printer, or at the cheapest that can take it. */
+function quoteJob(state: StateReader, query: Query<"quote">): Quote | Refusal {
+  const job = state.jobs.job(query.job);
+  if (!job) return { refused: "job-not-found" };
+  const ticket = query.ticket ?? job.ticket;
+  const printers =
+    query.printer === undefined ? (state.get(keys.queue(job.queue))?.printers ?? []) : [query.printer];
+  let best: Quote | Refusal = { refused: "no-such-thing", with: { kind: "printer", name: "" } };
+  for (const printer of printers) {
+    const priced = priceRelease(state, job, printer, ticket, state.engines);
+    if (isRefusal(priced)) {
+      if (isRefusal(best)) best = priced;
+    } else if (isRefusal(best) || priced.quote.total < best.total) best = priced.quote;
+  }
+  return best;
+}
+
+function delegations(state: StateReader, user: UserId): Delegation[] {
+  return [...state.scan("/q/delegation/")].filter(
+    (each) => (each.from === user || each.to === user) && isInForce(each, state.at),
+  );
+}
+
+function sharedJobs(state: StateReader, { user: id, operates, printers = [] }: Query<"shared-jobs">): Job[] {
+  const user = userAt(state, id);
+  if (!user) return [];
+  const isAdmin = operates && printers.some((printer) => administers(state, user, printer));
+  const isOperator = operates && hasPermission(user, "jobs.release");
+  const reach = reachOf(user, "jobs.release", []);
+  const owners = new Set(delegations(state, id).flatMap(({ from, to }) => (to === id ? [from] : [])));
+  const isTheirs = ({ sender }: Job): boolean => {
+    if (sender.user === undefined || sender.user === id) return false;
+    if (isAdmin || owners.has(sender.user)) return true;
+    const owner = isOperator ? userAt(state, sender.user) : undefined;
+    return owner !== undefined && isWithin(reach, owner);
+  };
+  const all =
+    isAdmin || isOperator ? state.jobs.all() : [...owners].flatMap((owner) => [...state.jobs.jobsOf(owner)]);
+  return [...all]
+    .filter((job) => isHeld(job) && isShareable(job) && isTheirs(job))
+    .sort((a, b) => (a.id < b.id ? -1 : 1));
+}

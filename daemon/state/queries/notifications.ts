@@ -1,0 +1,28 @@
+// Queries about notifications and incidents.
+import type { UserId } from "../../domain/ids.ts";
+import type { Incident, MailOrder } from "../../domain/mail-order.ts";
+import type { Message, NoticeDefaults } from "../../domain/message.ts";
+import type { PushAddress } from "../../domain/push-address.ts";
+import { keys } from "../keys.ts";
+import type { QueryTable } from "./query-table.ts";
+
+export interface NotificationQueries {
+  /** To one person, oldest first; those to be confirmed stay until they are. */
+  messages: { input: { user: UserId }; answer: readonly Message[] };
+  notices: { input: object; answer: NoticeDefaults | undefined };
+  /** Mails that no box has taken yet, oldest first. */
+  "mail-orders": { input: object; answer: readonly MailOrder[] };
+  "push-addresses": { input: { user: UserId }; answer: readonly PushAddress[] };
+  incidents: { input: object; answer: Readonly<Record<string, Incident>> };
+}
+
+export const notificationQueries: QueryTable<NotificationQueries> = {
+  messages: { answer: (state, query) => state.get(keys.messages(query.user)) ?? [], scope: "unscoped" },
+  notices: { answer: (state) => state.get(keys.notices), scope: "unscoped" },
+  "mail-orders": { answer: (state) => state.get(keys.mailOrders) ?? [], scope: "unscoped" },
+  "push-addresses": {
+    answer: (state, query) => state.get(keys.pushAddresses(query.user)) ?? [],
+    scope: "unscoped",
+  },
+  incidents: { answer: (state) => state.get(keys.incidents) ?? {}, scope: "unscoped" },
+};

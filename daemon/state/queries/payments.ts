@@ -1,0 +1,61 @@
+// Queries about payments on the web.
+import type { ContractName, PaymentId, UserId } from "../../domain/ids.ts";
+import type { PaymentFinding } from "../../domain/payment-finding.ts";
+import type { Payment, PaymentContract } from "../../domain/payment.ts";
+import { keys } from "../keys.ts";
+import type { StateReader } from "../reader.ts";
+import type { QueryOf, QueryTable } from "./query-table.ts";
+
+export interface PaymentQueries {
+  "payment-contracts": { input: object; answer: readonly PaymentContract[] };
+  "payment-contract": { input: { contract: ContractName }; answer: PaymentContract | undefined };
+  /** Sealed, by the provider's fields; none at an observer. */
+  "payment-secrets": { input: { contract: ContractName }; answer: Readonly<Record<string, string>> };
+  /** `user`: of one that may be credited. */
+  payment: { input: { id: PaymentId; user?: UserId }; answer: Payment | undefined };
+  /** Newest first; for some weeks after their end. */
+  payments: { input: { user?: UserId }; answer: readonly Payment[] };
+  /** Payments that are not credited. */
+  "payments-open": { input: object; answer: readonly Payment[] };
+  /** Oldest first. */
+  "payment-findings": { input: object; answer: readonly PaymentFinding[] };
+  "payment-finding": { input: { id: string }; answer: PaymentFinding | undefined };
+}
+
+export const paymentQueries: QueryTable<PaymentQueries> = {
+  "payment-contracts": { answer: (state) => [...state.scan("/q/contract/")], scope: "unscoped" },
+  "payment-contract": {
+    answer: (state, query) => state.get(keys.contract(query.contract)),
+    scope: "unscoped",
+  },
+  "payment-secrets": {
+    answer: (state, query) => state.get(keys.contractSecrets(query.contract)) ?? {},
+    scope: "unscoped",
+  },
+  payment: {
+    answer: (state, query) =>
+      state.get(keys.payment(query.id)) ??
+      (query.user === undefined ? undefined : state.get(keys.paid(query.user, query.id))),
+    scope: "unscoped",
+  },
+  payments: { answer: paymentsOf, scope: "unscoped" },
+  "payments-open": { answer: (state) => [...state.scan("/q/payment/")], scope: "unscoped" },
+  "payment-findings": {
+    answer: (state) => [...state.scan("/q/payment-finding/")].sort((a, b) => a.at - b.at),
+    scope: "unscoped",
+  },
+  "payment-finding": {
+    answer: (state, query) => state.get(keys.paymentFinding(query.id)),
+    scope: "unscoped",
+  },
+};
+
+type Query<N extends keyof PaymentQueries> = QueryOf<PaymentQueries, N>;
+
+function paymentsOf(state: StateReader, { user }: Query<"payments">): Payment[] {
+  const paid = state.scan(user === undefined ? "/q/paid/" : (`/q/paid/${user}/` as "/q/paid/"));
+  const others = [...state.scan("/q/payment/")].filter(
+    (payment) => user === undefined || payment.user === user,
+  );
+  return [...paid, ...others].sort((a, b) => b.at - a.at);
+}

@@ -1,0 +1,19 @@
+// Queries about retention and erasures.
+import type { Erasure } from "../../domain/erasure.ts";
+import { defaultRetention, type Retention } from "../../domain/retention.ts";
+import { keys } from "../keys.ts";
+import type { QueryTable } from "./query-table.ts";
+
+export interface PrivacyQueries {
+  retention: { input: object; answer: Retention };
+  /** People who were erased, while backups may hold them. */
+  erasures: { input: object; answer: readonly Erasure[] };
+}
+
+export const privacyQueries: QueryTable<PrivacyQueries> = {
+  retention: {
+    answer: (state) => ({ ...defaultRetention, ...state.get(keys.retention) }),
+    scope: "unscoped",
+  },
+  erasures: { answer: (state) => [...state.scan("/q/erased/")], scope: "unscoped" },
+};

@@ -1,0 +1,70 @@
+// Lists the tables of all queries. A new query in an existing table needs no change here.
+import { type BackupQueries, backupQueries } from "./backup.ts";
+import { type ClusterQueries, clusterQueries } from "./cluster.ts";
+import { type CopierQueries, copierQueries } from "./copiers.ts";
+import { type CredentialQueries, credentialQueries } from "./credentials.ts";
+import { type CreditQueries, creditQueries } from "./credit.ts";
+import { type DirectoryQueries, directoryQueries } from "./directories.ts";
+import { type IntegrationQueries, integrationQueries } from "./integrations.ts";
+import { type JobQueries, jobQueries } from "./jobs.ts";
+import { type LimitQueries, limitQueries } from "./limits.ts";
+import { type NotificationQueries, notificationQueries } from "./notifications.ts";
+import { type PaymentQueries, paymentQueries } from "./payments.ts";
+import { type PeopleQueries, peopleQueries } from "./people.ts";
+import { type PrintRoomQueries, printRoomQueries } from "./print-room.ts";
+import { type PrinterQueries, printerQueries } from "./printers.ts";
+import { type PrivacyQueries, privacyQueries } from "./privacy.ts";
+import type { QueryTable } from "./query-table.ts";
+import { type ReportQueries, reportQueries } from "./reports.ts";
+import { type ScanQueries, scanQueries } from "./scans.ts";
+import { type SignInQueries, signInQueries } from "./sign-in.ts";
+import { type TerminalQueries, terminalQueries } from "./terminals.ts";
+import { type TillQueries, tillQueries } from "./tills.ts";
+import { type VoucherQueries, voucherQueries } from "./vouchers.ts";
+
+export interface AllQueries
+  extends JobQueries,
+    PrinterQueries,
+    TerminalQueries,
+    PeopleQueries,
+    CredentialQueries,
+    SignInQueries,
+    DirectoryQueries,
+    LimitQueries,
+    CreditQueries,
+    TillQueries,
+    VoucherQueries,
+    PaymentQueries,
+    CopierQueries,
+    ScanQueries,
+    PrintRoomQueries,
+    ReportQueries,
+    NotificationQueries,
+    IntegrationQueries,
+    PrivacyQueries,
+    BackupQueries,
+    ClusterQueries {}
+
+export const queries: QueryTable<AllQueries> = {
+  ...jobQueries,
+  ...printerQueries,
+  ...terminalQueries,
+  ...peopleQueries,
+  ...credentialQueries,
+  ...signInQueries,
+  ...directoryQueries,
+  ...limitQueries,
+  ...creditQueries,
+  ...tillQueries,
+  ...voucherQueries,
+  ...paymentQueries,
+  ...copierQueries,
+  ...scanQueries,
+  ...printRoomQueries,
+  ...reportQueries,
+  ...notificationQueries,
+  ...integrationQueries,
+  ...privacyQueries,
+  ...backupQueries,
+  ...clusterQueries,
+};

@@ -1,0 +1,78 @@
+// Queries about browser sessions, locks and sign-in providers.
+import {
+  type IdentityProvider,
+  type ProvenSignIn,
+  rememberedMs,
+  type SecondFactor,
+} from "../../domain/identity-provider.ts";
+import type { ProviderName, UserId } from "../../domain/ids.ts";
+import type { BrowserSession } from "../../domain/user.ts";
+import { keys } from "../keys.ts";
+import type { QueryTable } from "./query-table.ts";
+
+export interface SignInQueries {
+  /** Time at which the first administrator was made, ms since 1970. */
+  claimed: { input: object; answer: number | undefined };
+  session: { input: { id: string }; answer: BrowserSession | undefined };
+  /** Sessions of one user, oldest first. */
+  sessions: { input: { user: UserId }; answer: readonly BrowserSession[] };
+  /** `ticket` absent: all of the provider. */
+  "sessions-of-ticket": {
+    input: { provider: ProviderName; ticket?: string };
+    answer: readonly BrowserSession[];
+  };
+  "locked-until": { input: { subject: string }; answer: readonly number[] };
+  "second-factor": { input: { user: UserId }; answer: SecondFactor | undefined };
+  /** Services where people sign in, by name. */
+  providers: { input: object; answer: readonly IdentityProvider[] };
+  provider: { input: { provider: ProviderName }; answer: IdentityProvider | undefined };
+  /** Answer of a provider. */
+  "sign-in": { input: { id: string }; answer: ProvenSignIn | undefined };
+  /** Answers of sign-in services about a user that no browser has used. */
+  "sign-ins-of": { input: { user: UserId }; answer: readonly string[] };
+  /** Some answers that cannot come again. */
+  "sign-ins-over": { input: object; answer: readonly string[] };
+}
+
+export const signInQueries: QueryTable<SignInQueries> = {
+  claimed: { answer: (state) => state.get(keys.claim)?.at, scope: "unscoped" },
+  session: { answer: (state, query) => state.get(keys.session(query.id)), scope: "unscoped" },
+  sessions: {
+    answer: (state, query) =>
+      [...state.scan("/q/session/")]
+        .filter(({ user }) => user === query.user)
+        .sort((a, b) => a.createdAt - b.createdAt),
+    scope: "unscoped",
+  },
+  "sessions-of-ticket": {
+    answer: (state, query) =>
+      [...state.scan("/q/session/")].filter(
+        ({ provider, ticket }) => provider === query.provider && (query.ticket ?? ticket) === ticket,
+      ),
+    scope: "unscoped",
+  },
+  "locked-until": {
+    answer: (state, query) => state.get(keys.lock(query.subject))?.tries ?? [],
+    scope: "unscoped",
+  },
+  "second-factor": { answer: (state, query) => state.get(keys.secondFactor(query.user)), scope: "unscoped" },
+  providers: { answer: (state) => [...state.scan("/q/provider/")], scope: "unscoped" },
+  provider: { answer: (state, query) => state.get(keys.provider(query.provider)), scope: "unscoped" },
+  "sign-in": { answer: (state, query) => state.get(keys.signIn(query.id)), scope: "unscoped" },
+  "sign-ins-of": {
+    answer: (state, query) =>
+      [...state.scan("/q/sign-in/")].filter(({ user }) => user === query.user).map(({ id }) => id),
+    scope: "unscoped",
+  },
+  "sign-ins-over": {
+    answer: (state) =>
+      [...state.scan("/q/sign-in/", { limit: 10 * mostForgotten })]
+        .filter(({ at }) => Math.abs(state.at - at) >= rememberedMs)
+        .slice(0, mostForgotten)
+        .map(({ id }) => id),
+    scope: "unscoped",
+  },
+};
+
+/** Answers that are forgotten at once. */
+const mostForgotten = 20;

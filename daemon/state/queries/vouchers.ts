@@ -1,0 +1,48 @@
+// Queries about vouchers.
+import { money, type Money } from "../../domain/money.ts";
+import type { VoucherBatch } from "../../domain/voucher.ts";
+import { keys } from "../keys.ts";
+import type { StateReader } from "../reader.ts";
+import type { QueryTable } from "./query-table.ts";
+
+export interface VoucherQueries {
+  /** The last first. */
+  "voucher-batches": { input: object; answer: readonly VoucherBatchView[] };
+  "voucher-batch": { input: { batch: string }; answer: VoucherBatch | undefined };
+  /** Says whether a card with this index is here, used or not. */
+  "has-voucher": { input: { voucher: string }; answer: boolean };
+}
+
+export interface VoucherBatchView {
+  readonly batch: VoucherBatch;
+  readonly used: number;
+  /** Value of the cards that are not redeemed. */
+  readonly open: Money;
+}
+
+export const voucherQueries: QueryTable<VoucherQueries> = {
+  "voucher-batches": { answer: voucherBatches, scope: "unscoped" },
+  "voucher-batch": { answer: (state, query) => state.get(keys.voucherBatch(query.batch)), scope: "unscoped" },
+  "has-voucher": {
+    answer: (state, query) => state.get(keys.voucher(query.voucher)) !== undefined,
+    scope: "unscoped",
+  },
+};
+
+function voucherBatches(state: StateReader): VoucherBatchView[] {
+  const sums = new Map<string, { used: number; open: number }>();
+  for (const { batch, usedAt, amount } of state.scan("/q/voucher/")) {
+    const sum = sums.get(batch) ?? { used: 0, open: 0 };
+    sums.set(
+      batch,
+      usedAt === undefined ? { ...sum, open: sum.open + amount } : { ...sum, used: sum.used + 1 },
+    );
+  }
+  return [...state.scan("/q/voucher-batch/")]
+    .sort((a, b) => b.madeAt - a.madeAt)
+    .map((batch) => ({
+      batch,
+      used: sums.get(batch.id)?.used ?? 0,
+      open: money(sums.get(batch.id)?.open ?? 0),
+    }));
+}
