@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { contract, type RouteName } from "../../../../daemon/contract.ts";
 import { type KeyScope, keyScopes } from "../../../../daemon/domain/api-key.ts";
 import { ask, browser, type Endpoint, furnished, type ServedBox, served } from "../../http/asking.ts";
+import { routeCallers } from "../../http/callers.ts";
 
 async function keyed(
   it: ServedBox,
@@ -15,74 +16,14 @@ async function keyed(
   return { url: it.api.addresses.http, token: made.json.token };
 }
 
-/** Changing routes that each resource opens. What is not here stays shut. */
-const changes: Readonly<Record<"read" | "people" | "jobs" | "money" | "counting", readonly RouteName[]>> = {
-  read: [],
-  counting: ["POST /api/v1/print-logs", "POST /api/v1/print-offers", "DELETE /api/v1/print-offers/{job}"],
-  people: [
-    "POST /api/v1/users",
-    "PATCH /api/v1/users/{login}",
-    "DELETE /api/v1/users/{login}",
-    "PUT /api/v1/users/{login}/delegations/{to}",
-    "DELETE /api/v1/users/{login}/delegations/{to}",
-    "POST /api/v1/users/{login}/cards",
-    "POST /api/v1/users/{login}/cards/remove",
-    "DELETE /api/v1/users/{login}/cards/{card}",
-    "PUT /api/v1/users/{login}/code",
-    "PUT /api/v1/users/{login}/pin",
-    "PUT /api/v1/users/{login}/password",
-    "DELETE /api/v1/users/{login}/second-factor",
-    "POST /api/v1/users/{login}/queue-tokens",
-    "DELETE /api/v1/queue-tokens/{token}",
-    "POST /api/v1/guests",
-    "POST /api/v1/imports/preview",
-    "POST /api/v1/imports",
-    "DELETE /api/v1/imports/{import}",
-    "POST /api/v1/sources/{source}/preview",
-    "POST /api/v1/sources/{source}/runs",
-    "POST /api/v1/sources/{source}/file",
-    "DELETE /api/v1/users/{login}/data",
-    "POST /api/v1/terminals/{terminal}/card-readings",
-  ],
-  jobs: [
-    "POST /api/v1/jobs/acts",
-    "PUT /api/v1/jobs/{job}/approval",
-    "POST /api/v1/jobs/{job}/release",
-    "DELETE /api/v1/jobs/{job}",
-    "POST /api/v1/jobs/{job}/keep",
-    "POST /api/v1/jobs/{job}/stop",
-    "POST /api/v1/jobs/{job}/assignment",
-    "POST /api/v1/jobs/{job}/queue",
-    "PUT /api/v1/orders/{order}/quote",
-    "PUT /api/v1/orders/{order}/state",
-    "PUT /api/v1/scans/{scan}/owner",
-    "DELETE /api/v1/scans/{scan}",
-  ],
-  money: [
-    "POST /api/v1/users/{login}/top-ups",
-    "POST /api/v1/users/{login}/adjustments",
-    "POST /api/v1/users/{login}/grants",
-    "POST /api/v1/users/acts",
-    "POST /api/v1/users/{login}/vouchers",
-    "PUT /api/v1/jobs/{job}/refund",
-    "POST /api/v1/debts/settlements",
-    "PUT /api/v1/refund-requests/{reservation}",
-    "POST /api/v1/pay-outs",
-    "POST /api/v1/tills/{till}/opening",
-    "POST /api/v1/tills/{till}/payments",
-    "POST /api/v1/tills/{till}/reversals",
-    "POST /api/v1/tills/{till}/payouts",
-    "POST /api/v1/tills/{till}/deposits",
-    "POST /api/v1/tills/{till}/count",
-    "POST /api/v1/tills/{till}/receipts",
-  ],
-};
+/** The letter of each resource scope in `routeCallers`. No route has that of `read`, which changes nothing. */
+const letters = { read: "R", people: "P", jobs: "J", money: "M", counting: "C" } as const;
 
 test("every route knows its scopes: a resource opens just its own changes, a role what its people may do", async () => {
   await using it = await furnished();
   const doors = new Map<KeyScope, readonly Endpoint[]>();
   for (const scope of keyScopes) {
-    const isRole = !Object.hasOwn(changes, scope);
+    const isRole = !Object.hasOwn(letters, scope);
     doors.set(scope, [
       await keyed(it, [scope]),
       ...(isRole ? [await browser(it, `a-${scope}`, [scope as "operator"])] : []),
@@ -105,7 +46,7 @@ test("every route knows its scopes: a resource opens just its own changes, a rol
       else if (!name.startsWith("GET"))
         assert.equal(
           !(await isShut(key, name)),
-          changes[scope as "read"].includes(name),
+          routeCallers[name].includes(letters[scope as "read"]),
           `${scope} at ${name}`,
         );
     }

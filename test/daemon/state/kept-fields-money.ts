@@ -1,0 +1,248 @@
+// Sample commands about money for `kept-fields.test.ts`.
+import {
+  type CommandId,
+  type ContractName,
+  creditOf,
+  type PaymentId,
+  refundOf,
+  type ReservationId,
+  reversalOf,
+  type RowId,
+  takenBackOf,
+  type TillName,
+  type UserId,
+} from "../../../daemon/domain/ids.ts";
+import { money } from "../../../daemon/domain/money.ts";
+import { noAmounts, type TillState } from "../../../daemon/domain/till.ts";
+import type { BookCorrectionCommands } from "../../../daemon/state/decide/book-corrections.ts";
+import type { CreditCommands } from "../../../daemon/state/decide/credit.ts";
+import type { DebtCommands } from "../../../daemon/state/decide/debts.ts";
+import type { GrantPlanCommands } from "../../../daemon/state/decide/grant-plans.ts";
+import type { PayOutCommands } from "../../../daemon/state/decide/pay-outs.ts";
+import type { PaymentFindingCommands } from "../../../daemon/state/decide/payment-findings.ts";
+import type { PaymentCommands } from "../../../daemon/state/decide/payments.ts";
+import type { RefundRequestCommands } from "../../../daemon/state/decide/refund-requests.ts";
+import type { RefundCommands } from "../../../daemon/state/decide/refund.ts";
+import type { TillCountCommands } from "../../../daemon/state/decide/till-counts.ts";
+import type { TillCommands } from "../../../daemon/state/decide/tills.ts";
+import type { VatCommands } from "../../../daemon/state/decide/vat-rule.ts";
+import type { VoucherCommands } from "../../../daemon/state/decide/vouchers.ts";
+import { keys } from "../../../daemon/state/keys.ts";
+import { by, contract, debtor, j1, last, type Samples, visitor } from "./kept-fields-fixtures.ts";
+import { amelie, asAmelie, byBox, desk } from "./school.ts";
+import { box } from "./world.ts";
+
+type MoneyCommands = CreditCommands &
+  GrantPlanCommands &
+  PayOutCommands &
+  DebtCommands &
+  RefundCommands &
+  RefundRequestCommands &
+  VatCommands &
+  BookCorrectionCommands &
+  TillCommands &
+  TillCountCommands &
+  VoucherCommands &
+  PaymentCommands &
+  PaymentFindingCommands;
+
+export const moneySamples: Samples<keyof MoneyCommands> = {
+  "set-till": (_, n) => ({ by, till: { ...desk, title: `${n}` } }),
+  "remove-till": (_, n) => ({ by, till: n % 4 ? ("none" as TillName) : desk.name }),
+  "open-till": (world, n) => ({
+    by,
+    id: `to-${world.revision}` as CommandId,
+    till: desk.name,
+    float: money(n),
+  }),
+  "empty-till": (world) => ({
+    by,
+    id: `te-${world.revision}` as CommandId,
+    till: desk.name,
+    amounts: { ...noAmounts, cash: money(1) },
+  }),
+  "close-till": (world, n) => ({
+    by,
+    id: `tc-${world.revision}` as CommandId,
+    till: desk.name,
+    counted: { ...noAmounts, cash: money(n) },
+    left: money(0),
+  }),
+  "close-till-periods": () => ({ by, till: desk.name }),
+  "report-unclaimed": (world, n) => ({
+    by,
+    id: `tu-${world.revision}` as CommandId,
+    till: desk.name,
+    unclaimed: { at: n, coins: 1 },
+  }),
+  "hand-out-receipt": (world) => ({
+    by,
+    till: desk.name,
+    payment:
+      world.rows.find((row) => row.kind === "top-up" && row.till?.act === "paid")?.id ?? ("none/0" as RowId),
+  }),
+  "take-back": (world) => {
+    const paid =
+      world.rows.findLast((row) => row.kind === "top-up" && row.till?.act === "paid")?.id ??
+      ("none/0" as RowId);
+    return { by, id: takenBackOf(paid), till: desk.name, payment: paid, reason: "error" };
+  },
+  "pay-out-cash": (world) => ({
+    by,
+    id: `tp-${world.revision}` as CommandId,
+    till: desk.name,
+    user: amelie,
+    amount: money(1),
+    reason: "left",
+  }),
+  "set-vat": (_, n) => ({ by, vat: { due: n % 2 ? "print" : "payment", permille: 200 } }),
+  "correct-books": () => ({ by, corrections: [] }),
+  "add-vouchers": (_, n) => ({
+    by,
+    batch: { id: "b1", title: "Prize" },
+    cards: [{ index: `v${n}`, amount: money(100) }],
+  }),
+  "end-vouchers": (_, n) => ({ by, batch: n % 9 ? "none" : "b1" }),
+  "redeem-voucher": (world) => ({
+    by,
+    id: `vr-${world.revision}` as CommandId,
+    user: amelie,
+    voucher: last(world, "/q/voucher/"),
+  }),
+  "give-voucher": (world) => ({
+    by,
+    id: `vg-${world.revision}` as CommandId,
+    user: visitor,
+    batch: { id: "b2", title: "Rest" },
+    voucher: `vr${world.revision}`,
+  }),
+  "top-up": (world, n) => {
+    const isOpen = (world.get(keys.tillState(desk.name)) as TillState | undefined)?.open !== undefined;
+    const paid = { by, id: `c${n}` as CommandId, user: amelie, amount: money(1_000), reason: "cash" };
+    return { ...paid, ...(isOpen ? { till: { name: desk.name, form: "cash" } } : {}) };
+  },
+  "take-back-grant": (world, n) => ({
+    by,
+    id: `tg-${world.revision}` as CommandId,
+    user: amelie,
+    amount: money(n % 100),
+    next: "2099-01-01",
+    zone: "UTC",
+    reason: "undone",
+  }),
+  "grant-credit": (_, n) => ({
+    by,
+    id: `g${n}` as CommandId,
+    user: amelie,
+    amount: money(100),
+    next: "2099-01-01",
+    zone: "UTC",
+    reason: "new term",
+  }),
+  "book-grants": () => ({ by: byBox, users: [amelie] }),
+  "set-grant-plan": (_, n) => ({
+    by,
+    group: "staff",
+    plan: { amount: money(100 + n), span: "month", zone: "UTC" },
+  }),
+  adjust: (_, n) => ({ by, id: `a${n}` as CommandId, user: amelie, amount: money(-100), reason: "mistake" }),
+  refund: (world) => {
+    const charge = world.rows.findLast((row) => row.kind === "charge");
+    const reservation = (charge?.kind === "charge" && charge.reservation) || ("r" as never);
+    return { by, id: refundOf(reservation), user: amelie, reservation, amount: money(1), reason: "a stain" };
+  },
+  "set-payment-contract": (_, n) => ({
+    by,
+    contract: { name: contract, provider: "stripe", title: `${n}` },
+    secrets: { key: `${n}` },
+  }),
+  "remove-payment-contract": (_, n) => ({ by, contract: n % 9 ? ("other" as ContractName) : contract }),
+  "begin-payment": (world, n) => ({
+    by,
+    payment: {
+      id: `QN${n % 20}` as PaymentId,
+      contract,
+      mode: "live",
+      user: amelie,
+      amount: money(10_000),
+      state: "open",
+      box,
+      at: world.now,
+      until: world.now,
+    },
+  }),
+  "change-payment": (world, n) => ({
+    by,
+    payment: last(world, "/q/payment/") as PaymentId,
+    change: { page: `${n}` },
+  }),
+  "credit-payment": (world) => {
+    const payment = last(world, "/q/payment/") as PaymentId;
+    return { by, id: creditOf(payment), payment, user: amelie, amount: money(10_000), reason: "Stripe" };
+  },
+  "reverse-payment": (world, n) => {
+    const payment = last(world, `/q/paid/${amelie}/`) as PaymentId;
+    return { by, id: reversalOf(payment, n), payment, user: amelie, total: money(n), reason: "Stripe" };
+  },
+  "record-payment-finding": (_, n) => ({
+    by,
+    finding: {
+      id: `${n % 3}`,
+      kind: "unreadable",
+      contract,
+      payment: `QNF${n}` as PaymentId,
+      amount: money(n + 1),
+    },
+  }),
+  "withdraw-payment-finding": (_, n) => ({ by, finding: `${n % 9}` }),
+  "settle-payment-finding": (_, n) => ({
+    by,
+    finding: `${n % 3}`,
+    reason: "checked",
+    ...(n % 2 ? { user: amelie } : {}),
+  }),
+  "request-refund": (_, n) => ({
+    by: asAmelie,
+    user: amelie,
+    request: {
+      reservation: `r${n % 50}`,
+      job: "j1",
+      pages: 1,
+      printed: 2,
+      amount: money(1),
+      reason: "a stain",
+    },
+  }),
+  "decide-refund": (world, n) => ({
+    by,
+    user: amelie,
+    reservation: last(world, "/q/refund/") as ReservationId,
+    amount: money(0),
+    reason: `${n}`,
+  }),
+  "pay-out": (_, n) => ({
+    by,
+    id: `o${n}` as CommandId,
+    user: amelie,
+    amount: money(1),
+    reason: "transfer 12",
+  }),
+  "settle-debt": (_, n) => ({
+    by,
+    id: `d${n}` as CommandId,
+    user: debtor,
+    amount: money(1),
+    how: "written-off",
+    reason: "gone",
+  }),
+  transfer: (world, n) => ({
+    by: asAmelie,
+    id: `t${n}` as CommandId,
+    user: amelie,
+    to: world.get("/q/login/local/bob") as UserId,
+    amount: money(1),
+    reason: "a gift",
+  }),
+  "set-transfers": (_, n) => ({ by, open: n % 5 > 0 }),
+  "approve-charge": () => ({ by, job: j1 }),
+};
