@@ -58,26 +58,12 @@ export const userAccount = (user: UserId): AccountId => `user.${user}` as Accoun
 /** Owner of a user's account. Meaningless for a contra account. */
 export const ownerOf = (account: AccountId): UserId => account.slice("user.".length) as UserId;
 
+/** Account of what was charged. Those of the other movements are named in `movement.ts`. */
 export const revenue = "revenue" as AccountId;
-export const cash = "cash" as AccountId;
-export const adjustments = "adjustments" as AccountId;
-/** Money that the place gave, less what ended unspent. */
-export const grants = "grants" as AccountId;
 /** Accountant, who gives tills their float and gets what they took. */
 export const accountant = "accountant" as AccountId;
-/** Vouchers that people redeemed. */
-export const vouchers = "vouchers" as AccountId;
 /** Money that was too much or missing when a till was counted. */
 export const tillDifferences = "till-differences" as AccountId;
-
-/** Money that providers of payments owe the site. */
-export const online = "online" as AccountId;
-/** Credit that was paid back in money. */
-export const payouts = "payouts" as AccountId;
-/** Debts that the site gave up. */
-export const writeOffs = "write-offs" as AccountId;
-/** Credit on its way between two people: always 0. */
-export const transfers = "transfers" as AccountId;
 
 /** Account for amounts of a box that was cut off which cannot be charged to anyone: an administrator has to look. */
 export const suspense = "suspense" as AccountId;

@@ -17,6 +17,7 @@ import type { Grant } from "./grant.ts";
 import type { JobSource, IdentityStrength } from "./job.ts";
 import type { JobFieldValues } from "./job-field.ts";
 import type { Money } from "./money.ts";
+import { findMovement, type MoneyRowKind, type MovementName, type PaymentMeans } from "./movement.ts";
 import type { Actor } from "./actor.ts";
 import type { Evidence } from "./evidence.ts";
 import type { Refusal } from "./refusal.ts";
@@ -53,7 +54,7 @@ export interface RowBase {
 }
 
 export interface MoneyRow extends RowBase {
-  readonly kind: "charge" | "refund" | "top-up" | "adjustment";
+  readonly kind: MoneyRowKind;
   readonly legs: readonly Leg[];
   readonly user: UserId;
   readonly login: string;
@@ -110,9 +111,6 @@ export interface TillRow extends RowBase {
   readonly reason?: string;
   readonly till: TillLine;
 }
-
-export const paymentMeans = ["online", "reversal", "pay-out", "transfer"] as const;
-export type PaymentMeans = (typeof paymentMeans)[number];
 
 /** Use of a machine (PWG 5108.1). A job row without one is a print. */
 export type Service = "print" | "copy" | "scan" | "fax";
@@ -265,6 +263,10 @@ const moneyKinds: ReadonlySet<Row["kind"]> = new Set<MoneyRow["kind"]>([
 ]);
 /** Says whether a row is of a kind that moves credit. */
 export const isMoneyRow = (row: Row): row is MoneyRow => moneyKinds.has(row.kind);
+
+/** Names the movement of a row. undefined: the row is of no kind that this version books. */
+export const movementOfRow = ({ kind, legs }: Pick<MoneyRow, "kind" | "legs">): MovementName | undefined =>
+  findMovement(kind, legs[1]?.account ?? "");
 
 /** Says whether a row moves money between accounts: its legs sum to zero. */
 export const isPosted = (row: Row): row is MoneyRow | TillRow => isMoneyRow(row) || row.kind === "till";

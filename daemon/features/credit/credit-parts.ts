@@ -1,16 +1,14 @@
 // Parts of a person's credit, and the words for granted money in their statement.
 import { firstBefore } from "../../domain/calendar.ts";
-import { writeOffs } from "../../domain/ids.ts";
-import type { MoneyRow } from "../../domain/ledger.ts";
+import { type MoneyRow, movementOfRow } from "../../domain/ledger.ts";
 import type { PersonCredit } from "../../state/queries/credit.ts";
 import { type Language, say } from "../../words/index.ts";
 
 /** Reason of a movement, or the document of an order. Regular grants, and ends of grants, have none of a person's. */
-export function reasonOf(
-  language: Language,
-  { title, reason = title, kind, grants, legs: [own, other] }: MoneyRow,
-): string | undefined {
-  if (other?.account === writeOffs)
+export function reasonOf(language: Language, row: MoneyRow): string | undefined {
+  const { title, reason = title, kind, grants, legs } = row;
+  const [own] = legs;
+  if (movementOfRow(row) === "write-off")
     return (own?.amount ?? 0) < 0
       ? say(language, "entry.write-off-undone")
       : say(language, "entry.written-off", { reason: reason ?? "" });

@@ -1,6 +1,7 @@
 // Reports about money: movements by kind, and the statement of one person.
+import { findMovement, movements } from "../../domain/movement.ts";
 import { noSums, type ReportResult, type ReportSums } from "../../domain/report.ts";
-import { fill, isKey, say } from "../../words/say.ts";
+import { type Language, say } from "../../words/say.ts";
 import type { ReportTable, TableParts } from "./table.ts";
 
 /** Kinds as in the ledger's own lists; the account on the other side tells where credit came from, and is left out where it says nothing new. */
@@ -9,13 +10,6 @@ export function transactionsTable(
   { lines, total, upTo }: ReportResult,
   late: ReportSums = noSums,
 ): ReportTable {
-  const nameOf = (key: string): string => {
-    const [kind = "", against = ""] = key.split(" ");
-    const [account = "", till = ""] = against.split(".");
-    const known = say(language, `money.${kind}` as "money.charge");
-    const other = `report.account.${account}`;
-    return kind !== "charge" && isKey(other) ? `${known} (${fill(language, other, { till })})` : known;
-  };
   return {
     title: say(language, `report.${name}`),
     ...period,
@@ -30,7 +24,11 @@ export function transactionsTable(
       { head: say(language, "report.column.amount"), kind: "money" },
     ],
     rows: [
-      ...lines.map(({ key, jobs, charged }) => ({ key, name: nameOf(key), values: [jobs, charged] })),
+      ...lines.map(({ key, jobs, charged }) => ({
+        key,
+        name: lineName(language, key),
+        values: [jobs, charged],
+      })),
       ...(late.jobs > 0
         ? [{ key: "", name: say(language, "report.late"), values: [late.jobs, late.charged] }]
         : []),
@@ -41,6 +39,17 @@ export function transactionsTable(
       values: [total.jobs + late.jobs, total.charged + late.charged],
     },
   };
+}
+
+/** Names a line whose key is a row's kind and the account on the other side, such as `top-up till.hall`. */
+function lineName(language: Language, key: string): string {
+  const [kind = "", contraAccount = ""] = key.split(" ");
+  const name = say(language, `money.${kind}` as "money.charge");
+  const movement = findMovement(kind, contraAccount);
+  const account = movement && movements[movement].account;
+  if (account === undefined || account === "revenue" || account === "adjustments") return name;
+  const [, till = ""] = contraAccount.split(".");
+  return `${name} (${say(language, `report.account.${account}`, { till })})`;
 }
 
 export interface StatementLine {

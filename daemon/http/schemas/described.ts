@@ -4,7 +4,7 @@ import { z } from "zod";
 import { alertCauses } from "../../domain/alert.ts";
 import { layouts } from "../../domain/document.ts";
 import { finishings } from "../../domain/finishes.ts";
-import { paymentMeans } from "../../domain/ledger.ts";
+import { paymentMeans } from "../../domain/movement.ts";
 import { noticeEvents } from "../../domain/message.ts";
 import { leftOuts } from "../../domain/printing.ts";
 import { closingSpans, tillActs } from "../../domain/till.ts";

@@ -4,7 +4,6 @@ import { assert } from "../../domain/bug.ts";
 import { defined } from "../../domain/defined.ts";
 import {
   type BoxId,
-  cash,
   type CommandId,
   type JobId,
   reservationId,
@@ -13,10 +12,11 @@ import {
   userAccount,
 } from "../../domain/ids.ts";
 import { money } from "../../domain/money.ts";
+import { contraAccountOf } from "../../domain/movement.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Hold } from "../../domain/reservation.ts";
 import { mostTakenCutOff } from "../../domain/takings.ts";
-import { tillAccount, type TillLine } from "../../domain/till.ts";
+import type { TillLine } from "../../domain/till.ts";
 import type { JournalEntry, JournaledCommand, JournalFact } from "../journal.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
@@ -290,7 +290,9 @@ function bookPayment(
   const user = view.get(keys.user(command.user));
   const isTooMuch = account && takeIn(view, drain.box, { amount, now, most: mostTakenCutOff }) !== undefined;
   const till = command.till && tillLineOf(view, command.till, command, receipt);
-  const against = till ? tillAccount(till.name) : cash;
+  const against = contraAccountOf(
+    till ? { movement: "till-payment", till: till.name } : { movement: "top-up" },
+  );
   const names = { ...taxPayment(view, command.user, amount), ...defined({ till }) };
   if (!account || !user || isTooMuch) {
     const row = {

@@ -3,10 +3,10 @@ import type { Account } from "../../domain/account.ts";
 import { splitCorrection } from "../../domain/correction.ts";
 import { defined } from "../../domain/defined.ts";
 import { endTogether, hasEnded, leftOfGrants } from "../../domain/grant.ts";
-import { adjustments, cash, grants, type TillName, userAccount, type UserId } from "../../domain/ids.ts";
+import { type TillName, userAccount, type UserId } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { type PayForm, tillAccount } from "../../domain/till.ts";
+import type { PayForm } from "../../domain/till.ts";
 import { creditNow } from "../credit.ts";
 import { keys } from "../keys.ts";
 import { debtsFrom, levelOf } from "../levels.ts";
@@ -93,8 +93,7 @@ function topUp(
   if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
   if (asked === undefined)
     return move(command, view, stamp, {
-      kind: "top-up",
-      against: cash,
+      movement: "top-up",
       names: taxPayment(view, command.user, amount),
     });
   const here = openTillOf(view, asked.name, by, stamp);
@@ -104,8 +103,8 @@ function topUp(
   if (isRefusal(till)) return till;
   const names = { till, ...taxPayment(view, command.user, amount) };
   const moved = moveWithRow(command, view, stamp, {
-    kind: "top-up",
-    against: tillAccount(asked.name),
+    movement: "till-payment",
+    till: asked.name,
     names,
     most: here.till.mostADay,
   });
@@ -121,7 +120,7 @@ function adjust(command: Command<"adjust">, view: View, stamp: Stamp): { balance
   const names = split && split.grants.length > 0 ? { grants: split.grants } : {};
   // The price of a failed sale goes back also where the buyer's visit has ended since.
   const limit = own && amount > 0 && command.by.kind === "box" ? { limit: "none" as const } : {};
-  const moved = move(command, view, stamp, { kind: "adjustment", against: adjustments, names, ...limit });
+  const moved = move(command, view, stamp, { movement: "correction", names, ...limit });
   if (isRefusal(moved) || !split || levelOf(view.get(keys.meta)) < debtsFrom) return moved;
   const { corrected: _before, ...after } = view.get(keys.account(userAccount(user))) as Account;
   view.put(keys.account(after.id), { ...after, ...defined({ corrected: split.corrected }) });
@@ -138,8 +137,7 @@ function grantCredit(
   if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
   if (hasEnded({ next, zone }, view.today)) return refuse("bad-input", { field: "until", detail: "past" });
   return move(command, view, stamp, {
-    kind: "adjustment",
-    against: grants,
+    movement: "grant",
     names: { grants: [{ amount, next, zone }] },
   });
 }
@@ -157,8 +155,7 @@ function takeBackGrant(
     return refuse("account-limit-reached", { missing: amount - (found?.amount ?? 0) });
   const names = { grants: [{ amount, next, zone }] };
   return move({ ...command, amount: money(-amount) }, view, stamp, {
-    kind: "adjustment",
-    against: grants,
+    movement: "grant",
     names,
   });
 }

@@ -1,6 +1,6 @@
 // Ends a debt by hand: it was paid outside the tills, or the site gives it up.
 import { type Account, debtOf } from "../../domain/account.ts";
-import { cash, userAccount, type UserId, writeOffs } from "../../domain/ids.ts";
+import { userAccount, type UserId } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
@@ -43,11 +43,10 @@ function settleDebt(command: Command<"settle-debt">, view: View, stamp: Stamp): 
     return refuse("bad-input", { field: "amount", detail: "most-money", total: debtOf(before) });
   if (how === "paid")
     return move(command, view, stamp, {
-      kind: "top-up",
-      against: cash,
+      movement: "top-up",
       names: taxPayment(view, user, amount),
     });
-  const moved = move(command, view, stamp, { kind: "adjustment", against: writeOffs });
+  const moved = move(command, view, stamp, { movement: "write-off" });
   if (isRefusal(moved)) return moved;
   const writtenOff = { amount: money((before.writtenOff?.amount ?? 0) + amount), at: stamp.at };
   view.put(key, { ...(view.get(key) as Account), writtenOff });

@@ -1,8 +1,9 @@
 // Granted money of an account: regular grants as they are due, and the end of each.
 import type { Account } from "../../domain/account.ts";
 import { takenFromGrants } from "../../domain/grant.ts";
-import { grants, userAccount } from "../../domain/ids.ts";
+import { userAccount } from "../../domain/ids.ts";
 import { money } from "../../domain/money.ts";
+import { contraAccountOf, movements } from "../../domain/movement.ts";
 import { dueGrants } from "../../domain/regular-grant.ts";
 import type { User } from "../../domain/user.ts";
 import { entitlementOf } from "../credit.ts";
@@ -18,9 +19,9 @@ export function accountNow(view: View, user: User, account: Account): Account {
     now = after;
     if (amount === 0) continue;
     view.append(`grant.${account.id}.${after.n}`, {
-      kind: "adjustment",
+      kind: movements.grant.kind,
       by: { kind: "box", name: view.box },
-      legs: [customerLeg(after, amount), contraLeg(grants, amount)],
+      legs: [customerLeg(after, amount), contraLeg(contraAccountOf({ movement: "grant" }), amount)],
       ...whose(user),
       grants: grant ? [grant] : takenFromGrants(before, after),
     });

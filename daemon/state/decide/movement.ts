@@ -1,9 +1,11 @@
 // Moves credit of one person by a row with two legs, once per command id: payments, corrections, grants, refunds.
 import { type Account, addMoney, freeOwnBalance, left, ownBalance, takeMoney } from "../../domain/account.ts";
+import { defined } from "../../domain/defined.ts";
 import type { Grant } from "../../domain/grant.ts";
-import { type AccountId, type RowId, userAccount, type UserId } from "../../domain/ids.ts";
+import { type RowId, userAccount, type UserId } from "../../domain/ids.ts";
 import type { MoneyRow } from "../../domain/ledger.ts";
 import { type Money, money, unit } from "../../domain/money.ts";
+import { contraAccountOf, type MovementChoice, movements } from "../../domain/movement.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { mostTakenADay } from "../../domain/takings.ts";
 import { keys } from "../keys.ts";
@@ -33,15 +35,10 @@ export interface MovementRequest extends CommandHeader {
   readonly reason: string;
 }
 
-interface Movement {
-  readonly kind: Exclude<MoneyRow["kind"], "charge">;
-  readonly against: AccountId;
+interface MovementOptions {
   /** References of the row. `grants`: the part of the amount that is granted money; the rest is own money. */
   readonly names?: Partial<
-    Pick<
-      MoneyRow,
-      "corrects" | "job" | "vat" | "moreVat" | "untaxed" | "grants" | "means" | "till" | "voucher"
-    >
+    Pick<MoneyRow, "corrects" | "job" | "vat" | "moreVat" | "untaxed" | "grants" | "till" | "voucher">
   >;
   /** Pages of a refund, and the department and activity of its charge. */
   readonly refunded?: Pick<MoneyRow, "department" | "activity" | "pages" | "colorPages" | "quotas">;
@@ -66,8 +63,10 @@ export function moveWithRow(
   command: MovementRequest,
   view: View,
   { box, at: now }: Stamp,
-  { kind, against, names, refunded, within, most = mostTakenADay, limit = "overdraft", chargedAt }: Movement,
+  options: MovementChoice & MovementOptions,
 ): { balance: Money; row: RowId } | Refusal {
+  const { names, refunded, within, most = mostTakenADay, limit = "overdraft", chargedAt } = options;
+  const { kind, means } = movements[options.movement];
   if (command.id === undefined) return refuse("bad-input", { field: "id", detail: "key" });
   if (Math.abs(command.amount) > mostAtOnce)
     return refuse("bad-input", { field: "amount", detail: "most-money", total: mostAtOnce });
@@ -97,9 +96,10 @@ export function moveWithRow(
     kind,
     by: command.by,
     reason: command.reason,
-    legs: [customerLeg(after, command.amount), contraLeg(against, command.amount)],
+    legs: [customerLeg(after, command.amount), contraLeg(contraAccountOf(options), command.amount)],
     ...whose(user, refunded),
     ...refunded,
+    ...defined({ means }),
     ...names,
   });
   const reclaimed =

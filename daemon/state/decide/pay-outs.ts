@@ -1,6 +1,6 @@
 // Credit that leaves an account in another way than by printing: paid out in money, or given to another user.
 import { ownMoney } from "../../domain/account.ts";
-import { payouts, transfers, userAccount, type UserId } from "../../domain/ids.ts";
+import { userAccount, type UserId } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
@@ -69,9 +69,8 @@ function payOut(command: Command<"pay-out">, view: View, stamp: Stamp): { balanc
   return (
     refusesBeyond(view, command) ??
     move({ ...command, amount: money(-command.amount) }, view, stamp, {
-      kind: "adjustment",
-      against: payouts,
-      names: { means: "pay-out", ...taxPayOut(view, command.user, command.amount) },
+      movement: "pay-out",
+      names: taxPayOut(view, command.user, command.amount),
       limit: "payable",
     })
   );
@@ -87,9 +86,7 @@ function transfer(command: Command<"transfer">, view: View, stamp: Stamp): { bal
   const refused = refusesBeyond(view, command);
   if (refused) return refused;
   const how = {
-    kind: "adjustment",
-    against: transfers,
-    names: { means: "transfer" },
+    movement: "transfer",
     within: true,
     limit: "payable",
   } as const;

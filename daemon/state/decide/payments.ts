@@ -5,7 +5,6 @@ import { defined } from "../../domain/defined.ts";
 import {
   type ContractName,
   creditOf,
-  online,
   type PaymentId,
   reversalOf,
   rowId,
@@ -14,6 +13,7 @@ import {
 } from "../../domain/ids.ts";
 import type { MoneyRow } from "../../domain/ledger.ts";
 import { type Money, money } from "../../domain/money.ts";
+import { contraAccountOf, movements } from "../../domain/movement.ts";
 import { findingId, uncreditedKinds } from "../../domain/payment-finding.ts";
 import type { Payment, PaymentContract, PaymentState } from "../../domain/payment.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
@@ -223,7 +223,7 @@ export function creditPayment(
     user,
     after,
     amount,
-    means: "online",
+    movement: "online-payment",
     payment: payed,
     provider,
     ...vat,
@@ -286,7 +286,7 @@ export function reversePayment(
     user,
     after,
     amount: money(-amount),
-    means: "reversal",
+    movement: "chargeback",
     payment: payed,
     ...vat,
   });
@@ -315,8 +315,9 @@ function confirmReversed(view: View, payment: Payment, total: Money): Refusal | 
 }
 
 interface MovementOfPayment
-  extends Required<Pick<MoneyRow, "by" | "reason" | "means" | "payment">>,
+  extends Required<Pick<MoneyRow, "by" | "reason" | "payment">>,
     Pick<MoneyRow, "vat" | "provider"> {
+  readonly movement: "online-payment" | "chargeback";
   readonly id: string;
   readonly user: User;
   readonly after: Account;
@@ -325,9 +326,9 @@ interface MovementOfPayment
 
 function appendMovement(
   view: View,
-  { id, by, reason, user, after, amount, means, payment, vat, provider }: MovementOfPayment,
+  { id, by, reason, user, after, amount, movement, payment, vat, provider }: MovementOfPayment,
 ): void {
-  const legs = [customerLeg(after, amount), contraLeg(online, amount)];
-  const kind = means === "online" ? "top-up" : "adjustment";
+  const legs = [customerLeg(after, amount), contraLeg(contraAccountOf({ movement }), amount)];
+  const { kind, means } = movements[movement];
   view.append(id, { kind, by, reason, legs, means, payment, ...defined({ vat, provider }), ...whose(user) });
 }

@@ -12,7 +12,6 @@ import {
   type OrderId,
   refundOf,
   type ReservationId,
-  revenue,
   rowId,
   type UserId,
 } from "../../domain/ids.ts";
@@ -116,8 +115,7 @@ export function refund(
   const quotas = changes.map((change) => ({ ...change, amount: -change.amount }));
   const refunded = { ...unitsOfCharge(rows), ...pages, ...(quotas.length > 0 ? { quotas } : {}) };
   return move(command, view, stamp, {
-    kind: "refund",
-    against: revenue,
+    movement: "refund",
     names,
     refunded,
     ...defined({ chargedAt: charge?.at }),

@@ -15,7 +15,6 @@ import {
   type PayForm,
   payForms,
   type Till,
-  tillAccount,
   type TillLine,
   type TillMovement,
   type TillReceipt,
@@ -292,8 +291,8 @@ function takeBack(
   // A cheque that bounces and an administrator's correction may leave a debt. A cashier and a card reader give back only what is left.
   const limit = forms.cheque !== 0 || (isCounted && by.kind !== "box") ? "none" : "overdraft";
   const moved = moveWithRow(back, view, stamp, {
-    kind: "top-up",
-    against: tillAccount(name),
+    movement: "till-payment",
+    till: name,
     names: { ...names, corrects: paid.id },
     limit,
   });
@@ -333,8 +332,8 @@ function payOutCash(
   const names = { till, ...taxPayOut(view, command.user, amount) };
   const out = { ...command, amount: money(0 - amount) };
   const moved = moveWithRow(out, view, stamp, {
-    kind: "adjustment",
-    against: tillAccount(name),
+    movement: "till-pay-out",
+    till: name,
     names,
     limit: "payable",
   });

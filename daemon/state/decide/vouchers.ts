@@ -1,6 +1,6 @@
 // Vouchers: added in batches, redeemed once. Two boxes that redeem the same one compare the same record.
 import { freeOwnBalance } from "../../domain/account.ts";
-import { userAccount, type UserId, vouchers } from "../../domain/ids.ts";
+import { userAccount, type UserId } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { mostAddedAtOnce, mostInBatch, type VoucherBatch } from "../../domain/voucher.ts";
@@ -115,8 +115,7 @@ function redeemVoucher(
   const { amount } = voucher;
   const names = { voucher: batch.id, ...taxPayment(view, command.user, amount) };
   const moved = move({ ...command, amount, reason: batch.title }, view, stamp, {
-    kind: "top-up",
-    against: vouchers,
+    movement: "voucher-payment",
     names,
     most: "any",
   });
@@ -148,8 +147,7 @@ function giveVoucher(
   const paid = money(-amount);
   const names = { voucher: batch.id, ...taxPayOut(view, id, amount) };
   const moved = move({ ...command, amount: paid, reason: before.title }, view, stamp, {
-    kind: "adjustment",
-    against: vouchers,
+    movement: "voucher-pay-out",
     names,
   });
   if (isRefusal(moved)) return moved;

@@ -1,7 +1,7 @@
 // Undoes a write-off when the cause of the debt is undone: otherwise a refund would turn the forgiven amount into own money.
 import { type Account, ownMoney, takeMoney } from "../../domain/account.ts";
-import { writeOffs } from "../../domain/ids.ts";
 import { money } from "../../domain/money.ts";
+import { contraAccountOf, movements } from "../../domain/movement.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
@@ -33,9 +33,12 @@ export function reclaimWriteOff(
   );
   view.put(keys.account(reclaimed.id), reclaimed);
   view.append(`write-off.${reclaimed.id}.${reclaimed.n}`, {
-    kind: "adjustment",
+    kind: movements["write-off"].kind,
     by: { kind: "box", name: view.box },
-    legs: [customerLeg(reclaimed, money(-amount)), contraLeg(writeOffs, money(-amount))],
+    legs: [
+      customerLeg(reclaimed, money(-amount)),
+      contraLeg(contraAccountOf({ movement: "write-off" }), money(-amount)),
+    ],
     ...whose(user),
   });
   return reclaimed;

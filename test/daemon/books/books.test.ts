@@ -10,7 +10,6 @@ import { printed, takings } from "../../../daemon/books/days.ts";
 import { endedJobs, use } from "../../../daemon/books/queries.ts";
 import { canonical } from "../../../daemon/books/rows.ts";
 import {
-  cash,
   userAccount,
   type BoxId,
   type CommandId,
@@ -283,7 +282,7 @@ describe("asking", () => {
   test("balances are the sums of the legs, and all of them together are nothing", () => {
     const sums = books.balances();
     assert.equal(sums.find(({ account }) => account === ann)?.balance, 48_200);
-    assert.equal(sums.find(({ account }) => account === cash)?.balance, -70_000);
+    assert.equal(sums.find(({ account }) => account === "cash")?.balance, -70_000);
     assert.equal(
       sums.reduce((sum, { balance }) => sum + balance, 0),
       0,

@@ -1,8 +1,6 @@
 // Generates ledgers: balanced rows of a few users, in the order they were made.
 import { defined } from "../../../daemon/domain/defined.ts";
 import {
-  adjustments,
-  cash,
   revenue,
   rowId,
   userAccount,
@@ -16,6 +14,8 @@ import {
 import type { Actor, JobRow, MoneyRow, Row } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 
+const cash = "cash" as AccountId;
+const adjustments = "adjustments" as AccountId;
 const box = "box" as BoxId;
 const by: Actor = { kind: "operator", name: "ledger" };
 

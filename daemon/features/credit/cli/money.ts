@@ -1,59 +1,66 @@
-// Commands `topup` and `adjust`. Each run is one act under one key, however often it has to be sent.
+// Commands that book money on one account, such as `topup` and `adjust`. Each run is one act under one key, however often it has to be sent.
+import type { RouteName } from "../../../contract.ts";
 import type { Money } from "../../../domain/money.ts";
+import type { MovementWith } from "../../../domain/movement.ts";
 import { clearAmounts, readAmount } from "../../../words/format.ts";
-import { type Language, say } from "../../../words/index.ts";
+import { type Key, type Language, say } from "../../../words/index.ts";
 import { type Cli, type Context, type RunCommand, Usage } from "../../../cli/context.ts";
 
-/** Adds the commands `topup` and `adjust` to the parser. */
+interface ManualCommand {
+  readonly command: string;
+  /** Takes a login, an amount and a reason, and answers the new balance. */
+  readonly route: RouteName;
+  readonly help: Key;
+  readonly done: Key;
+}
+
+const manualMovements = {
+  "top-up": {
+    command: "topup",
+    route: "POST /api/v1/users/{login}/top-ups",
+    help: "cli.help.topup",
+    done: "cli.topped-up",
+  },
+  correction: {
+    command: "adjust",
+    route: "POST /api/v1/users/{login}/adjustments",
+    help: "cli.help.adjust",
+    done: "cli.adjusted",
+  },
+} as const satisfies Record<MovementWith<{ manual: true }>, ManualCommand>;
+
+/** Adds one command for each movement that an operator books by hand. */
 export const moneyCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli
-    .command(
-      "topup <login> <amount>",
-      say(language, "cli.help.topup"),
-      (y) => withReason(y, language),
-      run(async (context, { login, amount, reason, key }) => {
-        const paid = amountOf(context, amount);
-        const { balance, alone } = await context.client.call("POST /api/v1/users/{login}/top-ups", {
-          params: { login },
-          body: { amount: paid, reason },
-          once: key ?? context.newKey(),
-        });
-        return {
-          value: { login, amount: paid, balance, ...(alone ? { alone } : {}) },
-          lines: [
-            say(context.language, "cli.topped-up", {
-              login,
-              amount: context.money(paid),
-              balance: context.money(balance),
-            }),
-            ...(alone ? [say(context.language, "cluster.paid-in-alone")] : []),
-          ],
-        };
-      }),
-    )
-    .command(
-      "adjust <login> <amount>",
-      say(language, "cli.help.adjust"),
-      (y) => withReason(y, language),
-      run(async (context, { login, amount, reason, key }) => {
-        const moved = amountOf(context, amount);
-        const { balance } = await context.client.call("POST /api/v1/users/{login}/adjustments", {
-          params: { login },
-          body: { amount: moved, reason },
-          once: key ?? context.newKey(),
-        });
-        return {
-          value: { login, amount: moved, balance },
-          lines: [
-            say(context.language, "cli.adjusted", {
-              login,
-              amount: context.money(moved),
-              balance: context.money(balance),
-            }),
-          ],
-        };
-      }),
-    );
+  Object.values(manualMovements).reduce(
+    (parser, { command, route, help, done }) =>
+      parser.command(
+        `${command} <login> <amount>`,
+        say(language, help),
+        (y) => withReason(y, language),
+        run(async (context, { login, amount: typed, reason, key }) => {
+          const amount = amountOf(context, typed);
+          const answer = await context.client.call(route, {
+            params: { login },
+            body: { amount, reason },
+            once: key ?? context.newKey(),
+          });
+          const { balance } = answer;
+          const alone = "alone" in answer && answer.alone;
+          return {
+            value: { login, amount, balance, ...(alone ? { alone } : {}) },
+            lines: [
+              say(context.language, done, {
+                login,
+                amount: context.money(amount),
+                balance: context.money(balance),
+              }),
+              ...(alone ? [say(context.language, "cluster.paid-in-alone")] : []),
+            ],
+          };
+        }),
+      ),
+    cli,
+  );
 
 /** Adds the arguments of a command that moves money: login, amount, `--reason` and `--key`. */
 export const withReason = (y: Cli, language: Language) =>

@@ -1,6 +1,6 @@
 // Events of webhooks, out of the rows of the ledger.
 import { defined } from "../../../domain/defined.ts";
-import { isMoneyRow, type JobRow, type MoneyRow, type Row } from "../../../domain/ledger.ts";
+import { isMoneyRow, type JobRow, type MoneyRow, movementOfRow, type Row } from "../../../domain/ledger.ts";
 import { userAccount } from "../../../domain/ids.ts";
 import type { WebhookTopic } from "../../../domain/webhook.ts";
 import { dateOf } from "../../../runtime/clock.ts";
@@ -53,7 +53,13 @@ function moneyData(row: MoneyRow): object {
     login: row.login,
     amount: own?.amount ?? 0,
     by: row.by.name,
-    ...defined({ balance: own?.balance, reason: row.reason, job: row.job, corrects: row.corrects }),
+    ...defined({
+      movement: movementOfRow(row),
+      balance: own?.balance,
+      reason: row.reason,
+      job: row.job,
+      corrects: row.corrects,
+    }),
   };
 }
 

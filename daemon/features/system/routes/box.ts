@@ -1,6 +1,6 @@
 // The box itself: its ledger, its health, its backup.
 import { z } from "zod";
-import { paymentMeans } from "../../../domain/ledger.ts";
+import { paymentMeans } from "../../../domain/movement.ts";
 import { clockView } from "../../network/routes/network.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { count, longText, moneyOut, passphrase, time, typedLogin } from "../../../http/schemas/shapes.ts";

@@ -1,23 +1,13 @@
 // Tests the names of movements: people read where credit came from, and never the ledger's own account.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  adjustments,
-  cash,
-  grants,
-  online,
-  payouts,
-  transfers,
-  vouchers,
-  writeOffs,
-} from "../../../../daemon/domain/ids.ts";
+import { movements } from "../../../../daemon/domain/movement.ts";
 import { transactionsTable } from "../../../../daemon/features/reports/money-tables.ts";
 
 test("each way of credit has a name of its own in both languages", () => {
-  const ways = [
-    ...[cash, "till.hall", online, vouchers].map((against) => `top-up ${against}`),
-    ...[adjustments, grants, payouts, transfers, writeOffs].map((against) => `adjustment ${against}`),
-  ];
+  const ways = Object.values(movements).map(
+    ({ kind, account }) => `${kind} ${account === "till" ? "till.hall" : account}`,
+  );
   const lines = ways.map((key) => ({ key, jobs: 1, charged: 100 }));
   for (const language of ["fr", "en"] as const) {
     const parts = {

@@ -1,0 +1,73 @@
+// The kinds of money movement: every way in which a person's credit changes. Decisions write rows from this
+// table; statements, reports and webhooks tell rows apart by it.
+import type { AccountId, TillName } from "./ids.ts";
+import { tillAccount } from "./till.ts";
+
+/** The `kind` of a stored money row. The list is closed: the ledger's searches and other programs rely on it. */
+export type MoneyRowKind = "charge" | "refund" | "top-up" | "adjustment";
+
+interface MovementEntry {
+  /** `top-up` for money that comes in, which may bear VAT. A new kind is otherwise an `adjustment`. */
+  readonly kind: MoneyRowKind;
+  /**
+   * The account on the other side, or `till` for that of a till. Together with `kind` it must be unique,
+   * because the two identify the movement in a stored row. Reports show the word `report.account.ACCOUNT`.
+   */
+  readonly account: string;
+  /** Stored in the row. Statements show the word `money.MEANS`, or without one `money.KIND`. */
+  readonly means: string | undefined;
+  /** An operator books it with only an amount and a reason. It then needs a command in the command line. */
+  readonly manual: boolean;
+}
+
+export const movements = {
+  charge: { kind: "charge", account: "revenue", means: undefined, manual: false },
+  refund: { kind: "refund", account: "revenue", means: undefined, manual: false },
+  "top-up": { kind: "top-up", account: "cash", means: undefined, manual: true },
+  "till-payment": { kind: "top-up", account: "till", means: undefined, manual: false },
+  "online-payment": { kind: "top-up", account: "online", means: "online", manual: false },
+  "voucher-payment": { kind: "top-up", account: "vouchers", means: undefined, manual: false },
+  correction: { kind: "adjustment", account: "adjustments", means: undefined, manual: true },
+  grant: { kind: "adjustment", account: "grants", means: undefined, manual: false },
+  chargeback: { kind: "adjustment", account: "online", means: "reversal", manual: false },
+  "pay-out": { kind: "adjustment", account: "payouts", means: "pay-out", manual: false },
+  "till-pay-out": { kind: "adjustment", account: "till", means: undefined, manual: false },
+  "voucher-pay-out": { kind: "adjustment", account: "vouchers", means: undefined, manual: false },
+  transfer: { kind: "adjustment", account: "transfers", means: "transfer", manual: false },
+  "write-off": { kind: "adjustment", account: "write-offs", means: undefined, manual: false },
+} as const satisfies Record<string, MovementEntry>;
+
+export type MovementName = keyof typeof movements;
+
+/** The movements whose entry has the given values. */
+export type MovementWith<Values> = {
+  [N in MovementName]: (typeof movements)[N] extends Values ? N : never;
+}[MovementName];
+
+/** How the money moved, where the row's `kind` does not say it. */
+export type PaymentMeans = NonNullable<(typeof movements)[MovementName]["means"]>;
+
+export const paymentMeans: readonly PaymentMeans[] = Object.values(movements).flatMap(
+  ({ means }) => means ?? [],
+);
+
+type TillMovementName = MovementWith<{ account: "till" }>;
+
+/** A movement to book, with its till if it has one. */
+export type MovementChoice =
+  | { readonly movement: Exclude<MovementName, TillMovementName> }
+  | { readonly movement: TillMovementName; readonly till: TillName };
+
+/** Returns the account on the other side of a movement. */
+export const contraAccountOf = (choice: MovementChoice): AccountId =>
+  "till" in choice ? tillAccount(choice.till) : (movements[choice.movement].account as AccountId);
+
+/** Identifies a movement by a row's kind and the account of its second leg. undefined: no entry has both. */
+export function findMovement(kind: string, contraAccount: string): MovementName | undefined {
+  // A charge that credit does not cover has `suspense` as its second leg.
+  if (kind === "charge" || kind === "refund") return kind;
+  const [account] = contraAccount.split(".");
+  return (Object.keys(movements) as MovementName[]).find(
+    (name) => movements[name].kind === kind && movements[name].account === account,
+  );
+}
