@@ -68,7 +68,7 @@ test("fields that a newer box wrote survive every command of an older one", () =
         world.must({ name: "join-box", ...joining(id, id) });
       }
       world.must({ name: "set-till", by, till: desk });
-      for (const kind of ["open-till", "top-up", "set-source", "begin-run"] as const)
+      for (const kind of ["open-till", "top-up", "set-source", "begin-run", "set-webhook"] as const)
         world.must({ name: kind, ...samples[kind](world, 2_000) } as Command);
       world.must({
         name: "add-user",
