@@ -12,7 +12,7 @@ const whole = (path: string, what: string): Finding => ({ path, line: 0, what })
 
 const sevenFolders: TidyRule = {
   name: "seven-folders",
-  remedy: `The seven top-level folders are fixed by the customer (${folders.join(", ")}), with ${manual}/ beside them: find the one it belongs to.`,
+  remedy: `The seven top-level folders are fixed (${folders.join(", ")}), with ${manual}/ beside them: find the one it belongs to.`,
   *find({ files }) {
     const tops = new Set(
       files.filter(({ path }) => path.includes("/")).map(({ path }) => path.split("/")[0] ?? ""),

@@ -2,7 +2,7 @@
 //
 // From recordings of real devices: Kyocera CS 4053ci (mstrhakr/printmaster), Konica Minolta C250i, Sharp MX-3570N and MX-M266NV and HP
 // M130nw (librenms/librenms). From programs that poll such machines: Canon, Ricoh and Xerox (glpi-project/glpi-agent), Epson and Brother
-// (mstrhakr/printmaster), and the rest with the large sizes (docs/printers.md, Makes). Lexmark and Samsung follow their MIBs.
+// (mstrhakr/printmaster), and the rest with the large sizes (docs/copiers.md, Makes). Lexmark and Samsung follow their MIBs.
 import type { MibValue } from "./snmp-agent.ts";
 
 /** Pages of each kind so far. Those on A3 are not among the others. `print`: sides printed in black. */

@@ -108,7 +108,7 @@ test("a box that is rolled back finds no look to compare, and its own look wins 
 });
 
 test("the table of makes in the documentation says of each profile what the product says", async () => {
-  const text = await readFile(new URL("../../../../docs/printers.md", import.meta.url), "utf8");
+  const text = await readFile(new URL("../../../../docs/copiers.md", import.meta.url), "utf8");
   const marks = { recording: "R", programs: "P", none: "N", unknown: "–" };
   for (const { interface: way, name, counters } of copierProfiles.filter(
     (each) => each.interface !== "coin-box",
