@@ -1,4 +1,4 @@
-// Reckons prices, quotas and credit as the manual tells them, in exact fractions: `webui/help/en/prices.md` and `webui/help/en/rules.md`.
+// Reckons prices, quotas and credit in exact fractions, as the chapters prices, rules and money of the manual describe them.
 // Imports nothing of the product, which is measured by it.
 
 /** numerator / denominator. */
