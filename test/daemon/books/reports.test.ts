@@ -109,10 +109,10 @@ const tableFrom = (
   });
 
 /**
- * The brochure's table, with the department that its totals imply: pages in black and in colour, scans, and of the pages those on both sides,
- * on A4 and copied. Its own total row says 0,00 % A4 below rows of 99 %.
+ * A sample report by department: pages in black and in colour, scans, and of the pages those on both sides,
+ * on A4 and copied.
  */
-const brochure = [
+const sampleDepartments = [
   ["Marketing", 4_015, 6_697, 53, 6_792, 10_670, 1_637],
   ["Comptabilité", 3_632, 3_033, 68, 1_826, 6_662, 2_824],
   ["Direction", 4_349, 333, 2, 0, 4_652, 4_664],
@@ -139,8 +139,8 @@ test("narrowed to people and departments, a report holds what either printed, an
   assert.deepEqual(pagesOf({ users: [] }), []);
 });
 
-test("the volume by department has the brochure's eleven columns to the digit, and a right total", () => {
-  const lines = brochure.map(([key, mono, color, scans, twoSided, a4, copies]) => ({
+test("the volume by department has eleven exact columns and a correct total", () => {
+  const lines = sampleDepartments.map(([key, mono, color, scans, twoSided, a4, copies]) => ({
     ...noSums,
     key,
     jobs: 1,
