@@ -29,8 +29,8 @@ export function keysOf(face: string): {
   readonly rest: readonly string[];
 } {
   const main = join(import.meta.dirname, face, "main.tsx");
-  const first = new Set([...sourcesOf(main, atOnce).values()].flatMap(keysIn));
-  const subjects = new Set([...sourcesOf(main, ever).values()].flatMap(keysIn).map(subjectOf));
+  const first = new Set([...sourcesOf(main, findStaticImports).values()].flatMap(keysIn));
+  const subjects = new Set([...sourcesOf(main, findAllImports).values()].flatMap(keysIn).map(subjectOf));
   return {
     first: [...first].sort(),
     rest: all.filter((key) => subjects.has(subjectOf(key)) && !first.has(key)),
@@ -50,22 +50,34 @@ export function keysIn(source: string): string[] {
   return [...whole, ...begun];
 }
 
-/** Imports that a browser follows before it shows anything, and those together with the ones it follows later. */
-const atOnce = /^(?!import type)(?:.*\bfrom|import) "(\.[^"]+\.tsx?)"/gm;
-const ever = /^(?!import type).*(?:from|import)\s*\(?\s*"(\.[^"]+\.tsx?)"/gm;
+/** An import or re-export of one of our files, on one line or several, unless it is of types only. */
+const staticImport = /^(?:import|export) (?!type\b)(?:[^;"]*\bfrom )?"(\.[^"]+\.tsx?)"/gm;
+const dynamicImport = /\bimport\(\s*"(\.[^"]+\.tsx?)"/g;
+
+const findPaths = (source: string, pattern: RegExp): string[] =>
+  [...source.matchAll(pattern)].map(([, path = ""]) => path);
+
+/** Finds the files that a browser loads together with this source. */
+export const findStaticImports = (source: string): string[] => findPaths(source, staticImport);
+
+/** Finds those files, and the ones that the source loads later. */
+export const findAllImports = (source: string): string[] => [
+  ...findStaticImports(source),
+  ...findPaths(source, dynamicImport),
+];
 
 /** A page's sources, as one leads to the next; the catalogues themselves say nothing. */
 function sourcesOf(
   file: string,
-  imports: RegExp,
+  findImports: (source: string) => readonly string[],
   seen = new Map<string, string>(),
 ): ReadonlyMap<string, string> {
   if (seen.has(file)) return seen;
   const source = readFileSync(file, "utf8");
   seen.set(file, source);
-  for (const [, to = ""] of source.matchAll(imports)) {
+  for (const to of findImports(source)) {
     const next = join(dirname(file), to);
-    if (!/\/words\/(fr|en)\b|catalogues\.ts$/.test(next)) sourcesOf(next, imports, seen);
+    if (!/\/words\/(fr|en)\b|catalogues\.ts$/.test(next)) sourcesOf(next, findImports, seen);
   }
   return seen;
 }

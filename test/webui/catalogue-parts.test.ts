@@ -1,0 +1,34 @@
+// Tests which imports the build follows when it collects the sentences of a page.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { findAllImports, findStaticImports } from "../../webui/catalogue-parts.ts";
+
+test("imports and re-exports of values are followed, on one line or several", () => {
+  const source = [
+    'import { a } from "./a.ts";',
+    'import {\n  b,\n  type B,\n} from "../b.tsx";',
+    'import "./c.ts";',
+    'export {\n  d,\n} from "./d.ts";',
+    'import { Button } from "@mantine/core";',
+    'import classes from "./e.module.css";',
+  ].join("\n");
+  assert.deepEqual(findStaticImports(source), ["./a.ts", "../b.tsx", "./c.ts", "./d.ts"]);
+});
+
+test("imports of types are never followed, on one line or several", () => {
+  const source = [
+    'import type { A } from "./a.ts";',
+    'import type {\n  B,\n  C,\n} from "./b.ts";',
+    'export type { D } from "./d.ts";',
+  ].join("\n");
+  assert.deepEqual(findAllImports(source), []);
+});
+
+test("a dynamic import is not part of the first view, on one line or several", () => {
+  const source = [
+    'export const A = lazySection(() => import("./a.tsx"));',
+    'const B = lazySection(() =>\n  import(\n    "./b.tsx"\n  ),\n);',
+  ].join("\n");
+  assert.deepEqual(findStaticImports(source), []);
+  assert.deepEqual(findAllImports(source), ["./a.tsx", "./b.tsx"]);
+});
