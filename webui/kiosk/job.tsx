@@ -137,10 +137,7 @@ const mostWays = 4;
 
 /** Options without a meaning for this document are left out. */
 function waysOf({ row, options }: JobScreen, { say, count, money, printerName }: Wording): WayProps[] {
-  const { copies, color, offers, sides, otherPrinter, finishing, pages, layout, printOptions } = options;
-  const optionsSet = printOptions?.length
-    ? say("kiosk.choices.set", { n: printOptions.length })
-    : say("option.auto");
+  const { copies, color, offers, sides, otherPrinter } = options;
   const nearest = row.nearest?.here ? row.nearest : undefined;
   const printer = nearest
     ? {
@@ -184,6 +181,19 @@ function waysOf({ row, options }: JobScreen, { say, count, money, printerName }:
     ...(otherPrinter && !(row.stopped && nearest)
       ? [{ keys: "5", icon: IconSwitchHorizontal, ...printer }]
       : []),
+    ...listAdvancedWays(options, say),
+  ];
+}
+
+/** Lists the options that users change less often: finishing, page ranges, layout and the printer's own. */
+function listAdvancedWays(
+  { finishing, pages, layout, printOptions }: JobScreen["options"],
+  say: Wording["say"],
+): WayProps[] {
+  const optionsSet = printOptions?.length
+    ? say("kiosk.choices.set", { n: printOptions.length })
+    : say("option.auto");
+  return [
     ...(finishing
       ? [
           {

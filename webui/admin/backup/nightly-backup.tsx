@@ -149,23 +149,7 @@ function Plan({ backup: { plan, version, running }, drawn }: PlanProps) {
           isKept={plan?.user !== undefined}
         />
       )}
-      <SimpleGrid cols={2} style={{ alignItems: "end" }}>
-        <TextInput
-          type="time"
-          label={say("backup.nightly.at")}
-          value={at}
-          onChange={(event) => setAt(event.currentTarget.value)}
-          required
-        />
-        <NumberInput
-          label={say("backup.nightly.keep")}
-          value={keep}
-          onChange={setKeep}
-          min={1}
-          max={366}
-          required
-        />
-      </SimpleGrid>
+      <Schedule at={at} setAt={setAt} keep={keep} setKeep={setKeep} />
       <PasswordInput
         label={say("backup.nightly.passphrase")}
         description={say(plan ? "backup.nightly.kept" : "backup.nightly.passphrase.hint")}
@@ -182,6 +166,37 @@ function Plan({ backup: { plan, version, running }, drawn }: PlanProps) {
       </Group>
       <ProblemNotice error={save.error} />
     </Stack>
+  );
+}
+
+interface ScheduleProps {
+  readonly at: string;
+  readonly setAt: (at: string) => void;
+  readonly keep: number | string;
+  readonly setKeep: (keep: number | string) => void;
+}
+
+/** Fields for the time of the backup and the number of backups to keep. */
+function Schedule({ at, setAt, keep, setKeep }: ScheduleProps) {
+  const { say } = useWords();
+  return (
+    <SimpleGrid cols={2} style={{ alignItems: "end" }}>
+      <TextInput
+        type="time"
+        label={say("backup.nightly.at")}
+        value={at}
+        onChange={(event) => setAt(event.currentTarget.value)}
+        required
+      />
+      <NumberInput
+        label={say("backup.nightly.keep")}
+        value={keep}
+        onChange={setKeep}
+        min={1}
+        max={366}
+        required
+      />
+    </SimpleGrid>
   );
 }
 
