@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { fixOf } from "../../webui/admin/home/fixes.ts";
 import { ask, served } from "../daemon/http/asking.ts";
+import { loadConsolePages } from "./console-pages.ts";
 
+const { pages, findFix } = await loadConsolePages();
 const root = join(import.meta.dirname, "../..");
 const source = (path: string): Promise<string> => readFile(join(root, path), "utf8");
 
@@ -47,16 +48,15 @@ test("every finding has a page of the console or a command", async () => {
   for (const code of ["no-poppler", "sandbox-limits"]) commands.set(code, "");
   const all = await codes();
   assert.ok(all.length > 35, `${all.length} codes were read`);
-  const lost = all.filter((code) => fixOf(code, "hall") === undefined && !commands.has(code));
+  const lost = all.filter((code) => findFix(code, "hall") === undefined && !commands.has(code));
   assert.deepEqual(lost, []);
 });
 
 test("each of those pages is one of the console's", async () => {
-  const pages = await source("webui/admin/pages.tsx");
   for (const code of await codes()) {
-    const path = fixOf(code, "hall")?.at.split("?")[0];
+    const path = findFix(code, "hall")?.at.split("?")[0];
     // A person's page is below the list of people.
     const listed = path?.replace(/^(\/admin\/accounts)\/.*/, "$1");
-    assert.ok(listed === undefined || pages.includes(`"${listed}"`), `${code} leads to ${listed}`);
+    assert.ok(listed === undefined || pages.some(({ at }) => at === listed), `${code} leads to ${listed}`);
   }
 });

@@ -4,7 +4,7 @@ import { readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { languages } from "../../daemon/words/index.ts";
-import { helpBeside, helpOfStep, helpOf as consoleHelp } from "../../webui/admin/frame/help.ts";
+import { helpOfStep } from "../../webui/admin/system/first-run/help.ts";
 import { picturesOf, readBook } from "../../webui/help/book.ts";
 import { chapters } from "../../webui/help/chapters.ts";
 import { best, plain } from "../../webui/help/find.ts";
@@ -14,9 +14,11 @@ import { kioskHelp } from "../../webui/kiosk/help-of.ts";
 import { helpOf as portalHelp, trustHelp } from "../../webui/portal/help.ts";
 import { made, withReference } from "../manual/made.ts";
 import { shots } from "../manual/shots.ts";
+import { loadConsolePages } from "./console-pages.ts";
 
 const help = join(import.meta.dirname, "../../webui/help");
 const [fr, en] = await Promise.all([readBook("fr"), readBook("en")]);
+const { pages, records, findHelp } = await loadConsolePages();
 /** Beyond it a box's image and a clone grow for no reader's good. */
 const mostPictureBytes = 4_000_000;
 
@@ -45,8 +47,9 @@ test("every page of the console, tab of the portal and screen of the kiosk opens
     ]),
   );
   const asked = [
-    ...Object.values(consoleHelp),
-    ...Object.values(helpBeside),
+    ...[...pages, ...records].map((page) => page.help),
+    "roles#administrators",
+    "first-run",
     ...helpOfStep,
     ...Object.values(portalHelp),
     trustHelp,
@@ -58,6 +61,15 @@ test("every page of the console, tab of the portal and screen of the kiosk opens
     asked.filter((place) => !places.has(place)),
     [],
   );
+});
+
+test("the console's help follows the address: a page, a record, or an unknown one", () => {
+  assert.equal(findHelp("/admin/accounts"), "people");
+  assert.equal(findHelp("/admin/accounts/amelie"), "people#record");
+  assert.equal(findHelp("/admin/groups/teachers"), "people#units");
+  assert.equal(findHelp("/admin/jobs/ended"), "jobs#ended");
+  assert.equal(findHelp("/admin/jobs/unknown"), "jobs#now");
+  assert.equal(findHelp("/admin/unknown"), "console");
 });
 
 test("each picture that a chapter shows is taken in both languages with what its page said, and none is left over; all are small", async () => {

@@ -9,7 +9,7 @@ import { Undoing } from "../shared/undo.tsx";
 import { catalogues } from "./sentences.ts";
 import { Console } from "./frame/console.tsx";
 import { Here } from "./network/address-confirmation.tsx";
-import { SetUp, setupAsked } from "./sign-in/set-up.tsx";
+import { SetUp, setupAsked } from "./system/first-run/set-up.tsx";
 import "../shared/thumbs.css";
 
 /** Walked once in a box's life. */

@@ -9,7 +9,7 @@ import { address, headers, heard, OutOfReach } from "../../shared/api.ts";
 import { save } from "../../shared/download.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { aboutAsked } from "../parts/asking.ts";
+import { aboutAsked } from "../system/queries.ts";
 import { NightlyBackup } from "./nightly-backup.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Restore } from "./restore.tsx";

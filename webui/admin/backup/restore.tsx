@@ -20,8 +20,8 @@ import { Copied } from "../../shared/copied.tsx";
 import { sendFile } from "../../shared/send-file.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { aboutAsked } from "../parts/asking.ts";
-import { useRestarting } from "../system/restart.tsx";
+import { aboutAsked } from "../system/queries.ts";
+import { useRestarting } from "../parts/restart.tsx";
 import { BroughtBackup } from "./restore-brought.tsx";
 import { Section } from "../parts/section.tsx";
 

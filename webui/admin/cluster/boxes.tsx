@@ -5,7 +5,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import type { ClusterView } from "../../../daemon/features/cluster/routes/cluster.ts";
 import { useWords } from "../../shared/words.tsx";
-import { clusterAsked } from "../parts/asking.ts";
+import { clusterAsked } from "./queries.ts";
 import { Failed } from "../parts/failed.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import type { Restart } from "./act.ts";

@@ -5,7 +5,7 @@ import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { useUndo } from "../../shared/undo.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { statusAsked } from "../parts/asking.ts";
+import { statusAsked } from "../parts/queries.ts";
 import type { ActProps } from "./act.ts";
 import { Telling } from "./act-explanation.tsx";
 import { thenOf, votersOf } from "./words.ts";

@@ -10,7 +10,7 @@ import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { Copied } from "../../shared/copied.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { statusAsked } from "../parts/asking.ts";
+import { statusAsked } from "../parts/queries.ts";
 import type { ActProps } from "./act.ts";
 import { Telling } from "./act-explanation.tsx";
 import { heldOf, isMember } from "./words.ts";

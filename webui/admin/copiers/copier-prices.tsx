@@ -6,7 +6,7 @@ import type { PriceView } from "../../../daemon/features/printers/routes/printin
 import { defined } from "../../shared/defined.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { copiersAsked } from "../parts/asking.ts";
+import { copiersAsked } from "./queries.ts";
 
 type Prices = PriceView["copier"];
 

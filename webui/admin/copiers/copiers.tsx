@@ -9,7 +9,7 @@ import { State } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
-import { copiersAsked } from "../parts/asking.ts";
+import { copiersAsked } from "./queries.ts";
 import { Anew } from "../parts/conflict.tsx";
 import { CopierCodes } from "./copier-codes.tsx";
 import { CopierCounters } from "./copier-counters.tsx";

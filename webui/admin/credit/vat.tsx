@@ -9,7 +9,7 @@ import { ask } from "../../shared/api.ts";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Failed } from "../parts/failed.tsx";
-import { VatRule } from "../tills/vat-rule.tsx";
+import { VatRule } from "./vat-rule.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 

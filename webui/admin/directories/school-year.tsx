@@ -28,7 +28,7 @@ import { EndInput } from "../parts/end-input.tsx";
 import { PastImports } from "./import-people.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
-import { useUnitNames } from "../people/unit-input.tsx";
+import { useUnitNames } from "../parts/unit-input.tsx";
 
 interface Choices {
   readonly group: string;

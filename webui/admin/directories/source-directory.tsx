@@ -24,7 +24,7 @@ import { defined } from "../../shared/defined.ts";
 import { Needs, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Advanced } from "../parts/advanced.tsx";
-import { presetsAsked } from "../parts/asking.ts";
+import { presetsAsked } from "./queries.ts";
 
 export type Directory = NonNullable<SourceView["directory"]>;
 type Trial = ClientAnswer<Contract["POST /api/v1/sources/trial"]>;

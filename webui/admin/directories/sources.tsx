@@ -10,7 +10,7 @@ import { type Column, DataTable } from "../../shared/table.tsx";
 import { When } from "../../shared/when.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
-import { sourcesAsked } from "../parts/asking.ts";
+import { sourcesAsked } from "./queries.ts";
 import { Anew } from "../parts/conflict.tsx";
 import { Failed } from "../parts/failed.tsx";
 import { PageHead } from "../parts/page-head.tsx";

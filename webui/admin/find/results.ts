@@ -6,7 +6,9 @@ import { best, type Entry, plain as plainWords } from "../../help/find.ts";
 import { ask } from "../../shared/api.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { accountAt, jobAt, printerAt, queueAt, settingAt, terminalAt } from "../parts/addresses.ts";
-import { printersAsked, queuesAsked, settingsAsked, terminalsAsked } from "../parts/asking.ts";
+import { printersAsked, terminalsAsked } from "../parts/queries.ts";
+import { settingsAsked } from "../system/queries.ts";
+import { queuesAsked } from "../printers/queries.ts";
 import { isOpen, pages } from "../pages.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import type { PaletteCommand } from "./commands.ts";
@@ -145,7 +147,7 @@ function useThings(text: string): readonly FoundGroup[] {
       title: say("admin.find.pages"),
       found: pages
         .filter((page) => isOpen(page, may))
-        .map(({ at, key }) => ({ at, name: say(key) }))
+        .map(({ at, title }) => ({ at, name: say(title) }))
         .filter(({ name }) => has(name)),
     },
     {

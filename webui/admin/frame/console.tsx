@@ -25,13 +25,13 @@ import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/aside.tsx";
 import classes from "./console.module.css";
 import { Find } from "../find/find.tsx";
-import { helpBeside, helpOf } from "./help.ts";
+import { FindFixContext } from "../home/fixes.ts";
 import { OwnAccount } from "../sign-in/own-account.tsx";
 import { MyLanguage } from "./my-language.tsx";
 import { Navigation } from "./navigation.tsx";
 import { NoSuchPage } from "./no-such-page.tsx";
 import { PageTabs } from "./page-tabs.tsx";
-import { entryOf, isOpen, menuFor, pages, records } from "../pages.tsx";
+import { entryOf, findFix, findHelp, isOpen, menuFor, pages, records } from "../pages.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 
 const NeedsSecondFactor = lazySection(() =>
@@ -50,7 +50,7 @@ function Frame() {
   const [opened, { toggle, close }] = useDisclosure(false);
   const may = usePermissions();
   const shown = [...pages, ...records].filter((page) => isOpen(page, may));
-  const first = menuFor(may)[0]?.entries[0].pages[0].at;
+  const first = menuFor(may)[0]?.entries[0]?.pages[0]?.at;
   return (
     <Box className={classes.frame}>
       <header className={classes.head}>
@@ -85,21 +85,23 @@ function Frame() {
       <Proof />
       <main className={classes.main}>
         <Tabs />
-        <Switch>
-          {shown.map(({ at, Page }) => (
-            <Route key={at} path={at}>
-              <Page />
+        <FindFixContext value={findFix}>
+          <Switch>
+            {shown.map(({ at, Page }) => (
+              <Route key={at} path={at}>
+                <Page />
+              </Route>
+            ))}
+            {first !== undefined && first !== "/admin" && (
+              <Route path="/admin">
+                <Redirect to={first} replace />
+              </Route>
+            )}
+            <Route>
+              <NoSuchPage />
             </Route>
-          ))}
-          {first !== undefined && first !== "/admin" && (
-            <Route path="/admin">
-              <Redirect to={first} replace />
-            </Route>
-          )}
-          <Route>
-            <NoSuchPage />
-          </Route>
-        </Switch>
+          </Switch>
+        </FindFixContext>
       </main>
     </Box>
   );
@@ -141,14 +143,7 @@ function Who() {
 /** Opens the manual at the page that is shown. */
 function Help() {
   const [here] = useLocation();
-  const page =
-    pages.find(({ at }) => at === here) ??
-    pages.find(({ at }) => at !== "/admin" && here.startsWith(`${at}/`));
-  return (
-    <HelpButton
-      place={here.startsWith("/admin/accounts/") ? helpBeside.account : page ? helpOf[page.key] : "console"}
-    />
-  );
+  return <HelpButton place={findHelp(here)} />;
 }
 
 /** Notice for a signed-in user without a role. */
@@ -175,7 +170,7 @@ function NotYours() {
             <Anchor component="button" onClick={() => void signOut()}>
               {say("admin.not-yours.other")}
             </Anchor>
-            <HelpLink place={helpBeside["not-yours"]} />
+            <HelpLink place="roles#administrators" />
           </Group>
         </Stack>
       </Card>

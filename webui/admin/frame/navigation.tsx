@@ -3,9 +3,10 @@ import { Badge } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link, useLocation } from "wouter";
 import { useWords } from "../../shared/words.tsx";
-import { statusAsked } from "../parts/asking.ts";
+import { statusAsked } from "../parts/queries.ts";
 import classes from "./console.module.css";
-import { type MenuEntry, type MenuHead, menuFor } from "../pages.tsx";
+import type { MenuEntry } from "../parts/console-page.ts";
+import { type MenuHead, menuFor } from "../pages.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 
 interface Props {
@@ -23,6 +24,9 @@ export function Navigation(props: Props) {
   );
 }
 
+/** An entry leads to its first page. */
+const addressOf = (entry: MenuEntry | undefined): string => entry?.pages[0]?.at ?? "/admin";
+
 const isWithin = (here: string, { pages }: MenuEntry): boolean =>
   pages.some(({ at }) => here === at || (at !== "/admin" && here.startsWith(`${at}/`)));
 
@@ -34,7 +38,7 @@ function Head({ head: { key, Icon, entries }, chosen }: Props & { readonly head:
   return (
     <div>
       <Link
-        href={entries[0].pages[0].at}
+        href={addressOf(entries[0])}
         className={classes.entry}
         data-here={isPage}
         data-open={isOpen}
@@ -68,17 +72,17 @@ interface EntryProps {
   readonly chosen: (() => void) | undefined;
 }
 
-function Entry({ entry: { key, pages }, isHere, chosen }: EntryProps) {
+function Entry({ entry, isHere, chosen }: EntryProps) {
   const { say } = useWords();
   return (
     <Link
-      href={pages[0].at}
+      href={addressOf(entry)}
       className={classes.page}
       data-here={isHere}
       aria-current={isHere ? "page" : undefined}
       onClick={() => chosen?.()}
     >
-      {say(key)}
+      {say(entry.key)}
     </Link>
   );
 }

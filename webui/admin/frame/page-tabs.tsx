@@ -3,7 +3,7 @@ import { useEffect, useRef } from "react";
 import { Link, useLocation } from "wouter";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./page-tabs.module.css";
-import type { MenuEntry } from "../pages.tsx";
+import type { MenuEntry } from "../parts/console-page.ts";
 
 export function PageTabs({ entry }: { readonly entry: MenuEntry }) {
   const { say } = useWords();
@@ -16,7 +16,7 @@ export function PageTabs({ entry }: { readonly entry: MenuEntry }) {
   }, [here]);
   return (
     <nav ref={tabs} className={classes.tabs} aria-label={say(entry.key)}>
-      {entry.pages.map(({ at, key, short }) => (
+      {entry.pages.map(({ at, label }) => (
         <Link
           key={at}
           href={at}
@@ -24,7 +24,7 @@ export function PageTabs({ entry }: { readonly entry: MenuEntry }) {
           data-here={here === at}
           aria-current={here === at ? "page" : undefined}
         >
-          {say(short ?? key)}
+          {say(label)}
         </Link>
       ))}
     </nav>

@@ -4,7 +4,7 @@ import { IconRoute } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import { useWords } from "../../shared/words.tsx";
-import { firstRunAsked } from "../parts/asking.ts";
+import { firstRunAsked } from "../system/queries.ts";
 
 export function FirstSteps() {
   const { say } = useWords();

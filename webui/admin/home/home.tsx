@@ -2,7 +2,7 @@
 import { Anchor, Button, Card, Grid, Group, SimpleGrid, Skeleton, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle, IconBulb, IconChevronRight, IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
+import { useContext, useState } from "react";
 import { Link } from "wouter";
 import type { FindingView, StatusView } from "../../../daemon/features/system/routes/box.ts";
 import type { DayView } from "../../../daemon/features/reports/routes/overview.ts";
@@ -14,12 +14,13 @@ import { useSession } from "../../shared/session.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Failed } from "../parts/failed.tsx";
 import { printerAt } from "../parts/addresses.ts";
-import { findingsAsked, overviewAsked, printersAsked, statusAsked } from "../parts/asking.ts";
+import { printersAsked, statusAsked } from "../parts/queries.ts";
+import { findingsAsked, overviewAsked } from "./queries.ts";
 import { Budgets } from "../limits/budgets.tsx";
 import { BoxFacts } from "../system/box-facts.tsx";
 import { fewOfEach, urgentFew } from "./few.ts";
 import { FirstSteps } from "./first-steps.tsx";
-import { fixOf } from "./fixes.ts";
+import { FindFixContext } from "./fixes.ts";
 import classes from "./home.module.css";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
@@ -238,7 +239,8 @@ function Finding({
   readonly finding: FindingView;
 }) {
   const { say } = useWords();
-  const fix = fixOf(code, subject);
+  const findFix = useContext(FindFixContext);
+  const fix = findFix(code, subject);
   const isNeed = level === "needs";
   return (
     <div className={classes.finding}>
@@ -251,7 +253,7 @@ function Finding({
         <Text fw={isNeed ? 550 : 400}>{sentence}</Text>
         {fix && (
           <Button component={Link} href={fix.at} variant={isNeed ? "light" : "default"} size="xs">
-            {say(fix.key)}
+            {say(fix.label)}
           </Button>
         )}
         {command !== undefined && <Copied label={say("overview.command")} value={command} />}

@@ -7,6 +7,7 @@ import { Empty } from "../../shared/empty.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import classes from "./month.module.css";
 import { roundUp } from "./scale.ts";
+import { dayName } from "../parts/day-name.ts";
 
 const height = 220;
 /** The tops of the axes where next to nothing happened: ten pages, one unit of the currency. Halves of them are round, too. */
@@ -17,16 +18,6 @@ const left = 44;
 const right = 60;
 const bottom = 24;
 const top = 8;
-
-/** Writes a day with its weekday and month, in the reader's language. */
-export const dayName = ({ language }: Pick<Words, "language">, { day }: Pick<DayView, "day">): string =>
-  // Noon in UTC is that day everywhere it is written.
-  new Date(`${day}T12:00:00Z`).toLocaleDateString(language, {
-    weekday: "long",
-    day: "numeric",
-    month: "long",
-    timeZone: "UTC",
-  });
 const dayShort = ({ language }: Words, { day }: DayView): string =>
   new Date(`${day}T12:00:00Z`).toLocaleDateString(language, {
     day: "numeric",

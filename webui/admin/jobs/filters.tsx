@@ -5,7 +5,7 @@ import { useSearchParams } from "wouter";
 import type { TimelineEntry } from "../../../daemon/features/reports/routes/timeline.ts";
 import { defined } from "../../shared/defined.ts";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked } from "../parts/asking.ts";
+import { printersAsked } from "../parts/queries.ts";
 
 type State = TimelineEntry["state"];
 

@@ -11,7 +11,7 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useUndo } from "../../shared/undo.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside } from "../parts/aside.tsx";
-import { queuesAsked } from "../parts/asking.ts";
+import { queuesAsked } from "../printers/queries.ts";
 import { DeleteForm, undoWithinS } from "./job-delete.tsx";
 import { notUndone, outcomeOf } from "../parts/outcome.ts";
 import { PersonSelect } from "../parts/person-select.tsx";

@@ -8,7 +8,7 @@ import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useUndo } from "../../shared/undo.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { queuesAsked } from "../parts/asking.ts";
+import { queuesAsked } from "../printers/queries.ts";
 import { titleOf } from "./job-words.ts";
 import { PersonSelect } from "../parts/person-select.tsx";
 

@@ -5,7 +5,7 @@ import { Link } from "wouter";
 import { ask } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
-import { unitAt } from "../people/unit-kinds.ts";
+import { unitAt } from "../parts/unit-kinds.ts";
 
 const mostShown = 5;
 

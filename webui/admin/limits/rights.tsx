@@ -8,10 +8,10 @@ import { plain } from "../../../daemon/words/index.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked } from "../parts/asking.ts";
+import { printersAsked } from "../parts/queries.ts";
 import { Failed } from "../parts/failed.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { unitsAsked, unitTitle } from "../people/unit-kinds.ts";
+import { unitsAsked, unitTitle } from "../parts/unit-kinds.ts";
 import { type GroupRights, type PrinterFunction, type PrinterSelection, useTicks } from "./ticks.ts";
 
 const functions = [

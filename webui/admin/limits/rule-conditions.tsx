@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { defined } from "../../shared/defined.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked } from "../parts/asking.ts";
+import { printersAsked } from "../parts/queries.ts";
 import { type Rule, ruleFormats } from "./rule-words.ts";
 
 const sizes = ["a3", "a4", "a5", "letter"] as const;

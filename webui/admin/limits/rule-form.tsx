@@ -5,7 +5,7 @@ import { useState } from "react";
 import { newKey } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked } from "../parts/asking.ts";
+import { printersAsked } from "../parts/queries.ts";
 import { Conditions } from "./rule-conditions.tsx";
 import { RuleTrial } from "./rule-trial.tsx";
 import { actionIn, conditionsOf, type Rule } from "./rule-words.ts";

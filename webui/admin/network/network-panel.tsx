@@ -16,7 +16,7 @@ import { ask } from "../../shared/api.ts";
 import { defined } from "../../shared/defined.ts";
 import { State, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { networkAsked } from "../parts/asking.ts";
+import { networkAsked } from "./queries.ts";
 import { Facts } from "../parts/facts.tsx";
 import { NetworkAuthority } from "./network-authority.tsx";
 import { NetworkForm } from "./network-form.tsx";

@@ -12,6 +12,8 @@ export const endedJobAt = (id: string): string => `/admin/jobs/ended?open=${id}`
 export const queueAt = (name: string): string => `/admin/queues?open=${encodeURIComponent(name)}`;
 /** Returns the address that opens a terminal beside its list. */
 export const terminalAt = (name: string): string => `/admin/terminals?open=${encodeURIComponent(name)}`;
+/** Returns the address that opens a copier beside its list. */
+export const copierAt = (name: string): string => `/admin/copiers?open=${encodeURIComponent(name)}`;
 /** Returns the address of the settings, searched for this name. */
 export const settingAt = (name: string): string => `/admin/settings?q=${encodeURIComponent(name)}`;
 

@@ -8,7 +8,7 @@ import { useSession } from "../../shared/session.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
-import { useUnitNames } from "./unit-input.tsx";
+import { useUnitNames } from "../parts/unit-input.tsx";
 
 type Role = UserView["roles"][number];
 const shown = {

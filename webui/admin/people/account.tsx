@@ -23,7 +23,7 @@ import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { Statement } from "../credit/statement.tsx";
 import { Timeline } from "./timeline.tsx";
-import { useUnitNames } from "./unit-input.tsx";
+import { useUnitNames } from "../parts/unit-input.tsx";
 
 export function Account() {
   const { say } = useWords();

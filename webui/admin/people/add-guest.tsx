@@ -13,7 +13,7 @@ import { momentIn, wallClock } from "../../shared/zone.ts";
 import { Aside } from "../parts/aside.tsx";
 import { EndInput } from "../parts/end-input.tsx";
 import { Facts } from "../parts/facts.tsx";
-import classes from "./guest-slip.module.css";
+import classes from "../parts/slip.module.css";
 
 const Code = lazy(() => import("../../shared/code.tsx"));
 

@@ -13,7 +13,7 @@ import { useWords, type Words } from "../../shared/words.tsx";
 import { Failed } from "../parts/failed.tsx";
 import { accountAt } from "../parts/addresses.ts";
 import { usePermissions } from "../parts/permissions.tsx";
-import { useUnitNames } from "./unit-input.tsx";
+import { useUnitNames } from "../parts/unit-input.tsx";
 import { UserActs } from "./user-acts.tsx";
 
 const atOnce = 50;

@@ -1,7 +1,7 @@
 // Fields of a user, for adding and changing: grouped, and locked where a directory gives them.
 import { SimpleGrid, TagsInput, Textarea, TextInput } from "@mantine/core";
 import { useWords } from "../../shared/words.tsx";
-import { UnitInput, UnitsInput } from "./unit-input.tsx";
+import { UnitInput, UnitsInput } from "../parts/unit-input.tsx";
 
 export interface Person {
   readonly name: string;

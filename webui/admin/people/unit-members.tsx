@@ -14,7 +14,7 @@ import { outcomeOf } from "../parts/outcome.ts";
 import { PeopleList } from "./people-list.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
-import { unitTitle } from "./unit-kinds.ts";
+import { unitTitle } from "../parts/unit-kinds.ts";
 
 type Act = "join" | "leave";
 

@@ -6,12 +6,12 @@ import { useLocation } from "wouter";
 import type { UnitDetails, UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { useAct } from "../../shared/act.ts";
 import { useWords } from "../../shared/words.tsx";
-import { clusterAsked } from "../parts/asking.ts";
+import { clusterAsked } from "../cluster/queries.ts";
 import { Anew, ToldOrConflict } from "../parts/conflict.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
 import { Remove } from "../parts/remove.tsx";
 import { Section } from "../parts/section.tsx";
-import { deleteUnit, listAt, setUnit, unitTitle } from "./unit-kinds.ts";
+import { deleteUnit, listAt, setUnit, unitTitle } from "../parts/unit-kinds.ts";
 
 export function UnitProfile({ unit }: { readonly unit: UnitDetails }) {
   const { say } = useWords();

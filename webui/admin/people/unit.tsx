@@ -19,7 +19,7 @@ import { SitePrinters } from "../printers/printer-site.tsx";
 import { ReportPart } from "../reports/report-part.tsx";
 import { Section } from "../parts/section.tsx";
 import { showTimes } from "../printers/times.ts";
-import { listAt, type UnitKind, unitAsked, unitTitle } from "./unit-kinds.ts";
+import { listAt, type UnitKind, unitAsked, unitTitle } from "../parts/unit-kinds.ts";
 import { UnitMembers } from "./unit-members.tsx";
 import { UnitProfile } from "./unit-profile.tsx";
 

@@ -14,7 +14,7 @@ import { Failed } from "../parts/failed.tsx";
 import { ImportAccounts } from "../directories/import-accounts.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { setUnit, type UnitKind, unitAt, unitsAsked, unitTitle } from "./unit-kinds.ts";
+import { setUnit, type UnitKind, unitAt, unitsAsked, unitTitle } from "../parts/unit-kinds.ts";
 
 const titles = {
   group: "admin.page.groups",

@@ -13,7 +13,7 @@ import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/aside.tsx";
 import { outcomeOf } from "../parts/outcome.ts";
 import { type Permission, usePermissions } from "../parts/permissions.tsx";
-import { UnitInput, UnitsInput } from "./unit-input.tsx";
+import { UnitInput, UnitsInput } from "../parts/unit-input.tsx";
 
 const forms = ["top-up", "adjust", "department", "groups", "limit", "close"] as const;
 type Form = (typeof forms)[number];

@@ -12,7 +12,7 @@ import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useUndo } from "../../shared/undo.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { pricesAsked } from "../parts/asking.ts";
+import { pricesAsked } from "./queries.ts";
 import { BringList, sendList } from "../parts/bring-list.tsx";
 import { ListColumns, RefusedRows } from "../parts/list-preview.tsx";
 import { showTimes } from "./times.ts";

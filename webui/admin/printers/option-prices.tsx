@@ -6,7 +6,7 @@ import { optionLabel, optionValueLabel } from "../../../daemon/words/option-labe
 import { defined } from "../../shared/defined.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked } from "../parts/asking.ts";
+import { printersAsked } from "../parts/queries.ts";
 import { collectOptions, isFinishKind } from "./print-options.ts";
 
 type Amounts = Readonly<Record<string, number>>;

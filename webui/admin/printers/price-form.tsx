@@ -23,7 +23,7 @@ import { formatDay } from "../../../daemon/words/format.ts";
 import { Needs, ProblemNotice } from "../../shared/states.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { nextMonday } from "../../shared/zone.ts";
-import { printersAsked } from "../parts/asking.ts";
+import { printersAsked } from "../parts/queries.ts";
 import { ToldOrConflict } from "../parts/conflict.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { NameInput } from "../parts/name-input.tsx";

@@ -5,7 +5,8 @@ import { useState } from "react";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
 import { toneOfPrinter } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked, queuesAsked } from "../parts/asking.ts";
+import { printersAsked } from "../parts/queries.ts";
+import { queuesAsked } from "./queries.ts";
 import { useWordOfPrinter } from "./printer-words.ts";
 
 const isReady = ({ state }: PrinterView): boolean => toneOfPrinter(state) === "ready";

@@ -8,7 +8,7 @@ import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { pricesAsked } from "../parts/asking.ts";
+import { pricesAsked } from "./queries.ts";
 import { Facts } from "../parts/facts.tsx";
 import { showTimes } from "./times.ts";
 

@@ -10,7 +10,7 @@ import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { printerAddress } from "../../shared/names.ts";
 import { useWords } from "../../shared/words.tsx";
-import { pricesAsked, queuesAsked } from "../parts/asking.ts";
+import { pricesAsked, queuesAsked } from "./queries.ts";
 import { FindPrinter } from "./find-printer.tsx";
 import { ToldOrConflict } from "../parts/conflict.tsx";
 import { isMute, MutePrinter } from "./mute-printer.tsx";

@@ -6,7 +6,7 @@ import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { queuesAsked } from "../parts/asking.ts";
+import { queuesAsked } from "./queries.ts";
 
 export function PrinterQueues({ printer }: { readonly printer: PrinterView }) {
   const { say, printerName } = useWords();

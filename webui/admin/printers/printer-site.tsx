@@ -10,11 +10,11 @@ import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useUndo } from "../../shared/undo.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked } from "../parts/asking.ts";
+import { printersAsked } from "../parts/queries.ts";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
-import { UnitInput } from "../people/unit-input.tsx";
-import { unitsAsked, unitTitle } from "../people/unit-kinds.ts";
+import { UnitInput } from "../parts/unit-input.tsx";
+import { unitsAsked, unitTitle } from "../parts/unit-kinds.ts";
 
 const useSites = () => useQuery(unitsAsked("site")).data?.units ?? [];
 

@@ -5,7 +5,7 @@ import type { QueueDefaultsView } from "../../../daemon/features/printers/routes
 import { optionValueLabel } from "../../../daemon/words/option-labels.ts";
 import { OptionSelect } from "../../shared/option-select.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { printersAsked } from "../parts/asking.ts";
+import { printersAsked } from "../parts/queries.ts";
 import { collectOptions, type OptionName, unsetValue } from "./print-options.ts";
 
 const sidesKeys = {

@@ -12,7 +12,7 @@ import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Failed } from "../parts/failed.tsx";
 import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
-import { queuesAsked } from "../parts/asking.ts";
+import { queuesAsked } from "./queries.ts";
 import { Anew } from "../parts/conflict.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Overruns } from "./queue-driver.tsx";

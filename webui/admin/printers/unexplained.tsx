@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { ask } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
-import { dayName } from "../home/month.tsx";
+import { dayName } from "../parts/day-name.ts";
 
 export function Unexplained({ printer }: { readonly printer: string }) {
   const words = useWords();

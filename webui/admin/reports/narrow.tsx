@@ -2,9 +2,9 @@
 import { Select } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked } from "../parts/asking.ts";
+import { printersAsked } from "../parts/queries.ts";
 import { usePermissions } from "../parts/permissions.tsx";
-import { useUnitNames } from "../people/unit-input.tsx";
+import { useUnitNames } from "../parts/unit-input.tsx";
 
 const kinds = ["department", "activity", "group"] as const;
 

@@ -7,7 +7,7 @@ import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { terminalsAsked } from "../parts/asking.ts";
+import { terminalsAsked } from "../parts/queries.ts";
 import { NameInput } from "../parts/name-input.tsx";
 
 export function ScannerForm({
@@ -18,9 +18,8 @@ export function ScannerForm({
   readonly done: () => void;
 }) {
   const { say } = useWords();
-  const { data: terminals = [] } = useQuery(terminalsAsked);
   const [name, setName] = useState(scanner?.name ?? "");
-  const [typed, setTyped] = useState({
+  const [typed, setTyped] = useState<Connection>({
     address: scanner?.address ?? "",
     terminal: scanner?.terminal ?? "",
     escl: scanner?.escl ?? "",
@@ -28,11 +27,6 @@ export function ScannerForm({
     password: "",
   });
   const [ifax, setIfax] = useState(scanner?.ifax ?? false);
-  const field = (key: keyof typeof typed) => ({
-    value: typed[key],
-    onChange: (event: { readonly currentTarget: { readonly value: string } }) =>
-      setTyped({ ...typed, [key]: event.currentTarget.value }),
-  });
   const saving = useAct(() => {
     const { password, ...rest } = typed;
     const body = { ...rest, ifax, ...(password === "" ? {} : { password }) };
@@ -51,37 +45,7 @@ export function ScannerForm({
     >
       <Stack>
         {!scanner && <NameInput value={name} change={setName} hint={say("admin.scanner.name.hint")} />}
-        <NativeSelect
-          label={say("admin.scanner.terminal")}
-          description={say("admin.scanner.terminal.hint")}
-          data={[
-            { value: "", label: say("admin.scanner.terminal.none") },
-            ...terminals.map((terminal) => terminal.name),
-          ]}
-          {...field("terminal")}
-        />
-        <TextInput
-          label={say("admin.scanner.escl")}
-          description={say("admin.scanner.escl.hint")}
-          {...field("escl")}
-        />
-        <TextInput
-          label={say("admin.scanner.address")}
-          description={say("admin.scanner.address.hint")}
-          {...field("address")}
-        />
-        <PasswordInput
-          label={say("admin.scanner.password")}
-          description={say(scanner?.ftp ? "admin.scans.password.kept" : "admin.scanner.password.hint")}
-          autoComplete="new-password"
-          {...field("password")}
-        />
-        <TextInput
-          label={say("admin.scanner.mail")}
-          description={say("admin.scanner.mail.hint")}
-          type="email"
-          {...field("mail")}
-        />
+        <ConnectionFields values={typed} change={setTyped} hasPassword={Boolean(scanner?.ftp)} />
         <Checkbox
           label={say("admin.scanner.ifax")}
           description={say("admin.scanner.ifax.hint")}
@@ -106,5 +70,59 @@ export function ScannerForm({
         </Group>
       </Stack>
     </form>
+  );
+}
+
+type Connection = Readonly<Record<"address" | "terminal" | "escl" | "mail" | "password", string>>;
+
+interface ConnectionFieldsProps {
+  readonly values: Connection;
+  readonly change: (values: Connection) => void;
+  readonly hasPassword: boolean;
+}
+
+/** Fields for the scanner's terminal and for each way in which its scans reach the box. */
+function ConnectionFields({ values, change, hasPassword }: ConnectionFieldsProps) {
+  const { say } = useWords();
+  const { data: terminals = [] } = useQuery(terminalsAsked);
+  const field = (key: keyof Connection) => ({
+    value: values[key],
+    onChange: (event: { readonly currentTarget: { readonly value: string } }) =>
+      change({ ...values, [key]: event.currentTarget.value }),
+  });
+  return (
+    <>
+      <NativeSelect
+        label={say("admin.scanner.terminal")}
+        description={say("admin.scanner.terminal.hint")}
+        data={[
+          { value: "", label: say("admin.scanner.terminal.none") },
+          ...terminals.map((terminal) => terminal.name),
+        ]}
+        {...field("terminal")}
+      />
+      <TextInput
+        label={say("admin.scanner.escl")}
+        description={say("admin.scanner.escl.hint")}
+        {...field("escl")}
+      />
+      <TextInput
+        label={say("admin.scanner.address")}
+        description={say("admin.scanner.address.hint")}
+        {...field("address")}
+      />
+      <PasswordInput
+        label={say("admin.scanner.password")}
+        description={say(hasPassword ? "admin.scans.password.kept" : "admin.scanner.password.hint")}
+        autoComplete="new-password"
+        {...field("password")}
+      />
+      <TextInput
+        label={say("admin.scanner.mail")}
+        description={say("admin.scanner.mail.hint")}
+        type="email"
+        {...field("mail")}
+      />
+    </>
   );
 }

@@ -8,7 +8,7 @@ import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { aboutAsked } from "../parts/asking.ts";
+import { aboutAsked } from "./queries.ts";
 import { Facts } from "../parts/facts.tsx";
 import { Failed } from "../parts/failed.tsx";
 import { PageHead } from "../parts/page-head.tsx";

@@ -10,7 +10,7 @@ import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Disk } from "./disk.tsx";
 import { Failed } from "../parts/failed.tsx";
-import { statusAsked } from "../parts/asking.ts";
+import { statusAsked } from "../parts/queries.ts";
 import { BoxFacts } from "./box-facts.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";

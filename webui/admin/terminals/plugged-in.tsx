@@ -11,7 +11,7 @@ import { defined } from "../../shared/defined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/aside.tsx";
-import { pluggedInAsked } from "../parts/asking.ts";
+import { pluggedInAsked } from "./queries.ts";
 import { TerminalForm } from "./terminal-form.tsx";
 
 /** Part of a device that its terminal's settings hold. */

@@ -7,7 +7,7 @@ import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { readerProfilesAsked } from "../parts/asking.ts";
+import { readerProfilesAsked } from "./queries.ts";
 import { NameInput } from "../parts/name-input.tsx";
 
 interface Props {

@@ -10,7 +10,7 @@ import { When } from "../../shared/when.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Failed } from "../parts/failed.tsx";
 import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
-import { terminalsAsked } from "../parts/asking.ts";
+import { terminalsAsked } from "../parts/queries.ts";
 import { Anew } from "../parts/conflict.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { PluggedIn } from "./plugged-in.tsx";

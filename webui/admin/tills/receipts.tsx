@@ -16,7 +16,7 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { Aside } from "../parts/aside.tsx";
 import { Facts } from "../parts/facts.tsx";
-import slip from "../people/guest-slip.module.css";
+import slip from "../parts/slip.module.css";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import classes from "./desk.module.css";

@@ -7,7 +7,7 @@ import { headers, heard, OutOfReach } from "../../../shared/api.ts";
 import { Empty } from "../../../shared/empty.tsx";
 import { useView } from "../../../shared/table-view.ts";
 import { useWords } from "../../../shared/words.tsx";
-import { aboutAsked } from "../../parts/asking.ts";
+import { aboutAsked } from "../../system/queries.ts";
 import { useBeside } from "../../parts/aside.tsx";
 import { Failed } from "../../parts/failed.tsx";
 import { PageHead } from "../../parts/page-head.tsx";

@@ -9,7 +9,7 @@ import { ask } from "../../../shared/api.ts";
 import { languageNames } from "../../../shared/language-names.ts";
 import { Opening, ProblemNotice } from "../../../shared/states.tsx";
 import { languages, useWords } from "../../../shared/words.tsx";
-import { placeAsked } from "../../parts/asking.ts";
+import { placeAsked } from "../queries.ts";
 import { backAgain } from "./back-again.ts";
 import { Acts, Step } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";

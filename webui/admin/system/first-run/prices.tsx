@@ -8,7 +8,7 @@ import { ask } from "../../../shared/api.ts";
 import { MoneyInput } from "../../../shared/money-input.tsx";
 import { Opening, ProblemNotice } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
-import { pricesAsked } from "../../parts/asking.ts";
+import { pricesAsked } from "../../printers/queries.ts";
 import { Acts, Step } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
 

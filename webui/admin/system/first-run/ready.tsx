@@ -7,7 +7,8 @@ import type { StatusView } from "../../../../daemon/features/system/routes/box.t
 import Code from "../../../shared/code.tsx";
 import { Opening } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
-import { pricesAsked, queuesAsked, statusAsked, terminalsAsked } from "../../parts/asking.ts";
+import { statusAsked, terminalsAsked } from "../../parts/queries.ts";
+import { pricesAsked, queuesAsked } from "../../printers/queries.ts";
 import classes from "./step.module.css";
 import { Acts, Step } from "./step.tsx";
 import { TestPrint } from "./test-print.tsx";

@@ -6,7 +6,7 @@ import { HelpLink } from "../../../shared/help.tsx";
 import { LanguageChoice } from "../../../shared/language-choice.tsx";
 import { Mark } from "../../../shared/mark.tsx";
 import { useWords } from "../../../shared/words.tsx";
-import { helpBeside, helpOfStep } from "../../frame/help.ts";
+import { helpOfStep } from "./help.ts";
 import classes from "./step.module.css";
 
 const steps = 8;
@@ -33,7 +33,7 @@ export function Step({ title, hint, step, back, children }: Props) {
           </Text>
         </Group>
         <Group gap="sm" wrap="nowrap">
-          <HelpLink place={helpOfStep[step - 1] ?? helpBeside["set-up"]} />
+          <HelpLink place={helpOfStep[step - 1] ?? "first-run"} />
           <LanguageChoice />
         </Group>
       </Group>

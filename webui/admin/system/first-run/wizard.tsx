@@ -5,7 +5,7 @@ import { useLocation } from "wouter";
 import type { FirstRunView } from "../../../../daemon/features/system/routes/first-run.ts";
 import { ask } from "../../../shared/api.ts";
 import { Lost, Opening } from "../../../shared/states.tsx";
-import { firstRunAsked } from "../../parts/asking.ts";
+import { firstRunAsked } from "../queries.ts";
 import { Calibration } from "./calibration.tsx";
 import { Network } from "./network.tsx";
 import { Person } from "./person.tsx";

@@ -3,11 +3,11 @@ import { PasswordInput, Stack, TextInput } from "@mantine/core";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useLocation } from "wouter";
-import { ask, keepWord } from "../../shared/api.ts";
-import { Lost, Opening, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { RecoveryKey } from "../system/disk.tsx";
-import { Acts, Step } from "../system/first-run/step.tsx";
+import { ask, keepWord } from "../../../shared/api.ts";
+import { Lost, Opening, ProblemNotice } from "../../../shared/states.tsx";
+import { useWords } from "../../../shared/words.tsx";
+import { RecoveryKey } from "../disk.tsx";
+import { Acts, Step } from "./step.tsx";
 
 const key = ["setup"];
 

@@ -7,7 +7,7 @@ import { ask } from "../../shared/api.ts";
 import { useAct } from "../../shared/act.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { statusAsked } from "../parts/asking.ts";
+import { statusAsked } from "./queries.ts";
 
 const lookMs = 500;
 

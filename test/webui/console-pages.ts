@@ -1,0 +1,29 @@
+// Loads the console's list of pages into Node. Vite compiles its JSX; styles are left out.
+import { createRequire } from "node:module";
+import { join } from "node:path";
+
+/** The part of `webui/admin/pages.tsx` that tests read. Its own types need the browser's. */
+interface ConsolePages {
+  readonly pages: readonly { readonly at: string; readonly help: string }[];
+  readonly records: ConsolePages["pages"];
+  readonly findHelp: (address: string) => string;
+  readonly findFix: (code: string, subject: string) => { readonly at: string } | undefined;
+}
+
+const root = join(import.meta.dirname, "../../webui");
+const emptyStyles = "\0styles";
+const withoutStyles = {
+  name: "without-styles",
+  enforce: "pre",
+  resolveId: (id: string) => (id.endsWith(".css") ? emptyStyles : null),
+  load: (id: string) => (id === emptyStyles ? "export default {};" : null),
+};
+
+export async function loadConsolePages(): Promise<ConsolePages> {
+  const vite = await import(createRequire(join(root, "package.json")).resolve("vite"));
+  const { module } = await vite.runnerImport(join(root, "admin/pages.tsx"), {
+    root,
+    plugins: [withoutStyles],
+  });
+  return module;
+}

@@ -1,0 +1,22 @@
+// Console pages for backups.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const Backup = lazySection(() => import("./backup.tsx").then((file) => file.Backup));
+
+export const backupPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/backup",
+    title: "admin.page.backup",
+    label: "admin.page.backup",
+    permissions: ["settings.change"],
+    help: "backup#backup",
+    fixes: [
+      {
+        codes: ["restore-failed", "backup-failed", "backup-overdue", "backup-paused", "keys-damaged"],
+        label: "admin.fix.restore",
+      },
+    ],
+    Page: Backup,
+  },
+];

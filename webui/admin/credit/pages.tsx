@@ -1,0 +1,63 @@
+// Console pages for refunds, debts and the ledger.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const Ledger = lazySection(() => import("./ledger.tsx").then((file) => file.Ledger));
+const Debts = lazySection(() => import("./debts.tsx").then((file) => file.Debts));
+const PayOuts = lazySection(() => import("./pay-outs.tsx").then((file) => file.PayOuts));
+const RefundRequests = lazySection(() => import("./refund-requests.tsx").then((file) => file.RefundRequests));
+const Vat = lazySection(() => import("./vat.tsx").then((file) => file.Vat));
+
+export const refundPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/refunds",
+    title: "admin.page.refunds",
+    label: "admin.page.refunds",
+    permissions: ["money.refund"],
+    help: "money#refunds",
+    fixes: [],
+    Page: RefundRequests,
+  },
+  {
+    at: "/admin/refunds/leavers",
+    title: "admin.page.pay-outs",
+    label: "menu.leavers",
+    permissions: ["money.correct"],
+    help: "money#leavers",
+    fixes: [],
+    Page: PayOuts,
+  },
+  {
+    at: "/admin/refunds/debts",
+    title: "admin.page.debts",
+    label: "admin.page.debts",
+    permissions: ["money.correct"],
+    help: "money#debts",
+    fixes: [{ codes: ["debts"], label: "admin.fix.debts" }],
+    Page: Debts,
+  },
+];
+
+export const ledgerPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/ledger",
+    title: "admin.page.ledger",
+    label: "admin.page.ledger",
+    permissions: ["ledger.see"],
+    help: "books",
+    fixes: [
+      { codes: ["books-unsound"], label: "admin.fix.books" },
+      { codes: ["books-vat", "archive-receipts", "archive-lines"], label: "admin.fix.mistakes" },
+    ],
+    Page: Ledger,
+  },
+  {
+    at: "/admin/vat",
+    title: "admin.page.vat",
+    label: "admin.page.vat",
+    permissions: ["ledger.verify"],
+    help: "books#vat",
+    fixes: [],
+    Page: Vat,
+  },
+];

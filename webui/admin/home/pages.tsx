@@ -1,0 +1,15 @@
+// The console's home page.
+import type { ConsolePage } from "../parts/console-page.ts";
+import { Home } from "./home.tsx";
+
+export const homePages: readonly ConsolePage[] = [
+  {
+    at: "/admin",
+    title: "admin.page.home",
+    label: "admin.page.home",
+    permissions: ["reports.see", "box.see"],
+    help: "console#home",
+    fixes: [],
+    Page: Home,
+  },
+];

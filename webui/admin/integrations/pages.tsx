@@ -1,0 +1,50 @@
+// Console pages for approvals, the API and webhooks.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const Api = lazySection(() => import("./api-reference/page.tsx").then((file) => file.Api), 640);
+const ApiKeys = lazySection(() => import("./api-keys.tsx").then((file) => file.ApiKeys));
+const Webhooks = lazySection(() => import("./webhooks.tsx").then((file) => file.Webhooks));
+const Approvals = lazySection(() => import("./approvals.tsx").then((file) => file.Approvals));
+
+export const approvalPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/approvals",
+    title: "admin.page.approvals",
+    label: "admin.page.approvals",
+    permissions: ["settings.change"],
+    help: "roles#approvals",
+    fixes: [{ codes: ["approvals-wait"], label: "admin.fix.approvals" }],
+    Page: Approvals,
+  },
+];
+
+export const apiPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/api",
+    title: "admin.page.api",
+    label: "menu.api.calls",
+    permissions: ["settings.change"],
+    help: "integrations#api",
+    fixes: [],
+    Page: Api,
+  },
+  {
+    at: "/admin/api/keys",
+    title: "admin.page.api-keys",
+    label: "menu.api.keys",
+    permissions: ["settings.change"],
+    help: "integrations#keys",
+    fixes: [],
+    Page: ApiKeys,
+  },
+  {
+    at: "/admin/api/webhooks",
+    title: "admin.page.webhooks",
+    label: "admin.page.webhooks",
+    permissions: ["settings.change"],
+    help: "integrations#webhooks",
+    fixes: [],
+    Page: Webhooks,
+  },
+];

@@ -1,0 +1,67 @@
+// Console pages for jobs.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const JobFields = lazySection(() => import("./job-fields.tsx").then((file) => file.JobFieldsPage));
+const EndedJobs = lazySection(() => import("./ended-jobs.tsx").then((file) => file.EndedJobs));
+const LiveJobs = lazySection(() => import("./live-jobs.tsx").then((file) => file.LiveJobs));
+
+export const jobPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/jobs",
+    title: "admin.page.jobs",
+    label: "menu.waiting",
+    permissions: ["jobs.see"],
+    help: "jobs#now",
+    fixes: [
+      { codes: ["documents-unreadable"], label: "admin.fix.review", at: () => "/admin/jobs?sort=since" },
+      { codes: ["spool-full"], label: "admin.fix.spool", at: () => "/admin/jobs?sort=since" },
+    ],
+    Page: () => <LiveJobs which="waiting" />,
+  },
+  {
+    at: "/admin/jobs/printing",
+    title: "admin.page.printing",
+    label: "menu.printing",
+    permissions: ["jobs.see"],
+    help: "jobs#now",
+    fixes: [],
+    Page: () => <LiveJobs which="printing" />,
+  },
+  {
+    at: "/admin/jobs/ended",
+    title: "admin.page.ended",
+    label: "menu.history",
+    permissions: ["jobs.see"],
+    help: "jobs#ended",
+    fixes: [],
+    Page: () => <EndedJobs which="ended" />,
+  },
+  {
+    at: "/admin/jobs/review",
+    title: "admin.page.review",
+    label: "menu.review",
+    permissions: ["jobs.change"],
+    help: "jobs#review",
+    fixes: [{ codes: ["reviews"], label: "admin.fix.review" }],
+    Page: () => <EndedJobs which="review" />,
+  },
+  {
+    at: "/admin/jobs/unclaimed",
+    title: "admin.page.unclaimed",
+    label: "menu.unclaimed",
+    permissions: ["jobs.change"],
+    help: "jobs#unclaimed",
+    fixes: [],
+    Page: () => <LiveJobs which="unclaimed" />,
+  },
+  {
+    at: "/admin/jobs/fields",
+    title: "admin.page.job-fields",
+    label: "admin.page.job-fields",
+    permissions: ["settings.change"],
+    help: "jobs#fields",
+    fixes: [],
+    Page: JobFields,
+  },
+];

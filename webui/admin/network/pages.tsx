@@ -1,0 +1,39 @@
+// Console pages for the network and the certificate.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const Certificate = lazySection(() => import("./certificate.tsx").then((file) => file.Certificate));
+const Network = lazySection(() => import("./network.tsx").then((file) => file.Network));
+
+export const networkPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/network",
+    title: "admin.page.network",
+    label: "admin.page.network",
+    permissions: ["settings.change"],
+    help: "network#address",
+    fixes: [{ codes: ["time-unset", "time-stepped", "time-back"], label: "admin.fix.clock" }],
+    Page: Network,
+  },
+  {
+    at: "/admin/certificate",
+    title: "admin.page.certificate",
+    label: "admin.page.certificate",
+    permissions: ["settings.change"],
+    help: "certificates",
+    fixes: [
+      {
+        codes: [
+          "certificate-ends",
+          "certificate-ended",
+          "certificate-order",
+          "certificate-names",
+          "certificate-open",
+          "certificate-lost",
+        ],
+        label: "admin.fix.certificate-page",
+      },
+    ],
+    Page: Certificate,
+  },
+];

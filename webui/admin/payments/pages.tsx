@@ -1,0 +1,32 @@
+// Console pages for online payments.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const PaymentContracts = lazySection(() => import("./contracts.tsx").then((file) => file.PaymentContracts));
+const Payments = lazySection(() => import("./payments.tsx").then((file) => file.Payments));
+
+export const paymentPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/payments",
+    title: "admin.page.payments",
+    label: "admin.page.payments",
+    permissions: ["ledger.verify"],
+    help: "online-payments#payments",
+    fixes: [
+      {
+        codes: ["payments-unbooked", "payments-waiting", "payments-inbox-full"],
+        label: "admin.fix.payments",
+      },
+    ],
+    Page: Payments,
+  },
+  {
+    at: "/admin/payments/contracts",
+    title: "admin.page.payment-contracts",
+    label: "menu.contracts",
+    permissions: ["settings.change"],
+    help: "online-payments#contract",
+    fixes: [],
+    Page: PaymentContracts,
+  },
+];

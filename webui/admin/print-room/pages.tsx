@@ -1,0 +1,17 @@
+// Console pages for the print room.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const Orders = lazySection(() => import("./orders.tsx").then((file) => file.Orders));
+
+export const printRoomPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/orders",
+    title: "admin.page.orders",
+    label: "menu.orders",
+    permissions: ["jobs.see"],
+    help: "print-room",
+    fixes: [],
+    Page: Orders,
+  },
+];

@@ -1,0 +1,17 @@
+// Console pages for print servers.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const PrintServers = lazySection(() => import("./print-servers.tsx").then((file) => file.PrintServers));
+
+export const printServerPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/queues/servers",
+    title: "admin.page.print-servers",
+    label: "admin.page.print-servers",
+    permissions: ["queues.change"],
+    help: "print-servers",
+    fixes: [],
+    Page: PrintServers,
+  },
+];

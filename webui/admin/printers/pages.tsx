@@ -1,0 +1,65 @@
+// Console pages for printers, queues and prices.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import { printerAt, queueAt } from "../parts/addresses.ts";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const Prices = lazySection(() => import("./prices.tsx").then((file) => file.Prices));
+const Printers = lazySection(() => import("./printers.tsx").then((file) => file.Printers));
+const Queues = lazySection(() => import("./queues.tsx").then((file) => file.Queues));
+
+export const printerPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/printers",
+    title: "admin.page.printers",
+    label: "admin.page.printers",
+    permissions: ["printers.see"],
+    help: "printers",
+    fixes: [
+      { codes: ["price-missing"], label: "admin.fix.printer", at: printerAt },
+      { codes: ["no-printer"], label: "admin.fix.add-printer", at: () => "/admin/printers?add=1" },
+      { codes: ["printer-certificate"], label: "admin.fix.certificate", at: printerAt },
+      { codes: ["printer-never-asked"], label: "admin.fix.ask", at: printerAt },
+      {
+        codes: ["printer-copies-unproven", "printer-uncalibrated"],
+        label: "admin.fix.calibrate",
+        at: printerAt,
+      },
+      {
+        codes: ["printer-snmp", "unexplained", "printer-unreachable", "printer-stopped", "printer-supply"],
+        label: "admin.fix.see-printer",
+        at: printerAt,
+      },
+    ],
+    Page: Printers,
+  },
+];
+
+export const queuePages: readonly ConsolePage[] = [
+  {
+    at: "/admin/queues",
+    title: "admin.page.queues",
+    label: "admin.page.queues",
+    permissions: ["queues.change"],
+    help: "queues",
+    fixes: [
+      { codes: ["no-queue"], label: "admin.fix.add-queue", at: () => "/admin/queues?add=1" },
+      { codes: ["no-default-queue"], label: "admin.fix.default-queue" },
+      { codes: ["queue-without-printer"], label: "admin.fix.queue", at: queueAt },
+      { codes: ["overrun", "overrun-unowned"], label: "admin.fix.overrun" },
+      { codes: ["printer-without-queue"], label: "admin.fix.choose-queue" },
+    ],
+    Page: Queues,
+  },
+];
+
+export const pricePages: readonly ConsolePage[] = [
+  {
+    at: "/admin/prices",
+    title: "admin.page.prices",
+    label: "menu.prices",
+    permissions: ["prices.change"],
+    help: "prices",
+    fixes: [{ codes: ["no-price"], label: "admin.fix.price", at: () => "/admin/prices?add=1" }],
+    Page: Prices,
+  },
+];

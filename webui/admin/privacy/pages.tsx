@@ -1,0 +1,17 @@
+// Console pages for personal data.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const Privacy = lazySection(() => import("./privacy.tsx").then((file) => file.Privacy));
+
+export const privacyPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/privacy",
+    title: "admin.page.privacy",
+    label: "menu.privacy",
+    permissions: ["settings.change"],
+    help: "personal-data#privacy",
+    fixes: [],
+    Page: Privacy,
+  },
+];

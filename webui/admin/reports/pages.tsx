@@ -1,0 +1,69 @@
+// Console pages for reports, grouped into the entries of their menu.
+import type { HelpAddress } from "../../help/chapters.ts";
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { ConsolePage, MenuEntry, MenuKey } from "../parts/console-page.ts";
+import { isAboutDevices, type ReportName, reportAt } from "./report-address.ts";
+
+const Report = lazySection(() => import("./report.tsx").then((file) => file.ReportPage));
+
+const reportPage = (name: ReportName, label: MenuKey, help: HelpAddress): ConsolePage => ({
+  at: reportAt(name),
+  title: `admin.page.report-${name}`,
+  label,
+  permissions: [isAboutDevices(name) ? "reports.devices" : "reports.see"],
+  help,
+  fixes: [],
+  Page: Report,
+});
+
+export const reportEntries: readonly MenuEntry[] = [
+  {
+    key: "menu.by-department",
+    pages: [
+      reportPage("departments", "menu.report.volume", "reports"),
+      reportPage("comparison", "menu.report.comparison", "reports#kinds"),
+    ],
+  },
+  {
+    key: "menu.by-printer",
+    pages: [
+      reportPage("printers", "menu.report.volume", "reports"),
+      reportPage("rarely-used", "menu.report.rarely-used", "reports#kinds"),
+    ],
+  },
+  {
+    key: "menu.report.operations",
+    pages: [
+      reportPage("operations", "menu.report.operations", "reports#faults"),
+      reportPage("alerts", "menu.report.alerts", "reports#faults"),
+    ],
+  },
+  {
+    key: "menu.by-user",
+    pages: [
+      reportPage("users", "menu.report.volume", "reports"),
+      reportPage("largest-users", "menu.report.largest", "reports#kinds"),
+      reportPage("statement", "menu.report.statement", "reports#kinds"),
+    ],
+  },
+  { key: "menu.by-activity", pages: [reportPage("activities", "menu.by-activity", "reports")] },
+  { key: "menu.by-group", pages: [reportPage("groups", "menu.by-group", "reports")] },
+  {
+    key: "menu.report.by-kind",
+    pages: [
+      reportPage("formats", "menu.report.formats", "reports"),
+      reportPage("sources", "menu.report.sources", "reports"),
+    ],
+  },
+  {
+    key: "menu.report.savings",
+    pages: [
+      reportPage("savings", "menu.report.savings", "reports#kinds"),
+      reportPage("environment", "menu.report.environment", "reports#kinds"),
+    ],
+  },
+  {
+    key: "menu.report.transactions",
+    pages: [reportPage("transactions", "menu.report.transactions", "reports#kinds")],
+  },
+];

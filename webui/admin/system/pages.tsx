@@ -1,0 +1,65 @@
+// Console pages for the box itself.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const About = lazySection(() => import("./about.tsx").then((file) => file.About));
+const Log = lazySection(() => import("./log.tsx").then((file) => file.Log), 640);
+const Settings = lazySection(() => import("./settings.tsx").then((file) => file.Settings), 640);
+const System = lazySection(() => import("./system.tsx").then((file) => file.System));
+
+export const statusPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/system",
+    title: "admin.page.system",
+    label: "menu.status",
+    permissions: ["box.see"],
+    help: "log#state",
+    fixes: [
+      {
+        codes: ["books-behind", "books-stopped", "state-contradicts", "disk-readable", "recovery-key"],
+        label: "admin.fix.system",
+      },
+    ],
+    Page: System,
+  },
+];
+
+export const settingsPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/settings",
+    title: "admin.page.settings",
+    label: "admin.page.settings",
+    permissions: ["settings.change"],
+    help: "settings#change",
+    fixes: [
+      { codes: ["mail-failed", "mail-server"], label: "admin.fix.mail", at: () => "/admin/settings?q=mail." },
+      { codes: ["settings-wait", "settings-undone"], label: "admin.fix.settings" },
+      { codes: ["no-tls"], label: "admin.fix.tls", at: () => "/admin/settings?q=listen" },
+    ],
+    Page: Settings,
+  },
+];
+
+export const logPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/log",
+    title: "admin.page.log",
+    label: "admin.page.log",
+    permissions: ["box.see"],
+    help: "log#log",
+    fixes: [],
+    Page: Log,
+  },
+];
+
+export const aboutPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/about",
+    title: "admin.page.about",
+    label: "admin.page.about",
+    permissions: ["box.see"],
+    help: "log#bundle",
+    fixes: [],
+    Page: About,
+  },
+];

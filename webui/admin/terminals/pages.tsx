@@ -1,0 +1,47 @@
+// Console pages for terminals.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import { terminalAt } from "../parts/addresses.ts";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const Terminals = lazySection(() => import("./terminals.tsx").then((file) => file.Terminals));
+
+/** A device is named after its terminal: `hall/serial-line`. */
+const terminalOfDevice = (device: string): string => terminalAt(device.split("/")[0] ?? "");
+
+export const terminalPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/terminals",
+    title: "admin.page.terminals",
+    label: "admin.page.terminals",
+    permissions: ["queues.change"],
+    help: "terminals",
+    fixes: [
+      {
+        codes: [
+          "device-absent",
+          "device-failed",
+          "device-ambiguous",
+          "device-profile",
+          "device-cards-empty",
+          "device-card-lost",
+          "device-not-allowed",
+          "device-library",
+          "device-package",
+          "device-pcscd-stopped",
+          "device-pcscd-refuses",
+          "device-reader-seized",
+          "device-reader-unserved",
+          "device-reader-busy",
+          "device-reader-contacts-only",
+          "device-reader-silent",
+          "device-reader-mode",
+          "device-reader-no-cards",
+          /^device-(cctalk|hopper|mdb)-/,
+        ],
+        label: "admin.fix.terminal",
+        at: terminalOfDevice,
+      },
+    ],
+    Page: Terminals,
+  },
+];

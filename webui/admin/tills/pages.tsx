@@ -1,0 +1,27 @@
+// Console pages for the cash desk.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const CashDesk = lazySection(() => import("./desk.tsx").then((file) => file.CashDesk), 480);
+const Closings = lazySection(() => import("./closings.tsx").then((file) => file.Closings));
+
+export const tillPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/cash-desk",
+    title: "admin.page.cash-desk",
+    label: "admin.page.cash-desk",
+    permissions: ["money.add"],
+    help: "cash-desk",
+    fixes: [{ codes: ["coins-unclaimed"], label: "admin.fix.coins" }],
+    Page: CashDesk,
+  },
+  {
+    at: "/admin/cash-desk/closings",
+    title: "admin.page.closings",
+    label: "admin.page.closings",
+    permissions: ["money.add"],
+    help: "cash-desk#closings",
+    fixes: [],
+    Page: Closings,
+  },
+];

@@ -1,0 +1,17 @@
+// Console pages for vouchers.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { ConsolePage } from "../parts/console-page.ts";
+
+const Vouchers = lazySection(() => import("./vouchers.tsx").then((file) => file.Vouchers));
+
+export const voucherPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/vouchers",
+    title: "admin.page.vouchers",
+    label: "admin.page.vouchers",
+    permissions: ["settings.change"],
+    help: "vouchers",
+    fixes: [],
+    Page: Vouchers,
+  },
+];
