@@ -1,8 +1,9 @@
 // Tests that bookmarks of the first release still open a page of the console.
 import assert from "node:assert/strict";
-import { readdir, readFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
+import { loadConsolePages } from "./console-pages.ts";
 
 const folder = join(import.meta.dirname, "../../webui/admin");
 const released =
@@ -10,10 +11,11 @@ const released =
   system terminals vat`.split(/\s+/);
 
 test("every address of the released console has its page", async () => {
-  const files = (await readdir(folder)).filter((name) => name.endsWith(".tsx"));
-  const text = (await Promise.all(files.map((name) => readFile(join(folder, name), "utf8")))).join("\n");
+  const { pages } = await loadConsolePages();
+  // The first run and the confirmation of a new address are routed outside the menu.
+  const main = await readFile(join(folder, "main.tsx"), "utf8");
   const isRoute = (path: string): boolean =>
-    new RegExp(`(?:at: |page\\(|path=)"/admin/${path}["/]`).test(text);
+    pages.some(({ at }) => at === `/admin/${path}`) || new RegExp(`path="/admin/${path}["/]`).test(main);
   assert.deepEqual(
     released.filter((path) => !isRoute(path)),
     [],
