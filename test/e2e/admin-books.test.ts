@@ -56,6 +56,29 @@ test("the ledger's days are the place's: what was paid in today there is found o
   await page.getByText("Aucun résultat.").or(page.getByText("Aucun mouvement.")).first().waitFor();
 });
 
+test("a timeline's day is the site's, also in a browser that is a day behind", {
+  skip,
+  timeout,
+}, async () => {
+  const day = "2026-03-10";
+  const { page } = await consoleOn("/admin/accounts/amelie");
+  const [request] = await Promise.all([
+    page.waitForRequest(/\/timeline\?.*from=/),
+    page.getByLabel("Jour", { exact: true }).fill(day),
+  ]);
+  const query = new URL(request.url()).searchParams;
+  assert.equal(Number(query.get("from")), Date.parse("2026-03-10T00:00+14:00"));
+  assert.equal(Number(query.get("to")), Date.parse("2026-03-11T00:00+14:00"));
+});
+
+test("the log can be searched for the name of its default level", { skip, timeout }, async () => {
+  const { page } = await consoleOn("/admin/log?level=warn");
+  await page.getByLabel("Mots").fill("info");
+  await page.getByRole("combobox", { name: "À partir de" }).selectOption("info");
+  assert.equal(await page.getByLabel("Mots").inputValue(), "info");
+  assert.equal(new URL(page.url()).search, "?q=info");
+});
+
 test("the log's filter stands in the address, its minutes are the place's, and all that fits is taken away", {
   skip,
   timeout,

@@ -45,6 +45,11 @@ test("a quota on a person's page, a right in the matrix and a rule in plain word
     now.rules.map(({ when, action }) => [when, action]),
     [[{ pagesOver: 1 }, { do: "two-sided" }]],
   );
+  let loads = 0;
+  page.on("domcontentloaded", () => loads++);
+  await page.getByRole("link", { name: "Imprimer recto verso" }).click();
+  await page.getByRole("dialog", { name: "Modifier la règle" }).waitFor();
+  assert.equal(loads, 0, "a rule opens without reloading the page");
 });
 
 test("a student reads what is left, says what the document is for, and prints it", {

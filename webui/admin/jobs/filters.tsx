@@ -4,7 +4,8 @@ import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
 import type { TimelineEntry } from "../../../daemon/features/reports/routes/timeline.ts";
 import { defined } from "../../shared/defined.ts";
-import { useWords } from "../../shared/words.tsx";
+import { useWords, useZone } from "../../shared/words.tsx";
+import { dayAfter, momentIn } from "../../shared/zone.ts";
 import { printersAsked } from "../parts/queries.ts";
 
 type State = TimelineEntry["state"];
@@ -31,6 +32,7 @@ export interface FilterChoices<S extends State> {
 
 /** Reads state, printer and day from the address; returns them with their setter and the query for the API. */
 export function useFilters<S extends State>(states: readonly S[]): FilterChoices<S> {
+  const zone = useZone();
   const [search, setSearch] = useSearchParams();
   const state = states.find((each) => each === search.get("state"));
   const printer = search.get("printer") ?? undefined;
@@ -54,17 +56,9 @@ export function useFilters<S extends State>(states: readonly S[]): FilterChoices
       ),
     query: {
       ...defined({ state, printer }),
-      ...(day === undefined ? {} : dayOf(day)),
+      ...(day === undefined ? {} : defined({ from: momentIn(zone, day), to: dayAfter(zone, day) })),
     },
   };
-}
-
-/** Start and end of a day in the reader's time zone. */
-function dayOf(day: string): { from: number; to: number } {
-  const next = new Date(`${day}T00:00`);
-  const from = next.getTime();
-  next.setDate(next.getDate() + 1);
-  return { from, to: next.getTime() };
 }
 
 /** Fields for the three filters: state, day and printer. */

@@ -2,6 +2,7 @@
 import { ActionIcon, Anchor, Button, Card, Group, Skeleton, Stack, Switch, Text } from "@mantine/core";
 import { IconArrowDown, IconArrowUp, IconPlus, IconTrash } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
+import { Link } from "wouter";
 import type { RulesView } from "../../../daemon/features/limits/routes/limits.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
@@ -95,7 +96,7 @@ function RuleCard({ rule, href, change, up, down }: CardProps) {
     <Card bg="var(--quoin-card)" shadow="sm" p="sm">
       <Group justify="space-between" wrap="nowrap" align="flex-start">
         <div style={{ minWidth: 0, opacity: off ? 0.6 : 1 }}>
-          <Anchor href={href} c="inherit" fw={550}>
+          <Anchor component={Link} href={href} c="inherit" fw={550}>
             {name}
           </Anchor>
           <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>

@@ -117,7 +117,7 @@ function useChosen(): {
       (before) => {
         const after = new URLSearchParams(before);
         for (const [name, value] of Object.entries(change))
-          if (value === "" || value === usual) after.delete(name);
+          if (value === "" || (name === "level" && value === usual)) after.delete(name);
           else after.set(name, value);
         return after;
       },
