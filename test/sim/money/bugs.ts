@@ -58,32 +58,32 @@ const withoutGrants = ({ granted: _granted, grants: _grants, ...account }: Field
 
 export const moneyBugs = {
   "a refund turns the grant that paid into own money": {
-    rule: 38,
+    rule: "own-money",
     plant: miswriting("refund", "/q/account/user.", (account, read, key) => {
       const { granted, grants } = read(key) ?? {};
       return { ...account, granted, grants };
     }),
   },
   "a provider's refund is taken out of a grant": {
-    rule: 38,
+    rule: "own-money",
     plant: misreading("reverse-payment", "/q/account/user.", withoutGrants),
   },
   "a payment on the web carries no VAT": {
-    rule: 39,
+    rule: "vat",
     plant: misreading("credit-payment", "/q/vat", (rule) => ({ ...rule, due: "print" })),
   },
   "a take-back has the rate of its own day": {
-    rule: 39,
+    rule: "vat",
     plant: miswriting("take-back", "/k/row/", (row, read) =>
       row["vat"] ? { ...row, vat: { ...row["vat"], permille: read("/q/vat")?.["permille"] } } : row,
     ),
   },
   "a till that moves begins its receipts again": {
-    rule: 40,
+    rule: "tills",
     plant: miswriting("set-till", "/q/till-state/", (state) => ({ ...state, series: 1, receipts: 0 })),
   },
   "a count that was made while cut off is dropped": {
-    rule: 40,
+    rule: "tills",
     plant: (decide) => (command, read, stamp, past) => {
       if (command.name !== "drain" || stamp.preview) return decide(command, read, stamp, past);
       const nothing = { kind: "act", command: { name: "see-session", by: command.by, hash: "" } } as const;
@@ -96,11 +96,11 @@ export const moneyBugs = {
     },
   },
   "a refund gives no pages back": {
-    rule: 41,
+    rule: "refunds",
     plant: miswriting("refund", "/q/usage/", (_usage, read, key) => read(key)),
   },
   "a change of group forgets what was used": {
-    rule: 42,
+    rule: "plan-changes",
     plant: (decide) => (command, read, stamp, past) => {
       const decision = decide(command, read, stamp, past);
       if (command.name !== "change-user" || !command.change.groups) return decision;
@@ -112,7 +112,7 @@ export const moneyBugs = {
     },
   },
   "a regular grant is given again after a change of plan": {
-    rule: 42,
+    rule: "plan-changes",
     plant: misreading(
       "book-grants",
       "/q/account/user.",
@@ -120,25 +120,25 @@ export const moneyBugs = {
     ),
   },
   "a payment that the store has forgotten is not taken back": {
-    rule: 43,
+    rule: "web-payments",
     plant: forgetting(
       (command, read) =>
         command.name === "reverse-payment" && !read(`/q/paid/${command.user}/${command.payment}`),
     ),
   },
   "a transfer recalls nothing": {
-    rule: 44,
+    rule: "erasures-and-transfers",
     plant: forgetting((command) => command.name === "recall-allowance"),
   },
   "a row names the activity that the client sent": {
-    rule: 45,
+    rule: "attribution",
     plant: miswriting("cancel-job", "/k/row/", (row, read) => ({
       ...row,
       activity: read(`/q/job/${row["job"]}`)?.["activity"],
     })),
   },
   "a charge names the department of the day, and not the one that was checked": {
-    rule: 45,
+    rule: "attribution",
     plant: miswriting("settle", "/k/row/", (row, read) => ({
       ...row,
       department: read(`/q/user/${row["user"]}`)?.["department"],

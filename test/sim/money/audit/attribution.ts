@@ -23,7 +23,10 @@ export class AttributionCheck implements Check {
         charge?.kind === "charge" &&
         (charge.department !== row.department || charge.activity !== row.activity)
       )
-        this.#report(45, `refund ${row.id} counts to another department or activity than its charge`);
+        this.#report(
+          "attribution",
+          `refund ${row.id} counts to another department or activity than its charge`,
+        );
     }
   }
 
@@ -35,10 +38,13 @@ export class AttributionCheck implements Check {
     const window = isPrinted ? windows.get(job) : undefined;
     const checked = profiles.of(user).during(window?.start ?? 0, window?.end ?? now());
     if (activity !== undefined && !checked.some(({ activities }) => activities.includes(activity)))
-      this.#report(45, `row ${row.id} names the activity ${activity}, to which ${user} did not belong`);
+      this.#report(
+        "attribution",
+        `row ${row.id} names the activity ${activity}, to which ${user} did not belong`,
+      );
     if (isPrinted && !checked.some((profile) => profile.department === department))
       this.#report(
-        45,
+        "attribution",
         `row ${row.id} names the department ${department}, and ${checked[0]?.department} was checked`,
       );
   }

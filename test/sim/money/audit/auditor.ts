@@ -12,7 +12,7 @@ import { VatCheck } from "./vat.ts";
 import { WebPaymentCheck } from "./web-payments.ts";
 
 export class Auditor {
-  /** Each begins with the rule that was broken: `rule 38: …`. */
+  /** Each begins with the rule that was broken: `rule own-money: …`. */
   readonly findings = new Set<string>();
   readonly #checks: readonly Check[];
 

@@ -55,8 +55,9 @@ export class ErasureAndTransferCheck implements Check {
 
   #checkErasure(user: UserId): void {
     const debt = Math.max(this.#obligations.debtOf(user), -this.#records.balanceOf(user));
-    if (debt > 0) this.#report(44, `${user} was erased with a debt of ${debt}`);
-    if (this.#obligations.hasOpenPayment(user)) this.#report(44, `${user} was erased with an open payment`);
+    if (debt > 0) this.#report("erasures-and-transfers", `${user} was erased with a debt of ${debt}`);
+    if (this.#obligations.hasOpenPayment(user))
+      this.#report("erasures-and-transfers", `${user} was erased with an open payment`);
   }
 
   #checkTransfer({ command, outcome }: Answer): void {
@@ -67,7 +68,7 @@ export class ErasureAndTransferCheck implements Check {
     const own = this.#shownOwn.get(command.user) ?? 0;
     if (command.amount <= own)
       this.#report(
-        44,
+        "erasures-and-transfers",
         `${command.user} cannot give ${command.amount} of ${own} while all boxes are linked: ${refusal}`,
       );
   }
@@ -76,7 +77,7 @@ export class ErasureAndTransferCheck implements Check {
   #checkUncovered({ id, user, job = "" as never }: MoneyRow): void {
     const lentAt = this.#records.lastRestBefore(this.#records.windows.get(job)?.start ?? 0);
     if ((this.#reversedAt.get(user) ?? -1) >= lentAt) return;
-    const rule = (this.#transferredAt.get(user) ?? -1) >= lentAt ? 44 : "books";
+    const rule = (this.#transferredAt.get(user) ?? -1) >= lentAt ? "erasures-and-transfers" : "books";
     this.#report(rule, `charge ${id} is not covered: what its box was lent has left the account of ${user}`);
   }
 }

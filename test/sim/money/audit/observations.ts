@@ -60,8 +60,17 @@ export type Observation =
 /** Asks the product a question, as its pages do. */
 export type Ask = Accounting["ask"];
 
-/** The rules by their numbers; test/README.md says what each demands. */
-export const rules = [38, 39, 40, 41, 42, 43, 44, 45] as const;
+/** The rules that the auditor checks; test/README.md says what each demands. */
+export const rules = [
+  "own-money",
+  "vat",
+  "tills",
+  "refunds",
+  "plan-changes",
+  "web-payments",
+  "erasures-and-transfers",
+  "attribution",
+] as const;
 export type Rule = (typeof rules)[number];
 
 /** Records a broken rule. `books` stands for the sums that all rules rest on. */

@@ -95,13 +95,16 @@ export class OwnMoneyCheck implements Check {
       const credit = ask({ name: "user-credit", user });
       const shownGranted = credit?.grants.reduce((total, { amount }) => total + amount, 0) ?? 0;
       if (credit && credit.own > Math.max(0, own))
-        this.#report(38, `${user} is shown ${credit.own} of own money, and has ${own} at most`);
+        this.#report("own-money", `${user} is shown ${credit.own} of own money, and has ${own} at most`);
       else if (shownGranted < granted)
-        this.#report(38, `${granted - shownGranted} granted to ${user} went where only own money may go`);
+        this.#report(
+          "own-money",
+          `${granted - shownGranted} granted to ${user} went where only own money may go`,
+        );
       if (own >= 0 || ask({ name: "user", id: user })?.closed === false || this.#records.erased.has(user))
         continue;
       if (!debtors.some(({ id, amount }) => id === user && amount >= -own))
-        this.#report(38, `${user} has left with a debt of ${-own}, which is not listed`);
+        this.#report("own-money", `${user} has left with a debt of ${-own}, which is not listed`);
     }
   }
 
@@ -117,7 +120,7 @@ export class OwnMoneyCheck implements Check {
     else {
       if (amount < 0 && leavesTheAccount(row) && -amount > pockets.own)
         this.#report(
-          38,
+          "own-money",
           `row ${row.id} hands out ${-amount} of ${row.user}, who has ${pockets.own} of own money at most`,
         );
       pockets.addOwn(amount);

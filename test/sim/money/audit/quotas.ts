@@ -49,7 +49,7 @@ export class QuotaCheck implements Check {
           terms.every((each) => each?.limits[unit] !== undefined) &&
           !lines.some((line) => unitOf(line) === unit)
         )
-          this.#report(42, `${key} has a quota of ${unit}, which is not shown`);
+          this.#report("plan-changes", `${key} has a quota of ${unit}, which is not shown`);
     }
   }
 
@@ -60,15 +60,19 @@ export class QuotaCheck implements Check {
       (each) =>
         each?.limits[unit] === line.limit && each.span === line.span && measureOf(unit, each) === line.unit,
     );
-    if (!quota) return this.#report(42, `${owner} is shown ${shown}, which are not the terms of their quota`);
+    if (!quota)
+      return this.#report(
+        "plan-changes",
+        `${owner} is shown ${shown}, which are not the terms of their quota`,
+      );
     const next = dateOf(periodAt(quota.span, this.#records.now()).end);
     if (line.next !== next)
-      this.#report(42, `the ${shown} of ${owner} begin anew on ${line.next}, not on ${next}`);
+      this.#report("plan-changes", `the ${shown} of ${owner} begin anew on ${line.next}, not on ${next}`);
     if (line.used < 0 || line.left > line.limit)
-      return this.#report(41, `${owner} has ${line.left} left of ${shown}`);
+      return this.#report("refunds", `${owner} has ${line.left} left of ${shown}`);
     const { min, max, hasChanged, hasRefundOrOrder } = quotaUseOf(this.#records, owner, quota, unit);
     if (line.used >= min && line.used <= max) return;
-    const rule = hasChanged ? 42 : hasRefundOrOrder ? 41 : 45;
+    const rule = hasChanged ? "plan-changes" : hasRefundOrOrder ? "refunds" : "attribution";
     this.#report(
       rule,
       `${owner} is shown ${line.used} used of ${shown}, paper and rows say ${min === max ? min : `${min} to ${max}`}`,
@@ -99,7 +103,7 @@ export class QuotaCheck implements Check {
       };
       const wasBookedMeanwhile = records.lastEndingAt >= sentAt;
       if (!wasBookedMeanwhile && termsDuring(records, owner, sentAt, records.now()).every(exceeds))
-        this.#report(42, `${user} may print beyond their quota of ${unit}`);
+        this.#report("plan-changes", `${user} may print beyond their quota of ${unit}`);
     }
   }
 }

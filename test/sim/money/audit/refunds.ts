@@ -46,10 +46,11 @@ export class RefundCheck implements Check {
     const amount = creditIn(row);
     const refundable = this.#refundable.get(key) ?? 0;
     if (this.#records.paper.get(row.job ?? "")?.user !== row.user)
-      this.#report(41, `refund ${row.id} goes to ${row.user}, who did not pay`);
-    else if (amount > refundable) this.#report(41, `refund ${row.id} gives ${amount} back of ${refundable}`);
+      this.#report("refunds", `refund ${row.id} goes to ${row.user}, who did not pay`);
+    else if (amount > refundable)
+      this.#report("refunds", `refund ${row.id} gives ${amount} back of ${refundable}`);
     else if ("amount" in command && command.amount !== amount)
-      this.#report(41, `refund ${row.id} gives ${amount}, not ${command.amount}`);
+      this.#report("refunds", `refund ${row.id} gives ${amount}, not ${command.amount}`);
     this.#refundable.set(key, refundable - amount);
   }
 
@@ -60,9 +61,12 @@ export class RefundCheck implements Check {
     const subject =
       command.name === "finish-order" ? command.order : command.name === "reserve" ? command.job : "";
     if (refusal === "quota-reached" && this.#accepted.has(subject))
-      this.#report(41, `${subject} was accepted, and is refused for a quota`);
+      this.#report("refunds", `${subject} was accepted, and is refused for a quota`);
     if (command.name === "refund" && refusal && !refusalsOfBoxes.has(refusal) && this.#isDue(command))
-      this.#report(41, `a refund of ${command.amount} for ${command.reservation} is refused as ${refusal}`);
+      this.#report(
+        "refunds",
+        `a refund of ${command.amount} for ${command.reservation} is refused as ${refusal}`,
+      );
   }
 
   /** The first refund of a job, for its payer and within its size. */

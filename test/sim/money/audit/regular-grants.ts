@@ -84,7 +84,7 @@ export class RegularGrantCheck implements Check {
         return plan !== undefined && sum(running.map(({ amount }) => amount)) < plan.amount;
       };
       if (this.#plansOf(user, now, now).every(lacks))
-        this.#report(42, `${user} has not been given the regular grant of their group`);
+        this.#report("plan-changes", `${user} has not been given the regular grant of their group`);
     }
   }
 
@@ -125,7 +125,7 @@ export class RegularGrantCheck implements Check {
       sum(instalments.map((each) => shareIn(period, each, mayBeCut(each))));
     if (plans.every(({ span, amount }) => givenIn(periodAt(span, at)) > amount))
       this.#report(
-        42,
+        "plan-changes",
         `row ${row.id} grants ${row.user} more for the same days than the plan of their group`,
       );
   }

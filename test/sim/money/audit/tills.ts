@@ -70,10 +70,10 @@ export class TillCheck implements Check {
   atRest(): void {
     for (const [receipt, act] of this.#onPaper)
       if (this.#inLedger.get(receipt) !== act)
-        this.#report(40, `receipt ${receipt} was handed out for ${act}, and no row says so`);
+        this.#report("tills", `receipt ${receipt} was handed out for ${act}, and no row says so`);
     for (const act of this.#confirmed)
       if (!this.#booked.has(act))
-        this.#report(40, `${this.#commands.get(act)?.name} ${act} was confirmed, and is in no line`);
+        this.#report("tills", `${this.#commands.get(act)?.name} ${act} was confirmed, and is in no line`);
   }
 
   #noteAnswer({ command: { name, id }, outcome }: Answer): void {
@@ -85,7 +85,7 @@ export class TillCheck implements Check {
 
   #useNumber(numbers: Map<string, string>, receipt: string, act: string): void {
     const other = numbers.get(receipt) ?? act;
-    if (other !== act) this.#report(40, `receipt ${receipt} is that of ${other} and of ${act}`);
+    if (other !== act) this.#report("tills", `receipt ${receipt} is that of ${other} and of ${act}`);
     numbers.set(receipt, act);
   }
 
@@ -103,17 +103,18 @@ export class TillCheck implements Check {
   #addLine(row: LineRow): void {
     const { name, line, receipt, closing } = row.till;
     const { lines } = this.#drawer(name);
-    if (line !== lines.length + 1) this.#report(40, `line ${line} of ${name} follows line ${lines.length}`);
+    if (line !== lines.length + 1)
+      this.#report("tills", `line ${line} of ${name} follows line ${lines.length}`);
     lines.push(row.till);
     if (receipt !== undefined) this.#useNumber(this.#inLedger, receipt, actOf(row));
     if (legOn(row, `till.${name}`) !== -totalOf(row.till))
-      this.#report(40, `line ${line} of ${name} moves another amount than its row`);
+      this.#report("tills", `line ${line} of ${name} moves another amount than its row`);
     if (!closing) return;
     const amounts = lines
       .slice(closing.first - 1, closing.last)
       .flatMap((each) => (each.receipt === undefined ? [] : [totalOf(each)]));
     if (closing.receipts !== amounts.length || closing.taken - closing.back !== sum(amounts))
-      this.#report(40, `the closing in line ${line} of ${name} does not have the sums of its lines`);
+      this.#report("tills", `the closing in line ${line} of ${name} does not have the sums of its lines`);
   }
 
   #move({ name, box }: Pick<Till, "name" | "box">): void {
@@ -154,7 +155,7 @@ export class TillCheck implements Check {
     if (meant.length === 0) {
       const { total } = drawer.content;
       this.#report(
-        40,
+        "tills",
         `${JSON.stringify(command)} takes the till from ${total} to ${add(drawer.content).total}, with a difference of ${surplus}`,
       );
     }

@@ -63,7 +63,7 @@ export class VatCheck implements Check {
     const taxed = -taxedIn(refund);
     if (taxed > Math.min(creditIn(refund), taxedIn(charge)) || taxed < creditIn(refund) - untaxed)
       this.#report(
-        39,
+        "vat",
         `refund ${refund.id} of ${creditIn(refund)} takes VAT out of ${taxed}, and its charge bore it on ${taxedIn(charge)}`,
       );
     else if (taxed !== 0) this.#expect(refund, [rateOf(charge)], `the rate of ${charge.id}`, -taxed);
@@ -79,12 +79,12 @@ export class VatCheck implements Check {
     if (gross === 0) return;
     if (!rates.includes(rate))
       return this.#report(
-        39,
+        "vat",
         `row ${row.id} carries ${rate} ‰ of VAT, and ${why} is ${rates.join(" or ")} ‰`,
       );
     if (!row.vat) return;
     const { net, amount } = row.vat;
     if (net + amount !== gross || Math.abs(amount - (gross * rate) / (1000 + rate)) > 1)
-      this.#report(39, `row ${row.id} splits ${gross} into ${net} and ${amount} of VAT at ${rate} ‰`);
+      this.#report("vat", `row ${row.id} splits ${gross} into ${net} and ${amount} of VAT at ${rate} ‰`);
   }
 }

@@ -46,7 +46,7 @@ export class WebPaymentCheck implements Check {
       history.credited += creditIn(row);
       if (!history.changes.some(({ user, kept }) => user === row.user && kept === history.credited))
         this.#report(
-          43,
+          "web-payments",
           `row ${row.id} leaves ${row.user} ${history.credited} of a payment, which its provider never did`,
         );
     }
@@ -59,7 +59,7 @@ export class WebPaymentCheck implements Check {
       const since = changes.slice(acknowledged).map(({ kept }) => kept);
       if (!since.includes(credited) && !findings.some((finding) => finding.payment === payment))
         this.#report(
-          43,
+          "web-payments",
           `${payment} stands with ${credited} in the books, was notified with ${since[0]}, and is no finding`,
         );
     }
