@@ -217,7 +217,7 @@ export class ScanStore {
     return this.#inTurn(async () => {
       const scan = this.#scans.get(id);
       if (!scan || !isUnbooked(scan)) return this.#forget(id);
-      const { scanner, at, format, bytes, pages, owner, faxTo } = scan;
+      const { scanner, at, format, bytes, pages, owner, faxTo, isFromTerminal, problem } = scan;
       await this.#keep({
         id,
         scanner,
@@ -225,7 +225,7 @@ export class ScanStore {
         name: "",
         format,
         bytes,
-        ...defined({ pages, owner, faxTo }),
+        ...defined({ pages, owner, faxTo, isFromTerminal, problem }),
         isGone: true,
       });
       await destroyFile(this.#path(id, documentEnd));

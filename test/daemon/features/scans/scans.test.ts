@@ -279,3 +279,14 @@ test("while the file server is away scans wait sealed; each arrives once when it
     [],
   );
 });
+
+test("a scan that is deleted before its booking keeps what decides the charge and the review", async (t) => {
+  const { scans, visits, store } = await site(t);
+  visits.begin(hall, amelie);
+  const { id } = await take(scans);
+  await until(() => scans.of(amelie)[0]?.pages === 1);
+  await store.change(id, { isFromTerminal: true, problem: "right-missing" });
+  await store.remove(id);
+  const [kept] = store.unbooked();
+  assert.deepEqual([kept?.name, kept?.isFromTerminal, kept?.problem], ["", true, "right-missing"]);
+});
