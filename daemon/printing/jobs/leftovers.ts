@@ -82,7 +82,7 @@ export function highestNumber({ accounting, books, box }: Parts): number {
   const see = (number: number): void => void (highest = Math.max(highest, number));
   for (const job of accounting.ask({ name: "jobs" })) if (job.spoolBox === box) see(job.number);
   for (const { row } of accounting.rows(Number.POSITIVE_INFINITY))
-    if (row.kind === "job" && row.box === box) see(row.number);
+    if (row.kind === "job" && row.spoolBox === box) see(row.number);
   return highest;
 }
 

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { BoxId, JobId } from "../../../../daemon/domain/ids.ts";
 import type { Documents } from "../../../../daemon/printing/jobs/remote-documents.ts";
 import { createIntake, type LeftoverState } from "../../../../daemon/printing/jobs/intake.ts";
-import { settleSpool } from "../../../../daemon/printing/jobs/leftovers.ts";
+import { highestNumber, settleSpool } from "../../../../daemon/printing/jobs/leftovers.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { until } from "../../../cluster/until.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
@@ -47,4 +47,17 @@ test("a document that only boxes out of reach could tell of is nobody's to destr
   clock.advance(10_000);
   await until("it is taken up", () => accepted.includes(job.id));
   assert.equal(isUnsure(job.id), false);
+});
+
+test("a job number in the outbox counts for the box that gave it, whichever box ended the job", () => {
+  const rows = [
+    { row: { kind: "job", number: 7, spoolBox: "box-1", box: "box-2" } },
+    { row: { kind: "job", number: 90, spoolBox: "box-2", box: "box-1" } },
+  ];
+  const parts = {
+    box: "box-1",
+    accounting: { ask: () => [], rows: () => rows },
+    books: { highestNumber: () => 3 },
+  };
+  assert.equal(highestNumber(parts as never), 7);
 });
