@@ -354,7 +354,6 @@ function removeBox(command: Command<"remove-box">, view: View, stamp: Stamp): { 
   if (!former) return refuse("no-such-thing", { kind: "box", name: command.box });
   if (former.removed) return done;
   remove(command, view, stamp, { former, reason: command.reason });
-  endAlerts(view, { kind: "box", name: command.box });
   return done;
 }
 
@@ -430,4 +429,5 @@ function remove(
 ): void {
   putBox(view, { ...former, removed: { at: stamp.at, reason } });
   audit(view, command, "box removed", former.name, undefined, reason);
+  endAlerts(view, { kind: "box", name: former.id });
 }

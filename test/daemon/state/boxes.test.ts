@@ -5,6 +5,7 @@ import { type BoxRecord, joinTokenMs } from "../../../daemon/domain/box.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
+import { keys } from "../../../daemon/state/keys.ts";
 import { box, World } from "./world.ts";
 import { ownLevel } from "../../../daemon/state/levels.ts";
 
@@ -205,4 +206,15 @@ test("the first fingerprint of a key that a box tells of stays: another one late
   });
   const long = world.propose({ name: "report-box", by, box, keys: { "pepper.key": "x".repeat(3_000) } });
   assert.deepEqual(long, { refused: "bad-input", with: { field: "keys", detail: "too-long", n: 2_000 } });
+});
+
+test("the alerts of a box end when another box replaces it", () => {
+  const world = founded();
+  world.must(joining());
+  const device = { kind: "box", name: second } as const;
+  world.must({ name: "report-alert", by, box, device, cause: "offline", since: world.now });
+  assert.ok(world.get(keys.alerts(device)));
+  world.must({ name: "add-join-token", by, hash: "r", replaces: second });
+  world.must(joining({ hash: "r", box: "box-3" as BoxId }));
+  assert.equal(world.get(keys.alerts(device)), undefined);
 });
