@@ -6,7 +6,7 @@ import { readWitness } from "./witness.ts";
 import { fork } from "node:child_process";
 import { getCompileCacheDir } from "node:module";
 import { fileURLToPath } from "node:url";
-import type { Kinds, ScanProblem } from "./scan-child.ts";
+import type { ScanProblem, StoreContents } from "./scan-child.ts";
 
 /** Path of the LMDB file in a store's directory. */
 export const dataFile = (directory: string): string => join(directory, "store.lmdb");
@@ -34,7 +34,7 @@ export async function inspectFile(
       throw new StoreDamaged(`The data file ${file} is gone, but it once held data. ${remedy}`);
     return undefined;
   }
-  const result = await runScan("store", file, witnessFile(directory));
+  const result = await runScan(file, witnessFile(directory));
   if ("unread" in result)
     throw new StoreUnavailable(
       `The data file ${file} could not be checked: ${result.unread}. Nothing was changed; start again`,
@@ -67,11 +67,11 @@ const scanTimeoutMs = 120_000;
  */
 const provesDamage = new Set<NodeJS.Signals | null>(["SIGSEGV", "SIGBUS"]);
 
-/** Contents of a sound file of this kind, or the damage, or the reason why neither is known. */
-function runScan<K extends keyof Kinds>(kind: K, ...files: string[]): Promise<Kinds[K] | ScanProblem> {
+/** Contents of a sound file, or the damage, or the reason why neither is known. */
+function runScan(file: string, witness: string): Promise<StoreContents | ScanProblem> {
   return new Promise((resolve) => {
     const cache = getCompileCacheDir();
-    const child = fork(scanner, [kind, ...files], {
+    const child = fork(scanner, [file, witness], {
       env: cache === undefined ? {} : { NODE_COMPILE_CACHE: cache },
       execArgv: [],
       timeout: scanTimeoutMs,
@@ -79,9 +79,9 @@ function runScan<K extends keyof Kinds>(kind: K, ...files: string[]): Promise<Ki
       detached: true,
       stdio: ["ignore", "ignore", "inherit", "ipc"],
     });
-    let result: Kinds[K] | ScanProblem | undefined;
+    let result: StoreContents | ScanProblem | undefined;
     child.on("message", (message) => {
-      result = message as Kinds[K] | ScanProblem;
+      result = message as StoreContents | ScanProblem;
     });
     child.on("error", (error) => resolve({ unread: `the check could not be started (${error.message})` }));
     child.on("close", (code, signal) => resolve(result ?? ended(code, signal)));

@@ -128,20 +128,6 @@ export const encodeSummary = (summary: Summary): Buffer => encodeDocument(summar
 export const decodeSummary = (record: Buffer, size: number): Summary =>
   decodeDocument(record, size) as Summary;
 
-/** Head of a copy of a store: its revision and contents, written in the same transaction. */
-export interface CopyHead {
-  readonly incarnation: string;
-  readonly revision: Revision;
-  readonly keys: number;
-  /** Exclusive or of the keys' checksums. */
-  readonly digest: number;
-}
-
-export const copyHeadName = "p";
-/** Decodes the head record of a projection's file. */
-export const decodeHead = (record: Buffer, size: number): CopyHead =>
-  decodeDocument(record, size) as CopyHead;
-
 function encodeDocument(name: string, content: object): Buffer {
   const text = JSON.stringify(content);
   const record = Buffer.allocUnsafe(headerBytes + Buffer.byteLength(text));

@@ -1,11 +1,8 @@
-// Checks a data file as a process of its own before it is opened: argv = its kind, the file, the witness file. One message says what it
+// Checks a data file as a process of its own before it is opened: argv = the file, the witness file. One message says what it
 // found. Its memory is given back when it ends, and a file bad enough to crash a reader does not take the box with it.
 import { isIntact, sumOf } from "./record-checksum.ts";
 import { BadPage, walkPages } from "./lmdb-pages.ts";
 import {
-  type CopyHead,
-  copyHeadName,
-  decodeHead,
   decodeSummary,
   emptySummary,
   type Summary,
@@ -13,10 +10,10 @@ import {
 } from "./records.ts";
 import { readWitness } from "./witness.ts";
 
-/** Contents of a sound file of each kind: a store; a copy of one, which has no head where it was not finished. */
-export interface Kinds {
-  readonly store: { readonly revision: number; readonly keys: number };
-  readonly copy: { readonly head?: CopyHead };
+/** Contents of a sound store. */
+export interface StoreContents {
+  readonly revision: number;
+  readonly keys: number;
 }
 
 /** `damaged` names what is wrong with the file; `unread` says why that is unknown: a disk that fails to read, no memory. */
@@ -45,7 +42,7 @@ const unknown = (name: string): BadPage =>
 
 const digits = /^h\d{16}$/;
 
-function scanStore(file: string, witness: string): Kinds["store"] {
+function scanStore(file: string, witness: string): StoreContents {
   const found = { keys: 0, keysDigest: 0, versions: 0, versionsBytes: 0, versionsDigest: 0 };
   let summary: Summary | undefined;
   let oldest: number | undefined;
@@ -73,21 +70,6 @@ function scanStore(file: string, witness: string): Kinds["store"] {
   return { revision: said.revision, keys: found.keys };
 }
 
-function scanCopy(file: string): Kinds["copy"] {
-  const found = { keys: 0, digest: 0 };
-  let head: CopyHead | undefined;
-  eachRecord(file, (name, record) => {
-    if (name === copyHeadName) head = decodeHead(record, record.length);
-    else if (name.startsWith("k")) {
-      found.keys++;
-      found.digest = (found.digest ^ sumOf(record)) >>> 0;
-    } else throw unknown(name);
-  });
-  if (!head) return {};
-  checkCounts(found, head);
-  return { head };
-}
-
 function checkCounts<Found extends Readonly<Record<string, number>>>(
   found: Found,
   said: { readonly [K in keyof Found]: number },
@@ -97,10 +79,10 @@ function checkCounts<Found extends Readonly<Record<string, number>>>(
       throw new BadPage(`records are missing or too many (${what} ${found[what]}, expected ${said[what]})`);
 }
 
-function answer(): Kinds[keyof Kinds] | ScanProblem {
-  const [kind, file = "", witness = ""] = process.argv.slice(2);
+function answer(): StoreContents | ScanProblem {
+  const [file = "", witness = ""] = process.argv.slice(2);
   try {
-    return kind === "copy" ? scanCopy(file) : scanStore(file, witness);
+    return scanStore(file, witness);
   } catch (error) {
     if (error instanceof BadPage) return { damaged: error.message };
     if (isBeyond(error)) return { damaged: `a record points outside itself (${String(error)})` };

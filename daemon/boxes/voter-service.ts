@@ -63,7 +63,7 @@ const knownBoxes = ({ accounting }: Rest, which: (box: BoxRecord) => boolean): r
 
 /** Routes of a box that votes. */
 export function serveBoxes(parts: ServingParts): void {
-  const { clustered, ca, tools, accounting, data, box, log } = parts;
+  const { clustered, ca, tools, accounting, box, log } = parts;
   const { peers, voter } = clustered;
   const by: Actor = { kind: "box", name: box };
   if (!voter) return;
@@ -130,7 +130,6 @@ export function serveBoxes(parts: ServingParts): void {
       : { status: 403, body: { code: "no-voter", problem: "only a box that votes may ask for this" } },
   );
   keepRevoked(parts);
-  void data;
 }
 
 /** Signed first, so that the token is used up only for a box that can be let in; and only for who shows one, for signing is work. */
