@@ -2,12 +2,7 @@
 // found. Its memory is given back when it ends, and a file bad enough to crash a reader does not take the box with it.
 import { isIntact, sumOf } from "./record-checksum.ts";
 import { BadPage, walkPages } from "./lmdb-pages.ts";
-import {
-  decodeSummary,
-  emptySummary,
-  type Summary,
-  summaryName,
-} from "./records.ts";
+import { decodeSummary, emptySummary, type Summary, summaryName } from "./records.ts";
 import { readWitness } from "./witness.ts";
 
 /** Contents of a sound store. */

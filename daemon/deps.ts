@@ -1,4 +1,6 @@
 // Interface of the API to the box. `daemon/listeners.ts` hands it over; tests use one of their own.
+import type { OpenPort } from "./printing/printers/open-ports.ts";
+import type { Printer, Queue } from "./domain/printing.ts";
 import type { Readable } from "node:stream";
 import type { Accounting } from "./accounting.ts";
 import type { BackupResult } from "./features/backup/backup-file.ts";
@@ -13,7 +15,6 @@ import type { BoxId, JobId, PrinterName, ReservationId, RowId, TerminalName, Use
 import type { IdentityStrength, Job, JobSource, Lock } from "./domain/job.ts";
 import type { Actor } from "./domain/ledger.ts";
 import type { Halt, CutOff } from "./domain/cut-off.ts";
-import type { Queue } from "./domain/printing.ts";
 import type { CardForm } from "./domain/reader-profile.ts";
 import type { Refusal } from "./domain/refusal.ts";
 import type { Scanner } from "./domain/scan.ts";
@@ -330,6 +331,8 @@ export interface Upload {
 }
 
 export interface Printers extends Pick<PrinterMonitor, "condition" | "refuses"> {
+  /** Other ports at which the printer takes documents from anyone. */
+  openPorts(printer: Pick<Printer, "uri">): Promise<readonly OpenPort[]>;
   /** Counter of a device in the last days; undefined: it has none. */
   readonly counted: PageCounts["of"];
   /** Asks the device that was just set up, trusting the certificate it shows now, and records the answer. Throws Fault printer-failed. */

@@ -77,6 +77,7 @@ import { printTestPage } from "./printing/documents/test-page.ts";
 import { createSimulation } from "./features/terminals/simulation.ts";
 import { type ListenAddresses, portsOf } from "./listen-addresses.ts";
 import { type Addresses, jobListeners, portOf } from "./features/jobs/listeners/ipp-listeners.ts";
+import { otherWaysIn } from "./printing/printers/open-ports.ts";
 import { refusesFolder } from "./runtime/outgoing/guard.ts";
 import type { PrintServiceParts } from "./features/jobs/listeners/print-service.ts";
 import { type RestoreParts, restoresOf } from "./features/backup/restores.ts";
@@ -511,6 +512,7 @@ function printersOf({ data, printing, clock, random, log }: ListenersParts): Dep
   return {
     refuses: (uri) => monitor.refuses(uri) ?? refusesFolder(uri, data),
     condition: (name) => monitor.condition(name),
+    openPorts: (printer) => otherWaysIn(printer, printing.guard, clock),
     counted: (device) => pages.of(device),
     probe: (name) => monitor.probeAnew(name),
     calibrate: (name) => monitor.calibrate(name, delivery),

@@ -444,6 +444,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
       return reserved;
     },
     printers: {
+      openPorts: async () => [],
       follow: (changed) => {
         moved.add(changed);
         return () => moved.delete(changed);

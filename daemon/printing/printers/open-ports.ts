@@ -1,8 +1,9 @@
 // Finds other ports at which a printer takes documents: any client that reaches them prints past the box. A firewall's rules for others
 // cannot be seen from here, so an open port is reported, and the operator closes it or admits this box alone.
-import { connect } from "node:net";
+import { type BlockList, connect } from "node:net";
 import { deviceOf, type Printer } from "../../domain/printing.ts";
 import type { Clock } from "../../runtime/clock.ts";
+import type { Guard } from "../../runtime/outgoing/guard.ts";
 
 export interface OpenPort {
   readonly port: number;
@@ -18,17 +19,21 @@ const ways: readonly (OpenPort & { readonly scheme: RegExp })[] = [
 const limitMs = 1_500;
 
 /** Open ports, without the one that the box itself uses. */
-export async function otherWaysIn(printer: Pick<Printer, "uri">, clock: Clock): Promise<readonly OpenPort[]> {
+export async function otherWaysIn(
+  printer: Pick<Printer, "uri">,
+  guard: Pick<Guard, "at">,
+  clock: Clock,
+): Promise<readonly OpenPort[]> {
   const host = deviceOf(printer).replace(/^\[|\]$/g, "");
   if (host === "" || host === "localhost") return []; // on a cable
   const others = ways.filter(({ scheme }) => !scheme.test(printer.uri));
-  const open = await Promise.all(others.map(({ port }) => isOpen(host, port, clock)));
+  const open = await Promise.all(others.map(({ port }) => isOpen(host, port, guard.at(port), clock)));
   return others.filter((_, i) => open[i]).map(({ port, protocol }) => ({ port, protocol }));
 }
 
-const isOpen = (host: string, port: number, clock: Clock): Promise<boolean> =>
+const isOpen = (host: string, port: number, blockList: BlockList, clock: Clock): Promise<boolean> =>
   new Promise((resolve) => {
-    const socket = connect({ host, port, signal: clock.timeout(limitMs) });
+    const socket = connect({ host, port, blockList, signal: clock.timeout(limitMs) });
     const end = (open: boolean) => () => {
       resolve(open);
       socket.destroy();

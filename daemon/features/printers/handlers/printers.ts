@@ -4,7 +4,6 @@ import { trustedCapabilities } from "../../../domain/format-support.ts";
 import { plain } from "../../../domain/plain.ts";
 import type { Printer, SnmpReader } from "../../../domain/printing.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import { otherWaysIn } from "../../../printing/printers/open-ports.ts";
 import { addressFrom } from "../../../printing/printers/drivers/registry.ts";
 import { readerOf, snmpUser } from "../../../printing/printers/snmp/user.ts";
 import { isFault } from "../../../runtime/faults.ts";
@@ -44,7 +43,7 @@ export const printerHandlers: Handlers<typeof printerRoutes> = {
   "GET /api/v1/printers/{printer}/ways-in": async (deps, { params }) => {
     const printer = deps.accounting.ask({ name: "printer", printer: params.printer });
     if (!printer) return refuse("no-such-thing", { kind: "printer", name: params.printer });
-    return { open: [...(await otherWaysIn(printer, deps.clock))] };
+    return { open: [...(await deps.printers.openPorts(printer))] };
   },
 
   // A printer that does not answer is kept all the same: it may be switched off until the morning.
