@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type BoxRecord, joinTokenMs } from "../../../daemon/domain/box.ts";
-import type { BoxId } from "../../../daemon/domain/ids.ts";
+import type { BoxId, CommandId } from "../../../daemon/domain/ids.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { keys } from "../../../daemon/state/keys.ts";
@@ -212,7 +212,15 @@ test("the alerts of a box end when another box replaces it", () => {
   const world = founded();
   world.must(joining());
   const device = { kind: "box", name: second } as const;
-  world.must({ name: "report-alert", by, box, device, cause: "offline", since: world.now });
+  world.must({
+    name: "report-alert",
+    id: "alert-1" as CommandId,
+    by,
+    box,
+    device,
+    cause: "offline",
+    since: world.now,
+  });
   assert.ok(world.get(keys.alerts(device)));
   world.must({ name: "add-join-token", by, hash: "r", replaces: second });
   world.must(joining({ hash: "r", box: "box-3" as BoxId }));
