@@ -2,10 +2,12 @@
 // settings form are made from here; no default is written anywhere else. Drivers check their own options.
 import { z } from "zod";
 import { parseCertificates } from "./certificates.ts";
-import { bytes, duration, GiB, listen, MiB, name, oneOf, section, whole, yes } from "./entries.ts";
+import { listen, name, oneOf, section, whole, yes } from "./entries.ts";
 import { mail, mailToPrint } from "./mail.ts";
 import { scans } from "./scans.ts";
 import { snmp } from "./snmp.ts";
+import { terminal } from "./devices.ts";
+import { inspect, spool } from "./spool.ts";
 
 /** The newest form of the file. Older ones are read through migrations.ts. */
 export const configVersion = 1;
@@ -35,139 +37,12 @@ const hostNames = (what: string) =>
     .default([])
     .meta({ what, mustBe: "a list of names", example: "[print.school.example]", entry: { kind: "list" } });
 
-/** USB id as `lsusb` prints it, four hexadecimal digits: quoted, or YAML reads 0420 as a number. */
-const usbId = (what: string, example: string) =>
-  z
-    .string()
-    .regex(/^[0-9a-fA-F]{4}$/)
-    .transform((digits) => Number.parseInt(digits, 16))
-    .optional()
-    .meta({ what, mustBe: 'four hexadecimal digits in quotes, like "09d8"', example: `"${example}"` });
-
-const device = z.strictObject({
-  driver: name("The driver. `quoin doctor` lists those this box has.", "serial-line"),
-  port: z.string().min(1).max(4096).optional().meta({
-    what: "The serial or hidraw port, by its lasting name, or the socket of a PC/SC reader as `quoin reader plugged-in` shows it; not needed where the driver finds its device by USB ids.",
-    mustBe: "the path of a device",
-    example: "/dev/serial/by-id/usb-reader",
-  }),
-  vendorId: usbId("USB vendor, where several devices could be meant.", "09d8"),
-  productId: usbId("USB product, where several devices could be meant.", "0420"),
-  serialNumber: z.string().min(1).max(126).optional().meta({
-    what: "USB serial number, where several devices of one kind are plugged in; cheap readers all have the same.",
-    mustBe: "the device's serial number, in quotes",
-    example: '"08FF20140315"',
-  }),
-  address: z
-    .string()
-    .regex(/^(\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9.-]{1,253}):\d{1,5}$/)
-    .refine((address) => URL.canParse(`tcp://${address}`))
-    .optional()
-    .meta({
-      what: "Where a reader on the network answers, in place of a port.",
-      mustBe: "a name or an IP address, a colon and a port",
-      example: "10.0.0.9:4001",
-    }),
-  profile: name(
-    "How the reader writes cards: a profile that was learnt in the console.",
-    "office",
-  ).optional(),
-  options: z.record(z.string(), z.unknown()).default({}).meta({
-    what: "Options of that driver; it checks them itself.",
-    mustBe: "settings by name",
-    example: "{ baudRate: 9600 }",
-  }),
-});
-
-const terminal = z.strictObject({
-  name: name("The place where people stand.", "hall"),
-  printers: z.array(name("A printer.", "hall")).max(50).default([]).meta({
-    what: "Names of the printers that stand beside it.",
-    mustBe: "a list of printer names",
-    example: "[hall]",
-  }),
-  devices: z.array(device).max(20).default([]).meta({
-    what: "The reader, keypad and other devices of this place.",
-    mustBe: "a list of devices",
-    example: "[{ driver: serial-line }]",
-  }),
-});
-
 const simulated = (what: string, example: string) =>
   z
     .string()
     .min(1)
     .max(64)
     .meta({ what, mustBe: "1 to 64 characters, in quotes where they are all digits", example });
-
-const spool = section({
-  maxDocumentBytes: bytes(
-    MiB,
-    64 * GiB,
-    2 * GiB,
-    "One document, unpacked. A larger one is refused while it arrives.",
-  ),
-  maxBytesPerPerson: bytes(MiB, 1024 * GiB, 4 * GiB, "What one person may have waiting on this box."),
-  maxBytes: bytes(MiB, 16_384 * GiB, 20 * GiB, "What may wait on this box in all."),
-  maxJobsPerPerson: whole(
-    1,
-    100_000,
-    1000,
-    "Jobs that one person, or one address where nobody is proven, may have waiting on this box.",
-  ),
-  maxJobs: whole(1, 100_000, 50_000, "Jobs that may wait on this box in all."),
-  keepFreeBytes: bytes(
-    0,
-    1024 * GiB,
-    GiB,
-    "Left free on the disk for accounts, books and logs, which never fail because somebody prints.",
-  ),
-  secondCopyOn: z
-    .array(name("A box.", "box2"))
-    .max(20)
-    .default([])
-    .meta({
-      what: "Boxes at the same place, by name, that keep a second, encrypted copy of what waits here for its owner: the first that answers. Should this box die, the job is printed from there. Empty: no document leaves this box before it is printed.",
-      mustBe: "a list of names of boxes",
-      example: "[box2]",
-      entry: { kind: "list" },
-    }),
-  holdHours: duration("h", 1, 8760, 24, "Time after which a held job that nobody released is deleted."),
-  keepPrintedHours: whole(
-    0,
-    72,
-    0,
-    "Hours for which a printed document stays, encrypted, so that its sender can print it again; until then it counts in what they may have waiting. 0: it is destroyed at once.",
-  ),
-  markSentTwice: yes(
-    true,
-    "Whether a document that comes again within 30 seconds, from the same person, with the same title and options, is marked as sent twice. It then waits until its owner chooses it, also on a direct queue; a tracked queue prints it.",
-  ),
-});
-
-const inspect = section({
-  engine: oneOf(
-    ["auto", "poppler", "pdfium"],
-    "auto",
-    "Who looks into PDF files; auto: PDFium for small ones, poppler for large ones where it is installed.",
-  ),
-  dpi: whole(20, 300, 50, "Resolution in which pages are looked at, in dots per inch."),
-  colorThreshold: whole(
-    0,
-    254,
-    24,
-    "A pixel is coloured when its strongest and weakest of red, green and blue differ by more than this.",
-  ),
-  colorPixels: whole(0, 1_000_000, 2, "More coloured pixels than this make a page a colour page."),
-  workers: whole(1, 16, 2, "Documents looked into at the same time."),
-  timeoutMs: duration(
-    "ms",
-    1000,
-    600_000,
-    60_000,
-    "Time for one try at one document; then the job is held with a sentence.",
-  ),
-});
 
 const paper = section({
   sheetsPerTree: whole(

@@ -7,7 +7,6 @@ import type { DocumentFormat } from "../domain/document.ts";
 import type { Books } from "../books/index.ts";
 import type { BoxId, JobId, PrinterName } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
-import type { Actor } from "../domain/ledger.ts";
 import { type CountRange, countRange, paperOf } from "../domain/life-count.ts";
 import { deviceOf } from "../domain/printing.ts";
 import type { Secrets } from "../runtime/secrets.ts";
@@ -16,7 +15,6 @@ import { SignInAttempts } from "../features/sign-in/tries.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import type { Random } from "../runtime/random.ts";
-import { every } from "../runtime/schedule.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
 import type { AwayBox } from "../words/away.ts";
 import { Arrivals } from "./jobs/accepted-jobs.ts";
@@ -45,12 +43,12 @@ import { Recovery } from "./jobs/recovery.ts";
 import { Pools } from "./jobs/pools.ts";
 import { type DocumentPeers, Documents, type DocumentsDeps } from "./jobs/remote-documents.ts";
 import { type Deliver, Releases } from "./jobs/release.ts";
-import { createRetention, type Retention } from "./jobs/retention.ts";
 import { snmpUser } from "./printers/snmp/user.ts";
 import { Spool, type SpoolLimits } from "./spool/spool.ts";
 import { Stops, type StopsParts } from "./jobs/stops.ts";
 import { selfTest } from "./documents/self-test.ts";
 import { countUnreadable } from "./documents/unreadable.ts";
+import { startUpkeep } from "./upkeep.ts";
 
 export interface PrintingParts {
   readonly box: BoxId;
@@ -115,16 +113,6 @@ export interface Printing {
   /** Keeps inspection from taking the processor from jobs that arrive. */
   readonly giveWay: () => () => void;
 }
-
-/** A printer that answers again, or a reservation a crash left, is looked after this often: well inside the two minutes promised. */
-const recoverEveryMs = 10_000;
-/** Interval of new tries: a sender waits at the printer of a direct queue, which should go on soon after it was switched on. */
-const tryAgainEveryMs = 5_000;
-/** Paper and toner change slowly; a terminal shows the state it heard last. */
-const askPrintersEveryMs = 60_000;
-/** Polling interval for stopped printers: a person who repairs one looks at the screen beside it. */
-const askStoppedEveryMs = 5_000;
-const hourMs = 60 * 60_000;
 
 /** Starts spool, printers, conversion, delivery, releases and intake, and registers each for the shutdown. */
 export async function startPrinting(parts: PrintingParts): Promise<Printing> {
@@ -473,75 +461,4 @@ function copiesOf(
   });
   shutdown.add("copies", () => copies.close());
   return copies;
-}
-
-/** Starts the periodic work: recovery, retention, polling of printers. */
-function startUpkeep(
-  { accounting, config, clock, log, box, shutdown }: PrintingParts,
-  {
-    spool,
-    intake,
-    arrivals,
-    releases,
-    recovery,
-    monitor,
-    copies,
-    holds,
-    isUnsure,
-  }: Pick<Printing, "spool" | "intake" | "arrivals" | "releases" | "monitor"> & {
-    readonly recovery: Recovery;
-    readonly copies: DocumentReplicas | undefined;
-    readonly holds: HoldTimes;
-    readonly isUnsure: (id: JobId) => boolean;
-  },
-): Retention {
-  const by: Actor = { kind: "box", name: box };
-  const retention = createRetention({
-    spool,
-    holds,
-    clock,
-    log: log.child("retention"),
-    holdMs: () => config.spool.holdHours * hourMs,
-    keepPrintedMs: () => config.spool.keepPrintedHours * hourMs,
-    // Documents of the print room's orders wait as long as these are open.
-    jobs: () =>
-      accounting.ask({ name: "jobs" }).filter((job) => job.spoolBox === box && job.order === undefined),
-    needed: (id) => {
-      const job = accounting.ask({ name: "job", id });
-      const isOurs = job?.spoolBox === box || job?.copy === box;
-      return (
-        isOurs ||
-        isUnsure(id) ||
-        intake.fresh(id) !== undefined ||
-        releases.knows(id) ||
-        copies?.isTaking(id) === true
-      );
-    },
-    cancel: (job, reason) => accounting.propose({ name: "cancel-job", job, reason, by }),
-    warn: (job, leftMs) => accounting.propose({ name: "warn-expiry", job, until: clock.now() + leftMs, by }),
-  });
-  retention.start();
-  const unfollow = accounting.follow((fact) => {
-    if (fact.kind !== "job" || !fact.ended || (fact.job.spoolBox !== box && !spool.has(fact.job.id))) return;
-    // Released elsewhere, too, while this box was cut off: what is coming out here is not over with its job.
-    const here = releases.running(fact.job.id)?.reservation.id;
-    if (here === undefined || accounting.ask({ name: "reservation", id: here }) === undefined) {
-      const isPrinted = accounting.ask({ name: "ended-job", id: fact.job.id })?.state === "completed";
-      // Documents that came without an account are not printed again.
-      const mayComeAgain = isPrinted && fact.job.sender.visit === undefined;
-      void retention.ended(fact.job.id, mayComeAgain && fact.job.spoolBox === box);
-    }
-  });
-  // Not waited for: a job watched for an hour at one printer must not keep the others' reservations open. Each is asked about once at a time.
-  const recovering = every(recoverEveryMs, "recovery", () => void recovery.pass(), { clock, log });
-  const trying = every(tryAgainEveryMs, "tries in vain", () => arrivals.round(), { clock, log });
-  const asking = every(askPrintersEveryMs, "ask printers", () => monitor.round(), { clock, log });
-  void asking.soon();
-  const mending = every(askStoppedEveryMs, "ask stopped printers", () => monitor.stopped(), { clock, log });
-  shutdown.add("schedules", async () => {
-    unfollow();
-    monitor.close();
-    await Promise.all([retention.stop(), recovering.stop(), trying.stop(), asking.stop(), mending.stop()]);
-  });
-  return retention;
 }

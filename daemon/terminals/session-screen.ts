@@ -120,40 +120,11 @@ function signedIn(session: Session, state: SignedInState, now: number): Screen {
     case "opening":
       return { state: "opening", ...header };
     case "job":
-      return row
-        ? {
-            state: "job",
-            ...(state.more ? { more: true } : {}),
-            ...jobView(session, visit, row, now),
-            ...header,
-          }
-        : listView(visit, header);
     case "copies":
-      return row
-        ? {
-            state: "copies",
-            title: titleFor(visit.person, row.job.title),
-            now: row.ticket.copies,
-            digits: state.digits,
-            ...header,
-          }
-        : listView(visit, header);
     case "pages":
-      return row ? { ...pagesView(state, row), ...header } : listView(visit, header);
     case "choices":
-      return row ? { ...choicesView(state, row), ...header } : listView(visit, header);
-    case "secret": {
-      const lock = row && lockOf(row.job);
-      return lock
-        ? {
-            state: "secret",
-            lock,
-            title: titleFor(visit.person, row.job.title),
-            ...secretView(state),
-            ...header,
-          }
-        : listView(visit, header);
-    }
+    case "secret":
+      return (row && jobScreen(session, state, { row, header }, now)) ?? listView(visit, header);
     case "told":
       return toldView(state, header);
     case "copy-activity":
@@ -198,6 +169,36 @@ function signedIn(session: Session, state: SignedInState, now: number): Screen {
       };
     case "result":
       return { state: "result", ...resultView(state), ...header };
+  }
+}
+
+/** The screen about one job of the list; none where its secret is no longer needed. */
+function jobScreen(
+  session: Session,
+  state: StateNamed<"job" | "copies" | "pages" | "choices" | "secret">,
+  { row, header }: { readonly row: Row; readonly header: Header },
+  now: number,
+): Screen | undefined {
+  const { visit } = state;
+  const title = titleFor(visit.person, row.job.title);
+  switch (state.name) {
+    case "job":
+      return {
+        state: "job",
+        ...(state.more ? { more: true } : {}),
+        ...jobView(session, visit, row, now),
+        ...header,
+      };
+    case "copies":
+      return { state: "copies", title, now: row.ticket.copies, digits: state.digits, ...header };
+    case "pages":
+      return { ...pagesView(state, row), ...header };
+    case "choices":
+      return { ...choicesView(state, row), ...header };
+    case "secret": {
+      const lock = lockOf(row.job);
+      return lock ? { state: "secret", lock, title, ...secretView(state), ...header } : undefined;
+    }
   }
 }
 

@@ -71,6 +71,16 @@ const pinLines = ({ problem, digits }: ScreenOf<"pin">, reader: Viewer): string[
   ...wrap(say(reader.language, "screen.pin", { dots: dots(digits) }), columns),
 ];
 
+function deletingLines({ busy, titles }: ScreenOf<"deleting">, reader: Viewer): string[] {
+  const heading = busy
+    ? say(reader.language, "screen.deleting.busy")
+    : say(reader.language, "screen.deleting", { n: titles.length });
+  return [
+    ...wrap(heading, columns),
+    ...titles.map((title) => `  ${left(titleText(reader, title), columns - 2)}`),
+  ];
+}
+
 function drawn(screen: Screen, reader: Viewer): string[] {
   const { language } = reader;
   const text = (sentence: string): string[] => wrap(sentence, columns);
@@ -120,14 +130,7 @@ function drawn(screen: Screen, reader: Viewer): string[] {
     case "paying":
       return text(say(language, "screen.paying", { amount: price(reader, screen.amount) }));
     case "deleting":
-      return [
-        ...text(
-          screen.busy
-            ? say(language, "screen.deleting.busy")
-            : say(language, "screen.deleting", { n: screen.titles.length }),
-        ),
-        ...screen.titles.map((title) => `  ${left(titleText(reader, title), columns - 2)}`),
-      ];
+      return deletingLines(screen, reader);
     case "releasing":
     case "stopped":
       return printingLines(screen, reader);

@@ -63,16 +63,7 @@ export function messageSentence(
         });
       return say(language, "message.refunded", { title, n, refunded: refunded ?? "" });
     case "expired":
-      if (facts["reason"] !== undefined)
-        return say(language, "message.deleted", { title, reason: String(facts["reason"]) });
-      if (facts["until"] !== undefined)
-        return say(language, "message.expiring", {
-          title,
-          at: formatTime(language, Number(facts["until"]), zone),
-        });
-      if (facts["sheets"] !== undefined)
-        return say(language, "message.expired.saved", { title, n: Number(facts["sheets"]) });
-      return say(language, "message.expired", { title });
+      return expirySentence(language, facts, title, zone);
     case "credit-low":
       return say(language, "message.credit-low", { amount: amount ?? "" });
     default:
@@ -93,6 +84,25 @@ export function messageSentence(
         sentence: sentence(language, refuse(problem as RefusalCode, message.facts), currency),
       });
   }
+}
+
+/** Says that a job was deleted, will expire soon, or has expired. */
+function expirySentence(
+  language: Language,
+  facts: NonNullable<Message["facts"]>,
+  title: string,
+  zone: string | undefined,
+): string {
+  if (facts["reason"] !== undefined)
+    return say(language, "message.deleted", { title, reason: String(facts["reason"]) });
+  if (facts["until"] !== undefined)
+    return say(language, "message.expiring", {
+      title,
+      at: formatTime(language, Number(facts["until"]), zone),
+    });
+  if (facts["sheets"] !== undefined)
+    return say(language, "message.expired.saved", { title, n: Number(facts["sheets"]) });
+  return say(language, "message.expired", { title });
 }
 
 /** A second sentence that names the driver's options which a conversion lost; empty where it lost none. */

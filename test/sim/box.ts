@@ -6,12 +6,8 @@ import { type DocumentFacts, plainTicket } from "../../daemon/domain/document.ts
 import type { BoxId, JobId } from "../../daemon/domain/ids.ts";
 import { Arrivals } from "../../daemon/printing/jobs/accepted-jobs.ts";
 import { createDelivery } from "../../daemon/printing/jobs/delivery.ts";
-import {
-  createIntake,
-  type LeftoverState,
-  type Intake,
-  type Submission,
-} from "../../daemon/printing/jobs/intake.ts";
+import { createIntake, type LeftoverState, type Intake } from "../../daemon/printing/jobs/intake.ts";
+import type { Submission } from "../../daemon/printing/jobs/submission.ts";
 import type { PrinterDevice } from "../../daemon/printing/printers/drivers/contract.ts";
 import { Recovery, type RecoveryDeps } from "../../daemon/printing/jobs/recovery.ts";
 import { Releases } from "../../daemon/printing/jobs/release.ts";

@@ -8,7 +8,7 @@ import type { HoldPeriod } from "../../domain/period.ts";
 import type { Queue } from "../../domain/printing.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
-import type { Submission } from "../../printing/jobs/intake.ts";
+import type { Submission } from "../../printing/jobs/submission.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
 
 /** Submission as IPP has it. */

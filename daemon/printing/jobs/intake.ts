@@ -2,20 +2,16 @@
 //
 // A job accepted here is *fresh* until its replicated record is committed (`settled`): clients already see it, and a restart finds it in
 // the spool (`recover`).
-import type { DocumentFormat, Ticket } from "../../domain/document.ts";
+import type { DocumentFormat } from "../../domain/document.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
 import {
-  alongWith,
   fillsFor,
   firstDocumentOf,
   type Job,
   type JobDocument,
-  type JobSource,
   type Sender,
   waitingReasons,
 } from "../../domain/job.ts";
-import type { HoldPeriod } from "../../domain/period.ts";
-import type { Queue } from "../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { Fault } from "../../runtime/faults.ts";
@@ -26,24 +22,7 @@ import { type DocumentStream, peek, pour } from "../documents/document-stream.ts
 import { FreshJobs } from "./fresh-jobs.ts";
 import { SlotLimiter } from "./slot-limiter.ts";
 import type { Spool, SpoolFile } from "../spool/spool.ts";
-
-/** A client's request to print, before any bytes. */
-export interface Submission {
-  readonly queue: Queue;
-  readonly sender: Sender;
-  readonly title: string;
-  readonly ticket: Ticket;
-  readonly heldByClient: boolean;
-  readonly activity?: string;
-  /** Hashed already. */
-  readonly pin?: string;
-  readonly coverSheet?: true;
-  /** The job that the client's first document became. */
-  readonly partOf?: JobId;
-  readonly holdUntil?: HoldPeriod;
-  readonly source?: JobSource;
-  readonly userAgent?: string;
-}
+import { jobOf, type Submission } from "./submission.ts";
 
 /** Limits for all and for each sender (`fillsFor`): a connection that one client holds open is missing to others. */
 interface IntakeLimits {
@@ -483,36 +462,5 @@ async function take(
   const whole = await file.finish({ format });
   return isRefusal(whole) ? whole : { format, ...whole };
 }
-
-interface NewJob {
-  readonly id: JobId;
-  readonly number: number;
-  readonly box: BoxId;
-  /** ms since 1970. */
-  readonly at: number;
-}
-
-/** A job as it enters the spool. `incoming`: its document comes in a request of its own (RFC 8011 §5.3.8). */
-const jobOf = (
-  { queue, sender, title, ticket, heldByClient, ...more }: Submission,
-  made: NewJob,
-  incoming: boolean,
-): Job => ({
-  id: made.id,
-  number: made.number,
-  queue: queue.name,
-  title,
-  sender,
-  state: "pending-held",
-  reasons: incoming ? ["job-incoming"] : [],
-  ticket,
-  spoolBox: made.box,
-  attempt: 0,
-  resolved: [],
-  createdAt: made.at,
-  heldByClient,
-  ...alongWith(more),
-  ...(more.partOf ? { partOf: more.partOf } : {}),
-});
 
 const isIncoming = (job: Job): boolean => job.reasons.includes("job-incoming");
