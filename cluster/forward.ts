@@ -3,6 +3,7 @@
 import type { DecidedOutcome } from "./executor.ts";
 import { type PeerAnswer, type PeerCall, type Peers, readJson } from "./peers.ts";
 import { AmbiguousOutcome, StoreUnavailable } from "./store.ts";
+import { errorMessage } from "./error-message.ts";
 
 /** A command, and the box it came from: what its certificate says, never what it says itself. */
 export interface ForwardedCommand<Command> {
@@ -128,7 +129,7 @@ async function answered<O>(
   try {
     return await deciding;
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
+    const why = errorMessage(error);
     if (error instanceof StoreUnavailable) return { failed: "unavailable", why };
     if (error instanceof AmbiguousOutcome) return { failed: "ambiguous", why };
     failed(error);

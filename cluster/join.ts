@@ -6,6 +6,7 @@ import { type PeerCall, type Peers, readJson } from "./peers.ts";
 import { fingerprintOf, hostOf, isWhole, makeRequest, type NodeIdentity } from "./pki.ts";
 import { hashOf, type Token } from "./token.ts";
 import { StoreUnavailable } from "./store.ts";
+import { errorMessage } from "./error-message.ts";
 
 /** Facts that a box reports about itself. */
 export interface Applicant {
@@ -61,10 +62,7 @@ export async function join<Welcome>(
     if (!isWhole(identity)) throw new StoreUnavailable("the certificate that came back is not for this box");
     return { identity, welcome: answer.welcome };
   }
-  throw new StoreUnavailable(
-    `no box of the token answers: ${why instanceof Error ? why.message : String(why)}`,
-    { cause: why },
-  );
+  throw new StoreUnavailable(`no box of the token answers: ${errorMessage(why)}`, { cause: why });
 }
 
 /** Authority of the box that answers there, once it is the one that the token pins. Nothing is sent before. */

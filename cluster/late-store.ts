@@ -1,6 +1,7 @@
 // A store that may not be there yet, or was lost and comes back: while it is away, requests fail at once with nothing written.
 import type { ReadMarks } from "./read-marks.ts";
 import { type StateStore, StoreUnavailable } from "./store.ts";
+import { errorMessage } from "./error-message.ts";
 
 export interface LateStore extends StateStore {
   /** Once it was opened. */
@@ -26,7 +27,7 @@ export function lateStore(
       store = opened;
       resolve();
     } catch (error) {
-      why = error instanceof Error ? error.message : String(error);
+      why = errorMessage(error);
       if (!closed) cancel = clock.after(everyMs, () => void attempt());
     }
   };

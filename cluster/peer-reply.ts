@@ -1,6 +1,7 @@
 // Result of a request to another box: its answer, or what is known of a request that was not answered.
 import type { ClientRequest, IncomingMessage } from "node:http";
 import { AmbiguousOutcome, StoreUnavailable } from "./store.ts";
+import { errorMessage } from "./error-message.ts";
 
 export interface PeerReply {
   readonly headers: Readonly<Record<string, string | string[] | undefined>>;
@@ -63,7 +64,7 @@ export async function replyOf(
     throw statusCode < 500 ? new RequestRejected(code, problem) : new AmbiguousOutcome(problem);
   } catch (error) {
     if (error instanceof StoreUnavailable || error instanceof AmbiguousOutcome) throw error;
-    const why = `the box ${node} did not answer: ${error instanceof Error ? error.message : String(error)}`;
+    const why = `the box ${node} did not answer: ${errorMessage(error)}`;
     throw sent ? new AmbiguousOutcome(why, { cause: error }) : new StoreUnavailable(why, { cause: error });
   } finally {
     late();
@@ -88,9 +89,6 @@ async function readJson<T>(answer: IncomingMessage): Promise<T> {
     return JSON.parse(Buffer.concat(parts).toString()) as T;
   } catch (error) {
     answer.destroy();
-    throw new AmbiguousOutcome(
-      `the answer was not whole: ${error instanceof Error ? error.message : String(error)}`,
-      { cause: error },
-    );
+    throw new AmbiguousOutcome(`the answer was not whole: ${errorMessage(error)}`, { cause: error });
   }
 }

@@ -7,6 +7,7 @@ import { isIntact } from "./record-checksum.ts";
 import { openLmdb, removeLmdb, rewritten } from "./lmdb-file.ts";
 import { decodeEntry, encodeEntry, entryName } from "./records.ts";
 import { StoreDamaged, type KeyValue, type Revision } from "./store.ts";
+import { errorMessage } from "./error-message.ts";
 
 /** A revision of one life of the store. */
 export interface Position {
@@ -69,7 +70,7 @@ export class ProjectionFile {
     } catch (error) {
       void database.close();
       removeLmdb(file);
-      discarded(error instanceof Error ? error.message : String(error));
+      discarded(errorMessage(error));
       this.#position = nowhere;
       this.#scope = undefined;
       this.#keys = 0;

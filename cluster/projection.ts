@@ -17,6 +17,7 @@ import {
   type Revision,
   type RevisionChanges,
 } from "./store.ts";
+import { errorMessage } from "./error-message.ts";
 
 export interface Replica extends FollowedProjection {
   readonly position: Position;
@@ -309,7 +310,7 @@ class LocalReplica implements Replica {
   }
 
   #lost(error: unknown): void {
-    const problem = error instanceof Error ? error.message : String(error);
+    const problem = errorMessage(error);
     if (this.#state.linked) this.#options.log.warn("the ledger is not followed", { problem });
     this.#feed = undefined;
     this.#state = { ...this.#state, linked: false, problem };

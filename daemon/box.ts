@@ -69,6 +69,7 @@ import { TitleSeal } from "./runtime/title-seal.ts";
 import { type BoxSettings, type Flags, type SettingProblem, readSettings, undoSettings } from "./settings.ts";
 import { decideOnKeys } from "./state/decide/on-keys.ts";
 import type { Secrecy } from "./state/view.ts";
+import { errorMessage } from "./domain/error-message.ts";
 
 export interface BoxOptions extends Flags {
   readonly data: string;
@@ -120,7 +121,7 @@ export async function startBox(options: BoxOptions, before?: RestartState): Prom
     try {
       return await startOnce(options, before, { restored });
     } catch (error) {
-      const problem = error instanceof Error ? error.message : String(error);
+      const problem = errorMessage(error);
       if (restored.is === "proving")
         return await startOnce(options, before, { restored: await giveUp(data, problem) });
       if (!before || !isFault(error, "config-invalid") || !(await undoSettings(data, before.settings)))

@@ -11,6 +11,7 @@ import { defined } from "./domain/defined.ts";
 import { systemClock } from "./runtime/clock.ts";
 import { isFault } from "./runtime/faults.ts";
 import { systemRandom } from "./runtime/random.ts";
+import { errorMessage } from "./domain/error-message.ts";
 
 const usage =
   "Usage: quoin run --data DIR [--config FILE] [--http HOST:PORT] [--https HOST:PORT] [--ipp HOST:PORT] [--ipps HOST:PORT]";
@@ -87,7 +88,7 @@ async function runBox(args: readonly string[]): Promise<void> {
     process.exit(failure ? 3 : 0);
   } catch (error) {
     // The error's own words say what kept the box from running: file, line and remedy of a setting, or the process that holds the data.
-    process.stderr.write(`quoin: ${error instanceof Error ? error.message : String(error)}\n`);
+    process.stderr.write(`quoin: ${errorMessage(error)}\n`);
     if (!isFault(error) && error instanceof Error) process.stderr.write(`${error.stack ?? ""}\n`);
     process.exit(3);
   }

@@ -16,8 +16,8 @@ import { isOver, type User } from "./domain/user.ts";
 import type { Clock } from "./runtime/clock.ts";
 import type { Command } from "./state/commands.ts";
 import type { Receipt } from "./state/keys.ts";
+import { hourMs } from "./domain/time-units.ts";
 
-const hourMs = 60 * 60_000;
 /**
  * Time for which a receipt stays: a client that lost its answer asks again within minutes, and is answered without a look into the ledger.
  */

@@ -4,6 +4,7 @@ import type { Clock } from "../runtime/clock.ts";
 import { isFault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
 import type { BooksFile } from "./books.ts";
+import { errorMessage } from "../domain/error-message.ts";
 
 /** A row in the outbox. Rows of one revision go into one batch, never apart. */
 interface WaitingRow {
@@ -133,7 +134,7 @@ export class Keeper {
       }
       this.#problem = undefined;
     } catch (error) {
-      this.#problem = error instanceof Error ? error.message : String(error);
+      this.#problem = errorMessage(error);
       this.#options.log.error("the books could not be written", { error });
       if (!isFault(error) || error.retry !== "never") this.#wakeAfter(retryAfterMs);
     } finally {

@@ -3,6 +3,7 @@ import type { AlertFacts } from "../domain/alert.ts";
 import { dateAt } from "../domain/calendar.ts";
 import type { Role } from "./school.ts";
 import { members, printers } from "./school.ts";
+import { dayMs, hourMs, minuteMs } from "../domain/time-units.ts";
 
 export interface PrintedDocument {
   readonly what: "printed";
@@ -49,9 +50,6 @@ export interface PastAlert extends AlertFacts {
 
 export type DemoEvent = PrintedDocument | ForgottenDocument | Payment | PastAlert;
 
-const minuteMs = 60_000;
-const hourMs = 60 * minuteMs;
-const dayMs = 24 * hourMs;
 export const daysBack = 365;
 /** Days for which people look at single jobs: before them the school prints less, and has holidays. */
 const recentDays = 30;

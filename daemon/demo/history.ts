@@ -40,6 +40,7 @@ import {
   type SchoolPrinter,
   queue,
 } from "./school.ts";
+import { dayMs, hourMs, minuteMs } from "../domain/time-units.ts";
 
 export interface LifeParts {
   readonly past: Past;
@@ -57,9 +58,6 @@ export interface LifeParts {
 
 /** Number of prints after which a user copies something as well. */
 const copiedEvery = 6;
-const minuteMs = 60_000;
-const hourMs = 60 * minuteMs;
-const dayMs = 24 * hourMs;
 const operator: Actor = { kind: "operator", name: "bernard" };
 const float = money(500_000);
 const till = {

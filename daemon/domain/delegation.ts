@@ -1,6 +1,7 @@
 // Delegations: a user lets another user release their waiting documents until a date.
 import type { UserId } from "./ids.ts";
 import type { Job } from "./job.ts";
+import { dayMs } from "./time-units.ts";
 
 export interface Delegation {
   /** Owner of the documents, who pays for them. */
@@ -11,7 +12,6 @@ export interface Delegation {
   readonly createdAt: number;
 }
 
-const dayMs = 24 * 60 * 60_000;
 /** Longest delegation: a year with its holidays. A user who needs longer renews it. */
 export const longestDelegationMs = 400 * dayMs;
 

@@ -1,4 +1,5 @@
 // Hours at a place: when a printer may be used, and the hour that a rule asks for. Pure: the time is always given.
+import { minuteMs } from "./time-units.ts";
 
 /** Hours from one time of the day to another, on some days of the week. `22:00` to `07:00` goes over midnight. */
 export interface Hours {
@@ -41,8 +42,6 @@ export function isWithin({ from, to, days }: Hours, { day, time }: LocalTime): b
   if (from < to) return isOn(day) && time >= from && time < to;
   return (isOn(day) && time >= from) || (isOn(day === 1 ? 7 : day - 1) && time < to);
 }
-
-const minuteMs = 60_000;
 
 /** The last time that the clock of a place showed `at`, ms since 1970. */
 export function lastTime(at: string, now: number, zone: string): number {

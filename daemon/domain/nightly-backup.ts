@@ -1,6 +1,7 @@
 // Nightly backups: when they are made, where they go, and how the last ones ended.
 import { lastTime } from "./hours.ts";
 import type { BoxId } from "./ids.ts";
+import { hourMs } from "./time-units.ts";
 
 export interface BackupPlan {
   /** Time of the day, `02:00`. */
@@ -77,7 +78,6 @@ export interface BackupSecrets {
 
 export const mostKept = 366;
 
-const hourMs = 60 * 60_000;
 /** Time after which a failed backup is tried again. */
 const againMs = hourMs;
 /** Time after which the box that makes one counts as lost. */

@@ -1,6 +1,7 @@
 // Payments on the web: the contract of a site with a provider, and each payment from its beginning to its end.
 import type { BoxId, ContractName, PaymentId, UserId } from "./ids.ts";
 import type { Money } from "./money.ts";
+import { hourMs, minuteMs, secondMs } from "./time-units.ts";
 
 /** `activation`: the last trial that PayFiP asks for. Only `live` moves money. */
 export const paymentModes = ["test", "activation", "live"] as const;
@@ -109,9 +110,6 @@ export const isPaymentUndone = (
   report.mode === payment.mode &&
   (report.reversed ?? 0) >= payment.amount;
 
-const secondMs = 1_000;
-const minuteMs = 60_000;
-const hourMs = 60 * 60_000;
 /** Banks answer for a debit within two weeks. */
 const debitMs = 14 * 24 * hourMs;
 /** A result may come a moment after the page's end. */

@@ -1,4 +1,5 @@
 // Retention of each kind of personal data, in days.
+import { dayMs } from "./time-units.ts";
 
 export interface Retention {
   /** Titles of printed documents. */
@@ -28,7 +29,6 @@ export const shortestStay = 90;
 export const daysOfLeavers = ({ history }: Pick<Retention, "history">): number =>
   Math.max(history, shortestStay);
 
-const dayMs = 24 * 60 * 60_000;
 /** Time so many days of 24 hours before `now`, ms since 1970. */
 export const daysAgo = (now: number, days: number): number => now - days * dayMs;
 /** Time so many days of 24 hours after `at`, ms since 1970. */

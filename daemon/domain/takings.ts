@@ -1,7 +1,6 @@
 // Limits the money that an observer may take in each day: a stolen one could otherwise create any amount of credit.
 import { type Money, money, unit } from "./money.ts";
-
-const dayMs = 24 * 60 * 60_000;
+import { dayMs } from "./time-units.ts";
 
 /** A busy cash desk of a school takes less on the first day of a term. */
 export const mostTakenADay = money(500 * unit);

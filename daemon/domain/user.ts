@@ -2,6 +2,7 @@
 import type { BoxId, ProviderName, SourceName, UserId } from "./ids.ts";
 import type { NoticeChoices, NoticeEvent } from "./message.ts";
 import type { Money } from "./money.ts";
+import { hourMs } from "./time-units.ts";
 
 /** Roles over the affairs of others. Every user may do everything for themselves. */
 export const roles = [
@@ -154,7 +155,6 @@ export interface BrowserSession {
   readonly returns?: number;
 }
 
-const hourMs = 60 * 60_000;
 /** A browser left alone is signed out after half a day, and any after a month. */
 const idleMs = 12 * hourMs;
 const longestMs = 30 * 24 * hourMs;

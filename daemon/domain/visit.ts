@@ -1,8 +1,8 @@
 // A visit: a person without an account sends documents, pays, and prints them with a code. It ends after an hour, with all of its
 // documents.
 import { codeDigits } from "./user.ts";
+import { minuteMs } from "./time-units.ts";
 
-const minuteMs = 60_000;
 /** The account is closed within a minute of its end, and its documents are destroyed within another: nothing is left after an hour. */
 export const visitMs = 58 * minuteMs;
 /** Visits at one time in all boxes. */

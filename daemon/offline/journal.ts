@@ -19,6 +19,7 @@ import {
   quarantineName,
   witnessName,
 } from "./journal-records.ts";
+import { errorMessage } from "../domain/error-message.ts";
 
 /** Sum of all entries; kept when they are deleted. */
 export interface Sum<Fact> {
@@ -144,7 +145,7 @@ export class Journal<Fact, S extends Sum<Fact>> {
   }
 
   #fail(cause: unknown): Fault {
-    const why = cause instanceof Error ? cause.message : String(cause);
+    const why = errorMessage(cause);
     this.#broken = new Fault("store-unavailable", `the disk failed under the journal: ${why}`, {
       retry: "later",
       cause,

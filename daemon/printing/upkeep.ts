@@ -16,6 +16,7 @@ import type { Intake } from "./jobs/intake.ts";
 import type { Arrivals } from "./jobs/accepted-jobs.ts";
 import type { Releases } from "./jobs/release.ts";
 import type { PrinterMonitor } from "./printers/printer-monitor.ts";
+import { hourMs } from "../domain/time-units.ts";
 
 interface UpkeepParts {
   readonly box: BoxId;
@@ -46,7 +47,6 @@ const tryAgainEveryMs = 5_000;
 const askPrintersEveryMs = 60_000;
 /** Polling interval for stopped printers: a person who repairs one looks at the screen beside it. */
 const askStoppedEveryMs = 5_000;
-const hourMs = 60 * 60_000;
 
 /** Starts the periodic work: recovery, retention, polling of printers. */
 export function startUpkeep(

@@ -2,6 +2,7 @@
 import { mkdir, open, rename, stat } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { Fault } from "./faults.ts";
+import { errorMessage } from "../domain/error-message.ts";
 
 /** Replaces a file as a whole, readable by its owner only. Durable when it resolves. */
 export async function replaceFile(path: string, text: string | Uint8Array): Promise<void> {
@@ -53,7 +54,7 @@ export async function makeDirectory(path: string): Promise<void> {
   try {
     await make(resolve(path));
   } catch (cause) {
-    const why = cause instanceof Error ? cause.message : String(cause);
+    const why = errorMessage(cause);
     throw new Fault(
       "config-invalid",
       `The directory ${path} cannot be made (${why}). Name another with --data`,

@@ -1,8 +1,8 @@
 // Past times as people say them. Apart from the other formats: the first pages of the portal and the kiosk do without.
 import { dateFormat, formatDay, formatMoment, formatTime, formatWhen } from "./format.ts";
 import { type Language, locales } from "./say.ts";
+import { dayMs } from "../domain/time-units.ts";
 
-const dayMs = 24 * 60 * 60_000;
 const agoFormats = new Map<Language, Intl.RelativeTimeFormat>();
 function agoFormat(language: Language): Intl.RelativeTimeFormat {
   const made =

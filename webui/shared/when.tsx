@@ -3,6 +3,7 @@ import { Text } from "@mantine/core";
 import { useSyncExternalStore } from "react";
 import { formatRecent } from "../../daemon/words/recent.ts";
 import { useWords, useZone } from "./words.tsx";
+import { minuteMs } from "./time-units.ts";
 
 export function When({ at }: { readonly at: number }) {
   const { date, language } = useWords();
@@ -14,7 +15,6 @@ export function When({ at }: { readonly at: number }) {
   );
 }
 
-const minuteMs = 60_000;
 /** Changes once a minute: "3 min ago" is true for as long as it is shown. */
 const minute = (): number => Math.floor(Date.now() / minuteMs) * minuteMs;
 

@@ -1,5 +1,6 @@
 // Days and minutes by the clock of the site, whatever zone the browser is in.
 import { defined } from "./defined.ts";
+import { dayMs } from "./time-units.ts";
 
 /**
  * Time in ms since 1970 of `2026-11-26` (its beginning) or `2026-11-26T14:30` by the clock of a zone (IANA; undefined: the browser's own).
@@ -25,8 +26,6 @@ export function nextMonday(zone: string | undefined, now: number): string {
   const days = (8 - today.getUTCDay()) % 7 || 7;
   return new Date(today.getTime() + days * dayMs).toISOString().slice(0, 10);
 }
-
-const dayMs = 24 * 60 * 60_000;
 
 /** ms by which the zone's clock is ahead of UTC. */
 function aheadOf(timeZone: string | undefined, at: number): number {

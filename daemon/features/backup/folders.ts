@@ -15,6 +15,7 @@ import {
   type FolderAccount,
   replaceInFolder,
 } from "../scans/folder-delivery.ts";
+import { errorMessage } from "../../domain/error-message.ts";
 
 export interface FolderFailure {
   readonly problem: BackupProblem;
@@ -139,7 +140,7 @@ const problems: Readonly<Record<string, BackupProblem>> = {
 };
 
 function failureOf(error: unknown): FolderFailure {
-  const told = error instanceof Error ? error.message : String(error);
+  const told = errorMessage(error);
   if (error instanceof AlteredFile) return { problem: "file-altered", told };
   return { problem: problems[(error as NodeJS.ErrnoException).code ?? ""] ?? "disk-failed", told };
 }

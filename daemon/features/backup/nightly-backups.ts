@@ -20,6 +20,7 @@ import { every, type ScheduledTask } from "../../runtime/schedule.ts";
 import { fileName } from "../scans/folder-delivery.ts";
 import { type BackupFolder, type FolderFailure, hashOfFile, localFolder, sharedFolder } from "./folders.ts";
 import type { BackupResult } from "./backup-file.ts";
+import { errorMessage } from "../../domain/error-message.ts";
 
 export interface NightlyBackupsParts {
   /** The data directory. */
@@ -181,6 +182,6 @@ function failureOf(error: unknown): FolderFailure {
   const isFull = (error as NodeJS.ErrnoException).code === "ENOSPC" || isFault(error, "disk-full");
   return {
     problem: isFull ? "box-full" : "backup-failed",
-    told: error instanceof Error ? error.message : String(error),
+    told: errorMessage(error),
   };
 }

@@ -23,6 +23,7 @@ import type { Deps } from "../../deps.ts";
 import { printersForJob } from "./job-printers.ts";
 import { scannerOf, takeMailedScans } from "../scans/mail-scans.ts";
 import { publicOrigin } from "../network/public-origin.ts";
+import { errorMessage } from "../../domain/error-message.ts";
 
 /** Attachments of one mail: more is a mistake, and would fill a user's list. */
 const mostDocuments = 20;
@@ -198,7 +199,7 @@ export function fetchMailToPrint(deps: Deps, resolver: MailResolver): ScheduledT
       await fetchMail(settings, (raw) => printMail(deps, raw, undefined, resolver));
       problem = "";
     } catch (error) {
-      const now = error instanceof Error ? error.message : String(error);
+      const now = errorMessage(error);
       if (now !== problem) deps.log.warn("the mailbox for documents cannot be read", { error });
       problem = now;
     }

@@ -37,6 +37,8 @@ import {
 import { providerNamed } from "./registry.ts";
 import { ReportLog } from "./report-log.ts";
 import { reviewPayments } from "./reviews.ts";
+import { dayMs, hourMs } from "../../domain/time-units.ts";
+import { errorMessage } from "../../domain/error-message.ts";
 
 export interface PaymentStart {
   readonly user: UserId;
@@ -88,8 +90,6 @@ interface OpenContract {
 }
 
 const lookEveryMs = 1_000;
-const hourMs = 60 * 60_000;
-const dayMs = 24 * 60 * 60_000;
 /** Payments of one person that wait for them at a provider. */
 const mostOpen = 5;
 /** A page that is left within this is made anew. */
@@ -418,7 +418,7 @@ export class OnlinePayments {
   /** Keeps a provider's words for the console, without any secret that they repeat. */
   #failed({ contract, provider, account }: OpenContract, error: unknown): Refusal {
     const secrets = provider.fields.flatMap(({ name, secret }) => (secret ? [account[name] ?? ""] : []));
-    const words = error instanceof Error ? error.message : String(error);
+    const words = errorMessage(error);
     const told = secrets
       .filter((text) => text !== "")
       .reduce((text, secret) => text.replaceAll(secret, "…"), words)

@@ -5,6 +5,7 @@ import type { Clock } from "../../runtime/clock.ts";
 import type { Bookkeeper } from "./bookkeeper.ts";
 import type { PaymentRecords } from "./payment-records.ts";
 import type { ReportLog } from "./report-log.ts";
+import { dayMs, weekMs } from "../../domain/time-units.ts";
 
 interface ReviewParts {
   readonly records: PaymentRecords;
@@ -24,8 +25,6 @@ interface ReviewProgress {
   readonly again: readonly PaymentId[];
 }
 
-const dayMs = 24 * 60 * 60_000;
-const weekMs = 7 * dayMs;
 const weeklyForMs = 27 * weekMs;
 /** Questions under way at once. */
 const atOnce = 8;

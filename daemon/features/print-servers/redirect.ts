@@ -18,6 +18,7 @@ import {
 } from "./driver-verdict.ts";
 import type { DriverChanges } from "./driverless.ts";
 import type { RedirectedQueue, RedirectRecord } from "./redirect-record.ts";
+import { errorMessage } from "../../domain/error-message.ts";
 
 /** Reasons why a queue stays as it is; each has its sentence. */
 export type KeepReason =
@@ -283,7 +284,7 @@ export function problemOf(
 ): { readonly why: "cups-silent" | "box-silent" } | { readonly refused: string } {
   if (isSilent(error)) return { why: "cups-silent" };
   if (isFault(error)) return { why: "box-silent" };
-  return { refused: error instanceof Error ? error.message : String(error) };
+  return { refused: errorMessage(error) };
 }
 
 interface RedirectOffer extends Pick<Plan, "writes" | "passing" | "uri"> {

@@ -1,7 +1,7 @@
 // Days of a site, by its own clock: beginning and name of each.
 import { momentOf } from "../../runtime/clock.ts";
+import { dayMs } from "../../domain/time-units.ts";
 
-const dayMs = 24 * 60 * 60_000;
 /** Clocks are put forward and back by whole halves of an hour. */
 const stepMs = 30 * 60_000;
 

@@ -6,8 +6,7 @@ import { standstillSentence } from "../../words/standstill.ts";
 import { supplyName } from "../../words/supplies.ts";
 import type { ReportColumn } from "./definitions.ts";
 import type { ReportTable, ReportTableRow, TableParts } from "./table.ts";
-
-const hourMs = 60 * 60_000;
+import { hourMs } from "../../domain/time-units.ts";
 
 type DeviceSums = Omit<DeviceAlerts, "device">;
 

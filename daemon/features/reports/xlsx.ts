@@ -1,6 +1,7 @@
 // A report as an XLSX file with real numbers, percentages and amounts. Rows are packed as they are written, so that large ones need little memory.
 import { strToU8, Zip, ZipDeflate } from "fflate";
 import type { ReportTable, ReportTableRow } from "./table.ts";
+import { dayMs } from "../../domain/time-units.ts";
 
 /** The same report gives the same bytes on every box. */
 const anyDate = "1980-01-01T00:00:00Z";
@@ -118,8 +119,6 @@ function figure({ columns }: ReportTable, column: number, number: number, value:
   return `<c r="${letters(column)}${number}" s="${styles[kind]}"><v>${written}</v></c>`;
 }
 
-/** Spreadsheets count days from the end of 1899. */
-const dayMs = 24 * 60 * 60_000;
 const daysBefore1970 = 25_569;
 
 const escaped = (text: string): string =>

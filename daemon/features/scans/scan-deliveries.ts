@@ -13,6 +13,7 @@ import { type Language, languageOf, say } from "../../words/index.ts";
 import { deliverToFolder, type FolderFile, type FolderOutcome } from "./folder-delivery.ts";
 import { deliveredName, describeCut } from "./scan-cut-off.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
+import { secondMs } from "../../domain/time-units.ts";
 
 export interface ScanDeliveriesParts {
   readonly store: ScanStore;
@@ -24,7 +25,6 @@ export interface ScanDeliveriesParts {
   readonly log: Log;
 }
 
-const secondMs = 1_000;
 const lookEveryMs = 2 * secondMs;
 const mostAtOnce = 3;
 /** Pauses after a failure, by the number of tries: a server that comes back has its scans within a minute. */

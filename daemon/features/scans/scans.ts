@@ -14,6 +14,7 @@ import { type ReceivedScan, receiveScan } from "./scan-receiving.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
 import { scannersOf, targetAt, targetsAt } from "./scanners.ts";
 import type { TerminalVisits } from "./terminal-visits.ts";
+import { dayMs, minuteMs } from "../../domain/time-units.ts";
 
 export interface ScansParts extends Omit<ScanDeliveriesParts, "accounting"> {
   readonly store: ScanStore;
@@ -54,8 +55,6 @@ export interface IncomingScan {
   readonly told?: () => { readonly pages: number; readonly cutReason: CutReason | undefined };
 }
 
-const minuteMs = 60_000;
-const dayMs = 24 * 60 * minuteMs;
 /** A scanner sends some seconds after its user has pressed the button, and perhaps gone. */
 const lateMs = minuteMs;
 /** Time after a scan in which a user who signs in beside its scanner may say that it is theirs. */

@@ -13,6 +13,7 @@ import type { Log } from "../../runtime/log.ts";
 import type { AwayBox } from "../../words/away.ts";
 import type { LeftoverState } from "./intake.ts";
 import type { Spool } from "../spool/spool.ts";
+import { errorMessage } from "../../domain/error-message.ts";
 
 /** The part of the boxes' transport that this needs (cluster/peers.ts). A box that answers no is an error with a `code`. */
 export interface DocumentPeers {
@@ -153,7 +154,7 @@ export class Documents {
       else await this.take(job, job.spoolBox, purpose, signal);
     } catch (error) {
       if (job.copy === undefined || signal.aborted || knowsBetter(error))
-        throw isFault(error) ? error : elsewhere(sayOf(error), error);
+        throw isFault(error) ? error : elsewhere(errorMessage(error), error);
       log.warn("the box that took the document does not answer: its copy is printed", {
         job: job.id,
         box: job.spoolBox,
@@ -196,7 +197,7 @@ export class Documents {
     } catch (error) {
       await file.abort().catch(() => undefined);
       await spool.destroy(job.id);
-      throw isFault(error) ? error : elsewhere(sayOf(error), error);
+      throw isFault(error) ? error : elsewhere(errorMessage(error), error);
     }
   }
 
@@ -312,8 +313,6 @@ const knowsBetter = (error: unknown): boolean => {
   return said === undefined || noes.some((no) => no === said.code);
 };
 const noes = ["not-reserved", "handed-over", "busy"] as const;
-
-const sayOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 const problem = (status: number, code: string, sentence: string) => ({
   status,

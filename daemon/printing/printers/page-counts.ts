@@ -8,8 +8,8 @@ import type { CountedInterval, CountedPages } from "../../domain/unexplained-pag
 import type { Clock } from "../../runtime/clock.ts";
 import { writeBehind, type BackgroundFile } from "../../runtime/files.ts";
 import type { Log } from "../../runtime/log.ts";
+import { hourMs } from "../../domain/time-units.ts";
 
-const hourMs = 60 * 60_000;
 /** The console shows a week. */
 const keptMs = 8 * 24 * hourMs;
 

@@ -10,6 +10,7 @@ import { every, type ScheduledTask } from "../schedule.ts";
 import type { Sealing } from "../sealing.ts";
 import { MailServers, type ServerNumber } from "./servers.ts";
 import type { Mail, MailFailure } from "./smtp.ts";
+import { minuteMs } from "../../domain/time-units.ts";
 
 interface MailerParts {
   /** Folder of its own, below the data. */
@@ -37,7 +38,6 @@ export interface PendingMail {
   readonly failedAt?: number;
 }
 
-const minuteMs = 60_000;
 /** Pauses between tries: two days in all, the time in which a mail server that broke on a Friday is mended. */
 const pausesMs = [1, 5, 15, 60, 240, 480, 960, 1200].map((minutes) => minutes * minuteMs);
 const lookEveryMs = 30_000;

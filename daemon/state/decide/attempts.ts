@@ -16,6 +16,7 @@ import { keys } from "../keys.ts";
 import { attemptsSince, levelOf } from "../levels.ts";
 import type { View } from "../view.ts";
 import type { EarlierRows } from "./repeat.ts";
+import { dayMs } from "../../domain/time-units.ts";
 
 /** A person who presses again at once, and a client that repeats itself, leave one row. */
 const sameMs = 10 * 60_000;
@@ -30,7 +31,6 @@ interface RefusedAttempt {
 
 /** Limit of rows about refusals of one job in a day, or of all documents of one user that were not taken. */
 const mostADay = 10;
-const dayMs = 24 * 60 * 60_000;
 
 /** Appends one row for the same document, printer and cause within some minutes, and few a day; none before every box can read it. */
 export function appendRefusal(view: View, past: EarlierRows, by: Actor, refused: RefusedAttempt): void {

@@ -12,6 +12,7 @@ import { audit } from "./audit.ts";
 import type { CommandHeader, CommandOf, CommandTable } from "./command-table.ts";
 import { observes } from "./observers.ts";
 import { putBox } from "./upgrades.ts";
+import { dayMs } from "../../domain/time-units.ts";
 
 export interface ClusterCommands {
   /**
@@ -296,8 +297,6 @@ function issues(view: View, box: BoxId, name: string): void {
   if (name !== (before[0]?.name ?? ""))
     view.put(keys.issuers(box), [{ name, since: view.at }, ...before].slice(0, mostIssuers));
 }
-
-const dayMs = 24 * 60 * 60_000;
 
 /**
  * Marks a box as heard: upgrades wait for it again. The day is precise enough to find boxes that are switched off, and is written once a

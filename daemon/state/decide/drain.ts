@@ -9,6 +9,7 @@ import { bookFact, isKnownFact } from "./booking.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import type { EarlierRows } from "./repeat.ts";
 import { raiseAlarm } from "./suspense.ts";
+import { errorMessage } from "../../domain/error-message.ts";
 
 export interface DrainCommands {
   /** Books what a box did while it was cut off: the next entries of its journal, in order, each once. None is refused. */
@@ -97,7 +98,7 @@ function book(command: Command<"drain">, view: View, { entry, epoch, stamp, past
       bookFact(command, part, { entry, epoch, stamp: when, now: stamp.at, past }),
     );
   } catch (error) {
-    const why = `entry ${entry.sequence} of ${command.box} (${entry.fact.kind}): ${error instanceof Error ? error.message : error}`;
+    const why = `entry ${entry.sequence} of ${command.box} (${entry.fact.kind}): ${errorMessage(error)}`;
     view.part(at, (part) => raiseAlarm(command, part, { amount: zero, why, whom: "" }));
   }
 }

@@ -7,8 +7,8 @@ import { State } from "../../shared/states.tsx";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
+import { dayMs } from "../../shared/time-units.ts";
 
-const dayMs = 24 * 60 * 60_000;
 /** Days before the end that count as soon, as in the box's findings. */
 const soonDays = 30;
 

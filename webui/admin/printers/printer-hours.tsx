@@ -2,6 +2,7 @@
 import { Chip, Group, Input, Stack, Switch, TextInput } from "@mantine/core";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printing.ts";
 import { useWords } from "../../shared/words.tsx";
+import { dayMs } from "../../shared/time-units.ts";
 
 /** Rules for the use of a printer. */
 interface PrinterUse {
@@ -31,7 +32,6 @@ export function changedUse(printer: PrinterView | undefined, { hours, cleared, p
 const week = [1, 2, 3, 4, 5, 6, 7] as const;
 /** Some Monday. */
 const monday = Date.UTC(2026, 0, 5);
-const dayMs = 24 * 60 * 60_000;
 
 /** Fields for a printer's first span of hours, its need of a PIN, and its clearance for confidential documents. */
 export function HoursAndClearance({

@@ -13,8 +13,7 @@ import { useWords } from "../../shared/words.tsx";
 import { privacyAsked } from "./privacy.tsx";
 import { Section } from "../parts/section.tsx";
 import { TypedLogin } from "../parts/typed-login.tsx";
-
-const dayMs = 24 * 60 * 60_000;
+import { dayMs } from "../../shared/time-units.ts";
 
 export function AccountPrivacy({ user }: { readonly user: UserView }) {
   const { say } = useWords();

@@ -6,6 +6,7 @@ import { dirname, join } from "node:path";
 import type { Actor } from "../../../domain/ledger.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import { replaceFile, syncDirectory } from "../../../runtime/files.ts";
+import { errorMessage } from "../../../domain/error-message.ts";
 
 /** Name of the note, which exists from the decision to the end of a restore. */
 const noteName = "restore.unfinished";
@@ -75,7 +76,7 @@ export async function carryOn(data: string): Promise<RestoreState> {
   try {
     note = await forward(data, note);
   } catch (error) {
-    return giveUp(data, error instanceof Error ? error.message : String(error));
+    return giveUp(data, errorMessage(error));
   }
   if (note.phase === "prove" && note.starts >= mostStarts)
     return giveUp(data, `${mostStarts} starts with it came to no end`);

@@ -10,6 +10,7 @@ import {
   linesIn,
   sectionHead,
 } from "../backup-file.ts";
+import { errorMessage } from "../../../domain/error-message.ts";
 
 /** The first that is signed. */
 const signedFormat = 2;
@@ -104,7 +105,7 @@ export class BackupReader {
   }
 
   #damagedBy(error: unknown): UnusableBackup {
-    return this.damaged(error instanceof Error ? error.message : String(error));
+    return this.damaged(errorMessage(error));
   }
 
   async #next(): Promise<string | undefined> {

@@ -27,6 +27,7 @@ import {
 import type { RestoredStore, RestoreEngine } from "./engine.ts";
 import { prepare, type PreparedBackup, type PrepareParts } from "./prepare.ts";
 import { type Books, openBooks } from "../../../books/index.ts";
+import { errorMessage } from "../../../domain/error-message.ts";
 
 export { besideOf, type Decision, giveUp, settle, type RestoreState } from "./exchange.ts";
 export type { PreparedBackup } from "./prepare.ts";
@@ -123,7 +124,7 @@ export async function restoreStateOf(data: string, decision: Decision | undefine
   try {
     if (decision !== undefined) await decide(data, decision);
   } catch (error) {
-    return { is: "undone", why: error instanceof Error ? error.message : String(error) };
+    return { is: "undone", why: errorMessage(error) };
   }
   return carryOn(data);
 }

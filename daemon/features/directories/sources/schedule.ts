@@ -2,9 +2,8 @@
 import { lastTime } from "../../../domain/hours.ts";
 import type { SourceRun } from "../../../domain/source.ts";
 import type { Schedule } from "./directory-options.ts";
+import { hourMs, minuteMs } from "../../../domain/time-units.ts";
 
-const minuteMs = 60_000;
-const hourMs = 60 * minuteMs;
 /** A server that was away is asked again after this; a run that broke off has its place taken by another one after that time, too. */
 const againMs = 30 * minuteMs;
 

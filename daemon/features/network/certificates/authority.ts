@@ -7,8 +7,8 @@ import { type Random, uuidv7 } from "../../../runtime/random.ts";
 import { type Bundle, bundle } from "./bundle.ts";
 import type { CertificateFiles } from "./kept.ts";
 import { type Names, shortName } from "./names.ts";
+import { dayMs } from "../../../domain/time-units.ts";
 
-const dayMs = 24 * 60 * 60_000;
 /** Every device of the house trusts it by hand: it must outlive the box. */
 const authorityMs = 20 * 365 * dayMs;
 /** Apple's devices take no longer one from anybody: 398 days. */

@@ -31,12 +31,12 @@ import type { Handlers } from "../../../http/handler.ts";
 import { ofJob, statementRows } from "../../credit/handlers/ledger.ts";
 import { siteName } from "../site-name.ts";
 import { withFormer } from "../../people/handlers/users.ts";
+import { dayMs } from "../../../domain/time-units.ts";
 
 /** Most lines of a PDF: more take minutes to lay out, and are not read on paper. */
 export const mostPdfRows = 2_000;
 /** Movements in a statement: forty a day for a year. */
 const mostEntries = 15_000;
-const dayMs = 24 * 60 * 60_000;
 
 export const reportHandlers: Handlers<typeof reportRoutes> = {
   "GET /api/v1/reports/{report}": async (deps, { params, query, language }) => {

@@ -13,6 +13,7 @@ import { longestHeader, openBundle, refusesRelease } from "./bundle.ts";
 import { type Order, orderFile, orderIn, type UpdateState, updateFolder, stateFile } from "./orders.ts";
 import { changeLoader, running, updateKeys, writeSlot } from "./slots.ts";
 import { type BeforeUpdate, type BoxAnswer, beforeUpdate, lacksOf } from "./trial.ts";
+import { errorMessage } from "../../../domain/error-message.ts";
 
 const run = promisify(execFile);
 const clock = systemClock;
@@ -50,7 +51,7 @@ async function install(): Promise<void> {
     const order = await readOrder();
     slot = await installFrom(order).finally(() => rm(order.file, { force: true }));
   } catch (error) {
-    const problem = error instanceof Error ? error.message : String(error);
+    const problem = errorMessage(error);
     await tell({ state: "failed", at: clock.now(), problem });
     throw error;
   } finally {

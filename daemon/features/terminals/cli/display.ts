@@ -5,6 +5,7 @@ import { type Language, languageOf, say } from "../../../words/index.ts";
 import { Client } from "../../../cli/client.ts";
 import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
 import { drawn, type MonitorPage } from "../../system/cli/monitor-page.ts";
+import { errorMessage } from "../../../domain/error-message.ts";
 
 /** Adds `quoin display [terminal]`. */
 export const displayCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
@@ -51,7 +52,7 @@ async function show(context: Context, named: string | undefined, hasLanguage: bo
     } catch (error) {
       // The box restarts, or is about to: a person may be looking at the screen.
       draw({
-        lines: [say(language, "cli.display.waits"), error instanceof Error ? error.message : String(error)],
+        lines: [say(language, "cli.display.waits"), errorMessage(error)],
       });
     }
   }

@@ -2,6 +2,7 @@
 import type { ScreenView } from "../../printers/routes/printing.ts";
 import { say } from "../../../words/index.ts";
 import type { Context } from "../../../cli/context.ts";
+import { errorMessage } from "../../../domain/error-message.ts";
 
 const clear = "\u001b[2J\u001b[H";
 const bright = (text: string): string => `\u001b[1m${text}\u001b[0m`;
@@ -115,7 +116,7 @@ export class KeyboardTerminal {
   #send(act: () => Promise<unknown>): void {
     this.#problem = "";
     this.#sending = this.#sending.then(act).catch((error: unknown) => {
-      this.#problem = error instanceof Error ? error.message : String(error);
+      this.#problem = errorMessage(error);
       this.#draw();
     });
   }

@@ -17,8 +17,8 @@ import type { Deps } from "../../../deps.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { rowSentences } from "../../../http/refused-rows.ts";
 import { withUser } from "../../people/handlers/users.ts";
+import { dayMs } from "../../../domain/time-units.ts";
 
-const dayMs = 24 * 60 * 60_000;
 /** Sums by value and end that a preview lists. */
 const maxKindsShown = 50;
 
