@@ -119,6 +119,7 @@ function figure({ columns }: ReportTable, column: number, number: number, value:
   return `<c r="${letters(column)}${number}" s="${styles[kind]}"><v>${written}</v></c>`;
 }
 
+/** Spreadsheets count days from the end of 1899. */
 const daysBefore1970 = 25_569;
 
 const escaped = (text: string): string =>
