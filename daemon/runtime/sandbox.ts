@@ -255,7 +255,9 @@ export function confine(
   if (!options.nested && !bubbled)
     line.push(...(mounts ? [...sandbox.scratch, String(scratchBytes)] : (sandbox.network ?? [])));
   // After unshare: a new user namespace clears the parent-death signal (prctl(2), PR_SET_PDEATHSIG).
-  if (sandbox.setpriv) line.push(sandbox.setpriv, "--pdeathsig", "KILL", "--no-new-privs");
+  // Bubblewrap sets that signal itself, later: killed while it creates its namespaces, it leaves a child that waits for it for ever.
+  if (sandbox.setpriv)
+    line.push(sandbox.setpriv, ...(bubbled ? [] : ["--pdeathsig", "KILL"]), "--no-new-privs");
   if (mounts) line.push("--inh-caps=-all", "--ambient-caps=-all"); // what mounting took, the program does not get
   if (sandbox.prlimit) {
     line.push(sandbox.prlimit, "--core=0", `--stack=${stackBytes}`, `--cpu=${limits.cpuSeconds}`);

@@ -176,6 +176,12 @@ for (const [name, sandbox] of variants) {
   });
 }
 
+test("bubblewrap alone decides when it dies with its parent: an earlier signal would orphan its child", () => {
+  const line = confine({ setpriv: "setpriv", bubblewrap: "bwrap" }, "true", [], { limits });
+  assert.deepEqual(line.slice(0, 3), ["setpriv", "--no-new-privs", "bwrap"]);
+  assert.ok(line.includes("--die-with-parent"));
+});
+
 test("a program that is not installed is not found", async () => {
   assert.equal(await findProgram("quoin-no-such-program"), undefined);
   assert.match((await findProgram("sh")) ?? "", /^\/.*\/sh$/);
