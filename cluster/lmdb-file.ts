@@ -43,6 +43,7 @@ export class LmdbFile {
   readonly #path: string;
   /** Transaction of all reads: never a commit that its writer has not heard of yet. */
   #shown: Transaction;
+  #isClosed = false;
 
   /** Its caller holds the directory alone. */
   constructor(path: string) {
@@ -128,11 +129,18 @@ export class LmdbFile {
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
     this.#shown.done();
     await this.#database.close();
   }
 
+  /** LMDB would be handed a transaction that it has freed. */
+  #checkOpen(): void {
+    if (this.#isClosed) throw new StoreUnavailable("the store is closed");
+  }
+
   #read(name: string, transaction: Transaction): StoredRecord | undefined {
+    this.#checkOpen();
     const bytes = (this.#database as ReadsFast).getBinaryFast(name, { transaction });
     if (bytes === undefined) return undefined;
     const size = bytes.length; // of the record: LMDB's reused buffer is longer than it says
@@ -147,6 +155,7 @@ export class LmdbFile {
     damaged: (key: string) => void,
     transaction: Transaction,
   ): KeyValue[] {
+    this.#checkOpen();
     const items: KeyValue[] = [];
     const beyond = after !== undefined && Buffer.compare(Buffer.from(after), Buffer.from(prefix)) >= 0;
     const start = entryName(beyond ? after : prefix);

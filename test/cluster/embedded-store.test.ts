@@ -4,7 +4,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { openEmbeddedStore } from "../../cluster/index.ts";
+import { openEmbeddedStore, StoreUnavailable } from "../../cluster/index.ts";
 import { conformance } from "./store-conformance.ts";
 
 conformance("embedded store", async () => {
@@ -32,4 +32,13 @@ test("it says which engine it is, and what it holds", async () => {
   assert.deepEqual({ engine, revision, keys }, { engine: "embedded", revision: 1, keys: 1 });
   await store.close();
   await rm(directory, { recursive: true });
+});
+
+test("a closed store refuses reads instead of using LMDB's freed transaction", async (t) => {
+  const directory = await mkdtemp(join(tmpdir(), "quoin-store-"));
+  t.after(() => rm(directory, { recursive: true }));
+  const store = await openEmbeddedStore({ directory });
+  await store.close();
+  assert.throws(() => store.projection.get("/q/a"), StoreUnavailable);
+  assert.throws(() => [...store.projection.scan("/q/")], StoreUnavailable);
 });

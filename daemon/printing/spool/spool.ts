@@ -37,6 +37,7 @@ import { blocks, SpoolQuota, type SpoolLimits } from "./spool-quota.ts";
 import { SmallFileWriter } from "./small-file-writer.ts";
 import { WriteAheadLog } from "./write-ahead.ts";
 import { type SpoolFile, SpoolWriter } from "./writer.ts";
+import { Fault } from "../../runtime/faults.ts";
 
 export type { Delivery, SendingRecord } from "./deliveries.ts";
 export type { SpoolHeader } from "./reader.ts";
@@ -228,7 +229,9 @@ export class Spool {
   }
 
   /** Durable when it resolves: only then may byte one leave. Throws Fault. */
-  markSending(id: JobId, record: SendingRecord): Promise<void> {
+  async markSending(id: JobId, record: SendingRecord): Promise<void> {
+    // A release that waited for its printer may get its turn after the box has stopped, when the spool belongs to the next start.
+    if (this.closing) throw new Fault("not-running", "the spool is closed", { retry: "never" });
     return writeSending(this.path(id, "delivery"), record, this.entriesSync);
   }
 

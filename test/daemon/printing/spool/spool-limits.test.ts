@@ -118,6 +118,15 @@ test("a delivery is on the disk before it is acknowledged, with its handle; a la
   assert.deepEqual(await readdir(directory), ["numbers"]);
 });
 
+test("a closed spool records no delivery, so that nothing is sent after the box has stopped", async (t) => {
+  const directory = await temporary(t);
+  const spool = await openSpool(t, directory);
+  await spool.close();
+  const sending = { reservation: "res" as ReservationId, at: 5 };
+  await assert.rejects(spool.markSending("0-job" as JobId, sending), { code: "not-running" });
+  assert.deepEqual(await readdir(directory), ["numbers"]);
+});
+
 test("a torn delivery line was never acknowledged; any other damage is a fault, never a silent 'nothing was sent'", async (t) => {
   const directory = await temporary(t);
   const spool = await openSpool(t, directory);
