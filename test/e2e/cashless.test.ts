@@ -99,6 +99,7 @@ test("after a jam the rest of a card payment without an account is a code, and a
   await until("the first side", async () => printer.paper.length > sides || undefined);
   await box.quoin("job", "stop", String(job?.number));
   await says(box, /refunded|given back|came out/);
+  await until("the sale to end", async () => card.state === "IDLE" || undefined);
   const charged = 1_000 - card.balance;
   assert.equal(charged, 30, "MDB knows no part of an amount");
   await keys(box, "*");

@@ -174,16 +174,17 @@ for (const lie of lies) {
 }
 
 test("a printer that forgets the job it prints: its pages so far are charged, and a person is asked to look", async (t) => {
-  const { box, printer } = await hall(t, { printer: { pageMs: 400 } });
+  const { box, printer } = await hall(t, { printer: { quirks: { tellsJam: "nowhere" } } });
   await printJob(box.ready.ipp, testDocument("Essay"));
   await pricedJobs(box, 1);
+  // The printer halts after one page without saying so, however long the box takes to look.
+  printer.jam(1);
   await release(box);
   await says(box, /Pages printed: 1 of 3/);
   printer.forget();
   const [row] = await printed(box);
-  assert.ok(row && row.impressions >= 1, `${row?.impressions} counted`);
-  assert.equal(row.review, row.impressions === 3 ? undefined : "never-confirmed");
-  assert.equal((await person(box)).balance, 50_000 - row.charged);
+  assert.deepEqual([row?.impressions, row?.charged, row?.review], [1, 500, "never-confirmed"]);
+  assert.equal((await person(box)).balance, 49_500);
   t.diagnostic(await says(box, /charged|printed/));
 });
 
