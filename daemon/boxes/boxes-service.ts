@@ -3,7 +3,7 @@
 import type { StoreSize } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
 import type { Cluster } from "../deps.ts";
-import { type BoxRecord, joinTokenMs } from "../domain/box.ts";
+import { type BoxRecord, type BoxRole, joinTokenMs } from "../domain/box.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import { declareDead } from "../offline/index.ts";
@@ -128,6 +128,8 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
     },
 
     setRole: async (name, role, by) => {
+      // A box that changed its own role answered before it restarted.
+      if (engine.role !== "alone") await waitForRole(parts, box, engine.role);
       const found = member(name);
       if (isRefusal(found)) return found;
       if (found.role === role) return undefined;
@@ -136,7 +138,9 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
         if (needed) return needed;
       }
       log.warn("a box changes its role", { by: by.name, box: found.name, role });
-      return moves.setRole(found, role);
+      const refused = await moves.setRole(found, role);
+      if (!refused && found.id !== box) await waitForRole(parts, found.id, role);
+      return refused;
     },
 
     remove: async (name, reason, by) => {
@@ -179,6 +183,21 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
       return moves.recover(by);
     },
   };
+}
+
+/** A new voter reads the whole store first. Past this limit the change goes on after the answer. */
+const maxRoleWaitMs = 60_000;
+const rolePollMs = 100;
+
+/** Waits until the state shows a box in its new role, which the box records after its restart: the next change of roles is judged by it. */
+async function waitForRole(
+  { accounting, clock }: BoxesServiceParts,
+  id: BoxId,
+  role: BoxRole,
+): Promise<void> {
+  const deadline = clock.monotonic() + maxRoleWaitMs;
+  while (accounting.ask({ name: "box", id })?.role !== role && clock.monotonic() < deadline)
+    await clock.sleep(rolePollMs);
 }
 
 function storageOf({ clustered }: Engine, boxes: readonly BoxRecord[]): ReturnType<Cluster["storage"]> {

@@ -22,6 +22,7 @@ import { defined } from "../domain/defined.ts";
 import type { BoxId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
+import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import { ownLevel } from "../state/levels.ts";
 import { addressOf, ownAddress } from "./addresses.ts";
@@ -63,7 +64,7 @@ export interface MembershipChangesParts {
   readonly accounting: Pick<Accounting, "ask" | "propose">;
   readonly etcd: string | undefined;
   readonly tools: SigningTools;
-  readonly clock: { after(ms: number, act: () => void): () => void };
+  readonly clock: Pick<Clock, "after" | "monotonic" | "sleep">;
   readonly newId: () => string;
   readonly log: Log;
   readonly restart: () => void;
@@ -217,34 +218,50 @@ async function vote(
   clustered: ClusterAccess,
   next: (place: StoredRole) => Promise<undefined>,
 ): Promise<Refusal | undefined> {
-  const { data, box, config, tools, log } = parts;
+  const { data, box, config, tools } = parts;
   if (parts.etcd === undefined) return refuse("etcd-missing");
   const { key, csr } = await makeRequest();
-  for (const voter of clustered.voters()) {
-    try {
-      const reply = await clustered.peers.call(voter, "vote", {
-        body: { peer: peerUrlOf(config), csr },
-        timeoutMs: becomesMs,
-      });
-      const { certificate, caKey, members, token } = await reply.json<Vote>();
-      const { ca } = clustered.identity();
-      await rm(joinPath(data, "etcd"), { recursive: true, force: true });
-      await writeIdentity(data, { node: box, key, certificate, ca });
-      await writeCaKey(data, caKey);
-      const authority = await readCa(data);
-      if (authority) await writeCrl(data, await crl(authority, [], tools));
-      return next({
-        role: "voter",
-        node: box,
-        step: "vote",
-        etcd: { members, joins: true, token },
-        boxes: clustered.place.boxes,
-      });
-    } catch (error) {
-      log.warn("a voter did not take this box in", { voter, error });
+  const granted = await requestVote(parts, clustered, { peer: peerUrlOf(config), csr });
+  if (!granted) return refuse("cluster-silent");
+  const { certificate, caKey, members, token } = granted;
+  const { ca } = clustered.identity();
+  await rm(joinPath(data, "etcd"), { recursive: true, force: true });
+  await writeIdentity(data, { node: box, key, certificate, ca });
+  await writeCaKey(data, caKey);
+  const authority = await readCa(data);
+  if (authority) await writeCrl(data, await crl(authority, [], tools));
+  return next({
+    role: "voter",
+    node: box,
+    step: "vote",
+    etcd: { members, joins: true, token },
+    boxes: clustered.place.boxes,
+  });
+}
+
+/** A voter declines for a moment while its copy does not show the promotion yet, and during an election. */
+const requestVoteForMs = 15_000;
+const requestVoteEveryMs = 500;
+
+/** Asks the voters in turn, repeatedly, to add this box to etcd. The request can be repeated; undefined: none granted it in time. */
+async function requestVote(
+  { clock, log }: MembershipChangesParts,
+  { voters, peers }: ClusterAccess,
+  body: { readonly peer: string; readonly csr: string },
+): Promise<Vote | undefined> {
+  const deadline = clock.monotonic() + requestVoteForMs;
+  do {
+    for (const voter of voters()) {
+      try {
+        const reply = await peers.call(voter, "vote", { body, timeoutMs: becomesMs });
+        return await reply.json<Vote>();
+      } catch (error) {
+        log.warn("a voter did not take this box in", { voter, error });
+      }
     }
-  }
-  return refuse("cluster-silent");
+    await clock.sleep(requestVoteEveryMs);
+  } while (clock.monotonic() < deadline);
+  return undefined;
 }
 
 async function unvote(

@@ -158,11 +158,6 @@ export async function cluster(boxes: Boxes, voters: number): Promise<void> {
       .at(0)
       .quoin("cluster", "promote", `box${i + 1}`)
       .catch((error: unknown) => Promise.reject(withLogs(error, boxes.all)));
-    await boxes.sees(
-      0,
-      ({ boxes: all }) => all.filter(({ role }) => role === "voter").length === i + 1,
-      `${i + 1} boxes vote`,
-    );
   }
   for (let i = 0; i < boxes.all.length; i++)
     await boxes.sees(

@@ -96,12 +96,10 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
   await boxes.again(1);
   await becomes(boxes, 1, "observer", 1);
   await done(boxes, 0, "cluster", "promote", "box2");
-  await becomes(boxes, 1, "voter", 2);
-  // A box votes a moment before the ledger says so, and until then the other one is needed.
-  await until(
-    async () => (await ask(boxes, 1, "cluster", "demote", "box1")).code === 0,
-    "the first box need not vote any more",
-  );
+  const voters = (await boxes.view(0)).boxes.filter(({ role }) => role === "voter");
+  assert.equal(voters.length, 2, "the box that answered shows the promotion at once");
+  await becomes(boxes, 1, "voter", 2); // it may still be starting
+  await done(boxes, 1, "cluster", "demote", "box1");
   await becomes(boxes, 0, "observer", 1);
   await becomes(boxes, 1, "voter", 1); // the ledger knows it, too
   assert.match((await ask(boxes, 0, "cluster", "token")).text, /on a main box/, "it lets nobody in");

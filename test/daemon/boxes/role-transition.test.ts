@@ -4,7 +4,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, write
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { isWhole, makeCa, type NodeIdentity, sign } from "../../../cluster/index.ts";
+import { isWhole, makeCa, type NodeIdentity, sign, StoreUnavailable } from "../../../cluster/index.ts";
 import { defaults } from "../../../config/index.ts";
 import { openBooks } from "../../../daemon/books/index.ts";
 import type { ClusterAccess } from "../../../daemon/boxes/engine.ts";
@@ -79,7 +79,7 @@ const start = (data: string): Promise<StoredRole | undefined> =>
   });
 
 /** The acts that people have, at a box that works alone or is one of several. */
-function movesAt(data: string, place?: StoredRole): MembershipChanges {
+function movesAt(data: string, place?: StoredRole, onCall: () => void = () => undefined): MembershipChanges {
   const voter = async (csr: string | undefined) =>
     csr === undefined
       ? {}
@@ -90,9 +90,10 @@ function movesAt(data: string, place?: StoredRole): MembershipChanges {
           token: "t",
         };
   const peers = {
-    call: async (_node: string, _path: string, { body }: { body: { csr?: string } }) => ({
-      json: () => voter(body.csr),
-    }),
+    call: async (_node: string, _path: string, { body }: { body: { csr?: string } }) => {
+      onCall();
+      return { json: () => voter(body.csr) };
+    },
   };
   const identity = (): Partial<NodeIdentity> => ({ ca: ca.certificate });
   const clustered =
@@ -274,4 +275,14 @@ test("a box that leaves is new, or what it was", async () => {
         assert.equal(existsSync(join(data, name)), place !== undefined, name);
     },
   );
+});
+
+test("a box that is promoted asks again when the only voter declines for a moment", async () => {
+  const data = mkdtempSync(join(root, "promoted-"));
+  let calls = 0;
+  const moves = movesAt(data, { role: "observer", node: box, boxes: [] }, () => {
+    if (++calls === 1) throw new StoreUnavailable("an election is under way");
+  });
+  assert.equal(await moves.become("voter"), undefined);
+  assert.equal(calls, 2);
 });
