@@ -6,6 +6,7 @@ import type { Route } from "../../../daemon/http/route.ts";
 import type { JobId, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
 import { ask, furnished, type ApiAnswer, type ServedBox, served } from "./asking.ts";
+import { routeCallers } from "./callers.ts";
 
 const put = (it: ServedBox, path: string, body: unknown): Promise<ApiAnswer> =>
   ask(it.socket, "PUT", `/api/v1/${path}`, { body });
@@ -67,32 +68,12 @@ test("the parameters of every path are those of its schema, and every act that m
     const inPath = [...name.matchAll(/\{(\w+)\}/g)].map((match) => match[1]);
     assert.deepEqual(Object.keys(route.params?.shape ?? {}), inPath, name);
   }
-  const once = Object.entries<Route>(contract)
-    .filter(([, route]) => route.repeat === "by-key")
-    .map(([name]) => name.split("/").at(-1));
-  const atTheDesk = [
-    "count",
-    "deposits",
-    "opening",
-    "payments",
-    "payouts",
-    "voucher",
-    "vouchers",
-    "vouchers",
-  ];
-  const others = [
-    "acts",
-    "acts",
-    "adjustments",
-    "grants",
-    "pay-outs",
-    "release",
-    "release",
-    "settlements",
-    "top-ups",
-    "transfers",
-  ];
-  assert.deepEqual(once.sort(), [...atTheDesk, ...others].sort());
+  for (const [name, callers] of Object.entries(routeCallers))
+    assert.equal(
+      contract[name as keyof typeof routeCallers].repeat === "by-key",
+      callers.includes("!"),
+      name,
+    );
 });
 
 test("the same key is the same top-up, however often; another body under it is refused, another key is another act", async () => {
