@@ -93,7 +93,8 @@ export class StoreUpkeep {
   async #giveBack(full: boolean): Promise<readonly StoreSize[]> {
     const { file, others, handOver, log } = this.#parts;
     const frees = full && this.#freesMore();
-    const isDue = full ? (size: StoreSize): boolean => frees && !hasRoom(size) : isLoose;
+    // A member's size lags behind its last writes, so one that still seems to have room may be as full as the others.
+    const isDue = full ? (size: StoreSize): boolean => frees && isTight(size) : isLoose;
     const sizes: StoreSize[] = [];
     for (const member of others()) {
       if (member.size === undefined) continue;

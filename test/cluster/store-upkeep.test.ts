@@ -91,6 +91,41 @@ test("half-empty files are written anew one after the other; the member that lea
   assert.deepEqual(acts, ["own"], "nobody else can lead now");
 });
 
+test("a full store is also made smaller at a member whose size lags behind its last writes", async () => {
+  const defragmented: string[] = [];
+  const small = { file: 10, used: 10, limit: 1_000 };
+  const member = (name: string, file: number) => ({
+    name,
+    size: { ...small, file },
+    isInStep: true,
+    defragment: async () => {
+      defragmented.push(name);
+      return small;
+    },
+  });
+  const own = member("own", 1_000);
+  let head = 0;
+  const upkeep = new StoreUpkeep({
+    clock,
+    log: quiet,
+    head: () => (head += 10),
+    copies: () => [],
+    reads: () => [],
+    others: () => [member("lagging", 870)],
+    store: { compact: async () => undefined },
+    file: {
+      defragment: own.defragment,
+      size: () => own.size,
+      look: async () => ({ ...own.size, full: true }),
+      reopen: async () => undefined,
+    },
+    handOver: () => assert.fail("the lead stays"),
+  });
+  await upkeep.look(); // the newest history is never compacted at the first look
+  await upkeep.look();
+  assert.deepEqual(defragmented, ["lagging", "own"]);
+});
+
 /** Reached within a second. */
 const storeBytes = 4 * 1024 * 1024;
 
