@@ -100,7 +100,7 @@ test("a ready school: a year whose books add up, three printers, one jammed, and
   assert.ok(jobs.length > 300, String(jobs.length));
   const first = jobs[0]?.at ?? 0;
   const last = jobs.at(-1)?.at ?? 0;
-  assert.ok((last - first) / 86_400_000 > 330, "a year");
+  assert.ok((last - first) / 86_400_000 > 300, "a year, which may begin with the summer holidays");
   assert.ok(jobs.some(({ ended }) => ended === "canceled") && jobs.some(({ ended }) => ended === "aborted"));
   assert.ok(
     rows.some(({ kind }) => kind === "adjustment") &&

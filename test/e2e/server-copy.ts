@@ -17,7 +17,10 @@ ExecStopPost=/bin/systemctl --force --force poweroff
 WantedBy=multi-user.target
 `;
 
-/** Boots a copy of this machine in memory. The variables leave /proc whole, and take the control groups as they are here. */
+/**
+ * Boots a copy of this machine in memory. The variables leave /proc whole, and take the control groups as they are here. The clone is bound
+ * into it, because the copy has an empty /tmp and sees no other file system than the root's.
+ */
 const boot = `set -e
 mount -t tmpfs tmpfs "$1/disk"
 mkdir "$1/disk/new" "$1/disk/work" "$1/disk/root"
@@ -33,7 +36,7 @@ mkdir -p "$copy/etc/systemd/system/multi-user.target.wants"
 ln -s ../asked.service "$copy/etc/systemd/system/multi-user.target.wants"
 export SYSTEMD_NSPAWN_API_VFS_WRITABLE=1
 [ -e /sys/fs/cgroup/cgroup.controllers ] || export SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=0
-systemd-nspawn --register=no --keep-unit --private-network --directory "$copy" --boot > "$1/console" 2>&1 < /dev/null || true
+systemd-nspawn --register=no --keep-unit --private-network --directory "$copy" --bind-ro "$2" --boot > "$1/console" 2>&1 < /dev/null || true
 cp -r "$copy/root/asked" "$1/told"
 `;
 
@@ -56,5 +59,5 @@ export async function givePackage(folder: string, ...options: readonly string[])
 export async function runOnCopy(folder: string, script: string): Promise<void> {
   await writeFile(join(folder, "given", "script"), script);
   await writeFile(join(folder, "asked.service"), unit);
-  await run("unshare", ["--mount", "sh", "-c", boot, "sh", folder]);
+  await run("unshare", ["--mount", "sh", "-c", boot, "sh", folder, root]);
 }
