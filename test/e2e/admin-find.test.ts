@@ -5,7 +5,7 @@ import type { Page } from "playwright-core";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { addPerson, printJob, until } from "./box-process.ts";
+import { addPerson, printJob } from "./box-process.ts";
 import { browserTestMs as timeout, sizes } from "./browser.ts";
 import { heldJobs, person, pricedJobs, sharedHall } from "./hall.ts";
 import { sharedConsole, prepared } from "./shared-console.ts";
@@ -80,12 +80,7 @@ test("credit is given by words: read whole before it is done, and taken back by 
   await page.getByRole("button", { name: "Annuler" }).press("Enter");
   await page.getByText("ajoutés à Karim Benali").waitFor({ state: "detached" });
   assert.equal((await person(box, "karim")).balance, 60_000);
-  // The books follow the accounts.
-  const entries = await until("both entries", async () => {
-    const found = (await box.client.call("GET /api/v1/ledger/entries", { query: { search: "karim" } }))
-      .entries;
-    return found[0]?.kind === "adjustment" ? found : undefined;
-  });
+  const { entries } = await box.client.call("GET /api/v1/ledger/entries", { query: { search: "karim" } });
   assert.deepEqual(
     entries.slice(0, 2).map(({ kind, amount, reason }) => [kind, amount, reason]),
     [

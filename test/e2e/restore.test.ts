@@ -93,10 +93,7 @@ test("restored while the box runs: the credit, the people and the certificate of
   assert.deepEqual(await person(box), before.person);
   assert.deepEqual(await box.client.call("GET /api/v1/restore", {}), {});
   assert.equal((await box.client.call("GET /api/v1/ledger/verification", {})).ok, true);
-  const rows = await until("the keeper", async () => {
-    const all = await box.rows();
-    return all.length > before.rows.length ? all : undefined;
-  });
+  const rows = await box.rows();
   assert.deepEqual(rows.slice(0, before.rows.length), before.rows);
   assert.deepEqual(
     rows.slice(before.rows.length).map((row) => row.kind === "audit" && [row.act, row.detail]),

@@ -148,9 +148,10 @@ test("below a queue's least a job is nobody's: in no list, never released, until
     "--json",
   ]);
   assert.equal(assigned.code, 0, assigned.stderr);
-  const audit = await until("the audit", async () =>
-    (await box.rows()).find((row): row is AuditRow => row.kind === "audit" && row.act === "job assigned"),
+  const audit = (await box.rows()).find(
+    (row): row is AuditRow => row.kind === "audit" && row.act === "job assigned",
   );
+  assert.ok(audit);
   assert.deepEqual(
     [audit.subject, audit.reason, audit.by.kind],
     [`${number} to amelie`, "she showed me the page", "operator"],

@@ -71,7 +71,6 @@ async function makeStopped(): Promise<StoppedBox> {
   await cp(join(data, "books.sqlite"), oldBooks);
   const second = await startBoxProcess({ data });
   await second.quoin("topup", "amelie", "1.00", "--reason", "later than the damage");
-  await kept(second);
   await second.quoin("backup", backup);
   const before = await person(second);
   await kept(second);

@@ -68,10 +68,7 @@ await box.quoin("backup", join(directory, "box.backup"));
 await box.stop();
 // Once more: a start may add rows.
 box = await startBoxProcess({ data, config: releasedConfig });
-const rows = await until("the keeper", async () => {
-  const { books } = await box.client.call("GET /api/v1/status", {});
-  return books.behind === 0 ? box.rows() : undefined;
-});
+const rows = await box.rows();
 const balance = async (login: string): Promise<number> =>
   (await box.client.call("GET /api/v1/users/{login}", { params: { login } })).balance;
 const held: ReleasedData = {
