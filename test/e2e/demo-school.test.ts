@@ -118,10 +118,10 @@ test("a ready school: a year whose books add up, three printers, one jammed, and
 
   const lines = rows.flatMap((row) => ("till" in row && row.till ? [row.till] : []));
   const closings = (span: string): number => lines.filter(({ closing }) => closing?.span === span).length;
-  assert.ok(
-    closings("day") >= 10 && closings("month") >= 4 && closings("year") >= 1,
-    "the till of a school year, closed each time",
-  );
+  assert.ok(closings("day") >= 10 && closings("month") >= 4, "the till of a school year, closed each time");
+  // In the first days of January the till has not been used in the new year, so the old one is still open.
+  const years = new Set(rows.flatMap((row) => ("till" in row && row.till ? [day(row.at).slice(0, 4)] : [])));
+  assert.equal(closings("year"), years.size - 1);
   assert.deepEqual(
     lines.map(({ line }) => line),
     lines.map((_, i) => i + 1),
